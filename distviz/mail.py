@@ -13,6 +13,12 @@ def server(url: str) -> dict[str, str | int | bool]:
     parts = urlsplit(url)
     if url and (parts.scheme not in PORTS or not parts.hostname):
         raise ImproperlyConfigured("EMAIL_URL must be smtp://, smtp+tls:// or smtp+ssl:// with a host.")
-    return {"EMAIL_HOST": parts.hostname or "", "EMAIL_PORT": parts.port or PORTS.get(parts.scheme, 25),
-            "EMAIL_HOST_USER": unquote(parts.username or ""), "EMAIL_HOST_PASSWORD": unquote(parts.password or ""),
-            "EMAIL_USE_TLS": parts.scheme == "smtp+tls", "EMAIL_USE_SSL": parts.scheme == "smtp+ssl", "EMAIL_TIMEOUT": TIMEOUT_S}
+    return {
+        "EMAIL_HOST": parts.hostname or "",
+        "EMAIL_PORT": parts.port or PORTS.get(parts.scheme, 25),
+        "EMAIL_HOST_USER": unquote(parts.username or ""),
+        "EMAIL_HOST_PASSWORD": unquote(parts.password or ""),
+        "EMAIL_USE_TLS": parts.scheme == "smtp+tls",
+        "EMAIL_USE_SSL": parts.scheme == "smtp+ssl",
+        "EMAIL_TIMEOUT": TIMEOUT_S,
+    }

@@ -78,8 +78,9 @@ def record(keys: list[str]) -> None:
         if not any(document.system == key for document in library.builtin().values()):
             sys.exit(f"There is no scenario of a system {key}: add simulator/scenarios/builtin/{key}/<name>.json.")
     wanted = {name: document for name, document in library.builtin().items() if document.system in (*systems(), *keys)}
-    golden["digests"] = {name: known.get(name) or {str(seed): simulate(document, seed)["digest"] for seed in SEEDS}
-                         for name, document in wanted.items()}
+    golden["digests"] = {
+        name: known.get(name) or {str(seed): simulate(document, seed)["digest"] for seed in SEEDS} for name, document in wanted.items()
+    }
     GOLDEN.write_text(json.dumps(golden, indent=1) + "\n", encoding="utf-8")
     print("recorded:", ", ".join(name for name in wanted if name not in known) or "nothing is new")
 

@@ -1,5 +1,4 @@
-"""A PostgreSQL server in its own folder, for tests that restart it. Uses the installed server if there is one, otherwise one from a wheel.
-"""
+"""A PostgreSQL server in its own folder, for tests that restart it. Uses the installed server if there is one, otherwise one from a wheel."""
 
 import os
 import re
@@ -57,14 +56,45 @@ class Postgres:
         self._process: subprocess.Popen | None = None
         if self._as:
             shutil.chown(self.folder, NOBODY)
-        subprocess.run([self.binaries / "initdb", "--pgdata", self.folder / "data", "--username", "distviz", "--auth", "trust",
-                        "--encoding", "UTF8", "--no-sync"], cwd=self.folder, stdout=subprocess.DEVNULL, check=True, **self._as)
+        subprocess.run(
+            [
+                self.binaries / "initdb",
+                "--pgdata",
+                self.folder / "data",
+                "--username",
+                "distviz",
+                "--auth",
+                "trust",
+                "--encoding",
+                "UTF8",
+                "--no-sync",
+            ],
+            cwd=self.folder,
+            stdout=subprocess.DEVNULL,
+            check=True,
+            **self._as,
+        )
 
     def start(self) -> "Postgres":
         """Start the server and wait until it responds."""
         self._process = subprocess.Popen(
-            [self.binaries / "postgres", "-D", self.folder / "data", "-h", "127.0.0.1", "-p", str(self.port), "-k", self.folder,
-             "-c", "fsync=off"], cwd=self.folder, stderr=subprocess.DEVNULL, **self._as)
+            [
+                self.binaries / "postgres",
+                "-D",
+                self.folder / "data",
+                "-h",
+                "127.0.0.1",
+                "-p",
+                str(self.port),
+                "-k",
+                self.folder,
+                "-c",
+                "fsync=off",
+            ],
+            cwd=self.folder,
+            stderr=subprocess.DEVNULL,
+            **self._as,
+        )
         wait_until(self._answers, 60, "PostgreSQL")
         return self
 

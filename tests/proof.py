@@ -13,5 +13,7 @@ def seeds(few: int, many: int, first: int = 1, pieces: int = 1) -> list:
     """
     bounds = [first + many * piece // pieces for piece in range(pieces + 1)]
     proofs = [range(start, stop) for start, stop in pairwise(bounds)]
-    return [pytest.param(range(first, first + few), id=f"{few} seeds"),
-            *(pytest.param(part, id=f"seeds {part[0]}-{part[-1]}", marks=pytest.mark.proof) for part in proofs)]
+    return [
+        pytest.param(range(first, first + few), id=f"{few} seeds"),
+        *(pytest.param(part, id=f"seeds {part[0]}-{part[-1]}", marks=pytest.mark.proof) for part in proofs),
+    ]

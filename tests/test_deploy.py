@@ -65,14 +65,20 @@ def test_the_env_file_reaches_every_process_and_no_url_holds_a_password():
 @pytest.mark.skipif(not shutil.which("docker-compose"), reason="docker-compose is not installed here")
 def test_compose_passes_on_settings_and_passwords(tmp_path):
     shutil.copy(FOLDER / "compose.yaml", tmp_path)
-    (tmp_path / ".env").write_text(f"POSTGRES_PASSWORD='{PASSWORD}'\nREDIS_PASSWORD='{PASSWORD}'\nSECRET_KEY=k\nALLOWED_HOSTS=h\n"
-                                   "DISTVIZ_KEEP_DAYS=90\nDISTVIZ_VAR=/elsewhere\n")
+    (tmp_path / ".env").write_text(
+        f"POSTGRES_PASSWORD='{PASSWORD}'\nREDIS_PASSWORD='{PASSWORD}'\nSECRET_KEY=k\nALLOWED_HOSTS=h\n"
+        "DISTVIZ_KEEP_DAYS=90\nDISTVIZ_VAR=/elsewhere\n"
+    )
     output = subprocess.check_output(["docker-compose", "--file", tmp_path / "compose.yaml", "config", "--format", "json"], text=True)
     services = json.loads(output.replace("$$", "$"))["services"]
     assert services["broker"]["command"][1:3] == ["--requirepass", PASSWORD]
     assert services["database"]["environment"]["POSTGRES_PASSWORD"] == PASSWORD
-    expected = {"DISTVIZ_KEEP_DAYS": "90", "DISTVIZ_VAR": "/data",
-                "DISTVIZ_DATABASE_PASSWORD": PASSWORD, "DISTVIZ_REDIS_PASSWORD": PASSWORD}
+    expected = {
+        "DISTVIZ_KEEP_DAYS": "90",
+        "DISTVIZ_VAR": "/data",
+        "DISTVIZ_DATABASE_PASSWORD": PASSWORD,
+        "DISTVIZ_REDIS_PASSWORD": PASSWORD,
+    }
     assert all(expected.items() <= services[name]["environment"].items() for name in ("prepare", "web", "worker", "reconciler"))
 
 
@@ -165,11 +171,17 @@ def test_backup_and_restore_round_trip(database, tmp_path):
     server = Postgres().start() if database == "PostgreSQL" else None
     (tmp_path / "secret_key").write_text("x" * 50)
     environment = os.environ | {
-        "DISTVIZ_VAR": str(tmp_path), "DISTVIZ_OPEN": "0", "DJANGO_SETTINGS_MODULE": "distviz.settings", "PYTHONPATH": str(ROOT),
-        "DATABASE_URL": server.url if server else "", "PATH": f"{server.binaries if server else ''}:{os.environ['PATH']}"}
+        "DISTVIZ_VAR": str(tmp_path),
+        "DISTVIZ_OPEN": "0",
+        "DJANGO_SETTINGS_MODULE": "distviz.settings",
+        "PYTHONPATH": str(ROOT),
+        "DATABASE_URL": server.url if server else "",
+        "PATH": f"{server.binaries if server else ''}:{os.environ['PATH']}",
+    }
     try:
-        said = subprocess.run([sys.executable, "-c", STEPS], check=False, cwd=tmp_path, env=environment, capture_output=True,
-                              text=True, input="no\n")
+        said = subprocess.run(
+            [sys.executable, "-c", STEPS], check=False, cwd=tmp_path, env=environment, capture_output=True, text=True, input="no\n"
+        )
     finally:
         if server:
             server.remove()

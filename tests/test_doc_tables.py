@@ -20,8 +20,12 @@ def test_a_system_has_a_page_with_its_tables(key):
     if key == "architecture":
         page += (doc_tables.ROOT / "docs/reference/diagram-format.md").read_text(encoding="utf-8")
     system = registered()[key]
-    names = [*(set(system.config.model_fields) - {"network", "disk", "clocks", "stagger_ms", "nemesis", "faulty"}), *system.planted_bugs,
-             *(prop.key for prop in system.properties), *(name for name, document in builtin.builtin().items() if document.system == key)]
+    names = [
+        *(set(system.config.model_fields) - {"network", "disk", "clocks", "stagger_ms", "nemesis", "faulty"}),
+        *system.planted_bugs,
+        *(prop.key for prop in system.properties),
+        *(name for name, document in builtin.builtin().items() if document.system == key),
+    ]
     assert [name for name in names if f"| `{name}` |" not in page] == []
 
 

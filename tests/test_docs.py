@@ -95,7 +95,8 @@ def dead_links(text: str, folder: Path) -> list[str]:
         target, _sharp, anchor = link.partition("#")
         file = (folder / target).resolve() if target else None
         if not link.startswith("http") and (
-                (file and not file.exists()) or (anchor and anchor not in anchors(file.read_text(encoding="utf-8") if file else text))):
+            (file and not file.exists()) or (anchor and anchor not in anchors(file.read_text(encoding="utf-8") if file else text))
+        ):
             found.append(link)
     return found
 
@@ -117,11 +118,17 @@ def test_links_and_paths_resolve(file):
     assert missing_files(TEXTS[file]) == []
 
 
-@pytest.mark.parametrize(("text", "dead", "missing"), [
-    ("[a](nowhere.md)", ["nowhere.md"], []), ("# One\n[a](#two)", ["#two"], []),
-    ("[a](docs/README.md#nothing)", ["docs/README.md#nothing"], []),
-    ("# One thing\n[a](#one-thing) [b](README.md)", [], []), ("see `simulator/engine/gone.py`", [], ["simulator/engine/gone.py"]),
-    ("`gone.js` in `engine/actor.py`", [], ["gone.js"])])
+@pytest.mark.parametrize(
+    ("text", "dead", "missing"),
+    [
+        ("[a](nowhere.md)", ["nowhere.md"], []),
+        ("# One\n[a](#two)", ["#two"], []),
+        ("[a](docs/README.md#nothing)", ["docs/README.md#nothing"], []),
+        ("# One thing\n[a](#one-thing) [b](README.md)", [], []),
+        ("see `simulator/engine/gone.py`", [], ["simulator/engine/gone.py"]),
+        ("`gone.js` in `engine/actor.py`", [], ["gone.js"]),
+    ],
+)
 def test_broken_link_or_path_is_detected(text, dead, missing):
     assert (dead_links(text, ROOT), missing_files(text)) == (dead, missing)
 
@@ -149,8 +156,9 @@ def lines(start: str) -> list[str]:
 def files(tmp_path, monkeypatch):
     """A directory with the files that the examples use: the history shown in the manual, a log, traces and a compose file."""
     (tmp_path / "history.edn").write_text(blocks(page("guides/check-a-history.md"), "clojure")[0], encoding="utf-8")
-    log = "".join(f'10.0.0.1 - - [17/May/2015:10:05:{second:02} +0000] "GET /{"a" * (second % 2)} HTTP/1.1" 200 10 "-" "-"\n'
-                  for second in range(60))
+    log = "".join(
+        f'10.0.0.1 - - [17/May/2015:10:05:{second:02} +0000] "GET /{"a" * (second % 2)} HTTP/1.1" 200 10 "-" "-"\n' for second in range(60)
+    )
     (tmp_path / "access.log.gz").write_bytes(gzip.compress(log.encode()))
     (tmp_path / "traces.json").write_text(otlp(numbered(Piece("shop", "GET /", 0, 900, "server"))), encoding="utf-8")
     (tmp_path / "compose.yaml").write_text("services: {web: {image: shop}}", encoding="utf-8")
@@ -195,8 +203,9 @@ def test_documented_rest_calls_succeed(files, live_server, settings, mode):
     _row, token = Token.objects.create(ada, name="notebook", scope=Scope.WRITE)
     with_token, with_session, *rest = blocks(page("reference/rest.md"), "sh")
     session = [with_session if mode == "open" else with_token, *rest]
-    others = [block for file, text in TEXTS.items() if file != DOCS / "reference/rest.md"
-              for block in blocks(text, "sh") if "$site" in block]
+    others = [
+        block for file, text in TEXTS.items() if file != DOCS / "reference/rest.md" for block in blocks(text, "sh") if "$site" in block
+    ]
     script = PRELUDE + "\n".join(session + others).replace(SITE, live_server.url).replace(DEPLOYED, live_server.url)
     environment = os.environ | {"PYTHON": sys.executable, "TMPDIR": str(files), "DISTVIZ_TOKEN": token}
     with tasks_at_once():
@@ -236,7 +245,7 @@ def module(monkeypatch, folder: str, stem: str, source: str) -> ModuleType:
 
 def test_example_strategy_accounts_for_capacity(monkeypatch):
     monkeypatch.setattr(balancing, "_strategies", {})
-    example, = blocks(page("guides/add-a-strategy.md"), "python")
+    (example,) = blocks(page("guides/add-a-strategy.md"), "python")
     made = module(monkeypatch, balancing.__name__, "shortest_expected_delay", example)
     in_flight, weight = np.array([2, 3, 9]), np.array([1.0, 2.0, 4.0])
     assert made.pick(0, 0, 0, np.arange(3), 3, in_flight, weight, None, None, None, None, None, 0) == 1
@@ -245,7 +254,7 @@ def test_example_strategy_accounts_for_capacity(monkeypatch):
 
 def test_example_protocol_violates_invariant_only_with_planted_bug(monkeypatch):
     monkeypatch.setattr(engine_systems, "_systems", {})
-    example, = blocks(page("guides/add-a-system.md"), "python")
+    (example,) = blocks(page("guides/add-a-system.md"), "python")
     module(monkeypatch, "simulator.systems", "token_ring", example)
     ring = {"format": "distviz-scenario/1", "system": "token_ring", "duration_s": 3}
     sound, faulty = (simulate(parse(ring | {"config": {"faulty": faulty}})) for faulty in ("none", "makes_a_new_token"))
@@ -278,8 +287,17 @@ def test_every_route_and_budget_is_in_the_manual():
     assert [path for path in openapi()["paths"] if f"`{path}`" not in text] == []
     rows = page("reference/limits.md").partition("| Visitor |")[2].splitlines()[2:11]
     for role, budget in BUDGETS.items():
-        numbers = [budget.events, budget.simulated_s // 86_400, budget.trace_bytes // MB, budget.concurrent_runs, budget.hunt_seeds,
-                   budget.hunt_events, budget.experiment_replications, budget.experiment_requests, budget.concurrent_hunts]
+        numbers = [
+            budget.events,
+            budget.simulated_s // 86_400,
+            budget.trace_bytes // MB,
+            budget.concurrent_runs,
+            budget.hunt_seeds,
+            budget.hunt_events,
+            budget.experiment_replications,
+            budget.experiment_requests,
+            budget.concurrent_hunts,
+        ]
         column = [row.split("|")[2 + list(BUDGETS).index(role)].strip() for row in rows]
         assert column == [f"{number:,}" for number in numbers], role
 
@@ -316,9 +334,23 @@ def test_the_document_formats_are_in_the_manual():
         assert set(first_column(section(text, heading))) == tags | {tag}
 
 
-OFFERED_SINCE = ("simulator.engine.log", "Log", "simulator.engine.cost", "Cost", "simulator.engine.measure", "Measure",
-                 "simulator.engine.system", "LogFields", "simulator.engine.world", "World", "node_as", "NetworkOptions",
-                 "simulator.parts.balancing.distinct", "simulator.parts.balancing.hashing", "simulator.parts.balancing.strategies")
+OFFERED_SINCE = (
+    "simulator.engine.log",
+    "Log",
+    "simulator.engine.cost",
+    "Cost",
+    "simulator.engine.measure",
+    "Measure",
+    "simulator.engine.system",
+    "LogFields",
+    "simulator.engine.world",
+    "World",
+    "node_as",
+    "NetworkOptions",
+    "simulator.parts.balancing.distinct",
+    "simulator.parts.balancing.hashing",
+    "simulator.parts.balancing.strategies",
+)
 
 
 def test_models_formats_and_names_are_in_the_manual():
@@ -330,6 +362,11 @@ def test_models_formats_and_names_are_in_the_manual():
     rows = re.findall(r"^\| ((?:`[\w.]+`,? ?)+) \| (.*) \|$", text.partition("## Names to import")[2], re.MULTILINE)
     listed = {name for modules, names in rows for name in (*re.findall(r"`([\w.]+)`", modules), *re.findall(r"`(\w+)`", names))}
     assert listed == {*OFFERED, *(name for names in OFFERED.values() for name in names.split()), *OFFERED_SINCE}
-    offers = [(module, name) for modules, names in rows for module in re.findall(r"`([\w.]+)`", modules)
-              for name in re.findall(r"`(\w+)`", names) if name in OFFERED_SINCE]
+    offers = [
+        (module, name)
+        for modules, names in rows
+        for module in re.findall(r"`([\w.]+)`", modules)
+        for name in re.findall(r"`(\w+)`", names)
+        if name in OFFERED_SINCE
+    ]
     assert [(module, name) for module, name in offers if not hasattr(import_module(module), name)] == []

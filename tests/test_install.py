@@ -9,10 +9,16 @@ from distviz.install import like_pip
 
 
 def test_pip_settings_apply_to_uv():
-    lines = ["global.index-url='https://packages.example/simple'", "global.extra-index-url='https://a.example\\nhttps://b.example'",
-             ":env:.cert='/etc/ca.pem'", "install.timeout='60'"]
-    assert like_pip(lines) == (["--default-index", "https://packages.example/simple", "--index", "https://a.example", "--index",
-                                "https://b.example"], {"SSL_CERT_FILE": "/etc/ca.pem"})
+    lines = [
+        "global.index-url='https://packages.example/simple'",
+        "global.extra-index-url='https://a.example\\nhttps://b.example'",
+        ":env:.cert='/etc/ca.pem'",
+        "install.timeout='60'",
+    ]
+    assert like_pip(lines) == (
+        ["--default-index", "https://packages.example/simple", "--index", "https://a.example", "--index", "https://b.example"],
+        {"SSL_CERT_FILE": "/etc/ca.pem"},
+    )
 
 
 def test_setting_unsupported_by_uv_falls_back_to_pip():

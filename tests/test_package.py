@@ -38,7 +38,9 @@ def test_wheel_has_all_runtime_files_and_declares_dependencies(wheel):
     optional = [requirement for requirement in required if "extra" in str(requirement.marker)]
     assert set(required) - set(optional) == set(declared(RUNTIME))
     assert {(requirement.name, str(requirement.marker)) for requirement in optional} == {
-        ("pandas", 'extra == "pandas"'), ("polars", 'extra == "polars"')}
+        ("pandas", 'extra == "pandas"'),
+        ("polars", 'extra == "polars"'),
+    }
     assert "distviz = distviz.__main__:main" in about["entry_points.txt"]
 
 

@@ -11,10 +11,16 @@ from distviz.install import UV
 from tests.tools.lock import DEPLOYMENT, RUNTIME, TESTS, declared, pins
 
 TARGETS = [
-    {"sys_platform": system.lower(), "platform_system": system, "platform_machine": machine, "python_version": python.rpartition(".")[0],
-     "python_full_version": python}
+    {
+        "sys_platform": system.lower(),
+        "platform_system": system,
+        "platform_machine": machine,
+        "python_version": python.rpartition(".")[0],
+        "python_full_version": python,
+    }
     for system, machine in (("Linux", "x86_64"), ("Linux", "aarch64"), ("Darwin", "arm64"), ("Darwin", "x86_64"))
-    for python in ("3.11.0", "3.14.0")]
+    for python in ("3.11.0", "3.14.0")
+]
 
 
 def applies(requirement: Requirement, target: dict[str, str], extras=()) -> bool:

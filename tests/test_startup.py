@@ -26,8 +26,9 @@ runpy.run_path(sys.argv[0], run_name="__main__")
 def python(program: str, *arguments: str, **variables: str) -> str:
     """The output of a new process that has none of the variables that Django's setup leaves behind."""
     inherited = {name: value for name, value in os.environ.items() if name not in ("DJANGO_SETTINGS_MODULE", "OPENBLAS_NUM_THREADS", "TZ")}
-    done = subprocess.run([sys.executable, "-c", program, *arguments], cwd=ROOT, env=inherited | variables, capture_output=True, text=True,
-                          check=False)
+    done = subprocess.run(
+        [sys.executable, "-c", program, *arguments], cwd=ROOT, env=inherited | variables, capture_output=True, text=True, check=False
+    )
     assert done.returncode == 0, done.stderr
     return done.stdout
 
@@ -55,19 +56,27 @@ assert not hasattr(distviz, "nothing") and not {"django", "celery", "pydantic", 
 """)
 
 
-@pytest.mark.parametrize("setup", ["from distviz import celery_app", "from celery.app.utils import find_app; find_app('distviz')",
-                                   "os.environ['DJANGO_SETTINGS_MODULE'] = 'distviz.settings'; django.setup()"])
+@pytest.mark.parametrize(
+    "setup",
+    [
+        "from distviz import celery_app",
+        "from celery.app.utils import find_app; find_app('distviz')",
+        "os.environ['DJANGO_SETTINGS_MODULE'] = 'distviz.settings'; django.setup()",
+    ],
+)
 def test_tasks_find_the_broker(setup, tmp_path):
     program = f"import os, celery, django; {setup}; print(celery.current_app.main, celery.current_app.conf.broker_url)"
     output = python(program, REDIS_URL="redis://127.0.0.1:1/7", DISTVIZ_OPEN="1", DISTVIZ_VAR=str(tmp_path))
     assert output.split() == ["distviz", "redis://127.0.0.1:1/7"]
 
 
-@pytest.mark.parametrize(("script", "key", "system"), [("distviz/__main__.py", "paxos-duel", "paxos"),
-                                                       ("manage.py", "raft-first-election", "raft")])
+@pytest.mark.parametrize(
+    ("script", "key", "system"), [("distviz/__main__.py", "paxos-duel", "paxos"), ("manage.py", "raft-first-election", "raft")]
+)
 def test_a_protocol_loads_only_its_system(script, key, system, tmp_path):
-    output, modules = command("simulate", key, "--seed", 1, script=script, DJANGO_SETTINGS_MODULE="distviz.settings",
-                              DISTVIZ_VAR=str(tmp_path / "var"))
+    output, modules = command(
+        "simulate", key, "--seed", 1, script=script, DJANGO_SETTINGS_MODULE="distviz.settings", DISTVIZ_VAR=str(tmp_path / "var")
+    )
     assert f"digest: {digests.frozen()['digests'][key]['1']}" in output
     assert systems_in(modules) == {system} and not (tmp_path / "var").exists()
     assert not modules & {*SERVER_ONLY, "numpy", "numba", "rich", "simulator.importers"}
@@ -130,7 +139,8 @@ def test_a_folder_works_with_systems_that_load_during_or_after_it(tmp_path):
     (tmp_path / "shortest_expected_delay.py").write_text(example("shortest_expected_delay.py"))
     (tmp_path / "token_ring.py").write_text(f"import simulator.systems.paxos\n{example('token_ring.py')}")
     (tmp_path / "raft.py").write_text(example("token_ring.py"))
-    python("""
+    python(
+        """
 import pathlib, sys
 from simulator.engine.system import system_named
 from simulator.runs.custom_systems import folder
@@ -139,7 +149,9 @@ assert [(error.module, "built-in name" in error.message) for error in folder.loa
 assert "simulator.systems.architecture" not in sys.modules and system_named("paxos") and system_named("raft").title == "Raft"
 for key in ("architecture", "load_balancer"):
     assert "shortest_expected_delay" in str(system_named(key).config.model_json_schema()), key
-""", str(tmp_path))
+""",
+        str(tmp_path),
+    )
 
 
 @pytest.mark.parametrize("key", ["calm", "architecture-account-limit"])

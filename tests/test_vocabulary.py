@@ -31,9 +31,21 @@ ENGLISH = {
     r"all the same|by turns|so many|for so long": "plain technical English",
     r"network is (whole|cut)|still to be read|most of the time goes": "healthy, partitioned, consumer lag, bottleneck",
 }
-CHINESE = {"宕机": "崩溃", "应答": "响应", "名称节点": "NameNode", "部件": "组件", "不变量": "不变式", "(?<!数据)时延": "延迟",
-           "死掉": "崩溃, 离线", "故障切换": "故障转移", "数据年龄": "数据时延",
-           "干扰器": "随机故障注入", "我的工作": "我的运行", "触发启动的调用": "冷启动", "位于其前": "后端存储"}
+CHINESE = {
+    "宕机": "崩溃",
+    "应答": "响应",
+    "名称节点": "NameNode",
+    "部件": "组件",
+    "不变量": "不变式",
+    "(?<!数据)时延": "延迟",
+    "死掉": "崩溃, 离线",
+    "故障切换": "故障转移",
+    "数据年龄": "数据时延",
+    "干扰器": "随机故障注入",
+    "我的工作": "我的运行",
+    "触发启动的调用": "冷启动",
+    "位于其前": "后端存储",
+}
 MAY_PROMISE = re.compile(r"paxos|acceptor|ballot|quorum|epoch|JournalNode|two_phase_commit/story|field_labels", re.IGNORECASE)
 NOT_PROSE = re.compile(r"```.*?```|`[^`]*`|\]\([^)]*\)|\{[^{}]*\}|%\(\w+\)s|(manage\.py|distviz) judge|/judge/|<!--.*?-->", re.DOTALL)
 DIALECT = re.compile(r"(?<![\w-])(?:" + "|".join(ENGLISH) + r")(?![\w-])|" + "|".join(CHINESE), re.IGNORECASE)
@@ -56,8 +68,10 @@ def bilingual(value: object) -> Iterator[str]:
 def interface() -> Iterator[tuple[str, str]]:
     for name in ("django", "djangojs"):
         for entry in polib.pofile(str(messages.CATALOGUES / f"{name}.po")):
-            yield " ".join(file for file, _line in entry.occurrences), \
-                " ".join([entry.msgid, entry.msgid_plural, entry.msgstr, *entry.msgstr_plural.values()])
+            yield (
+                " ".join(file for file, _line in entry.occurrences),
+                " ".join([entry.msgid, entry.msgid_plural, entry.msgstr, *entry.msgstr_plural.values()]),
+            )
 
 
 def documents() -> Iterator[tuple[str, str]]:

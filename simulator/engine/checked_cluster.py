@@ -20,8 +20,10 @@ from simulator.engine.words import N_
 from simulator.engine.world import Role
 
 IN_PLACE = N_("{name} was mutated in place: assign a new value to the field instead.")
-SHARED = N_("The class attribute {name} was modified, but it is shared by all nodes and runs. Initialise it as an instance field in "
-            "begin() instead.")
+SHARED = N_(
+    "The class attribute {name} was modified, but it is shared by all nodes and runs. Initialise it as an instance field in "
+    "begin() instead."
+)
 NO_FIELD = N_("{name} is persisted but is not a field: initialise it in begin().")
 DURABLE = N_("{name} must be a tuple of field names; a single name needs a trailing comma.")
 DIFFERENT = object()
@@ -171,7 +173,7 @@ def _snapshot(value: object, before: Snapshot | None) -> Snapshot:
     if value is before.value:
         return before
     if isinstance(value, Log) and isinstance(before.value, Log) and value.grew_from(before.value):
-        return Snapshot(value, value[len(before.value):], before)
+        return Snapshot(value, value[len(before.value) :], before)
     if value.__class__ is tuple and not before.mutable:
         return Snapshot(value, edit(before.value, value)[1])
     return Snapshot(value, value)
@@ -184,8 +186,12 @@ class _ClassAttributes:
         self._bases = [base for base in role.__mro__ if base is not object and not base.__module__.startswith(__package__)]
         self._live = [vars(base) for base in self._bases]
         self._first = [dict(attributes) for attributes in self._live]
-        snapshots = {f"{base.__name__}.{name}": Snapshot(value, value) for base in self._bases
-                     for name, value in vars(base).items() if not _is_pythons(name)}
+        snapshots = {
+            f"{base.__name__}.{name}": Snapshot(value, value)
+            for base in self._bases
+            for name, value in vars(base).items()
+            if not _is_pythons(name)
+        }
         self._mutable = {name: snapshot for name, snapshot in snapshots.items() if snapshot.mutable}
 
     def check(self) -> None:

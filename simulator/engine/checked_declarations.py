@@ -18,8 +18,9 @@ from simulator.engine.words import N_
 EVENTS = ("operations", "health")
 """Events that a property may watch besides fields."""
 NOT_WATCHED = N_("{property} would never be checked: it watches {name}, which is not a field of any node.")
-TAKEN_HANDLER = N_("The message name {name} clashes with {handler}, a callback that the engine calls without a message. Rename the "
-                   "message.")
+TAKEN_HANDLER = N_(
+    "The message name {name} clashes with {handler}, a callback that the engine calls without a message. Rename the message."
+)
 SETTINGS = ("handling_ns", "skew_ns", "drift_ppm")
 """Engine attributes that a released system could assign with the intended effect. `check_nodes=False` still allows that."""
 

@@ -88,7 +88,7 @@ class CheckedNode(Node):
 
 def install_checks(role: type[Node]) -> None:
     """Make `role` a CheckedNode. NodeError if it declares a reserved name as a class attribute, a method or a durable field."""
-    hidden_state = any("state" in vars(base) for base in role.__mro__[role.__mro__.index(Node) + 1:])  # in a mixin listed after Node
+    hidden_state = any("state" in vars(base) for base in role.__mro__[role.__mro__.index(Node) + 1 :])  # in a mixin listed after Node
     for name in (*RESERVED, "state") if hidden_state else RESERVED:
         declared = any(name in vars(base) for base in role.__mro__ if base not in (Node, CheckedNode))
         if declared or (isinstance(role.durable, (tuple, list, set, frozenset)) and name in role.durable):

@@ -35,6 +35,7 @@ def place_of(error: BaseException) -> str:
 
 def located(run: Callable[P, Result]) -> Callable[P, Result]:
     """Decorator: an exception that a handler raises inside the function gets a note that names the handler."""
+
     @wraps(run)
     def noting(*arguments: P.args, **more: P.kwargs) -> Result:
         try:
@@ -44,6 +45,7 @@ def located(run: Callable[P, Result]) -> Callable[P, Result]:
         except Exception as error:
             note_handler(error)
             raise
+
     return noting
 
 

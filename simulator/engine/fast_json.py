@@ -30,8 +30,9 @@ def fast_lines(rows: list[Change] | list[dict[str, object]]) -> bytes:
         text = orjson.dumps(rows, _exact_tuple, OPTIONS)
     except TypeError:
         try:
-            text = _encoded([_with_string_keys(row, row[4]) if type(row) is tuple and type(row[4]) is dict and row[4] else row
-                             for row in rows])
+            text = _encoded(
+                [_with_string_keys(row, row[4]) if type(row) is tuple and type(row[4]) is dict and row[4] else row for row in rows]
+            )
         except TypeError:  # an inner dict has a key that is not a string, or an integer has more than 64 bits
             return lines(rows)
     return lines(rows) if _may_differ(text) else text[1:-1] + b","

@@ -104,15 +104,15 @@ EDITORS: dict[type, Callable[..., Edit]] = {dict: _entries, tuple: _tuple, Log: 
 
 def _items(before: tuple[object, ...], after: tuple[object, ...]) -> Edit:
     """At most two splices: a dropped prefix, and one replaced range."""
-    if after[:len(before)] == before:  # the usual case: it has grown
-        grown = after[len(before):]
+    if after[: len(before)] == before:  # the usual case: it has grown
+        grown = after[len(before) :]
         return (WHOLE, after) if 2 * len(grown) > len(after) else (ITEMS, ((len(before), 0, grown),) if grown else ())
     start = before.index(after[0]) if before[0] is not after[0] and after[0] in before else 0
     kept = before[start:] if start else before
     same = _common_prefix(kept, after)
     end = (len(kept) if len(kept) < len(after) else len(after)) - same
-    tail = _common_prefix(kept[:-end - 1:-1], after[:-end - 1:-1]) if end else 0
-    came = after[same:len(after) - tail]
+    tail = _common_prefix(kept[: -end - 1 : -1], after[: -end - 1 : -1]) if end else 0
+    came = after[same : len(after) - tail]
     if 2 * len(came) > len(after):
         return WHOLE, after
     edits = ((0, start, ()),) if start else ()
@@ -154,7 +154,7 @@ def edited(before: Any, how: Any) -> Any:
         return {key: value for key, value in before.items() if key not in how["gone"]} | how["came"] | grew
     after = list(before)
     for place, count, came in how:
-        after[place:place + count] = came
+        after[place : place + count] = came
     return after
 
 

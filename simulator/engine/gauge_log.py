@@ -33,7 +33,8 @@ class GaugeLog:
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
         self._gauges: list[tuple[Gauge, float]] = [
-            (gauge, UNITS_PER_SECOND.get(unit, 0.0)) for _title, unit, gauge in cluster.facts.gauges.values()]
+            (gauge, UNITS_PER_SECOND.get(unit, 0.0)) for _title, unit, gauge in cluster.facts.gauges.values()
+        ]
         self._ages = [index for index, (_gauge, units_per_second) in enumerate(self._gauges) if units_per_second]
         self._values: list[float] = []  # those of the latest reading in this window
         self._rows: list[tuple[int, int, float, float]] = []
@@ -102,10 +103,14 @@ class GaugeLog:
         """
         if not self._open:
             return {}, {}
-        columns = {name: array(kind, [row[place] for row in self._rows])
-                   for place, (name, kind) in enumerate((("at_ns", "d"), ("gauge", "H"), ("value", "d"), ("per_s", "d")))}
-        meta: dict[str, object] = {"names": list(self._cluster.facts.gauges),
-                                   "exact_until_ns": None if self._exact_until_ns == NEVER else self._exact_until_ns}
+        columns = {
+            name: array(kind, [row[place] for row in self._rows])
+            for place, (name, kind) in enumerate((("at_ns", "d"), ("gauge", "H"), ("value", "d"), ("per_s", "d")))
+        }
+        meta: dict[str, object] = {
+            "names": list(self._cluster.facts.gauges),
+            "exact_until_ns": None if self._exact_until_ns == NEVER else self._exact_until_ns,
+        }
         self.close()
         self.open()
         return {"gauges": columns}, {"gauges": meta}

@@ -63,8 +63,9 @@ class Aim(NamedTuple):
     peers: list[str]
 
 
-def nemesis_for(options: Options, seed: int, duration_ns: int, kinds: Collection[str], points: Sequence[str] = (),
-                cluster: Cluster | None = None) -> Nemesis:
+def nemesis_for(
+    options: Options, seed: int, duration_ns: int, kinds: Collection[str], points: Sequence[str] = (), cluster: Cluster | None = None
+) -> Nemesis:
     """The nemesis that `options` ask for; see Nemesis. cluster: the one to observe, if the system is made of nodes with handlers."""
     uniform = Nemesis(options, seed, duration_ns, kinds, points)
     if options.strategy != "guided" or not uniform.enabled:
@@ -76,8 +77,16 @@ def nemesis_for(options: Options, seed: int, duration_ns: int, kinds: Collection
 class GuidedNemesis(Nemesis):
     """Faults fall due as a Poisson process, but may wait for a state change or be brought forward by one."""
 
-    def __init__(self, options: Options, seed: int, duration_ns: int, kinds: Collection[str], points: Sequence[str], mix: Mix,
-                 cluster: Cluster | None) -> None:
+    def __init__(
+        self,
+        options: Options,
+        seed: int,
+        duration_ns: int,
+        kinds: Collection[str],
+        points: Sequence[str],
+        mix: Mix,
+        cluster: Cluster | None,
+    ) -> None:
         super().__init__(options, seed, duration_ns, kinds, points)
         self._mix, self._random = mix, dice(seed, "nemesis/guided").random
         self._varies_rate, self._varies_duration = "rate" in options.vary, "duration" in options.vary
@@ -332,8 +341,9 @@ class GuidedNemesis(Nemesis):
     def _has(self, fault: Fault, target: str) -> bool:
         return any(wound.target == target and wound.does == fault.does for wound in self._wounds)
 
-    def _start(self, cluster: Cluster, wound: Wound, params: dict[str, float] | dict[str, str], links: list[tuple[str, str]],
-               end_ns: int) -> None:
+    def _start(
+        self, cluster: Cluster, wound: Wound, params: dict[str, float] | dict[str, str], links: list[tuple[str, str]], end_ns: int
+    ) -> None:
         wound.links = tuple(link for link in links if link not in cluster.cut)
         self._wounds.append(wound)
         self._later(end_ns, wound)

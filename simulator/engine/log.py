@@ -38,7 +38,7 @@ class Log(Generic[Entry]):
         """Whether `other` is a prefix of this log."""
         if self.items is other.items and self.start == other.start:
             return self.size >= other.size
-        return self[:other.size] == other[:]
+        return self[: other.size] == other[:]
 
     def grew_from(self, other: object) -> bool:
         """Whether `other` is known to be a prefix of this log without comparing entries."""
@@ -57,13 +57,13 @@ class Log(Generic[Entry]):
             return self.items[self.start + place]
         if isinstance(place, slice):
             first, end, step = place.indices(self.size)
-            return tuple(self.items[self.start + first:self.start + (end if end > first else first):step])
+            return tuple(self.items[self.start + first : self.start + (end if end > first else first) : step])
         if not -self.size <= place < self.size:
             raise IndexError(place)
         return self.items[self.start + (place if place >= 0 else self.size + place)]
 
     def __iter__(self) -> Iterator[Entry]:
-        return iter(self.items[self.start:self.start + self.size])
+        return iter(self.items[self.start : self.start + self.size])
 
     def __reversed__(self) -> Iterator[Entry]:
         return (self.items[place] for place in range(self.start + self.size - 1, self.start - 1, -1))
@@ -73,9 +73,9 @@ class Log(Generic[Entry]):
             if self.size != other.size or (self.items is other.items and self.start == other.start):
                 return self.size == other.size
             mine, theirs = self.items, other.items
-            if self.size and mine[self.start:self.start + 1] != theirs[other.start:other.start + 1]:  # a window that has moved on
+            if self.size and mine[self.start : self.start + 1] != theirs[other.start : other.start + 1]:  # a window that has moved on
                 return False
-            return mine[self.start:self.start + self.size] == theirs[other.start:other.start + other.size]
+            return mine[self.start : self.start + self.size] == theirs[other.start : other.start + other.size]
         return self[:] == other if isinstance(other, tuple) else NotImplemented
 
     def __repr__(self) -> str:

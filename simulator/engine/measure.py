@@ -45,8 +45,16 @@ def compared(measures: tuple[Measure, ...], before: object, after: object) -> li
     for key, (measure, _value) in (old | new).items():
         values = [side[key][1] if key in side else None for side in (old, new)]
         if values != [None, None]:
-            rows.append({"key": key, "title": measure.title, "unit": measure.unit, "better": measure.better, "before": values[0],
-                         "after": values[1]})
+            rows.append(
+                {
+                    "key": key,
+                    "title": measure.title,
+                    "unit": measure.unit,
+                    "better": measure.better,
+                    "before": values[0],
+                    "after": values[1],
+                }
+            )
     return rows
 
 

@@ -66,7 +66,7 @@ class Observer:
         """
         cluster = self._cluster
         if len(cluster.operations) > self._operations:
-            ids = dict.fromkeys(operation.client for operation in cluster.operations[self._operations:])
+            ids = dict.fromkeys(operation.client for operation in cluster.operations[self._operations :])
             callers = [cluster.nodes[id] for id in ids]
             self._client_roles.update(node.role for node in callers if len(cluster.playing[node.role]) > 1)
             self._operations = len(cluster.operations)

@@ -51,8 +51,9 @@ DEFAULT_LINES: dict[str, str] = {
 """Default lines for the events that all systems have."""
 
 
-def narrate(event: Event, target: str, changes: list[tuple[str, object, object]], lines: Mapping[str, tuple[Line, ...]],
-           times: tuple[str, ...]) -> tuple[str, dict[str, str]] | None:
+def narrate(
+    event: Event, target: str, changes: list[tuple[str, object, object]], lines: Mapping[str, tuple[Line, ...]], times: tuple[str, ...]
+) -> tuple[str, dict[str, str]] | None:
     """(template, values), or None if the system has no line for the event.
 
     changes: (field, value before, value after). lines: the system's lines. times: its fields that hold times.
@@ -103,4 +104,4 @@ def _format(value: object, name: str, times: tuple[str, ...]) -> str:
     if isinstance(value, dict) and list(value) == ["number", "node"]:  # a ballot, in the notation of the node's card
         return f"{value['number']}.{value['node']}"
     text = told(value, name, times)
-    return text if len(text) <= SHOWN else text[:SHOWN - 1] + "…"
+    return text if len(text) <= SHOWN else text[: SHOWN - 1] + "…"

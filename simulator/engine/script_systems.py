@@ -54,8 +54,10 @@ def key_for(cast: Callable[..., object], key: str | None, title: object) -> str:
         name = str(title) if cast.__name__ in GENERIC_NAMES else re.sub(r"(?<=[a-z])(?=[A-Z])", "_", cast.__name__)
         key = re.sub(r"[^a-z0-9]+", "_", name.lower()).strip("_")
     if not isinstance(key, str) or not KEY.fullmatch(key):
-        raise ValueError(f"{key!r} is not a valid key for a system: pass key= to @actors, with up to 40 lower-case letters, digits and _, "
-                         "starting with a letter.")
+        raise ValueError(
+            f"{key!r} is not a valid key for a system: pass key= to @actors, with up to 40 lower-case letters, digits and _, "
+            "starting with a letter."
+        )
     return key
 
 
@@ -91,5 +93,8 @@ def _is_installed(cast: Callable[..., object]) -> bool:
 def _is_script(cast: Callable[..., object]) -> bool:
     """Whether the module's name would not identify the system."""
     module = cast.__module__
-    return (module in ("__main__", "__mp_main__", "builtins") or module not in sys.modules
-            or bool(TEST_MODULE.fullmatch(module.rpartition(".")[2])))
+    return (
+        module in ("__main__", "__mp_main__", "builtins")
+        or module not in sys.modules
+        or bool(TEST_MODULE.fullmatch(module.rpartition(".")[2]))
+    )

@@ -25,8 +25,14 @@ def mark(cluster: Cluster) -> Mark:
     """Take a Mark now."""
     cluster.settle()
     telling = cluster.telling
-    return Mark(cluster.now_ns, len(telling.latencies_ns), dict(telling.outcomes), cluster.sent, frozenset(telling.breaches),
-                {key: value for key, (_title, value, _unit) in _metrics(cluster).items()})
+    return Mark(
+        cluster.now_ns,
+        len(telling.latencies_ns),
+        dict(telling.outcomes),
+        cluster.sent,
+        frozenset(telling.breaches),
+        {key: value for key, (_title, value, _unit) in _metrics(cluster).items()},
+    )
 
 
 def since(cluster: Cluster, before: Mark) -> dict[str, object]:
@@ -36,12 +42,20 @@ def since(cluster: Cluster, before: Mark) -> dict[str, object]:
     named = [(measure, measure.at.removeprefix(OF_SYSTEM)) for measure in cluster.facts.measures if measure.at.startswith(OF_SYSTEM)]
     return {
         "breaches": [row for key, row in telling.breaches.items() if key not in before.breaches],
-        "latency_ms": latency_ms(telling.latencies_ns[before.succeeded:]),
+        "latency_ms": latency_ms(telling.latencies_ns[before.succeeded :]),
         "operations": {name: count - before.outcomes[name] for name, count in telling.outcomes.items()} | {"open": len(telling.open)},
-        "messages": {"sent": cluster.sent - before.sent}, "silence_s": _silence_s(cluster, before.at_ns),
-        "metrics": [{"key": key, "title": metrics[key][0], "unit": metrics[key][2],
-                     "value": _increase(before.metrics.get(key), metrics[key][1]) if measure.grows else metrics[key][1]}
-                    for measure, key in named if key in metrics],
+        "messages": {"sent": cluster.sent - before.sent},
+        "silence_s": _silence_s(cluster, before.at_ns),
+        "metrics": [
+            {
+                "key": key,
+                "title": metrics[key][0],
+                "unit": metrics[key][2],
+                "value": _increase(before.metrics.get(key), metrics[key][1]) if measure.grows else metrics[key][1],
+            }
+            for measure, key in named
+            if key in metrics
+        ],
     }
 
 

@@ -76,4 +76,5 @@ def draw_mix(seed: int, faults: Sequence[str]) -> Mix:
         follow_chance=one_of((0, 0.5, 0.5)),
         outlast_chance=one_of((0, 0.7)),
         sequel_chance=one_of((0, 0.7)),
-        clients=one_of(CLIENTS))
+        clients=one_of(CLIENTS),
+    )

@@ -12,8 +12,15 @@ from simulator.scenarios.mistake import Mistake
 Kind = Literal["traces", "compose", "kubernetes"]
 
 _HEAD_LENGTH = 65536
-_SPANS = ({"resourceSpans"}, {"instrumentationLibrarySpans"}, {"startTimeUnixNano"}, {"traceID", "operationName", "startTime"},
-          {"traceId", "operationName", "startTime"}, {"traceId", "localEndpoint"}, {"traceId", "binaryAnnotations"})
+_SPANS = (
+    {"resourceSpans"},
+    {"instrumentationLibrarySpans"},
+    {"startTimeUnixNano"},
+    {"traceID", "operationName", "startTime"},
+    {"traceId", "operationName", "startTime"},
+    {"traceId", "localEndpoint"},
+    {"traceId", "binaryAnnotations"},
+)
 """Key combinations that occur in OpenTelemetry, Jaeger and Zipkin spans, but not in a log that merely has trace IDs."""
 
 _SERVICES = re.compile(r"^services[ \t]*:[ \t]*(?:\{.*|#.*)?$", re.M)

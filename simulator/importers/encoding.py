@@ -15,8 +15,13 @@ from contextlib import suppress
 CODE_PAGES = {"cp1252": "Windows-1252", "gb18030": "GBK", "mac_roman": "Mac OS Roman", "cp850": "DOS 850"}
 """Display names of the legacy encodings by codec name, in order of preference."""
 
-_BYTE_ORDER_MARKS = {codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32", codecs.BOM_UTF8: "utf-8-sig",
-                     codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
+_BYTE_ORDER_MARKS = {
+    codecs.BOM_UTF32_LE: "utf-32",
+    codecs.BOM_UTF32_BE: "utf-32",
+    codecs.BOM_UTF8: "utf-8-sig",
+    codecs.BOM_UTF16_LE: "utf-16",
+    codecs.BOM_UTF16_BE: "utf-16",
+}
 _UTF16_SAMPLES = ((200, 1 / 4), (4096, 1 / 16))
 """(bytes sampled, the excess of zero bytes at even or odd positions that indicates UTF-16, as a fraction of the sample)."""
 _BYTES_SAMPLED = 65_536
@@ -35,7 +40,7 @@ def unicode_encoding(head: bytes) -> str:
             return encoding
     for size, threshold in _UTF16_SAMPLES:
         length = len(head[:size].rstrip(b"\0"))  # without padding
-        sample = head[:length + length % 2]
+        sample = head[: length + length % 2]
         even, odd = sample[0::2].count(0), sample[1::2].count(0)
         if abs(even - odd) > max(1, threshold * len(sample)):
             return "utf-16-le" if odd > even else "utf-16-be"

@@ -11,6 +11,7 @@ T = TypeVar("T")
 
 def former_arguments(**current_by_former: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
     """Decorate a function so that it also accepts the former names of its keyword arguments."""
+
     def decorate(function: Callable[..., T]) -> Callable[P, T]:
         @wraps(function)
         def translated(*args: object, **kwargs: object) -> T:
@@ -24,6 +25,7 @@ def former_arguments(**current_by_former: str) -> Callable[[Callable[P, T]], Cal
 
 def former_fields(**current_by_former: str) -> Callable[[type[T]], type[T]]:
     """Decorate a dataclass so that its fields can also be read and passed under their former names."""
+
     def decorate(cls: type[T]) -> type[T]:
         members = {former: property(attrgetter(current)) for former, current in current_by_former.items()}
         for name, member in {**members, "__init__": former_arguments(**current_by_former)(cls.__init__)}.items():

@@ -19,8 +19,9 @@ _ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|txt|ya?ml|gz|zip|tar|tgz))+$",
 MIN_RATE_PER_S, MAX_RATE_PER_S = 0.001, 10_000_000
 
 
-def scenario_of_file(file: BinaryIO, filename: str, *, cores: Cores = None, sampling_rate: SamplingRate = None,
-                     rate_per_s: float | None = None) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+def scenario_of_file(
+    file: BinaryIO, filename: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, rate_per_s: float | None = None
+) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     """The scenario document for traces, a Compose file or manifests, and caveats for the user. Raises Mistake for an invalid file.
 
     `sampling_rate` applies only to traces, and `rate_per_s`, the load, only to the other kinds.
@@ -45,8 +46,9 @@ def _of_traces(file: BinaryIO, name: str, cores: Cores, sampling_rate: SamplingR
     return calibrated_scenario(graph, name, cores=cores, sampling_rate=sampling_rate), (*traces.remarks, *graph.remarks)
 
 
-def _of_deployment(file: BinaryIO, kind: Kind, name: str, cores: Cores,
-                   rate_per_s: float | None) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+def _of_deployment(
+    file: BinaryIO, kind: Kind, name: str, cores: Cores, rate_per_s: float | None
+) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     if rate_per_s is not None and not MIN_RATE_PER_S <= rate_per_s <= MAX_RATE_PER_S:
         raise Mistake("rate", N_("The load must be from 0.001 to 10,000,000 requests per second."))
     composition = read_deployment(file, kind, name)

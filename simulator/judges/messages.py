@@ -8,12 +8,15 @@ from simulator.judges import service
 from simulator.judges.objective import SloResult, unless
 from simulator.judges.service import LoadVerdict, percent_ceil, percent_floor
 
-SERVED = N_("Load sustained: {share} % of {count} finished requests succeeded, {processed} of {messages} queued messages were "
-            "processed, and all queues are stable.")
+SERVED = N_(
+    "Load sustained: {share} % of {count} finished requests succeeded, {processed} of {messages} queued messages were "
+    "processed, and all queues are stable."
+)
 DEAD = N_("Load not sustained: {failed} of {messages} messages in {queue} ({share} %) were dead-lettered or lost; the limit is {most} %.")
 BACKLOG = N_("Load not sustained: {pending} of {messages} messages in {queue} have not been processed, and the backlog keeps growing.")
-OVERDUE = N_("Load not sustained: {missed} of {messages} messages in {queue} ({share} %) are overdue, dead-lettered or lost; the limit "
-             "is {most} %.")
+OVERDUE = N_(
+    "Load not sustained: {missed} of {messages} messages in {queue} ({share} %) are overdue, dead-lettered or lost; the limit is {most} %."
+)
 
 Queues = Mapping[str, Sequence[int]]
 """The fields of Messages by queue name. Each queue is checked separately, or a busy queue would hide one that loses everything."""
@@ -60,8 +63,9 @@ def with_messages(requests: LoadVerdict, queues: Queues, most: float, stable: bo
     if not requests.served or requests.template in (service.NOTHING, service.TOO_SHORT, service.TOO_SHORT_IN_FLIGHT):
         return requests
     processed, accepted = sum(messages.processed for messages in used), sum(messages.accepted for messages in used)
-    return LoadVerdict(True, SERVED,
-                       {"share": percent_floor(1.0), **requests.params, "processed": f"{processed:,}", "messages": f"{accepted:,}"})
+    return LoadVerdict(
+        True, SERVED, {"share": percent_floor(1.0), **requests.params, "processed": f"{processed:,}", "messages": f"{accepted:,}"}
+    )
 
 
 def slo_with_messages(requests: SloResult, queues: Queues, most: float) -> SloResult:

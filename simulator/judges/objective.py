@@ -15,8 +15,9 @@ MET = N_("SLO met: {share} % of requests succeeded within {below} ms; {used} % o
 MET_ANSWERED = N_("SLO met: {failed} % of requests failed; {used} % of the error budget was consumed.")
 LATE = N_("SLO missed: {share} % of requests succeeded within {below} ms; the target is {wanted} %.")
 FAILED = N_("SLO missed: {failed} % of requests failed; the limit is {most} %.")
-LATE_AND_FAILED = N_("SLO missed: {share} % of requests succeeded within {below} ms (target: {wanted} %), and {failed} % failed (limit: "
-                     "{most} %).")
+LATE_AND_FAILED = N_(
+    "SLO missed: {share} % of requests succeeded within {below} ms (target: {wanted} %), and {failed} % failed (limit: {most} %)."
+)
 GROWS = N_("SLO missed: a queue keeps growing, so latency will eventually exceed any threshold.")
 NOTHING = N_("No request has finished, so the SLO cannot be evaluated.")
 
@@ -24,11 +25,13 @@ NOTHING = N_("No request has finished, so the SLO cannot be evaluated.")
 class Objective(Option, title=N_("SLO")):
     """A service level objective for latency and error rate."""
 
-    percentile: float = quantity(0.99, N_("Latency percentile"), gt=0, lt=1, about=N_(
-        "0.99 (p99): 99 % of requests must succeed within the latency threshold."))
+    percentile: float = quantity(
+        0.99, N_("Latency percentile"), gt=0, lt=1, about=N_("0.99 (p99): 99 % of requests must succeed within the latency threshold.")
+    )
     below_ms: float | None = quantity(None, N_("Latency threshold"), "ms", gt=0, le=86_400_000, about=N_("Empty: no limit."))
-    failure_share: float = quantity(MAX_ERROR_RATE, N_("Maximum error rate"), ge=0, lt=1,
-                                    about=N_("0.001: one request in a thousand may fail."))
+    failure_share: float = quantity(
+        MAX_ERROR_RATE, N_("Maximum error rate"), ge=0, lt=1, about=N_("0.001: one request in a thousand may fail.")
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,8 +86,9 @@ def judge(objective: Objective, stable: bool, counts: RequestCounts) -> SloResul
     return SloResult(True, late, failures, MET, timely | {"used": used})
 
 
-def evaluate_as_json(objective: Objective, stable: bool, counts: RequestCounts,
-                     accounts: Sequence[tuple[int, RequestCounts]]) -> dict[str, object]:
+def evaluate_as_json(
+    objective: Objective, stable: bool, counts: RequestCounts, accounts: Sequence[tuple[int, RequestCounts]]
+) -> dict[str, object]:
     """The SLO and its result as JSON. `accounts` holds (at_ns, cumulative request counts) in time order."""
     return report(objective, judge(objective, stable, counts), counts, accounts)
 
@@ -94,18 +98,26 @@ def unless(result: SloResult, failure: LoadVerdict | None) -> SloResult:
     return replace(result, met=False, template=failure.template, params=failure.params) if result.met and failure else result
 
 
-def report(objective: Objective, result: SloResult, counts: RequestCounts, accounts: Sequence[tuple[int, RequestCounts]]) -> dict[str,
-                                                                                                                                  object]:
+def report(
+    objective: Objective, result: SloResult, counts: RequestCounts, accounts: Sequence[tuple[int, RequestCounts]]
+) -> dict[str, object]:
     """The SLO as JSON with a result that is already known. `accounts` holds (at_ns, cumulative request counts) in time order."""
     timed = objective.below_ms is not None
     used = [budgets(objective, so_far, counts.total) for _at_ns, so_far in accounts]
     return objective.model_dump() | {
-        "met": result.met, "sentence": result.sentence, "template": result.template, "values": result.params,
+        "met": result.met,
+        "sentence": result.sentence,
+        "template": result.template,
+        "values": result.params,
         "timely_share": counts.timely / counts.total if counts.total and timed else None,
         "unanswered_share": counts.missed / counts.total if counts.total else None,
-        "late_budget": result.late_budget, "failure_budget": result.failure_budget,
-        "spent": {"t_ns": [at_ns for at_ns, _so_far in accounts], "late": [late for late, _failures in used],
-                  "failures": [failures for _late, failures in used]},
+        "late_budget": result.late_budget,
+        "failure_budget": result.failure_budget,
+        "spent": {
+            "t_ns": [at_ns for at_ns, _so_far in accounts],
+            "late": [late for late, _failures in used],
+            "failures": [failures for _late, failures in used],
+        },
     }
 
 

@@ -14,8 +14,10 @@ from simulator.engine.words import N_
 from simulator.judges.capacity import ROUNDING
 from simulator.judges.stability import Stability
 
-BEYOND = N_("Unstable: the recorded load is {load} % of the servers' capacity. Even with perfect load balancing, the servers would need "
-            "another {left} s after the recording ends to clear the backlog.")
+BEYOND = N_(
+    "Unstable: the recorded load is {load} % of the servers' capacity. Even with perfect load balancing, the servers would need "
+    "another {left} s after the recording ends to clear the backlog."
+)
 
 
 class RecordedLoad(NamedTuple):
@@ -36,7 +38,11 @@ NOTHING = RecordedLoad(0.0, 0.0, False)
 
 
 def recorded_load(
-    arrival_ns: NDArray[np.int64], demand_ns: NDArray[np.int64], capacity: float, until_ns: int | None = None, fastest: float = 1.0,
+    arrival_ns: NDArray[np.int64],
+    demand_ns: NDArray[np.int64],
+    capacity: float,
+    until_ns: int | None = None,
+    fastest: float = 1.0,
 ) -> RecordedLoad:
     """The load of a recording on servers that can do `capacity` seconds of work per second.
 

@@ -22,14 +22,19 @@ the next slowest, so fewer than one healthy run in 2^12 has this many.
 
 SERVED = N_("Load sustained: {share} % of {count} requests succeeded, and all queues are stable.")
 ALL = N_("Load sustained: all {count} requests succeeded, and all queues are stable.")
-TOO_SHORT = N_("Load sustained so far: {share} % of {count} requests succeeded. The run is too short to determine whether the queues "
-               "are stable.")
-IN_FLIGHT = N_("Load sustained: {count} requests succeeded, none failed, and all queues are stable. Still in flight at the end: "
-               "{unfinished}.")
-SERVED_IN_FLIGHT = N_("Load sustained: {share} % of {count} finished requests succeeded, and all queues are stable. Still in flight at "
-                      "the end: {unfinished}.")
-TOO_SHORT_IN_FLIGHT = N_("Load sustained so far: {share} % of {count} finished requests succeeded. Still in flight at the end: "
-                         "{unfinished}. The run is too short to determine whether the queues are stable.")
+TOO_SHORT = N_(
+    "Load sustained so far: {share} % of {count} requests succeeded. The run is too short to determine whether the queues are stable."
+)
+IN_FLIGHT = N_(
+    "Load sustained: {count} requests succeeded, none failed, and all queues are stable. Still in flight at the end: {unfinished}."
+)
+SERVED_IN_FLIGHT = N_(
+    "Load sustained: {share} % of {count} finished requests succeeded, and all queues are stable. Still in flight at the end: {unfinished}."
+)
+TOO_SHORT_IN_FLIGHT = N_(
+    "Load sustained so far: {share} % of {count} finished requests succeeded. Still in flight at the end: "
+    "{unfinished}. The run is too short to determine whether the queues are stable."
+)
 NOTHING = N_("Nothing was measured: no legitimate request was sent after the warm-up.")
 NONE_SUCCEEDED = N_("Load not sustained: no request succeeded. Unsuccessful requests: {count}.")
 FAILED = N_("Load not sustained: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
@@ -78,8 +83,9 @@ def unanswered(ok: int, failed: int, hanging: int) -> int:
     return failed + (hanging if hanging >= MIN_HANGING or not ok else 0)
 
 
-def judge(stable: bool, succeeded: int, failed: int, max_error_rate: float = MAX_ERROR_RATE, too_short: bool = False,
-          unfinished: int = 0) -> LoadVerdict:
+def judge(
+    stable: bool, succeeded: int, failed: int, max_error_rate: float = MAX_ERROR_RATE, too_short: bool = False, unfinished: int = 0
+) -> LoadVerdict:
     """Check whether a load was sustained, given how many of its requests succeeded and failed.
 
     max_error_rate: the limit on the error rate.
@@ -92,14 +98,18 @@ def judge(stable: bool, succeeded: int, failed: int, max_error_rate: float = MAX
     if not succeeded:
         return LoadVerdict(False, NONE_SUCCEEDED, {"count": f"{count:,}"})
     if failed > max_error_rate * count:
-        return LoadVerdict(False, FAILED, {"failed": f"{failed:,}", "count": f"{count:,}", "share": percent_ceil(failed / count),
-                                           "most": f"{100 * max_error_rate:.6g}"})
+        return LoadVerdict(
+            False,
+            FAILED,
+            {"failed": f"{failed:,}", "count": f"{count:,}", "share": percent_ceil(failed / count), "most": f"{100 * max_error_rate:.6g}"},
+        )
     if not stable:
         return LoadVerdict(False, GROWS)
     if unfinished > 0:
         template = TOO_SHORT_IN_FLIGHT if too_short else SERVED_IN_FLIGHT if failed else IN_FLIGHT
-        return LoadVerdict(True, template,
-                           {"share": percent_floor(succeeded / count), "count": f"{count:,}", "unfinished": f"{unfinished:,}"})
+        return LoadVerdict(
+            True, template, {"share": percent_floor(succeeded / count), "count": f"{count:,}", "unfinished": f"{unfinished:,}"}
+        )
     if not failed and not too_short:
         return LoadVerdict(True, ALL, {"count": f"{count:,}"})
     return LoadVerdict(True, TOO_SHORT if too_short else SERVED, {"share": percent_floor(succeeded / count), "count": f"{count:,}"})

@@ -14,8 +14,15 @@ from simulator.maelstrom.workloads.base import Call, MalformedReplyError, Outcom
 
 TIMEOUT = 0
 DEFINITE_ERRORS = (1, 10, 11, 12, 14, 20, 21, 22, 30)
-REPLY_FIELDS = {"echo": "echo", "generate": "id", "read": "value", "send": "offset", "poll": "msgs", "list_committed_offsets": "offsets",
-                "txn": "txn"}
+REPLY_FIELDS = {
+    "echo": "echo",
+    "generate": "id",
+    "read": "value",
+    "send": "offset",
+    "poll": "msgs",
+    "list_committed_offsets": "offsets",
+    "txn": "txn",
+}
 
 WRONG_TYPE = N_("{node} replied to {request} with {reply}. The reply must have the type {request}_ok, or be an error.")
 MALFORMED = N_("{node} replied to {request} with {reply}. Its field {field} must be {wanted}.")
@@ -50,8 +57,9 @@ class ClientLog:
 class Client:
     """Client `number` talks to one node. `idle` is called after each operation."""
 
-    def __init__(self, node: Endpoint, number: int, post: Post, workload: Workload, log: ClientLog,
-                 idle: Callable[["Client"], None]) -> None:
+    def __init__(
+        self, node: Endpoint, number: int, post: Post, workload: Workload, log: ClientLog, idle: Callable[["Client"], None]
+    ) -> None:
         self._node, self.number, self._post, self._workload, self._log, self._idle = node, number, post, workload, log, idle
         self._server = node.options.nodes[number % len(node.options.nodes)]
         self._timeout_ns = node.options.timeout_ns

@@ -13,7 +13,8 @@ from simulator.maelstrom.workloads.consistency_models import isolation_levels
 from simulator.parts.options import Option, quantity
 
 WorkloadName = Literal[
-    "echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv", "kafka", "txn-list-append", "txn-rw-register"]
+    "echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv", "kafka", "txn-list-append", "txn-rw-register"
+]
 Topology = Literal["grid", "line", "total", "tree", "tree2", "tree3", "tree4"]
 Distribution = Literal["constant", "uniform", "exponential"]
 Fault = Literal["partition", "kill", "pause", "loss", "duplication", "delay"]
@@ -35,14 +36,21 @@ class MaelstromNetwork(Option, title=N_("Network")):
 
     latency_ms: float = quantity(0.0, N_("Mean latency"), "ms", ge=0, le=60_000, source=MAELSTROM)
     distribution: Distribution = quantity("constant", N_("Latency distribution"), source=MAELSTROM)
-    jitter_ms: float = quantity(0.0, N_("Jitter"), "ms", ge=0, le=1000, about=N_(
-        "The maximum random delay of every message. In virtual time it stands for processing time, so that requests overlap."))
+    jitter_ms: float = quantity(
+        0.0,
+        N_("Jitter"),
+        "ms",
+        ge=0,
+        le=1000,
+        about=N_("The maximum random delay of every message. In virtual time it stands for processing time, so that requests overlap."),
+    )
 
     def law(self) -> Network:
         """The network as the engine takes it."""
         mean_ns, jitter_ns = ns_from_ms(self.latency_ms), ns_from_ms(self.jitter_ms)
         delay = {"constant": constant(mean_ns), "uniform": uniform(0, 2 * mean_ns), "exponential": shifted_exponential(0, mean_ns)}[
-            self.distribution if mean_ns else "constant"]
+            self.distribution if mean_ns else "constant"
+        ]
         if jitter_ns:
             jitter = uniform(jitter_ns // 20, jitter_ns)
             in_order = self.distribution == "constant" or not mean_ns
@@ -56,8 +64,15 @@ class MaelstromNemesis(Option, title=N_("Nemesis")):
     """Each kind of fault starts and stops independently of the others."""
 
     faults: tuple[Fault, ...] = quantity((), N_("Faults"), max_length=len(FAULTS), source=MAELSTROM)
-    rate_per_s: float = quantity(0.1, N_("Faults per second"), "1/s", ge=0, le=100, source=MAELSTROM, about=N_(
-        "How often each kind of fault starts or stops, on average."))
+    rate_per_s: float = quantity(
+        0.1,
+        N_("Faults per second"),
+        "1/s",
+        ge=0,
+        le=100,
+        source=MAELSTROM,
+        about=N_("How often each kind of fault starts or stops, on average."),
+    )
     strategy: Literal["uniform"] = quantity("uniform", N_("Strategy"))
 
 
@@ -82,7 +97,8 @@ class Config(Option):
     topology: Topology = quantity("grid", N_("Topology"), source=MAELSTROM)
     availability: float | None = quantity(None, N_("Required availability"), ge=0, le=1, source=MAELSTROM)
     consistency_models: tuple[str, ...] = quantity(
-        ("strict-serializable",), N_("Consistency models"), min_length=1, max_length=20, source=MAELSTROM)
+        ("strict-serializable",), N_("Consistency models"), min_length=1, max_length=20, source=MAELSTROM
+    )
     key_count: int | None = quantity(None, N_("Keys in use"), ge=1, le=1000, source=MAELSTROM)
     max_txn_length: int = quantity(4, N_("Maximum transaction length"), ge=1, le=100, source=MAELSTROM)
     max_writes_per_key: int = quantity(16, N_("Maximum writes per key"), ge=1, le=1_000_000, source=MAELSTROM)

@@ -26,8 +26,10 @@ EVENTS_PER_OPERATION = 3
 MODELLED = (
     N_("Each node is a process that exchanges JSON messages on standard input and output, as in Maelstrom."),
     N_("Clients, services, latency and faults are simulated. Clients have no latency, and faults do not affect them or the services."),
-    N_("A run is a recording of what the processes wrote. In real time, the cause of a message is its request if it is a reply, "
-       "and otherwise assumed to be the node's latest input."),
+    N_(
+        "A run is a recording of what the processes wrote. In real time, the cause of a message is its request if it is a reply, "
+        "and otherwise assumed to be the node's latest input."
+    ),
 )
 LEFT_OUT = (
     N_("Disks: a restarted process receives init again, and keeps only what it has stored in a service or a file."),
@@ -38,8 +40,10 @@ NO_PROGRAM = N_("A scenario cannot start a program. Run yours with distviz maels
 
 def maelstrom_system(key: str, title: str, launch: Callable[[Config], Programs] | None = None) -> System:
     """The system `key`. A run replays the recording that its config names; without one, it calls `launch`."""
-    def build(options: Config, seed: int, cut: Plan, inputs: Mapping[str, object], header: Mapping[str, object],
-              keep: bool = True) -> MaelstromRun:
+
+    def build(
+        options: Config, seed: int, cut: Plan, inputs: Mapping[str, object], header: Mapping[str, object], keep: bool = True
+    ) -> MaelstromRun:
         recording = inputs.get(options.recording or "")
         if isinstance(recording, ProgramRecording):
             programs: Programs = recording.replay(options, seed, cut.duration_ns, cast(Sequence[object], header["actions"]))
@@ -50,12 +54,29 @@ def maelstrom_system(key: str, title: str, launch: Callable[[Config], Programs] 
         return MaelstromRun(system, options, seed, cut, header, keep, programs)
 
     system = System(
-        key=key, title=title, summary=N_("Your own program under one of Maelstrom's workloads."), config=Config, actions=ACTIONS,
-        build=build, estimate=_estimate, roles={SERVER: N_("Nodes"), CLIENT: N_("Clients"), SERVICE: N_("Services")},
-        sources=(f"{MAELSTROM}: the protocol, workloads and services (Kingsbury, jepsen.io)",), modelled=MODELLED, left_out=LEFT_OUT,
-        kernel="actors", cast=endpoints.cast, timers=endpoints.TIMERS, properties=_properties(), performs=PERFORMS, metrics=_metrics,
+        key=key,
+        title=title,
+        summary=N_("Your own program under one of Maelstrom's workloads."),
+        config=Config,
+        actions=ACTIONS,
+        build=build,
+        estimate=_estimate,
+        roles={SERVER: N_("Nodes"), CLIENT: N_("Clients"), SERVICE: N_("Services")},
+        sources=(f"{MAELSTROM}: the protocol, workloads and services (Kingsbury, jepsen.io)",),
+        modelled=MODELLED,
+        left_out=LEFT_OUT,
+        kernel="actors",
+        cast=endpoints.cast,
+        timers=endpoints.TIMERS,
+        properties=_properties(),
+        performs=PERFORMS,
+        metrics=_metrics,
         measures=(*MEASURES, *(Measure(f"metrics.{name}", better=-1) for name in ("msgs_per_op", "stable_median_ms", "stable_max_ms"))),
-        output=_output, check_nodes=False, named_nodes=True, replays_program=launch is None)
+        output=_output,
+        check_nodes=False,
+        named_nodes=True,
+        replays_program=launch is None,
+    )
     return system
 
 
@@ -69,7 +90,8 @@ def _properties() -> tuple[Property, ...]:
 
     of_workloads = [invariant(name.replace("-", "_"), results.WORKLOAD, INVARIANTS[name], ("workload", (name,))) for name in WORKLOADS]
     return (
-        invariant("protocol", results.PROTOCOL, N_("The program follows the protocol and does not crash.")), *of_workloads,
+        invariant("protocol", results.PROTOCOL, N_("The program follows the protocol and does not crash.")),
+        *of_workloads,
         invariant("progress", results.PROGRESS, N_("Each kind of operation succeeds at least once.")),
         invariant("availability", results.AVAILABILITY, N_("Availability meets its target, if one is set.")),
         invariant("targets", results.TARGETS, N_("Messages per operation and stable latencies meet their targets, if any are set.")),
@@ -90,11 +112,15 @@ def _metrics(world: World[Config]) -> list[tuple[str, str, float | None, str]]:
             value = value.get(name) if isinstance(value, dict) else None
         return value if isinstance(value, (int, float)) else None
 
-    rows = [("msgs_per_op", N_("Messages per operation"), figure("net", "servers", "msgs_per_op"), ""),
-            ("availability", N_("Availability"), figure("operations", "ok_fraction"), "share")]
+    rows = [
+        ("msgs_per_op", N_("Messages per operation"), figure("net", "servers", "msgs_per_op"), ""),
+        ("availability", N_("Availability"), figure("operations", "ok_fraction"), "share"),
+    ]
     if world.options.workload in ("broadcast", "g-set"):
-        rows += [("stable_median_ms", N_("Median stable latency"), figure("stable_latency_ms", "0.5"), "ms"),
-                 ("stable_max_ms", N_("Maximum stable latency"), figure("stable_latency_ms", "1"), "ms")]
+        rows += [
+            ("stable_median_ms", N_("Median stable latency"), figure("stable_latency_ms", "0.5"), "ms"),
+            ("stable_max_ms", N_("Maximum stable latency"), figure("stable_latency_ms", "1"), "ms"),
+        ]
     if not world.options.deterministic:
         rows.append(("host_lag_p99_ms", N_("Host lag, p99"), figure("host_lag_ms", "p99"), "ms"))
     return rows

@@ -69,7 +69,8 @@ class EntryReader:
                 case ["state", dict(fields)]:
                     yield State(fields)
                 case ["timer", int() | str() as name, int() | None as after_ns] if is_timer_name(name) and (
-                        after_ns is None or MIN_TIMER_NS <= after_ns <= MAX_NS):
+                    after_ns is None or MIN_TIMER_NS <= after_ns <= MAX_NS
+                ):
                     yield Timer(name, after_ns)
                 case ["problem", str(kind), dict(values)] if is_complete(kind, values):
                     yield Problem(kind, {name: str(value)[:MAX_PROBLEM_TEXT] for name, value in values.items()})

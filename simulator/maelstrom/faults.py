@@ -26,12 +26,24 @@ def _for_programs(spec: ActionSpec) -> ActionSpec:
 
 ACTIONS = (
     *(_for_programs(spec) for spec in FAULTS if spec.kind not in UNSUPPORTED),
-    ActionSpec("loss", N_("Message loss between all nodes"), params=(Param("share", N_("Share"), 0.2, 0.0, 1.0),),
-               done=N_("links between nodes now drop {share} of their messages")),
-    ActionSpec("duplication", N_("Message duplication between all nodes"), params=(Param("share", N_("Share"), 0.2, 0.0, 1.0),),
-               done=N_("links between nodes now duplicate {share} of their messages")),
-    ActionSpec("extra_delay", N_("Message delay between all nodes"), params=(Param("ms", N_("Amount"), 200.0, 0.0, 60_000.0, "ms"),),
-               done=N_("messages between nodes now take {ms} ms longer")),
+    ActionSpec(
+        "loss",
+        N_("Message loss between all nodes"),
+        params=(Param("share", N_("Share"), 0.2, 0.0, 1.0),),
+        done=N_("links between nodes now drop {share} of their messages"),
+    ),
+    ActionSpec(
+        "duplication",
+        N_("Message duplication between all nodes"),
+        params=(Param("share", N_("Share"), 0.2, 0.0, 1.0),),
+        done=N_("links between nodes now duplicate {share} of their messages"),
+    ),
+    ActionSpec(
+        "extra_delay",
+        N_("Message delay between all nodes"),
+        params=(Param("ms", N_("Amount"), 200.0, 0.0, 60_000.0, "ms"),),
+        done=N_("messages between nodes now take {ms} ms longer"),
+    ),
 )
 
 

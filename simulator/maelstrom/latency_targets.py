@@ -22,8 +22,10 @@ def latency_verdict(key: str, value_ms: float | None, limit_ms: float, config: C
         return Verdict(key, YES, N_("{value} ms is below the target of {limit} ms."), values)
     if value_ms - added_ms >= limit_ms:
         return Verdict(key, NO, N_("{value} ms is not below the target of {limit} ms."), values)
-    sentence = N_("No verdict: {value} ms is within {lag} ms of the target of {limit} ms, and the host's own lag could account for that. "
-                  "Close other programs and run again.")
+    sentence = N_(
+        "No verdict: {value} ms is within {lag} ms of the target of {limit} ms, and the host's own lag could account for that. "
+        "Close other programs and run again."
+    )
     return Verdict(key, UNKNOWN, sentence, values | {"lag": ceil(added_ms if value_ms >= limit_ms else hidden_ms)})
 
 

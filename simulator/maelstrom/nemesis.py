@@ -56,7 +56,7 @@ def _partition(nodes: Sequence[str], random: Stream) -> _Episode:
 
 def _of_nodes(start: str, stop: str) -> Callable[[Sequence[str], Stream], _Episode]:
     def episode(nodes: Sequence[str], random: Stream) -> _Episode:
-        chosen = _shuffled(nodes, random)[:1 + random.below(max(1, (len(nodes) - 1) // 2))]
+        chosen = _shuffled(nodes, random)[: 1 + random.below(max(1, (len(nodes) - 1) // 2))]
         return [_Step(start, node, {}) for node in chosen], [_Step(stop, node, {}) for node in chosen]
 
     return episode
@@ -71,7 +71,10 @@ def _shuffled(nodes: Sequence[str], random: Stream) -> list[str]:
 
 
 _EPISODES: dict[Fault, Callable[[Sequence[str], Stream], _Episode]] = {
-    "partition": _partition, "kill": _of_nodes("crash", "restart"), "pause": _of_nodes("pause", "resume"),
-    "loss": _of_links("loss", "share", SHARES), "duplication": _of_links("duplication", "share", SHARES),
+    "partition": _partition,
+    "kill": _of_nodes("crash", "restart"),
+    "pause": _of_nodes("pause", "resume"),
+    "loss": _of_links("loss", "share", SHARES),
+    "duplication": _of_links("duplication", "share", SHARES),
     "delay": _of_links("extra_delay", "ms", DELAYS_MS),
 }

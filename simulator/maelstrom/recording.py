@@ -27,8 +27,10 @@ MAX_BYTES = 300_000_000
 """Of the entries, uncompressed. A host stops a little earlier."""
 MAX_LINE_BYTES = 40_000_000
 CHUNK = 1 << 18
-FIXED = N_("This run replays a recording of a program, so its options, seed and faults cannot be changed. "
-           "Run the program again with distviz maelstrom test.")
+FIXED = N_(
+    "This run replays a recording of a program, so its options, seed and faults cannot be changed. "
+    "Run the program again with distviz maelstrom test."
+)
 
 
 class Header(BaseModel):
@@ -113,7 +115,11 @@ class ProgramRecording:
         """The programs for a run. Raises RecordingError unless it is the run that was recorded."""
         header = self.header
         if (config.model_copy(update={"recording": None}), seed, duration_ns, actions) != (
-                header.config, header.seed, header.duration_ns, header.actions):
+            header.config,
+            header.seed,
+            header.duration_ns,
+            header.actions,
+        ):
             raise RecordingError(FIXED)
         diagnosis = Problem(*header.diagnosis) if header.diagnosis else None
         return Replay(self.entries(), config.deterministic, Provenance(header.lag, header.repeatable, diagnosis))
@@ -121,7 +127,7 @@ class ProgramRecording:
     def _lines(self) -> Iterator[bytes]:
         stream, rest, size = zlib.decompressobj(), bytearray(), 0
         for start in range(0, len(self.packed), CHUNK):
-            pending = self.packed[start:start + CHUNK]
+            pending = self.packed[start : start + CHUNK]
             while not stream.eof:
                 try:
                     chunk = stream.decompress(pending, CHUNK)

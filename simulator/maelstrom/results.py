@@ -56,7 +56,7 @@ class Results:
 
     @property
     def valid(self) -> str:
-        """"no" if a check failed, otherwise "unknown" if one is undecided."""
+        """ "no" if a check failed, otherwise "unknown" if one is undecided."""
         verdicts = [check.verdict.verdict for check in self.checks]
         return NO if NO in verdicts else UNKNOWN if UNKNOWN in verdicts else YES
 
@@ -85,7 +85,9 @@ def _figures(facts: Facts) -> Body:
     by_f: Body = {f: {outcome: counts[f, outcome] for outcome in OUTCOMES} for f in sorted({record.f for record in history})}
     messages = {"all": facts.client_messages + facts.server_messages, "clients": facts.client_messages, "servers": facts.server_messages}
     return {
-        "workload": facts.config.workload, "deterministic": facts.config.deterministic, "repeatable": provenance.repeatable,
+        "workload": facts.config.workload,
+        "deterministic": facts.config.deterministic,
+        "repeatable": provenance.repeatable,
         "operations": {"count": len(history), "ok_fraction": _ok_fraction(history), "by_f": by_f},
         "net": {name: {"msg_count": count, "msgs_per_op": count / len(history) if history else None} for name, count in messages.items()},
         "host_lag_ms": {name.removesuffix("_ms"): ms for name, ms in provenance.lag._asdict().items()} if provenance.lag else None,
@@ -102,8 +104,10 @@ def _warnings(facts: Facts) -> Iterator[Cause]:
     if facts.log.extra_field:
         yield facts.log.extra_field
     if lag and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS):
-        sentence = N_("The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
-                      "Close other programs, or lower --rate or --node-count.")
+        sentence = N_(
+            "The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
+            "Close other programs, or lower --rate or --node-count."
+        )
         yield Cause(sentence, {"lag": round(lag.max_ms)})
 
 
@@ -111,11 +115,16 @@ def _hung_nodes(log: ClientLog) -> Iterator[Cause]:
     """One warning for the nodes that once worked, but let all their later requests time out, also one that no fault explains."""
     answered_ns = {record.node: record.completed_ns for record in log.history if record.outcome == "ok"}
     last = {record.node: record for record in log.history}
-    hung = sorted((at_ns or 0, node) for node, at_ns in answered_ns.items() if last[node].error == TIMEOUT
-                  and (last[node].final or last[node].invoked_ns > (log.last_fault_ns or 0)))
+    hung = sorted(
+        (at_ns or 0, node)
+        for node, at_ns in answered_ns.items()
+        if last[node].error == TIMEOUT and (last[node].final or last[node].invoked_ns > (log.last_fault_ns or 0))
+    )
     if hung and not any(cause.is_bug for cause in log.causes.values()):
-        sentence = N_("{node} completed no operation after {time}, and its last request timed out without a fault. "
-                      "It may be deadlocked. Such nodes: {count}.")
+        sentence = N_(
+            "{node} completed no operation after {time}, and its last request timed out without a fault. "
+            "It may be deadlocked. Such nodes: {count}."
+        )
         yield Cause(sentence, {"node": hung[0][1], "time": f"{hung[0][0] / S:.2f} s", "count": len(hung)})
 
 
@@ -166,8 +175,9 @@ def _availability(facts: Facts) -> Iterator[Check]:
     else:
         cause = facts.log.causes[failed[0].f]
         sentence = N_("Only {ok} of {count} operations succeeded, but {wanted} % are required. {why}")
-        verdict = Verdict(AVAILABILITY, NO, sentence, values | {"why": {"template": cause.template, "values": cause.values}},
-                          conflict=(failed[0].id,))
+        verdict = Verdict(
+            AVAILABILITY, NO, sentence, values | {"why": {"template": cause.template, "values": cause.values}}, conflict=(failed[0].id,)
+        )
     yield Check(AVAILABILITY, N_("Availability"), verdict)
 
 
@@ -180,12 +190,17 @@ def _targets(facts: Facts, figures: Body) -> Iterator[Check]:
     if targets.msgs_per_op is not None and facts.log.history:
         value = facts.server_messages / len(facts.log.history)
         is_met = value < targets.msgs_per_op
-        sentence = (N_("{value} messages per operation is below the target of {limit}.") if is_met
-                    else N_("{value} messages per operation is not below the target of {limit}."))
+        sentence = (
+            N_("{value} messages per operation is below the target of {limit}.")
+            if is_met
+            else N_("{value} messages per operation is not below the target of {limit}.")
+        )
         values = {"value": f"{value:.2f}", "limit": f"{targets.msgs_per_op:g}"}
         yield Check(TARGETS, N_("Messages per operation"), Verdict("msgs_per_op", YES if is_met else NO, sentence, values))
     quantiles = _quantiles(figures)
-    for key, title, quantile, limit in (("median_latency", N_("Median stable latency"), "0.5", targets.median_latency_ms),
-                                        ("max_latency", N_("Maximum stable latency"), "1", targets.max_latency_ms)):
+    for key, title, quantile, limit in (
+        ("median_latency", N_("Median stable latency"), "0.5", targets.median_latency_ms),
+        ("max_latency", N_("Maximum stable latency"), "1", targets.max_latency_ms),
+    ):
         if limit is not None:
             yield Check(TARGETS, title, latency_verdict(key, quantiles.get(quantile), limit, config, facts.provenance.lag, quantile == "1"))

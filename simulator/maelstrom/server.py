@@ -23,8 +23,9 @@ MAX_REQUESTS = 2000
 class Server:
     """`fail` ends the test. `started` is called whenever a new process needs its init."""
 
-    def __init__(self, node: Endpoint, post: Post, programs: Programs, fail: Callable[[Problem], None],
-                 started: Callable[["Server"], None]) -> None:
+    def __init__(
+        self, node: Endpoint, post: Post, programs: Programs, fail: Callable[[Problem], None], started: Callable[["Server"], None]
+    ) -> None:
         self.node, self._post, self._programs, self._fail, self._started = node, post, programs, fail, started
         self.process_state = "down"
         self.stopped = self.is_ready = False
@@ -128,7 +129,7 @@ class Server:
         event = self._last_event = cluster.event
         if type(body) is dict and type(number := body.get("msg_id")) is int:
             if len(self._requests) >= MAX_REQUESTS:
-                self._requests = dict(list(self._requests.items())[MAX_REQUESTS // 2:])
+                self._requests = dict(list(self._requests.items())[MAX_REQUESTS // 2 :])
             self._requests[message.src, number] = event
         for output in self._programs.deliver(self.node.index, message, event, cluster.now_ns, Node.clock(self.node)):
             self._emit(output)

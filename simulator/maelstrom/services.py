@@ -150,8 +150,11 @@ class _LastWriteWins(_Linearizable):
         self._replicas = (_Replica(), _Replica())
 
     def describe(self) -> dict[str, Json]:
-        return {"requests": self.requests, "keys": max(len(replica.cells) for replica in self._replicas),
-                "unreplicated": sum(len(replica.unsent) for replica in self._replicas)}
+        return {
+            "requests": self.requests,
+            "keys": max(len(replica.cells) for replica in self._replicas),
+            "unreplicated": sum(len(replica.unsent) for replica in self._replicas),
+        }
 
     def _access(self, src: str, key: str, body: Body) -> Body:
         source, target, replica = (self._replicas[self.random.below(2)] for _ in range(3))

@@ -17,8 +17,9 @@ SEEDS = 2**32
 class SetupClient:
     """`ready` is called whenever a process has answered both requests. Each process sees the message ids 1 and 2."""
 
-    def __init__(self, node: Endpoint, post: Post, request: Body | None, fail: Callable[[Problem], None],
-                 ready: Callable[[], None]) -> None:
+    def __init__(
+        self, node: Endpoint, post: Post, request: Body | None, fail: Callable[[Problem], None], ready: Callable[[], None]
+    ) -> None:
         self._node, self._post, self._request, self._fail, self._ready = node, post, request, fail, ready
         self._open: dict[str, tuple[Server, Body]] = {}
         self._seeds: dict[str, Stream] = {}

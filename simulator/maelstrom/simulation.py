@@ -36,8 +36,17 @@ class _NoNemesis:
 class MaelstromRun(Protocol):
     """One test of `programs`. Without `check`, it only drives them, so that a host can record their output."""
 
-    def __init__(self, facts: System, config: Config, seed: int, cut: Plan, header: Mapping[str, object], keep: bool, programs: Programs,
-                 check: bool = True) -> None:
+    def __init__(
+        self,
+        facts: System,
+        config: Config,
+        seed: int,
+        cut: Plan,
+        header: Mapping[str, object],
+        keep: bool,
+        programs: Programs,
+        check: bool = True,
+    ) -> None:
         own = replace(facts, messages=cast(tuple[type, ...], []))  # Post adds the kinds as they appear
         super().__init__(own, config, seed, cut, dict(header), keep)
         self._programs, self._check = programs, check
@@ -72,8 +81,9 @@ class MaelstromRun(Protocol):
         """The usual tables. `meta.kinds` describes the message kinds so far, and `meta.test` has the times of the phases, once known."""
         tables: dict[str, dict[str, object]] = super().tables(wanted)
         if tables:
-            tables["meta"]["kinds"] = [{"kind": snake(kind.__name__), "title": kind.__name__, "fields": [*kind._fields]}
-                                       for kind in self.post.kinds]
+            tables["meta"]["kinds"] = [
+                {"kind": snake(kind.__name__), "title": kind.__name__, "fields": [*kind._fields]} for kind in self.post.kinds
+            ]
             tables["meta"]["test"] = {"start_ns": self.phases.start_ns, "end_ns": self.phases.end_ns}
         return tables
 
@@ -93,8 +103,17 @@ class MaelstromRun(Protocol):
         if not self._check:
             return
         phases, post = self.phases, self.post
-        results: Results = results_of(Facts(self.config, phases.workload, phases.log, post.client_messages, post.server_messages,
-                                            phases.problem, self._programs.provenance))
+        results: Results = results_of(
+            Facts(
+                self.config,
+                phases.workload,
+                phases.log,
+                post.client_messages,
+                post.server_messages,
+                phases.problem,
+                self._programs.provenance,
+            )
+        )
         self.cluster.ghost[RESULTS] = results
         for check in results.checks:
             if check.verdict.verdict == NO and check.group not in self.cluster.ghost:

@@ -81,7 +81,7 @@ def _scalar(value: bool | int | float | str | None) -> Json:
 def _shortened(value: Json, depth: int, left: list[int]) -> Json:
     left[0] -= 1
     if isinstance(value, str):
-        return value if len(value) <= MAX_TEXT else f"{value[:MAX_TEXT - 1]}…"
+        return value if len(value) <= MAX_TEXT else f"{value[: MAX_TEXT - 1]}…"
     if not isinstance(value, (list, dict)):
         return _scalar(value)
     room = max(0, min(MAX_ITEMS, left[0])) if depth else 0

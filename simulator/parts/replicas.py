@@ -34,8 +34,9 @@ class Topology:
         return len({self.rack[node] for node in nodes})
 
 
-def choose(topology: Topology, draw: Draw, fits: Fits, writer: int | None, existing: Sequence[int], count: int,
-           racks: bool = True) -> list[int]:
+def choose(
+    topology: Topology, draw: Draw, fits: Fits, writer: int | None, existing: Sequence[int], count: int, racks: bool = True
+) -> list[int]:
     """Choose up to `count` nodes for additional replicas of a block.
 
     fits(node): whether the node is eligible. writer: the node that writes the block or is the source of the copy; None if that is not a

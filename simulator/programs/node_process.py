@@ -49,7 +49,7 @@ class NodeProcess:
     def flush(self) -> None:
         """Write as much input as the pipe takes."""
         try:
-            del self.unsent[:os.write(self.stdin, self.unsent)]
+            del self.unsent[: os.write(self.stdin, self.unsent)]
         except BlockingIOError:
             pass
         except BrokenPipeError:  # `check` reports the exit
@@ -139,5 +139,9 @@ def start_failure(node: str, error: OSError) -> Problem:
 
 
 def _is_reply_to_client(output: Output) -> bool:
-    return isinstance(output, Send) and output.dest[0] == "c" and isinstance(output.body, dict) and str(
-        output.body.get("type")).endswith("_ok")
+    return (
+        isinstance(output, Send)
+        and output.dest[0] == "c"
+        and isinstance(output.body, dict)
+        and str(output.body.get("type")).endswith("_ok")
+    )

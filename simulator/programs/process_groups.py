@@ -29,8 +29,9 @@ _reapers: list[_Reaper] = []
 def start_group(argv: Sequence[str]) -> subprocess.Popen[bytes]:
     """Start a process with unbuffered pipes. Raises OSError."""
     environment = {**os.environ, MARKER: _reaper().marker}
-    process = subprocess.Popen(argv, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=environment,
-                               start_new_session=True)
+    process = subprocess.Popen(
+        argv, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=environment, start_new_session=True
+    )
     _notify("\n".join([f"+{process.pid}", *(f"|{os.fstat(pipe.fileno()).st_ino}" for pipe in (process.stdout, process.stderr) if pipe)]))
     return process
 

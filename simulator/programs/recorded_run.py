@@ -34,13 +34,31 @@ class RecordedRun:
 
     def exported(self, summary: dict[str, object]) -> dict[str, object]:
         """The run as one document, which `distviz simulate` and a server's import read. `summary` is that of its replay."""
-        return {"format": documents.FORMAT, "engine_version": ENGINE_VERSION, "scenario": self.document.document(),
-                "seed": self.recording.header.seed, "journal": [], "recordings": {self.recording.key: self.recording.document()},
-                "state": "done", "digest": summary["digest"], "summary": summary}
+        return {
+            "format": documents.FORMAT,
+            "engine_version": ENGINE_VERSION,
+            "scenario": self.document.document(),
+            "seed": self.recording.header.seed,
+            "journal": [],
+            "recordings": {self.recording.key: self.recording.document()},
+            "state": "done",
+            "digest": summary["digest"],
+            "summary": summary,
+        }
 
 
-def scenario_of(program: str, config: Config, seed: int, duration_ns: int, actions: Sequence[Mapping[str, object]] = (),
-                system: str = KEY) -> ScenarioDocument:
+def scenario_of(
+    program: str, config: Config, seed: int, duration_ns: int, actions: Sequence[Mapping[str, object]] = (), system: str = KEY
+) -> ScenarioDocument:
     """The scenario of a test. Raises Mistake for an action that does not fit it."""
-    return parse({"format": FORMAT, "system": system, "title": f"{program}: {config.workload}", "config": config.model_dump(mode="json"),
-                  "seed": seed, "duration_s": duration_ns / S, "actions": [*actions]})
+    return parse(
+        {
+            "format": FORMAT,
+            "system": system,
+            "title": f"{program}: {config.workload}",
+            "config": config.model_dump(mode="json"),
+            "seed": seed,
+            "duration_s": duration_ns / S,
+            "actions": [*actions],
+        }
+    )

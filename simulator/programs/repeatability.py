@@ -9,8 +9,10 @@ from simulator.maelstrom.values import excerpt
 from simulator.programs.lock_step import LockStepHost
 
 Run = tuple[ProgramRecording, LockStepHost]
-ADVICE = ("Take time and random numbers only from the simulator, use one thread, and do not depend on the order of a hash map or set, "
-          "or on files from an earlier run.")
+ADVICE = (
+    "Take time and random numbers only from the simulator, use one thread, and do not depend on the order of a hash map or set, "
+    "or on files from an earlier run."
+)
 
 
 def first_difference(first: Run, second: Run) -> str:

@@ -82,10 +82,16 @@ def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Hos
         applied = _drive(run, host, trial, observer)
         diagnosis = _diagnose(run, host) if isinstance(host, RealTimeHost) else None
     header = Header(
-        program=trial.command.name, config=config, seed=trial.seed, duration_ns=next_step_ns(run.phases.end_ns or 0),
-        actions=[action.document() for action in applied], entries=recorder.count, start_ns=run.phases.start_ns,
+        program=trial.command.name,
+        config=config,
+        seed=trial.seed,
+        duration_ns=next_step_ns(run.phases.end_ns or 0),
+        actions=[action.document() for action in applied],
+        entries=recorder.count,
+        start_ns=run.phases.start_ns,
         lag=host.lag.result() if isinstance(host, RealTimeHost) else None,
-        diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None)
+        diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None,
+    )
     problem = run.phases.problem
     tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
     return RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else ""), host

@@ -69,7 +69,7 @@ class StderrLines:
 
 
 def _text(line: bytes) -> str:
-    text = line[:4 * LINE_LENGTH].decode(errors="replace").rstrip()
+    text = line[: 4 * LINE_LENGTH].decode(errors="replace").rstrip()
     return text if len(text) <= LINE_LENGTH else f"{text[:LINE_LENGTH]}…"
 
 

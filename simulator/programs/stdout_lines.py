@@ -77,14 +77,15 @@ class StdoutLines:
                 self.done = True
                 return None
             case {"type": "set_timer", "timer": int() | str() as name, "after_ms": int() | float() as after_ms} if (
-                    is_timer_name(name) and after_ms >= 0):
+                is_timer_name(name) and after_ms >= 0
+            ):
                 return Timer(name, max(MIN_TIMER_NS, round(min(after_ms * MS, MAX_NS))))
             case {"type": "cancel_timer", "timer": int() | str() as name} if is_timer_name(name):
                 return Timer(name, None)
         return self._problem("bad_timer", line)
 
     def _problem(self, kind: str, line: bytes, **values: str) -> Problem:
-        text = line[:4 * QUOTED].decode(errors="replace").strip()
+        text = line[: 4 * QUOTED].decode(errors="replace").strip()
         return problem(kind, node=self._node, line=text if len(text) <= QUOTED else f"{text[:QUOTED]}…", **values)
 
 

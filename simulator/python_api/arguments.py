@@ -22,6 +22,7 @@ ActionLike: TypeAlias = Sequence[object] | Mapping[str, object]
 
 def as_json(value: object, name: str) -> str:
     """`value` as JSON text. NumPy's scalars and arrays count as numbers and lists."""
+
     def plain(inner: object) -> object:
         if isinstance(inner, Mapping):
             return dict(inner)
@@ -94,8 +95,9 @@ def check_progress(progress: object) -> None:
     except ValueError:
         pass  # some built-in functions have no signature
     except TypeError:
-        raise DistvizError("progress must be a function of the work done and the total, such as lambda done, total: print(done / total).",
-                           "progress") from None
+        raise DistvizError(
+            "progress must be a function of the work done and the total, such as lambda done, total: print(done / total).", "progress"
+        ) from None
 
 
 def check_token(server: str | None, token: str | None) -> None:

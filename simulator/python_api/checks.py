@@ -37,8 +37,9 @@ class Check(Outcome):
 
     def __init__(self, answers: Sequence[Row]) -> None:
         self._operations = [cast(list[Row], answer["operations"]) for answer in answers]
-        self.summary: list[Row] = json.loads(json.dumps([answer | {"operations": len(rows)}
-                                                         for answer, rows in zip(answers, self._operations, strict=True)]))
+        self.summary: list[Row] = json.loads(
+            json.dumps([answer | {"operations": len(rows)} for answer, rows in zip(answers, self._operations, strict=True)])
+        )
 
     @property
     def ok(self) -> bool:
@@ -57,8 +58,12 @@ class Check(Outcome):
     @property
     def table(self) -> Table:
         """One row per model: its result ("holds", "violated" or "unknown") and the reason. Several histories add a column."""
-        return Table.from_rows((self._named(number) | {"model": row["model"], "result": RESULTS[str(row["verdict"])],
-                                                        "reason": row["sentence"]} for number, row in self._rows()))
+        return Table.from_rows(
+            (
+                self._named(number) | {"model": row["model"], "result": RESULTS[str(row["verdict"])], "reason": row["sentence"]}
+                for number, row in self._rows()
+            )
+        )
 
     @property
     def operations(self) -> Table:
@@ -97,7 +102,7 @@ class Check(Outcome):
         guessed = [f"Inferred initial value: {json.dumps(answer['initial'])}." for answer in self.summary[:1] if answer["guessed"]]
         reasons = [f"{row['model']}: {row['reason']}" for row in self.table if row["result"] != RESULTS[YES]]
         example = self.counterexample()
-        details: list[str | Table] = [*guessed, *reasons[:len(ALL_MODELS)]]
+        details: list[str | Table] = [*guessed, *reasons[: len(ALL_MODELS)]]
         return [*details, "Counterexample:", example] if example else details
 
     def _rows(self) -> list[tuple[int, Row]]:
@@ -107,8 +112,9 @@ class Check(Outcome):
         return {"history": self.summary[number]["name"] or str(number)} if len(self.summary) > 1 else {}
 
 
-def check(history: HistorySource, models: str | Sequence[str] = (), *, initial: "object | EllipsisType" = ...,
-          data_type: str | None = None) -> Check:
+def check(
+    history: HistorySource, models: str | Sequence[str] = (), *, initial: "object | EllipsisType" = ..., data_type: str | None = None
+) -> Check:
     """Check a history against `models`, by default against all that apply to it.
 
     history: a `Run`; a file, archive or folder in one of Jepsen's formats; or its entries as dictionaries.
@@ -158,5 +164,7 @@ def _texts(history: HistorySource) -> list[files.Text]:
 
 def _without_nan(entry: Mapping[str, object]) -> Row:
     """pandas writes NaN for None, and turns the integers of such a column into floats."""
-    return {name: value if not isinstance(value, float) else None if isnan(value) else int(value) if value.is_integer() else value
-            for name, value in entry.items()}
+    return {
+        name: value if not isinstance(value, float) else None if isnan(value) else int(value) if value.is_integer() else value
+        for name, value in entry.items()
+    }

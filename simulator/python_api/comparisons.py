@@ -44,8 +44,13 @@ class Comparison:
         """The same figures with one row per metric and one column per lane."""
         rows = self._metric_rows()
         columns = {"metric": [row["title"] for row in rows.values()], "unit": [row["unit"] for row in rows.values()]}
-        return Table(columns | {f"{label} " if label in columns else label: [figures.get(key) for key in rows]
-                                for label, figures in zip(self.runs, map(_figures, self.runs.values()), strict=True)})
+        return Table(
+            columns
+            | {
+                f"{label} " if label in columns else label: [figures.get(key) for key in rows]
+                for label, figures in zip(self.runs, map(_figures, self.runs.values()), strict=True)
+            }
+        )
 
     @property
     def verdict(self) -> str:
@@ -69,8 +74,11 @@ class Comparison:
     @property
     def warnings(self) -> list[str]:
         """The warnings of all lanes. One that concerns only some of them names those."""
-        lanes = {warning: [label for label, run in self.runs.items() if warning in run.warnings]
-                 for run in self.runs.values() for warning in run.warnings}
+        lanes = {
+            warning: [label for label, run in self.runs.items() if warning in run.warnings]
+            for run in self.runs.values()
+            for warning in run.warnings
+        }
         return [warning if len(labels) == len(self.runs) else f"{', '.join(labels)}: {warning}" for warning, labels in lanes.items()]
 
     def html(self) -> str:
@@ -115,9 +123,16 @@ class Comparison:
         return [*(f"Warning: {warning}" for warning in self.warnings), Table.from_rows(map(_readable, self.metrics))]
 
 
-def compare(scenario: Source, lanes: Sequence[str] | Mapping[str, Options] | None = None, *, options: Options | None = None,
-            seed: int | None = None, actions: Iterable[ActionLike] = (), objective: str | None = None,
-            progress: "Progress | None" = None) -> Comparison:
+def compare(
+    scenario: Source,
+    lanes: Sequence[str] | Mapping[str, Options] | None = None,
+    *,
+    options: Options | None = None,
+    seed: int | None = None,
+    actions: Iterable[ActionLike] = (),
+    objective: str | None = None,
+    progress: "Progress | None" = None,
+) -> Comparison:
     """Run two or more variants of a scenario with one seed. To learn whether a difference is significant, use `experiment`.
 
     lanes: options by label, or names: strategies, planted bugs or "current". By default, the lanes that the scenario suggests.

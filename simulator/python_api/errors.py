@@ -6,8 +6,14 @@ from contextlib import contextmanager
 
 from simulator.scenarios.mistake import Mistake
 
-_ARGUMENTS = {"--set": "options", "--servers": "servers", "--preset": "preset", "--objective": "objective",
-              "--sampling-rate": "sampling_rate", "--rate": "rate_per_s"}
+_ARGUMENTS = {
+    "--set": "options",
+    "--servers": "servers",
+    "--preset": "preset",
+    "--objective": "objective",
+    "--sampling-rate": "sampling_rate",
+    "--rate": "rate_per_s",
+}
 _FLAG = re.compile(rf"(?<!\S)({'|'.join(_ARGUMENTS)})(?![\w-])")
 _HINTS = {
     "upstream": "Pass upstream=NAME.",

@@ -15,8 +15,10 @@ LOG_RATIO = 30
 """The y-axis is logarithmic if its values differ by more than this factor."""
 ROW_PX, CHARACTER_PX, VALUE_PX, MAX_LABEL = 22, 6.2, 130, 48
 
-STYLE = (".distviz-chart text{font:11px system-ui,sans-serif;fill:currentColor}.distviz-chart .end{text-anchor:end}"
-         ".distviz-chart .middle{text-anchor:middle}.distviz-chart .grid{stroke:currentColor;opacity:.2}")
+STYLE = (
+    ".distviz-chart text{font:11px system-ui,sans-serif;fill:currentColor}.distviz-chart .end{text-anchor:end}"
+    ".distviz-chart .middle{text-anchor:middle}.distviz-chart .grid{stroke:currentColor;opacity:.2}"
+)
 
 
 class Series(TypedDict):
@@ -46,9 +48,11 @@ class Drawing(NamedTuple):
         """The SVG element. If it is not `standalone`, it takes the text colour and the background of the page."""
         colour, background = (' color="#1a1a1a"', '<rect width="100%" height="100%" fill="#fff"/>') if standalone else ("", "")
         elements = self.elements.replace('="#000000"', '="currentColor"')  # the one colour of the palette that a dark page would hide
-        return (f'<svg xmlns="http://www.w3.org/2000/svg" class="distviz-chart" role="img" viewBox="0 0 {WIDE} {self.height_px}" '
-                f'width="{WIDE}" height="{self.height_px}" style="max-width:100%;height:auto"{colour}>'
-                f"<title>{_text(self.title)}</title><style>{STYLE}</style>{background}{elements}</svg>")
+        return (
+            f'<svg xmlns="http://www.w3.org/2000/svg" class="distviz-chart" role="img" viewBox="0 0 {WIDE} {self.height_px}" '
+            f'width="{WIDE}" height="{self.height_px}" style="max-width:100%;height:auto"{colour}>'
+            f"<title>{_text(self.title)}</title><style>{STYLE}</style>{background}{elements}</svg>"
+        )
 
 
 def metric_chart(summary: Summary, cells: Table, positions: Sequence[list[int]], quantity: Quantity) -> Drawing:
@@ -77,12 +81,21 @@ def sizing_chart(summary: Summary) -> Drawing:
     probes = sizes[0]["probes"]
     points = [(float(probe["servers"]), ms, cast(float | None, None)) for probe in probes if (ms := probe["percentile_ms"]) is not None]
     if summary["axes"] or not points:
-        bars = [Bar(place(summary, size["at"]), None if size["servers"] is None else (size["servers"], None),
-                    "none in the range" if size["servers"] is None else f"{size['servers']:,}") for size in sizes]
+        bars = [
+            Bar(
+                place(summary, size["at"]),
+                None if size["servers"] is None else (size["servers"], None),
+                "none in the range" if size["servers"] is None else f"{size['servers']:,}",
+            )
+            for size in sizes
+        ]
         return _bars(bars, "Highest load that meets the SLO" if target.get("largest") else "Servers needed")
     name = f"p{100 * target['percentile']:.6g} latency"
-    slo: Series = {"name": f"SLO: {target['below_ms']:,.6g} ms", "marked": False,
-                   "points": [(probe["servers"], target["below_ms"], None) for probe in probes]}
+    slo: Series = {
+        "name": f"SLO: {target['below_ms']:,.6g} ms",
+        "marked": False,
+        "points": [(probe["servers"], target["below_ms"], None) for probe in probes],
+    }
     missing = [f"{probe['servers']:,}" for probe in probes if probe["percentile_ms"] is None]
     notes = [f"Not shown: {', '.join(missing)} (unstable or too many errors)."] if missing else []
     return _lines([{"name": name, "points": points, "marked": True}, slo], sized_title(summary), f"{name} (ms)", notes)
@@ -98,8 +111,10 @@ def _lines(lines: list[Series], x_title: str, y_title: str, notes: list[str]) ->
     shown = lines[:MAX_LINES]
     values = [y for line in shown for _x, y, _half in line["points"]]
     log_y = min(values) > 0 and max(values) > LOG_RATIO * min(values)
-    series = [{**line, "points": sorted((x, y, None if log_y and half and half >= y else half) for x, y, half in line["points"])}
-              for line in shown]  # a logarithmic axis cannot show an interval that reaches 0
+    series = [
+        {**line, "points": sorted((x, y, None if log_y and half and half >= y else half) for x, y, half in line["points"])}
+        for line in shown
+    ]  # a logarithmic axis cannot show an interval that reaches 0
     parts = [str(plot_elements(series, printable(x_title), printable(y_title + (", log scale" if log_y else "")), log_y=log_y))]
     x, y = float(LEFT), HIGH + 14
     for number, line in enumerate(line for line in shown if line["name"]):
@@ -107,8 +122,10 @@ def _lines(lines: list[Series], x_title: str, y_title: str, notes: list[str]) ->
         width = 34 + CHARACTER_PX * len(name)
         x, y = (LEFT, y + ROW_PX) if x > LEFT and x + width > WIDE else (x, y)
         mark = MARKS[number] if line["marked"] else "M-7-1h14v2h-14z"
-        parts.append(f'<path transform="translate({x + 6:.1f} {y})" d="{mark}" fill="{COLOURS[number]}"/>'
-                     f'<text x="{x + 17:.1f}" y="{y + 4}">{_text(name)}</text>')
+        parts.append(
+            f'<path transform="translate({x + 6:.1f} {y})" d="{mark}" fill="{COLOURS[number]}"/>'
+            f'<text x="{x + 17:.1f}" y="{y + 4}">{_text(name)}</text>'
+        )
         x += width
     notes = [*notes, f"The first {MAX_LINES} of {len(lines):,} lines."] if len(lines) > MAX_LINES else notes
     return _with_notes(f"{y_title} by {x_title}", parts, y + 12 if x > LEFT else HIGH, notes)
@@ -118,8 +135,9 @@ def _bars(bars: list[Bar], title: str) -> Drawing:
     shown, top = bars[:MAX_BARS], 30
     names = [_shortened(bar.name, MAX_LABEL) for bar in shown]
     left = round(16 + CHARACTER_PX * max(map(len, names)))
-    ends = [(bar.estimate[0] - (bar.estimate[1] or 0), bar.estimate[0] + (bar.estimate[1] or 0)) if bar.estimate else (0, 0)
-            for bar in shown]
+    ends = [
+        (bar.estimate[0] - (bar.estimate[1] or 0), bar.estimate[0] + (bar.estimate[1] or 0)) if bar.estimate else (0, 0) for bar in shown
+    ]
     if all(bar.estimate[0] >= 0 for bar in shown if bar.estimate):
         ends = [(max(low, 0), high) for low, high in ends]
     x = Scale([0, *(end for pair in ends for end in pair)], left, WIDE - VALUE_PX)
@@ -143,7 +161,7 @@ def _with_notes(title: str, parts: list[str], height_px: int, notes: list[str]) 
 
 def _shortened(text: str, most: int) -> str:
     """The middle is cut, because names of configurations often differ only at their ends."""
-    return text if len(text) <= most else f"{text[:most // 2]}…{text[-(most // 2 - 1):]}"
+    return text if len(text) <= most else f"{text[: most // 2]}…{text[-(most // 2 - 1) :]}"
 
 
 def _text(text: str) -> str:

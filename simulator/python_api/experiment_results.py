@@ -110,8 +110,13 @@ class Experiment:
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `cells` to a .csv file, `summary` to a .json file, the report to an .html file, or the chart to an .svg file."""
-        writers = {".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
-                   ".csv": self._csv, ".html": self.html, ".htm": self.html, ".svg": self.chart}
+        writers = {
+            ".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
+            ".csv": self._csv,
+            ".html": self.html,
+            ".htm": self.html,
+            ".svg": self.chart,
+        }
         file = Path(file_name(path))
         if (write := writers.get(file.suffix.lower())) is None:
             raise DistvizError("The name must end in .csv (the cells), .json (the results), .html (the report) or .svg (a chart).", "path")
@@ -135,8 +140,12 @@ class Experiment:
     def _parts(self) -> list[str | Table]:
         seeds = f"{'At most ' if self._summary['sizing'] else ''}{self._summary['seeds']:,} seeds per configuration"
         pooled = [] if "metrics" in self._summary else [experiment_tables.POOLED]
-        return [self.overview, f"{seeds}; ± is the 95 % confidence interval.", *pooled,
-                *(f"Warning: {warning}" for warning in self.warnings)]
+        return [
+            self.overview,
+            f"{seeds}; ± is the 95 % confidence interval.",
+            *pooled,
+            *(f"Warning: {warning}" for warning in self.warnings),
+        ]
 
     def _drawing(self, metric: str | None) -> "Drawing":
         from simulator.python_api import experiment_chart  # imports Django's HTML helpers, which takes time

@@ -181,7 +181,7 @@ class _Runner:
             empty = LocalCell(cell.number, cell.at, cell.servers, warm_ns=cell.warm_ns)
             start, count = 0, 1
             while start < len(seed_indices):
-                yield self._path, empty, seed_indices[start:start + count]
+                yield self._path, empty, seed_indices[start : start + count]
                 start += count
                 count = max(1, min(2 * count, int(TASK_S / self._slot_s)))  # grows slowly: this cell may cost more than the last
 

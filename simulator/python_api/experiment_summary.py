@@ -80,14 +80,29 @@ class Summary(TypedDict):
 def summarise(data: LocalExperiment, document: ScenarioDocument, recordings: Mapping[str, Recording]) -> dict[str, object]:
     """The summary of a complete experiment, as plain JSON values."""
     answer = results.sizing_answer(data, document) if data.plan["sizing"] else results.grid_answer(results.grid_conclusion(data))
-    totals = {total: sum(cast(int, record.get(name, 0)) for cell in data.cells for record in cell.records)
-              for total, name in (("events", "events"), ("requests", "sent"))}
-    summary = json.loads(json.dumps({
-        "format": results.FORMAT, "engine_version": engine_version(data.document), "document": data.document, "plan": data.plan,
-        "state": "done", **results.settings_json(data, document), "cells_total": len(data.cells), "done": data.done, "total": data.done,
-        **totals,
-        **results.results_json(data, document, data.cells, answer, _reading(document, recordings), grid_warnings(document, data.plan)),
-    }))
+    totals = {
+        total: sum(cast(int, record.get(name, 0)) for cell in data.cells for record in cell.records)
+        for total, name in (("events", "events"), ("requests", "sent"))
+    }
+    summary = json.loads(
+        json.dumps(
+            {
+                "format": results.FORMAT,
+                "engine_version": engine_version(data.document),
+                "document": data.document,
+                "plan": data.plan,
+                "state": "done",
+                **results.settings_json(data, document),
+                "cells_total": len(data.cells),
+                "done": data.done,
+                "total": data.done,
+                **totals,
+                **results.results_json(
+                    data, document, data.cells, answer, _reading(document, recordings), grid_warnings(document, data.plan)
+                ),
+            }
+        )
+    )
     for cell in summary["cells"]:
         del cell["stamp"]  # a server's change counter
     return cast(dict[str, object], summary)

@@ -39,11 +39,18 @@ class Quantity:
 
 
 LATENCY_QUANTITIES = (
-    Quantity("p99_ms", "p99 latency", "ms"), Quantity("mean_ms", "Mean latency", "ms"), Quantity("goodput_per_s", "Goodput", "requests/s"),
-    Quantity("failure_share", "Errors", "%", 100), Quantity("p50_ms", "p50 latency", "ms"), Quantity("p90_ms", "p90 latency", "ms"),
-    Quantity("p99_9_ms", "p99.9 latency", "ms"), Quantity("throughput_per_s", "Throughput", "requests/s"),
-    Quantity("offered_per_s", "Offered load", "requests/s"), Quantity("utilisation", "Utilisation", "%", 100),
-    Quantity("server_hours", "Server-hours"))
+    Quantity("p99_ms", "p99 latency", "ms"),
+    Quantity("mean_ms", "Mean latency", "ms"),
+    Quantity("goodput_per_s", "Goodput", "requests/s"),
+    Quantity("failure_share", "Errors", "%", 100),
+    Quantity("p50_ms", "p50 latency", "ms"),
+    Quantity("p90_ms", "p90 latency", "ms"),
+    Quantity("p99_9_ms", "p99.9 latency", "ms"),
+    Quantity("throughput_per_s", "Throughput", "requests/s"),
+    Quantity("offered_per_s", "Offered load", "requests/s"),
+    Quantity("utilisation", "Utilisation", "%", 100),
+    Quantity("server_hours", "Server-hours"),
+)
 
 
 def quantities(summary: Summary, cells: Table) -> dict[str, Quantity]:
@@ -51,8 +58,9 @@ def quantities(summary: Summary, cells: Table) -> dict[str, Quantity]:
     if "metrics" in summary:
         from simulator.web.experiments.page_data import shown_in
 
-        return {metric["key"]: Quantity(f"metrics.{metric['key']}", metric["title"], *shown_in(dict(metric)))
-                for metric in summary["metrics"]}
+        return {
+            metric["key"]: Quantity(f"metrics.{metric['key']}", metric["title"], *shown_in(dict(metric))) for metric in summary["metrics"]
+        }
     known = {quantity.column: quantity for quantity in LATENCY_QUANTITIES}
     return known | {name: Quantity(name, name) for name in cells.columns if f"{name}_half" in cells.columns and name not in known}
 
@@ -64,9 +72,20 @@ def differences(summary: Summary) -> Table:
         for pair in cast(list[Row], point["pairs"]):
             by_metric = cast(Mapping[str, PairedDifference | None], pair.get("metrics", pair))
             sides = {side: _compared_value(summary, cast(int, pair[side])) for side in ("a", "b")}
-            rows += [_values(summary, point["at"]) | sides | {
-                "metric": metric, "difference": found["difference"], "half": found["half"], "seeds": found["count"], "p": found["p"],
-                "significant": found["significant"]} for metric in answer["measures"] if (found := by_metric.get(metric))]
+            rows += [
+                _values(summary, point["at"])
+                | sides
+                | {
+                    "metric": metric,
+                    "difference": found["difference"],
+                    "half": found["half"],
+                    "seeds": found["count"],
+                    "p": found["p"],
+                    "significant": found["significant"],
+                }
+                for metric in answer["measures"]
+                if (found := by_metric.get(metric))
+            ]
     return Table.from_rows(rows, () if rows else DIFFERENCE_COLUMNS)
 
 
@@ -82,24 +101,39 @@ def ranking(summary: Summary, cells: Table, replications: Table) -> Table:
             cell, column = cells[point["cells"][index]], estimated[metric].column
             at = [index if other is None else other for other in point["at"]]
             seeds = [cast(float, row[column]) for row in by_cell[cell["cell"]] if row.get(column) is not None]
-            rows.append({"metric": metric, **_values(summary, at), "cell": cell["cell"], "estimate": cell[column],
-                         "seed_mean": fmean(seeds) if seeds and cell[column] is not None else None,
-                         "half": cell[f"{column}_half"], "status": status})
+            rows.append(
+                {
+                    "metric": metric,
+                    **_values(summary, at),
+                    "cell": cell["cell"],
+                    "estimate": cell[column],
+                    "seed_mean": fmean(seeds) if seeds and cell[column] is not None else None,
+                    "half": cell[f"{column}_half"],
+                    "status": status,
+                }
+            )
     return Table.from_rows(rows, () if rows else ("metric", "cell", "estimate", "seed_mean", "half", "status"))
 
 
 def load_limits(summary: Summary) -> Table:
     """The highest stable and sustained load, and the knee, for each combination of the other axes' values."""
-    return Table.from_rows(_values(summary, limit["at"]) | {name: value for name, value in limit.items()
-                                                            if name not in ("at", "axis", "power")}
-                           for limit in summary["answer"].get("loads", ()))
+    return Table.from_rows(
+        _values(summary, limit["at"]) | {name: value for name, value in limit.items() if name not in ("at", "axis", "power")}
+        for limit in summary["answer"].get("loads", ())
+    )
 
 
 def sizes(summary: Summary) -> Table:
     """The result of a sizing for each combination of the axes' values."""
-    rows = [_values(summary, size["at"]) | {
-        "servers": size["servers"], "cell": next((probe["cell"] for probe in size["probes"] if probe["servers"] == size["servers"]), None),
-        "verdict": size["said"]} for size in summary["answer"].get("sizes", ())]
+    rows = [
+        _values(summary, size["at"])
+        | {
+            "servers": size["servers"],
+            "cell": next((probe["cell"] for probe in size["probes"] if probe["servers"] == size["servers"]), None),
+            "verdict": size["said"],
+        }
+        for size in summary["answer"].get("sizes", ())
+    ]
     return Table.from_rows(rows, () if rows else ("servers", "cell", "verdict"))
 
 
@@ -110,8 +144,9 @@ def overview(summary: Summary, cells: Table, positions: Sequence[list[int]]) -> 
     order = sorted(range(len(cells)), key=lambda number: (positions[number], servers[number]))
     rows = [cells[number] for number in order]
     columns = [("cell", [row["cell"] for row in rows])]
-    columns += [(axis["title"], [value_label(axis, positions[number][index]) for number in order])
-                for index, axis in enumerate(summary["axes"])]
+    columns += [
+        (axis["title"], [value_label(axis, positions[number][index]) for number in order]) for index, axis in enumerate(summary["axes"])
+    ]
     columns += [(sized_title(summary), [row["servers"] for row in rows])] if summary["sizing"] else []
     columns += [(quantity.title, [formatted(quantity.of(row)) for row in rows]) for quantity in shown]
     columns.append(("Seeds with violations" if "metrics" in summary else "Result", [outcome(summary, row) for row in rows]))
@@ -167,8 +202,11 @@ def _latency_ranks(point: LatencyPoint, cells: Table) -> Iterator[tuple[str, int
 
 def _values(summary: Summary, at: Position | list[int]) -> Row:
     """The values at a position, by path. An axis whose index is None is left out."""
-    return {axis["path"]: _value(summary, number, index)
-            for number, (axis, index) in enumerate(zip(summary["axes"], at, strict=True)) if index is not None}
+    return {
+        axis["path"]: _value(summary, number, index)
+        for number, (axis, index) in enumerate(zip(summary["axes"], at, strict=True))
+        if index is not None
+    }
 
 
 def _compared_value(summary: Summary, index: int) -> object:

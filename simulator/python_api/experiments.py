@@ -31,10 +31,23 @@ Axes: TypeAlias = Mapping[str, Iterable[object]]
 _AXIS_FIELD = re.compile(r"axes\.(\d+)(?:\.path|\.values(?:\.(\d+))?)")
 
 
-def experiment(scenario: Source, axes: Axes | None = None, *, options: Options | None = None, seeds: int | None = None, first_seed: int = 1,
-               objective: str | Mapping[str, object] | None = None, duration_s: float | None = None, warm_up_s: float | None = None,
-               sizing: Mapping[str, object] | None = None, actions: Iterable[ActionLike] = (), jobs: int | None = None,
-               server: str | None = None, token: str | None = None, progress: Progress | None = None) -> Experiment:
+def experiment(
+    scenario: Source,
+    axes: Axes | None = None,
+    *,
+    options: Options | None = None,
+    seeds: int | None = None,
+    first_seed: int = 1,
+    objective: str | Mapping[str, object] | None = None,
+    duration_s: float | None = None,
+    warm_up_s: float | None = None,
+    sizing: Mapping[str, object] | None = None,
+    actions: Iterable[ActionLike] = (),
+    jobs: int | None = None,
+    server: str | None = None,
+    token: str | None = None,
+    progress: Progress | None = None,
+) -> Experiment:
     """Run every combination of the axes' values with the same seeds, and estimate each metric with its 95 % confidence interval.
 
     axes: values by dotted path, such as {"arrivals.rate_per_s": [100, 200]}. By default, those that the browser's form proposes.
@@ -58,8 +71,14 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
         # Each seed resamples a replayed log, unless the options say otherwise.
         explicit = any(path.endswith("resampled") for path in flattened(options or {}))
         document = planning.changed(loaded.to_dict(), {"config": loaded.document.config if explicit else {}})
-        wanted = {"kind": "grid" if sizing is None else "sizing", "axes": listed, "seeds": seeds, "first_seed": first_seed,
-                  "warm_up_s": warm_up_s, "sizing": sizing}
+        wanted = {
+            "kind": "grid" if sizing is None else "sizing",
+            "axes": listed,
+            "seeds": seeds,
+            "first_seed": first_seed,
+            "warm_up_s": warm_up_s,
+            "sizing": sizing,
+        }
         plan = planning.planned(document, {name: json.loads(as_json(value, name)) for name, value in wanted.items()})
         recordings = _recordings(planning.documents(document, plan), loaded)  # also validates each combination before any work is done
         data, url = LocalExperiment(document.document(), cast(Plan, plan)), None
@@ -72,8 +91,14 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
         return Experiment(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), data, url)
 
 
-def _load(scenario: Source, options: Options | None, objective: str | Mapping[str, object] | None, duration_s: float | None,
-          warm_up_s: float | None, actions: Iterable[ActionLike]) -> Scenario:
+def _load(
+    scenario: Source,
+    options: Options | None,
+    objective: str | Mapping[str, object] | None,
+    duration_s: float | None,
+    warm_up_s: float | None,
+    actions: Iterable[ActionLike],
+) -> Scenario:
     more: dict[str, object] = {} if duration_s is None else {"duration_s": duration_s}
     sets_duration = duration_s is not None or (isinstance(options, Mapping) and "duration_s" in options)
     if sets_duration and warm_up_s is not None:  # the scenario's own warm-up may be longer than the new duration
@@ -115,6 +140,7 @@ def _recordings(cells: Iterable[ScenarioDocument], loaded: Scenario) -> dict[str
 @contextmanager
 def _named_axes(document: ScenarioDocument, axes: list[Axis]) -> Iterator[None]:
     """Rewrite REST's name for an axis value, axes.0.values.1, as the Python expression axes["path"][1]."""
+
     def named(found: re.Match[str]) -> str:
         return f'axes["{axes[int(found[1])]["path"]}"]' + (f"[{found[2]}]" if found[2] else "") if int(found[1]) < len(axes) else found[0]
 

@@ -22,8 +22,14 @@ CHUNK_S = 0.1
 """The CPU time of one task: far above the cost of sending it. The last tasks are shorter, so that the cores finish together."""
 
 
-def search_seeds(document: ScenarioDocument, seeds: range, model: str = "", jobs: int | None = None, progress: Progress | None = None,
-                 stop_at_first: bool = False) -> Tally:
+def search_seeds(
+    document: ScenarioDocument,
+    seeds: range,
+    model: str = "",
+    jobs: int | None = None,
+    progress: Progress | None = None,
+    stop_at_first: bool = False,
+) -> Tally:
     """The tally of `seeds` for a hunted document. With `stop_at_first`, of the seeds up to the first one that violates."""
     with pool_for(seeds, jobs, stop_at_first) as pool:
         return search_with(pool, document, seeds, model, progress, stop_at_first)
@@ -43,7 +49,7 @@ def search_with(pool: Pool, document: ScenarioDocument, seeds: range, model: str
         while start < len(seeds):
             done, share = tally["done"], (len(seeds) - start) // (2 * pool.jobs)
             count = max(1, min(done, share, int(CHUNK_S * done / spent_s))) if spent_s else 1
-            yield text, seeds[start:start + count], model, stop_at_first
+            yield text, seeds[start : start + count], model, stop_at_first
             start += count
 
     _parsed.cache_clear()  # the system may have been redefined

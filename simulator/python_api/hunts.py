@@ -34,14 +34,16 @@ class Hunt(Outcome):
     `url` is the hunt's page if a server computed it.
     """
 
-    def __init__(self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None, stop_at_first: bool = False,
-                 url: str | None = None) -> None:
+    def __init__(
+        self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None, stop_at_first: bool = False, url: str | None = None
+    ) -> None:
         self.scenario, self.url = scenario, url
         self.seeds, self.violations = cast(int, tally["done"]), cast(int, tally["violations"])
         self.unchecked = unchecked_seeds(tally)
         self.rate, self.interval = self.violations / self.seeds, search.interval(self.violations, self.seeds)
-        self.summary: Row = json.loads(json.dumps(
-            tally | {"model": model, "rate": self.rate, "interval": self.interval, "shrunk": shrinking}))
+        self.summary: Row = json.loads(
+            json.dumps(tally | {"model": model, "rate": self.rate, "interval": self.interval, "shrunk": shrinking})
+        )
         self._model, self._stop_at_first = model, stop_at_first
         self._shrinking = shrinking if shrinking and shrinking["breach"] else None
 
@@ -79,8 +81,13 @@ class Hunt(Outcome):
     def schedule(self) -> Table:
         """The minimal fault schedule: without any one of its actions, the violation does not occur, unless shrinking hit its limit."""
         actions = cast(list[Row], self._shrinking["actions"]) if self._shrinking else []
-        return Table.from_rows(({"at_s": cast(int, action["at_ns"]) / 1e9} | {name: action[name] for name in ("kind", "target", "params")}
-                                for action in actions), ("at_s", "kind", "target", "params"))
+        return Table.from_rows(
+            (
+                {"at_s": cast(int, action["at_ns"]) / 1e9} | {name: action[name] for name in ("kind", "target", "params")}
+                for action in actions
+            ),
+            ("at_s", "kind", "target", "params"),
+        )
 
     @property
     def table(self) -> Table:
@@ -88,9 +95,16 @@ class Hunt(Outcome):
         document = self.scenario.document
         violated, reached = (cast(dict[str, int], self.summary[name]) for name in ("properties", "reached"))
         rows: list[Row] = [{"key": self._model, "kind": "model", "seeds": self.violations, "statement": None}] if self._model else []
-        rows += [{"key": prop.key, "kind": "invariant" if prop.always else "coverage check",
-                  "seeds": (violated if prop.always else reached).get(prop.key, 0), "statement": prop.sentence}
-                 for prop in document.facts.properties if prop.applies(document.options) and not (prop.always and self._model)]
+        rows += [
+            {
+                "key": prop.key,
+                "kind": "invariant" if prop.always else "coverage check",
+                "seeds": (violated if prop.always else reached).get(prop.key, 0),
+                "statement": prop.sentence,
+            }
+            for prop in document.facts.properties
+            if prop.applies(document.options) and not (prop.always and self._model)
+        ]
         return Table.from_rows(rows, ("key", "kind", "seeds", "statement"))
 
     @cached_property
@@ -142,9 +156,20 @@ class Hunt(Outcome):
         return f"{action['at_s']:.9f} s  {' '.join(filter(None, [str(action['kind']), str(action['target']), *params]))}"
 
 
-def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000, first_seed: int = 1, model: str | None = None,
-         stop_at_first: bool = False, actions: Iterable[ActionLike] = (), jobs: int | None = None, server: str | None = None,
-         token: str | None = None, progress: Progress | None = None) -> Hunt:
+def hunt(
+    scenario: Source,
+    options: Options | None = None,
+    *,
+    seeds: int = 1000,
+    first_seed: int = 1,
+    model: str | None = None,
+    stop_at_first: bool = False,
+    actions: Iterable[ActionLike] = (),
+    jobs: int | None = None,
+    server: str | None = None,
+    token: str | None = None,
+    progress: Progress | None = None,
+) -> Hunt:
     """Run `seeds` seeds under random faults, and shrink the faults of the earliest violation.
 
     model: look for histories that violate this consistency model, instead of violated invariants.

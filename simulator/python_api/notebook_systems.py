@@ -45,7 +45,7 @@ def engine_version(document: Mapping[str, object]) -> str:
     if definition is None:
         return folder.engine_of(document)
     parts = _code_parts([definition.cast, *definition.keywords.values()], definition.cast.__module__.partition(".")[0], set())
-    return f"{ENGINE_VERSION}+{sha256(repr(list(parts)).encode()).hexdigest()}"[:folder.MAX_VERSION_LENGTH]
+    return f"{ENGINE_VERSION}+{sha256(repr(list(parts)).encode()).hexdigest()}"[: folder.MAX_VERSION_LENGTH]
 
 
 def export_systems(only: str | None = None) -> bytes:

@@ -17,8 +17,9 @@ Reproduced = dict[str, object] | None
 """The result of `minimization.attempt`."""
 
 
-def finish(shrinking: Shrinking, attempt: Callable[[Schedule], Reproduced], workers: ForkedWorkers,
-           attempted: Callable[[int], None] | None = None) -> Shrinking:
+def finish(
+    shrinking: Shrinking, attempt: Callable[[Schedule], Reproduced], workers: ForkedWorkers, attempted: Callable[[int], None] | None = None
+) -> Shrinking:
     """`shrinking` at its end. `attempt` must be picklable. If it fails in a worker, it is repeated here in its turn."""
     outcomes: dict[Hashable, Outcome] = {}
     while shrinking["state"] not in minimization.OVER:

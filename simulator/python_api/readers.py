@@ -87,8 +87,10 @@ class Log:
 
     def __repr__(self) -> str:
         recording = self.recording
-        return (f"<Log {recording.name!r}: {recording.rows:,} requests in {recording.span_ns / 1e9:,.6g} s, "
-                f"rejected rows: {recording.refused_total:,}, warnings: {len(self.warnings)}>")
+        return (
+            f"<Log {recording.name!r}: {recording.rows:,} requests in {recording.span_ns / 1e9:,.6g} s, "
+            f"rejected rows: {recording.refused_total:,}, warnings: {len(self.warnings)}>"
+        )
 
 
 def read_proxy_config(path: File, upstream: str | None = None) -> ProxyConfig:
@@ -98,8 +100,15 @@ def read_proxy_config(path: File, upstream: str | None = None) -> ProxyConfig:
         return ProxyConfig(simulation_inputs.read_proxy_setup(file_name(path), upstream))
 
 
-def read_log(path: File, mapping: Mapping[str, object] | None = None, *, proxy_config: ProxyConfig | None = None,
-             servers: int | None = None, workers: int | None = None, strategy: str | None = None) -> Log:
+def read_log(
+    path: File,
+    mapping: Mapping[str, object] | None = None,
+    *,
+    proxy_config: ProxyConfig | None = None,
+    servers: int | None = None,
+    workers: int | None = None,
+    strategy: str | None = None,
+) -> Log:
     """Read an access log, CSV or JSON Lines, optionally gzipped. Columns are detected where `mapping` does not name them.
 
     The other arguments describe the setup that wrote the log, so that service time can be separated from queueing time: its proxy
@@ -112,7 +121,8 @@ def read_log(path: File, mapping: Mapping[str, object] | None = None, *, proxy_c
     for name, count in (("servers", servers), ("workers", workers)):
         if count is not None and (type(count) is not int or count < 1):
             raise DistvizError(f"{name} must be a positive integer.", name)
-    given = simulation_inputs.Options(mapping=as_json(mapping, "mapping") if mapping else None, today=servers, workers=workers,
-                                      today_strategy=strategy)
+    given = simulation_inputs.Options(
+        mapping=as_json(mapping, "mapping") if mapping else None, today=servers, workers=workers, today_strategy=strategy
+    )
     with user_errors(), compile_on_demand():  # service times are fitted by simulating
         return Log(simulation_inputs.read_log(file_name(path), given, proxy_config.setup if proxy_config else None), proxy_config, servers)

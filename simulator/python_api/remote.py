@@ -45,8 +45,9 @@ class Job(TypedDict):
     raw: NotRequired[dict[str, Json]]
 
 
-def remote_experiment(server: str, token: str | None, experiment: LocalExperiment, recordings: Mapping[str, Recording],
-                      progress: Progress | None) -> str:
+def remote_experiment(
+    server: str, token: str | None, experiment: LocalExperiment, recordings: Mapping[str, Recording], progress: Progress | None
+) -> str:
     """Fill a new experiment with the cells that the server computes, and return the URL of its page there."""
     document = parse(experiment.document)
     # `config` overrides the resampling that the server would otherwise turn on.
@@ -64,8 +65,9 @@ def remote_experiment(server: str, token: str | None, experiment: LocalExperimen
         return f"{client.url}/experiments/{job['id']}/"
 
 
-def remote_hunt(server: str, token: str | None, document: ScenarioDocument, first_seed: int, seeds: int, model: str,
-                progress: Progress | None) -> tuple[Json, Json | None, str]:
+def remote_hunt(
+    server: str, token: str | None, document: ScenarioDocument, first_seed: int, seeds: int, model: str, progress: Progress | None
+) -> tuple[Json, Json | None, str]:
     """The tally of a hunted `document` and the shrinking of its earliest violation, as the server computes them, and its page's URL."""
     # `config` keeps the server from turning on a nemesis whose rate is 0.
     body = {"document": document.document(), "config": document.config, "first_seed": first_seed, "seeds": seeds, "model": model}
@@ -80,8 +82,11 @@ def remote_hunt(server: str, token: str | None, document: ScenarioDocument, firs
 
 def _check_system(client: Client, document: ScenarioDocument) -> None:
     if client.get(f"/api/systems/{document.system}/") is None:
-        raise DistvizError(f"The server {client.url} does not have the system {document.system}: add its file to the server's folder of "
-                           "custom systems, or leave out server.", "system")
+        raise DistvizError(
+            f"The server {client.url} does not have the system {document.system}: add its file to the server's folder of "
+            "custom systems, or leave out server.",
+            "system",
+        )
 
 
 def _run(client: Client, noun: str, body: Mapping[str, object], document: ScenarioDocument, progress: Progress | None) -> Job:
@@ -124,8 +129,12 @@ def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progr
             warnings.warn(f"The {noun} is queued, but no worker of {client.url} is responding.", RuntimeWarning, stacklevel=2)
         compiling += job.get("compiled") is not None
         if compiling == COMPILING_POLLS and job.get("compiled") is not None:
-            warnings.warn(f"The {noun} is waiting for {client.url} to compile its kernel. That happens once after an installation or "
-                          "upgrade, and can take a few minutes.", RuntimeWarning, stacklevel=2)
+            warnings.warn(
+                f"The {noun} is waiting for {client.url} to compile its kernel. That happens once after an installation or "
+                "upgrade, and can take a few minutes.",
+                RuntimeWarning,
+                stacklevel=2,
+            )
         time.sleep(pause_s)
         pause_s = min(1.5 * pause_s, LAST_POLL_S)
         found = client.get_with_retries(f"/api/{noun}s/{job['id']}/" + (f"?since={job['stamp']}" if "stamp" in job else ""))
@@ -137,11 +146,17 @@ def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progr
 def _check_version(client: Client, job: Job, document: ScenarioDocument, version: str) -> None:
     theirs = client.safe(job["engine_version"])
     if theirs.partition("+")[0] != ENGINE_VERSION:
-        raise DistvizError(f"The server {client.url} has engine version {theirs.partition('+')[0]} and this installation has "
-                           f"{ENGINE_VERSION}, so the results would differ: install the same version of distviz on both.", "server")
+        raise DistvizError(
+            f"The server {client.url} has engine version {theirs.partition('+')[0]} and this installation has "
+            f"{ENGINE_VERSION}, so the results would differ: install the same version of distviz on both.",
+            "server",
+        )
     if theirs != version:
-        raise DistvizError(f"The server {client.url} has another version of the custom code for {document.system} ({theirs}, here "
-                           f"{version}): give both the same files, and load them here with load_systems().", "system")
+        raise DistvizError(
+            f"The server {client.url} has another version of the custom code for {document.system} ({theirs}, here "
+            f"{version}): give both the same files, and load them here with load_systems().",
+            "system",
+        )
 
 
 def _cancel(client: Client, noun: str, job: Job) -> None:

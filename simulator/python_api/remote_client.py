@@ -67,16 +67,18 @@ class Client:
                 time.sleep(min(error.retry_after_s or pause_s, MAX_RETRY_AFTER_S))
         return self.get(path)
 
-    def request(self, method: str, path: str, body: bytes | None = None, headers: Mapping[str, str] | None = None,
-                timeout_s: float = RESPONSE_S) -> object:
+    def request(
+        self, method: str, path: str, body: bytes | None = None, headers: Mapping[str, str] | None = None, timeout_s: float = RESPONSE_S
+    ) -> object:
         """Send a JSON `body` and return the JSON response; None if that is empty."""
         sent = {**(headers or {}), **({} if body is None else {"Content-Type": "application/json"})}
         with self._connected():
             if method != "GET" and self._token is None:
                 sent["X-CSRFToken"] = self._csrf_token()
             # Redirects are not followed: the token and the scenario are only for the server that the user named.
-            response = self._session.request(method, self.url + path, data=body, headers=sent, timeout=(CONNECT_S, timeout_s),
-                                             allow_redirects=False)
+            response = self._session.request(
+                method, self.url + path, data=body, headers=sent, timeout=(CONNECT_S, timeout_s), allow_redirects=False
+            )
         if response.status_code == 204:
             return None
         try:
@@ -106,8 +108,13 @@ class Client:
         try:
             yield
         except requests.RequestException as error:
-            problem = ("has an invalid TLS certificate, or does not speak HTTPS" if isinstance(error, requests.exceptions.SSLError)
-                       else "did not respond in time" if isinstance(error, requests.Timeout) else "cannot be reached")
+            problem = (
+                "has an invalid TLS certificate, or does not speak HTTPS"
+                if isinstance(error, requests.exceptions.SSLError)
+                else "did not respond in time"
+                if isinstance(error, requests.Timeout)
+                else "cannot be reached"
+            )
             raise ServerError(f"The server {self.url} {problem}.") from None
 
     def _error(self, response: requests.Response, content: Mapping[str, object]) -> ServerError:
@@ -119,8 +126,12 @@ class Client:
             origin = self.safe(f"{target.scheme}://{target.netloc.rpartition('@')[2]}")
             return ServerError(f"The server {self.url} redirects to {origin}; if you trust that address, pass it as server.", status=status)
         if status in (401, 403) and self._token is None:
-            return ServerError(f"The server {self.url} needs an API token with the write scope: create one under your name in its page "
-                               "header, and pass it as token.", "token", status)
+            return ServerError(
+                f"The server {self.url} needs an API token with the write scope: create one under your name in its page "
+                "header, and pass it as token.",
+                "token",
+                status,
+            )
         if status == 429 and wait_s is not None:
             return ServerError(f"The server {self.url} limits the request rate: try again in {wait_s:,} s.", "server", status, wait_s)
         if sentence:

@@ -25,8 +25,13 @@ def upload_recordings(client: Client, document: ScenarioDocument, recordings: Ma
         return
     # The server takes a recording's columns as part of an exported run. That run is not needed afterwards.
     scenario = bare(document.document()) | {"duration_s": min(document.duration_s, CARRIER_S), "warm_up_s": 0, "actions": []}
-    body = {"format": FORMAT, "engine_version": ENGINE_VERSION, "scenario": scenario, "seed": document.seed,
-            "recordings": {key: _exported(recording) for key, recording in missing.items()}}
+    body = {
+        "format": FORMAT,
+        "engine_version": ENGINE_VERSION,
+        "scenario": scenario,
+        "seed": document.seed,
+        "recordings": {key: _exported(recording) for key, recording in missing.items()},
+    }
     run = cast(dict[str, str], client.request("POST", "/api/runs/import/", orjson.dumps(body, option=orjson.OPT_SERIALIZE_NUMPY)))
     client.request("POST", f"/api/runs/{run['id']}/cancel/")
     client.request("DELETE", f"/api/runs/{run['id']}/")
@@ -40,8 +45,11 @@ def _is_there(client: Client, key: str, recording: Recording) -> bool:
     if not isinstance(stored, dict) or not stored["mine"]:
         return False
     if _fit(stored["preview"]["reading"].get("setup")) != _fit(recording.fitted.document() if recording.fitted else None):
-        raise DistvizError(f"The server has this log with another estimate of its servers, so the results would differ: delete "
-                           f"{client.url}/recordings/{key}/, or read the log with the same settings.", "server")
+        raise DistvizError(
+            f"The server has this log with another estimate of its servers, so the results would differ: delete "
+            f"{client.url}/recordings/{key}/, or read the log with the same settings.",
+            "server",
+        )
     return True
 
 

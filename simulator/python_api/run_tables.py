@@ -26,6 +26,7 @@ def readers(facts: System) -> dict[str, Reader]:
 
 def explanation(playing: Playing, facts: System, invariant: str) -> Table:
     """The events that led to the first violation of `invariant`, oldest first."""
+
     def check_length(story: Chronicle) -> bool:
         if len(story) > MAX_EXPLAINED_EVENTS:
             raise DistvizError(f"The violation is too late in the run: only the first {MAX_EXPLAINED_EVENTS:,} events can be explained.")
@@ -37,9 +38,14 @@ def explanation(playing: Playing, facts: System, invariant: str) -> Table:
     breach = next(row for row in story.breaches if row["property"] == invariant)
     watched = next(prop.watch for prop in facts.properties if prop.key == invariant)
     reasons = causality_of(story, facts, playing.summary() if facts.replays_program else None).why_broken(breach, watched)
-    return Table.from_rows({"at_s": reason.at_ns / 1e9, "node": reason.node,
-                            "event": " ".join(told({"template": template, "values": values}) for template, values in reason.said)}
-                           for reason in reasons)
+    return Table.from_rows(
+        {
+            "at_s": reason.at_ns / 1e9,
+            "node": reason.node,
+            "event": " ".join(told({"template": template, "values": values}) for template, values in reason.said),
+        }
+        for reason in reasons
+    )
 
 
 def _series(playing: Playing) -> Table:
@@ -69,8 +75,10 @@ def _messages(playing: Playing, facts: System) -> Table:
     def blocks() -> Iterator[dict[str, Sequence[object]]]:
         for block in playing.messages():
             bodies = zip(block["kind"], block["values"], strict=True)
-            yield {**block, "values": [dict(zip(fields[kind], values, strict=True)) if fields[kind] else values or {}
-                                       for kind, values in bodies]}
+            yield {
+                **block,
+                "values": [dict(zip(fields[kind], values, strict=True)) if fields[kind] else values or {} for kind, values in bodies],
+            }
 
     return Table.from_blocks(blocks())
 

@@ -26,8 +26,14 @@ if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
 
 Row = dict[str, object]
-SUMMARY_TABLES = {"servers": "servers", "balancers": "balancers", "classes": "classes", "components": "parts", "queues": "queues",
-                  "endpoints": "requests"}
+SUMMARY_TABLES = {
+    "servers": "servers",
+    "balancers": "balancers",
+    "classes": "classes",
+    "components": "parts",
+    "queues": "queues",
+    "endpoints": "requests",
+}
 """Tables that a summary may hold: their names here, and their keys there."""
 
 
@@ -196,21 +202,33 @@ class Run(Outcome):
 
     def _notes(self) -> list[str]:
         prediction = cast(Row | None, self.summary.get("prediction"))
-        return [*(f"Invariant {violation}" for violation in self.violations[1:]), *([str(prediction["sentence"])] if prediction else []),
-                *(f"Warning: {warning}" for warning in self.warnings)]
+        return [
+            *(f"Invariant {violation}" for violation in self.violations[1:]),
+            *([str(prediction["sentence"])] if prediction else []),
+            *(f"Warning: {warning}" for warning in self.warnings),
+        ]
 
     def _again(self, read: run_tables.Reader) -> Table:
         with user_errors():
             playing = _prepare(load_scenario(self.scenario))
             table = read(playing)
         if playing.digest() != self.digest:
-            raise DistvizError("The system now gives another result than in this run: its code has changed, or it is not deterministic. "
-                               "Call simulate again.")
+            raise DistvizError(
+                "The system now gives another result than in this run: its code has changed, or it is not deterministic. "
+                "Call simulate again."
+            )
         return table
 
 
-def simulate(scenario: Source, options: Options | None = None, *, seed: int | None = None, actions: Iterable[ActionLike] = (),
-             objective: str | None = None, progress: "Progress | None" = None) -> Run:
+def simulate(
+    scenario: Source,
+    options: Options | None = None,
+    *,
+    seed: int | None = None,
+    actions: Iterable[ActionLike] = (),
+    objective: str | None = None,
+    progress: "Progress | None" = None,
+) -> Run:
     """Run a scenario to its end. The arguments are those of `load_scenario`; `progress` gets simulated nanoseconds."""
     check_progress(progress)
     loaded = load_scenario(scenario, options, seed=seed, actions=actions, objective=objective)

@@ -77,7 +77,7 @@ class Scenario:
     def heading(self) -> str:
         """The title with `changes`, which may contradict it."""
         text = f"{self.title} ({', '.join(self.changes)})" if self.changes else self.title
-        return text if len(text) <= MAX_TITLE else f"{text[:MAX_TITLE - 2]}…)"
+        return text if len(text) <= MAX_TITLE else f"{text[: MAX_TITLE - 2]}…)"
 
     @property
     def description(self) -> str:
@@ -107,9 +107,18 @@ class Scenario:
 Source: TypeAlias = "str | os.PathLike[str] | Mapping[str, object] | Scenario | Log | ProxyConfig | Callable[..., object]"
 
 
-def load_scenario(scenario: Source, options: Options | None = None, *, seed: int | None = None, actions: Iterable[ActionLike] = (),
-                  objective: str | None = None, log: Log | None = None, proxy_config: ProxyConfig | None = None,
-                  preset: str | None = None, servers: int | str | None = None) -> Scenario:
+def load_scenario(
+    scenario: Source,
+    options: Options | None = None,
+    *,
+    seed: int | None = None,
+    actions: Iterable[ActionLike] = (),
+    objective: str | None = None,
+    log: Log | None = None,
+    proxy_config: ProxyConfig | None = None,
+    preset: str | None = None,
+    servers: int | str | None = None,
+) -> Scenario:
     """A validated scenario. Each of these overrides the one before: `scenario`, `preset`, `proxy_config`, `options`, `servers`.
 
     scenario: a scenario's or system's key, a file, a document, a `Scenario`, a `Log`, a `ProxyConfig` or a function under `@actors`.
@@ -129,8 +138,13 @@ def load_scenario(scenario: Source, options: Options | None = None, *, seed: int
     elif isinstance(scenario, ProxyConfig):
         proxy_config = scenario
     pairs = as_pairs(options)
-    given = simulation_inputs.Options(pairs=pairs, objective=objective, preset=preset, today=log.servers if log else None,
-                                      servers=None if servers is None else str(servers))
+    given = simulation_inputs.Options(
+        pairs=pairs,
+        objective=objective,
+        preset=preset,
+        today=log.servers if log else None,
+        servers=None if servers is None else str(servers),
+    )
     with user_errors():
         base = None if isinstance(scenario, Log | ProxyConfig) else _base(scenario)
         inputs = simulation_inputs.combined(given, base, log.recording if log else None, proxy_config.setup if proxy_config else None)

@@ -59,8 +59,9 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
         max_bytes = MAX_TRACE_BYTES // len(lanes)
         played = [play_lane(lane, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
-        raise DistvizError("The stage cannot show this run, because the system's code has changed or is not deterministic. "
-                           "Simulate it again.", "system")
+        raise DistvizError(
+            "The stage cannot show this run, because the system's code has changed or is not deterministic. Simulate it again.", "system"
+        )
     if len(lanes) == 1 and lanes[0].changes:
         played = [replace(played[0], document={**played[0].document, "title": lanes[0].heading})]
     return stage_process.render(Request(played, max(0, min(at_ns, first.duration_ns)), loaded.path if loaded else None, systems))
@@ -92,8 +93,10 @@ def open_in_browser(html: str, name: str) -> Path:
 
 
 def _not_shown(size: str, limit: str) -> str:
-    return (f"<p>The stage is too large for a notebook: {size}, and the limit is {limit}. "
-            "Use <code>.open()</code> or <code>.save(&quot;run.html&quot;)</code>, or reduce <code>duration_s</code>.</p>")
+    return (
+        f"<p>The stage is too large for a notebook: {size}, and the limit is {limit}. "
+        "Use <code>.open()</code> or <code>.save(&quot;run.html&quot;)</code>, or reduce <code>duration_s</code>.</p>"
+    )
 
 
 def _labels(lanes: Sequence["Scenario"]) -> list[str]:
@@ -117,10 +120,17 @@ def play_lane(scenario: "Scenario", label: str = "", max_bytes: int = MAX_TRACE_
             raise DistvizError("This run is too long for the stage. Reduce duration_s.", "duration_s")
     checked = document.facts.kernel == "actors" and not document.facts.unjudged
     return Lane(
-        document=document.document(), seed=scenario.seed, journal=[action.document() for action in scenario.journal], label=label,
-        plan=playing.plan, payloads=payloads, summary=playing.summary() | _provenance(scenario),
-        told=playing.told if checked else None, quorums=playing.quorums if checked else None,
-        programs=scenario.inputs.replayed if document.facts.replays_program else {})
+        document=document.document(),
+        seed=scenario.seed,
+        journal=[action.document() for action in scenario.journal],
+        label=label,
+        plan=playing.plan,
+        payloads=payloads,
+        summary=playing.summary() | _provenance(scenario),
+        told=playing.told if checked else None,
+        quorums=playing.quorums if checked else None,
+        programs=scenario.inputs.replayed if document.facts.replays_program else {},
+    )
 
 
 def _provenance(scenario: "Scenario") -> dict[str, object]:

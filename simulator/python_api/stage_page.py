@@ -69,10 +69,22 @@ def unsaved_run(lane: Lane, number: int) -> Run:
     """A finished run. Its id and date are fixed, so that executing a notebook again gives the same output."""
     digest = str(lane.summary["digest"])
     run = Run(
-        id=_id(digest, number), created=EPOCH, state=State.DONE, document=lane.document, seed=lane.seed, journal=lane.journal,
-        lane=number, lane_title=lane.label, engine_version=folder.engine_of(lane.document), digest=digest,
-        duration_ns=lane.plan.duration_ns, window_ns=lane.plan.window_ns, sample_ns=lane.plan.sample_ns,
-        segment_count=len(lane.payloads), progress_ns=lane.plan.duration_ns)
+        id=_id(digest, number),
+        created=EPOCH,
+        state=State.DONE,
+        document=lane.document,
+        seed=lane.seed,
+        journal=lane.journal,
+        lane=number,
+        lane_title=lane.label,
+        engine_version=folder.engine_of(lane.document),
+        digest=digest,
+        duration_ns=lane.plan.duration_ns,
+        window_ns=lane.plan.window_ns,
+        sample_ns=lane.plan.sample_ns,
+        segment_count=len(lane.payloads),
+        progress_ns=lane.plan.duration_ns,
+    )
     flags = worker.flagged(run, cast(Playing, lane), lane.summary)  # it reads only `told` and `quorums`
     run.summary = lane.summary | flags | advice_for(run)
     unredacted(run)

@@ -108,14 +108,18 @@ class Table:
         sides = ["right" if numeric else "left" for numeric in self._numeric()]
 
         def row(tag: str, cells: list[str]) -> str:
-            parts = (f'<{tag} style="text-align:{side}{"" if " " in cell else ";white-space:nowrap"}">{escape(cell)}</{tag}>'
-                     for cell, side in zip(cells, sides, strict=True))
+            parts = (
+                f'<{tag} style="text-align:{side}{"" if " " in cell else ";white-space:nowrap"}">{escape(cell)}</{tag}>'
+                for cell, side in zip(cells, sides, strict=True)
+            )
             return f"<tr>{''.join(parts)}</tr>"
 
         body = "".join(row("td", cells) for cells in self._shown())
         footer = "".join(f"<p>{line}</p>" for line in self._footer())
-        return (f'<div class="tex2jax_ignore mathjax_ignore" style="overflow-x:auto"><table style="margin-left:0;table-layout:auto">'
-                f"<thead>{row('th', self.columns)}</thead><tbody>{body}</tbody></table>{footer}</div>")
+        return (
+            f'<div class="tex2jax_ignore mathjax_ignore" style="overflow-x:auto"><table style="margin-left:0;table-layout:auto">'
+            f"<thead>{row('th', self.columns)}</thead><tbody>{body}</tbody></table>{footer}</div>"
+        )
 
     def _shown(self) -> list[list[str]]:
         return [[_cell(value) for value in row.values()] for row in self[:SHOWN_ROWS]]
@@ -144,7 +148,7 @@ def _cell(value: object) -> str:
     if isinstance(value, float):
         return f"{value:.0f}" if 1e5 <= abs(value) < 1e15 else f"{value:.5g}"
     text = "-" if value is None else str(value)
-    return printable(text if len(text) <= SHOWN_CHARACTERS else f"{text[:SHOWN_CHARACTERS - 3]}...")
+    return printable(text if len(text) <= SHOWN_CHARACTERS else f"{text[: SHOWN_CHARACTERS - 3]}...")
 
 
 def _of_one_type(values: list[object]) -> list[object]:

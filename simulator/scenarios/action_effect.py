@@ -43,8 +43,13 @@ class Effect(TypedDict):
     recovered_ns: int | None
 
 
-def measure_effect(document: ScenarioDocument, seed: int, journal: Sequence[Action], inputs: Mapping[str, Recording],
-            heartbeat: Callable[[], None] = lambda: None) -> Effect | None:
+def measure_effect(
+    document: ScenarioDocument,
+    seed: int,
+    journal: Sequence[Action],
+    inputs: Mapping[str, Recording],
+    heartbeat: Callable[[], None] = lambda: None,
+) -> Effect | None:
     """The effect of the last action in `journal`, or None if the system cannot measure it. `heartbeat` is called periodically."""
     at_ns = journal[-1].at_ns
     without_warm_up = document.model_copy(update={"warm_up_s": 0})
@@ -55,8 +60,14 @@ def measure_effect(document: ScenarioDocument, seed: int, journal: Sequence[Acti
     return {"from_ns": at_ns, "before": runs[0].facts, "after": runs[1].facts, "disturbed": disturbed, "recovered_ns": recovered_ns}
 
 
-def _measure(document: ScenarioDocument, seed: int, journal: Iterable[Action], inputs: Mapping[str, Recording], at_ns: int,
-            heartbeat: Callable[[], None]) -> Aftermath | None:
+def _measure(
+    document: ScenarioDocument,
+    seed: int,
+    journal: Iterable[Action],
+    inputs: Mapping[str, Recording],
+    at_ns: int,
+    heartbeat: Callable[[], None],
+) -> Aftermath | None:
     run = prepare(document, seed, journal, inputs, keep=False)
     simulation = run.measuring
     if simulation is None:

@@ -108,8 +108,12 @@ class Beat(Part):
 
     def localized(self, language: str) -> dict[str, object]:
         """The beat in `language`, as plain data."""
-        return {"at_ns": self.at_ns, "title": in_language(self.title, language), "text": in_language(self.text, language),
-                "turn": self.turn and self.turn.localized(language)}
+        return {
+            "at_ns": self.at_ns,
+            "title": in_language(self.title, language),
+            "text": in_language(self.text, language),
+            "turn": self.turn and self.turn.localized(language),
+        }
 
 
 def localized_lanes(lanes: list[Lane] | None, language: str) -> list[dict[str, object]]:

@@ -8,8 +8,19 @@ from pydantic import Field
 
 from simulator.scenarios.document import Lines, Part
 
-Picture = Literal["two-leaders", "lost-write", "in-doubt", "overload", "lost-rack", "two-answers",
-                  "consumer-lag", "straggler", "syn-flood", "thundering-herd", "poisoned-model"]
+Picture = Literal[
+    "two-leaders",
+    "lost-write",
+    "in-doubt",
+    "overload",
+    "lost-rack",
+    "two-answers",
+    "consumer-lag",
+    "straggler",
+    "syn-flood",
+    "thundering-herd",
+    "poisoned-model",
+]
 """The illustrations, by their ids in static/distviz/home/moments.svg."""
 
 PLACES = 6

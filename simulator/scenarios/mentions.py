@@ -41,7 +41,7 @@ def pieces(text: str, tags: Collection[str] = ()) -> list[Piece]:
         if key is None or key in seen or (name in _ambiguous() and key not in tags):
             continue
         seen.add(key)
-        found += [(text[done:match.start()], None), (match[0], key)]
+        found += [(text[done : match.start()], None), (match[0], key)]
         done = match.end()
     return [piece for piece in (*found, (text[done:], None)) if piece[0]]
 

@@ -22,7 +22,7 @@ def check_named_targets(system: System, options: object, spec: ActionSpec, targe
             raise Mistake(f"{field}.target", Phrase(sentence, field=f"{field}.target", first=first, last=last))
     elif spec.role not in ("", "message") and not (target in roles and spec.suits(roles[target])):
         names = [name for name, role in roles.items() if spec.suits(role)]
-        listed = ", ".join(names if len(names) <= MAX_LISTED else [*names[:MAX_LISTED - 2], "…", names[-1]])
+        listed = ", ".join(names if len(names) <= MAX_LISTED else [*names[: MAX_LISTED - 2], "…", names[-1]])
         sentence = N_("{field} must be a node that exists at that time: {nodes}.")
         raise Mistake(f"{field}.target", Phrase(sentence, field=f"{field}.target", nodes=listed))
     groups = [group.split(",") for group in text.split("|")] if isinstance(text := params.get("groups"), str) else []

@@ -46,13 +46,17 @@ def unknown_field(field: str, path: Sequence[object], valid: Sequence[str], othe
     meant = [(*owner, other) for other in similar(name, valid)]
     meant += [other for other in paths if other[-1] == name and list(other[:-1]) != owner]
     if not meant:
-        below = [other for other in paths if list(other[:len(owner)]) == owner]
+        below = [other for other in paths if list(other[: len(owner)]) == owner]
         names = similar(name, {other[-1]: None for other in below})
         meant = [other for other in below if other[-1] in names]
     if not meant:
         return Phrase(N_("Unknown field {field}. Valid fields: {names}."), field=field, names=", ".join(valid) or "-")
-    return Phrase(N_("Unknown field {field}. Did you mean {similar}? Valid fields: {names}."), field=field,
-                  similar=_either([".".join(other) for other in meant]), names=", ".join(valid) or "-")
+    return Phrase(
+        N_("Unknown field {field}. Did you mean {similar}? Valid fields: {names}."),
+        field=field,
+        similar=_either([".".join(other) for other in meant]),
+        names=", ".join(valid) or "-",
+    )
 
 
 def wrong_value(field: str, wanted: str, meant: Sequence[str]) -> Phrase:

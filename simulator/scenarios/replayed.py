@@ -14,16 +14,17 @@ if TYPE_CHECKING:  # recordings need NumPy, which a protocol's run does not load
     from simulator.scenarios.recordings.recording import Recording
 
 
-def replayed(document: ScenarioDocument, inputs: Mapping[str, "Recording"], seed: int,
-             actions: Iterable[Action]) -> dict[str, "Recording"]:
+def replayed(document: ScenarioDocument, inputs: Mapping[str, "Recording"], seed: int, actions: Iterable[Action]) -> dict[str, "Recording"]:
     """The recordings by key, each covering the time that a run with `actions` will replay."""
     if not document.replays() or document.facts.replays_program:
         return dict(inputs)
     from simulator.scenarios.recordings.resampling import taken
 
     load = mean_load(actions, document.duration_ns)
-    return {key: taken(inputs[key], settings, seed, ceil(document.duration_ns * load * settings.get("speed_up", 1.0)))
-            for key, settings in document.replays().items()}
+    return {
+        key: taken(inputs[key], settings, seed, ceil(document.duration_ns * load * settings.get("speed_up", 1.0)))
+        for key, settings in document.replays().items()
+    }
 
 
 def resampled(document: ScenarioDocument) -> ScenarioDocument:

@@ -69,5 +69,10 @@ def _setup_of(file: Path) -> Setup:
     options = checked(facts.config, raw.get("config", {}), "config")
     duration_s = raw.get("duration_s", 60)
     actions = check_actions(facts, options, raw.get("actions", ()), ns_from_s(duration_s))
-    return {"system": raw["system"], "config": options.model_dump(mode="json"), "seed": raw.get("seed", 1), "duration_s": duration_s,
-            "actions": [action.document() for action in actions]}
+    return {
+        "system": raw["system"],
+        "config": options.model_dump(mode="json"),
+        "seed": raw.get("seed", 1),
+        "duration_s": duration_s,
+        "actions": [action.document() for action in actions],
+    }

@@ -24,16 +24,24 @@ Verdict = Literal["good", "few", "rough", "poor"]
 Milliseconds = Annotated[float, Field(ge=0, le=1e13)]
 
 _SENTENCES: dict[Verdict, str] = {
-    "good": N_("The imported diagram reproduces the traced latencies: p50 and p99 are off by at most {error} %. It replays samples of the "
-               "same traces, so this checks the diagram at the traced load, not its capacity."),
-    "few": N_("Too few traces to measure p99: that takes {needed} requests to an endpoint, and the file has {requests} in total. p50 of "
-              "the imported diagram is off by at most {error} %. Do not rely on its tail latencies."),
-    "rough": N_("The imported diagram only roughly matches the traces: {figure} of {name} is off by {error} %. Use it to compare "
-                "alternatives, not to predict latencies."),
+    "good": N_(
+        "The imported diagram reproduces the traced latencies: p50 and p99 are off by at most {error} %. It replays samples of the "
+        "same traces, so this checks the diagram at the traced load, not its capacity."
+    ),
+    "few": N_(
+        "Too few traces to measure p99: that takes {needed} requests to an endpoint, and the file has {requests} in total. p50 of "
+        "the imported diagram is off by at most {error} %. Do not rely on its tail latencies."
+    ),
+    "rough": N_(
+        "The imported diagram only roughly matches the traces: {figure} of {name} is off by {error} %. Use it to compare "
+        "alternatives, not to predict latencies."
+    ),
     "poor": N_("The imported diagram does not match the traces: {figure} of {name} is off by {error} %. Its latencies are unreliable."),
 }
-_UNCHECKED = N_("The imported diagram could not be checked against the traces, because too few of its requests finished in the calibration "
-                "run. Its latencies are unreliable.")
+_UNCHECKED = N_(
+    "The imported diagram could not be checked against the traces, because too few of its requests finished in the calibration "
+    "run. Its latencies are unreliable."
+)
 
 
 class Latencies(Part):
@@ -55,8 +63,11 @@ class Entry(Part):
     def errors(self) -> dict[str, float]:
         """The relative error of each figure that both sides have. A difference of a microsecond is none."""
         pairs = {"p50": (self.measured.p50_ms, self.simulated.p50_ms), "p99": (self.measured.p99_ms, self.simulated.p99_ms)}
-        return {figure: abs(simulated - measured) / max(measured, _RESOLUTION_MS) * (abs(simulated - measured) > _RESOLUTION_MS)
-                for figure, (measured, simulated) in pairs.items() if measured is not None and simulated is not None}
+        return {
+            figure: abs(simulated - measured) / max(measured, _RESOLUTION_MS) * (abs(simulated - measured) > _RESOLUTION_MS)
+            for figure, (measured, simulated) in pairs.items()
+            if measured is not None and simulated is not None
+        }
 
     @property
     def deviates(self) -> bool:
@@ -91,8 +102,14 @@ class TraceCalibration(Part):
         checked = sum(entry.requests for entry in self.entries if "p99" in entry.errors)
         if verdict == "good" and checked < _MIN_CHECKED_SHARE * self.requests:
             verdict = "few"
-        return verdict, Phrase(_SENTENCES[verdict], error=f"{max(1, ceil(100 * error)):,}", figure=figure, name=name,
-                               needed=REQUESTS_FOR_P99, requests=f"{self.requests:,}")
+        return verdict, Phrase(
+            _SENTENCES[verdict],
+            error=f"{max(1, ceil(100 * error)):,}",
+            figure=figure,
+            name=name,
+            needed=REQUESTS_FOR_P99,
+            requests=f"{self.requests:,}",
+        )
 
 
 def fingerprint(config: object) -> str:
@@ -107,6 +124,12 @@ def calibration_report(document: Mapping[str, object], render: Callable[[Phrase]
         return None
     calibration = TraceCalibration.model_validate(document["calibration"])
     verdict, sentence = calibration.judged()
-    return {"verdict": verdict, "trusted": verdict == "good", "sentence": render(sentence), "tolerance": GOOD,
-            "changed": calibration.diagram != fingerprint(document["config"]), "requests": calibration.requests,
-            "entries": [entry.model_dump() | {"verdict": entry.verdict} for entry in calibration.entries]}
+    return {
+        "verdict": verdict,
+        "trusted": verdict == "good",
+        "sentence": render(sentence),
+        "tolerance": GOOD,
+        "changed": calibration.diagram != fingerprint(document["config"]),
+        "requests": calibration.requests,
+        "entries": [entry.model_dump() | {"verdict": entry.verdict} for entry in calibration.entries],
+    }

@@ -11,13 +11,19 @@ from simulator.scenarios.mistake import Phrase
 
 FILE = Path(__file__).with_name("validation.json")
 
-_PROXY = N_("Measured against {product} {version}: latency and failures are within 10 % of the real values, or within the spread of "
-            "repeated real runs, in {within} of {cases} setups. The median error is {p50_error} at p50 and {p99_error} at p99. Of "
-            "{predictions} predictions from an access log, {predictions_within} are within 15 %.")
-_RAFT = N_("Measured against {product} {version}: over {cases} leader failures, the error of the failover time is {p50_error} at the "
-           "median and {p90_error} at p90. Nothing else was measured.")
-_EDGE = N_("Measured against {product} {version}: the number of messages queued for an offline subscriber is within 10 % in {within} of "
-           "{cases} setups, with a largest error of {largest_error}. Nothing else was measured.")
+_PROXY = N_(
+    "Measured against {product} {version}: latency and failures are within 10 % of the real values, or within the spread of "
+    "repeated real runs, in {within} of {cases} setups. The median error is {p50_error} at p50 and {p99_error} at p99. Of "
+    "{predictions} predictions from an access log, {predictions_within} are within 15 %."
+)
+_RAFT = N_(
+    "Measured against {product} {version}: over {cases} leader failures, the error of the failover time is {p50_error} at the "
+    "median and {p90_error} at p90. Nothing else was measured."
+)
+_EDGE = N_(
+    "Measured against {product} {version}: the number of messages queued for an offline subscriber is within 10 % in {within} of "
+    "{cases} setups, with a largest error of {largest_error}. Nothing else was measured."
+)
 _SENTENCES = {"raft": _RAFT, "edge": _EDGE}
 NOT_VALIDATED = Phrase(N_("Not validated: this preset follows the product's documentation and was never measured against the product."))
 

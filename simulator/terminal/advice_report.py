@@ -8,8 +8,16 @@ from simulator.terminal.page import Cell, Figure, Page, Styled, Tone
 from simulator.terminal.units import UNKNOWN, duration, number, quantity, titled
 
 _LATENCIES = {"p50_ms": "p50", "p90_ms": "p90", "p99_ms": "p99", "mean_ms": "Mean"}
-_COLUMNS = {"time": "time", "duration": "latency", "demand": "service time", "upstream": "upstream time", "status": "status",
-            "path": "path", "server": "server", "client": "client"}
+_COLUMNS = {
+    "time": "time",
+    "duration": "latency",
+    "demand": "service time",
+    "upstream": "upstream time",
+    "status": "status",
+    "path": "path",
+    "server": "server",
+    "client": "client",
+}
 _SOURCES = {"log": "inferred from the log", "given": "as given", "guessed": "guessed"}
 _DIFF_STYLES = {"+": "green", "-": "red", "#": "dim"}
 
@@ -58,8 +66,11 @@ def _log(page: Page, recording: Fields) -> None:
     page.figures(_log_figures(recording))
     mapping = recording.part("mapping")
     columns = [f"{title} from {mapping.text(name)}" for name, title in _COLUMNS.items() if mapping.get(name) is not None]
-    for sentence in (recording.text("work"), f"Columns: {', '.join(columns)}." if columns else "",
-                     f"Line format: {mapping.text('pattern')}" if mapping.get("pattern") else ""):
+    for sentence in (
+        recording.text("work"),
+        f"Columns: {', '.join(columns)}." if columns else "",
+        f"Line format: {mapping.text('pattern')}" if mapping.get("pattern") else "",
+    ):
         if sentence:
             page.item(Tone.NOTE, sentence)
 
@@ -88,12 +99,21 @@ def _calibration(page: Page, of_log: Fields, advice: Fields) -> None:
     if traces.get("changed"):
         page.item(Tone.WARNING, "The diagram has been changed. These figures describe it as it was imported.")
     if of_log.part("log"):
-        page.table(("", *_LATENCIES.values()),
-                   [(titled(side), *(duration(of_log.number(f"{side}.{name}")) for name in _LATENCIES)) for side in ("log", "replay")])
-    page.table(("Endpoint", "Traces", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated"), [
-        (entry.text("name"), number(entry.number("requests")),
-         *(duration(entry.number(f"{side}.{name}_ms")) for name in ("p50", "p99") for side in ("measured", "simulated")))
-        for entry in traces.rows("entries")])
+        page.table(
+            ("", *_LATENCIES.values()),
+            [(titled(side), *(duration(of_log.number(f"{side}.{name}")) for name in _LATENCIES)) for side in ("log", "replay")],
+        )
+    page.table(
+        ("Endpoint", "Traces", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated"),
+        [
+            (
+                entry.text("name"),
+                number(entry.number("requests")),
+                *(duration(entry.number(f"{side}.{name}_ms")) for name in ("p50", "p99") for side in ("measured", "simulated")),
+            )
+            for entry in traces.rows("entries")
+        ],
+    )
 
 
 def _prediction(page: Page, prediction: Fields) -> None:
@@ -112,8 +132,14 @@ def _prediction(page: Page, prediction: Fields) -> None:
 def _directives(page: Page, report: Fields) -> None:
     page.section(f"Directives ({', '.join(filter(None, (report.text('product_name'), report.text('upstream'))))})")
     rows: list[tuple[Cell, ...]] = [
-        (_place(row), Styled(row.text("status"), "" if row.text("status") == "used" else "bold"), row.text("directive"),
-         Styled(row.text("note"), "dim")) for row in report.rows("directives")]
+        (
+            _place(row),
+            Styled(row.text("status"), "" if row.text("status") == "used" else "bold"),
+            row.text("directive"),
+            Styled(row.text("note"), "dim"),
+        )
+        for row in report.rows("directives")
+    ]
     page.table(("Line", "Status", "Directive", "Note"), rows, "><<<")
 
 

@@ -16,8 +16,14 @@ _TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|.', re.DOTALL)
 def add_inputs(parser: ArgumentParser) -> None:
     """The options with which `simulate` builds a scenario."""
     group = parser.add_argument_group("scenario options, as for simulate")
-    group.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
-        "override an option in every run, e.g. arrivals.rate_per_s=200; see `list options`"))
+    group.add_argument(
+        "--set",
+        action="append",
+        default=[],
+        metavar="KEY=VALUE",
+        dest="pairs",
+        help=("override an option in every run, e.g. arrivals.rate_per_s=200; see `list options`"),
+    )
     group.add_argument("--servers", metavar="N", help="the number of a load balancer's servers; +N adds some and -N removes some")
     group.add_argument("--objective", metavar="SLO", help='the SLO, e.g. "p99 <= 300 ms, at most 0.1 %% errors"')
     group.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")

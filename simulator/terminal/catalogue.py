@@ -24,10 +24,19 @@ def scenarios() -> list[Row]:
     """Built-in and custom scenarios by system, each system's in the order of the gallery."""
     documents = {key: Fields(json.loads(file.read_bytes())) for key, file in builtin_files().items()}
     documents |= {key: Fields(document.document()) for key, document in folder.scenarios().items()}
-    places = {key: (fields.text("system"), fields.count("order") if "order" in fields.raw else inf, key)
-              for key, fields in documents.items()}
-    return [{"key": key, "system": fields.text("system"), "title": _english(fields, "title"), "summary": _english(fields, "summary"),
-             "concepts": fields.texts("concepts")} for key, fields in sorted(documents.items(), key=lambda item: places[item[0]])]
+    places = {
+        key: (fields.text("system"), fields.count("order") if "order" in fields.raw else inf, key) for key, fields in documents.items()
+    }
+    return [
+        {
+            "key": key,
+            "system": fields.text("system"),
+            "title": _english(fields, "title"),
+            "summary": _english(fields, "summary"),
+            "concepts": fields.texts("concepts"),
+        }
+        for key, fields in sorted(documents.items(), key=lambda item: places[item[0]])
+    ]
 
 
 def search_terms() -> dict[str, list[str]]:
@@ -39,8 +48,10 @@ def search_terms() -> dict[str, list[str]]:
 def systems() -> list[Row]:
     """Every system."""
     used = [row["system"] for row in scenarios()]
-    return [{"key": key, "title": system.title, "summary": system.summary, "scenarios": used.count(key), "planted_bugs": len(system.twins)}
-            for key, system in _all_systems().items()]
+    return [
+        {"key": key, "title": system.title, "summary": system.summary, "scenarios": used.count(key), "planted_bugs": len(system.twins)}
+        for key, system in _all_systems().items()
+    ]
 
 
 def strategies() -> list[Row]:
@@ -52,22 +63,34 @@ def strategies() -> list[Row]:
     for key, reference in root["properties"]["strategy"]["discriminator"]["mapping"].items():
         schema = Fields(followed({"$ref": reference}, root))
         defaults = {name: Fields(option).get("default") for name, option in schema.part("properties").raw.items() if name != "name"}
-        rows.append({"key": key, "title": schema.text("title"), "family": schema.text("family") or "Other",
-                     "description": schema.text("description"), "options": defaults})
+        rows.append(
+            {
+                "key": key,
+                "title": schema.text("title"),
+                "family": schema.text("family") or "Other",
+                "description": schema.text("description"),
+                "options": defaults,
+            }
+        )
     return sorted(rows, key=lambda row: (str(row["family"]), str(row["key"])))
 
 
 def bugs(of: Sequence[System]) -> list[Row]:
     """The planted bugs of the systems `of`, or of all."""
-    return [{"key": key, "system": system.key, "description": str(sentence)}
-            for system in of or _all_systems().values() for key, sentence in system.twins.items()]
+    return [
+        {"key": key, "system": system.key, "description": str(sentence)}
+        for system in of or _all_systems().values()
+        for key, sentence in system.twins.items()
+    ]
 
 
 def invariants(of: Sequence[System]) -> list[Row]:
     """The invariants and coverage checks of the systems `of`, or of all."""
-    return [{"key": check.key, "system": system.key, "kind": "invariant" if check.always else "coverage check",
-             "description": check.sentence}
-            for system in of or _all_systems().values() for check in sorted(system.properties, key=lambda check: not check.always)]
+    return [
+        {"key": check.key, "system": system.key, "kind": "invariant" if check.always else "coverage check", "description": check.sentence}
+        for system in of or _all_systems().values()
+        for check in sorted(system.properties, key=lambda check: not check.always)
+    ]
 
 
 def options(document: "ScenarioDocument") -> Iterator[Row]:
@@ -76,15 +99,30 @@ def options(document: "ScenarioDocument") -> Iterator[Row]:
     from simulator.scenarios.wants import schema_of, wants
 
     for key, title, unit in _OF_THE_SCENARIO:
-        yield {"key": key, "title": title, "value": getattr(document, key), "default": type(document).model_fields[key].default,
-               "unit": unit, "choices": [], "allowed": "a number" if unit else "an integer", "description": title}
+        yield {
+            "key": key,
+            "title": title,
+            "value": getattr(document, key),
+            "default": type(document).model_fields[key].default,
+            "unit": unit,
+            "choices": [],
+            "allowed": "a number" if unit else "an integer",
+            "description": title,
+        }
     root = schema_of(document.facts.config)
     for option in option_paths(root, document.config):
         if not option.is_group:
             schema = Fields(option.schema)
-            yield {"key": ".".join(option.path), "title": schema.text("title"), "value": option.value, "default": schema.get("default"),
-                   "unit": schema.text("unit"), "choices": choices_of(option.schema, root), "allowed": str(wants(option.schema, root)),
-                   "description": schema.text("description")}
+            yield {
+                "key": ".".join(option.path),
+                "title": schema.text("title"),
+                "value": option.value,
+                "default": schema.get("default"),
+                "unit": schema.text("unit"),
+                "choices": choices_of(option.schema, root),
+                "allowed": str(wants(option.schema, root)),
+                "description": schema.text("description"),
+            }
 
 
 def document_named(name: str) -> "ScenarioDocument":

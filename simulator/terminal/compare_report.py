@@ -80,22 +80,29 @@ def _rows(comparison: Comparison, summaries: Sequence[Fields]) -> Iterator[Row]:
 def _cells(row: Row, summaries: Sequence[Fields], is_sound: Sequence[bool], marked: bool) -> list[Cell]:
     """Fast responses of a lane that fails are no better, so only the others can have the best latency."""
     is_latency = row.key.startswith("latency_ms.")
-    shown = ["unstable" if is_latency and summary.get("stable") is False else quantity(value, row.unit)
-             for value, summary in zip(row.values, summaries, strict=True)]
-    rivals = [(row.better * value, text) for value, text, sound in zip(row.values, shown, is_sound, strict=True)
-              if value is not None and sound]
+    shown = [
+        "unstable" if is_latency and summary.get("stable") is False else quantity(value, row.unit)
+        for value, summary in zip(row.values, summaries, strict=True)
+    ]
+    rivals = [
+        (row.better * value, text) for value, text, sound in zip(row.values, shown, is_sound, strict=True) if value is not None and sound
+    ]
     is_ranked = marked and row.better and row.unit != "yes" and len({text for _value, text in rivals}) > 1
     best = max(rivals)[1] if is_ranked else None
     bad = ("unstable", "no" if row.better > 0 else None)
-    return [Styled(f"* {text}", "bold green") if text == best and sound else Styled(text, "red" if text in bad else "")
-            for text, sound in zip(shown, is_sound, strict=True)]
+    return [
+        Styled(f"* {text}", "bold green") if text == best and sound else Styled(text, "red" if text in bad else "")
+        for text, sound in zip(shown, is_sound, strict=True)
+    ]
 
 
 def _predictions(page: Page, summaries: Mapping[str, Fields]) -> None:
     predictions = {label: summary.part("prediction") for label, summary in summaries.items() if summary.part("prediction")}
     page.section("Prediction for the logged traffic")
-    rows = [(label, *(cell for name in ("p50_ms", "p99_ms") for cell in _interval(lane.part(name))), quantity(lane.get("trusted")))
-            for label, lane in predictions.items()]
+    rows = [
+        (label, *(cell for name in ("p50_ms", "p99_ms") for cell in _interval(lane.part(name))), quantity(lane.get("trusted")))
+        for label, lane in predictions.items()
+    ]
     if logged := next((lane.part("logged") for lane in predictions.values()), None):
         rows.append(("In the log", duration(logged.number("p50_ms")), "", duration(logged.number("p99_ms")), "", ""))
     page.table(("Lane", "p50", "Interval", "p99", "Interval", "Trusted"), rows)

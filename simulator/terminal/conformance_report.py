@@ -40,8 +40,14 @@ def conformance_page(screen: Screen, reports: Sequence[Report], flags: Sequence[
             _add_finding(page, finding, flags)
     for report in (report for report in reports if report.kind != "file"):
         page.section(f"Checks of {report.key}")
-        page.checks((TONES[check.status], f"{check.name}: {check.title}",
-                     Styled(f"skipped: {check.detail}" if check.skipped else check.detail, "dim")) for check in report.checks)
+        page.checks(
+            (
+                TONES[check.status],
+                f"{check.name}: {check.title}",
+                Styled(f"skipped: {check.detail}" if check.skipped else check.detail, "dim"),
+            )
+            for check in report.checks
+        )
     return page
 
 

@@ -9,10 +9,21 @@ from django.core.management.base import CommandError
 from simulator.runs import Mistake
 from simulator.terminal.command import TerminalCommand
 
-_FLAGS = {"seeds": "--seeds", "first_seed": "--first-seed", "warm_up_s": "--warm-up", "axes": "--vary", "server": "--server",
-          "token": "--token"}
-_ADVICE = {"pass it as token": "pass it as --token or in DISTVIZ_TOKEN", "Pass an API token as token": "Pass an API token as --token",
-           "pass it as server": "pass it as --server", "leave out server": "leave out --server", "with load_systems()": "with --systems"}
+_FLAGS = {
+    "seeds": "--seeds",
+    "first_seed": "--first-seed",
+    "warm_up_s": "--warm-up",
+    "axes": "--vary",
+    "server": "--server",
+    "token": "--token",
+}
+_ADVICE = {
+    "pass it as token": "pass it as --token or in DISTVIZ_TOKEN",
+    "Pass an API token as token": "Pass an API token as --token",
+    "pass it as server": "pass it as --server",
+    "leave out server": "leave out --server",
+    "with load_systems()": "with --systems",
+}
 
 
 def with_flag(message: str) -> str:

@@ -24,16 +24,23 @@ def write_experiment(page: Page, experiment: Experiment) -> Finding:
     page.verdict(verdict.tone, verdict.sentence)
     varies_bug = any(axis.text("path") == "faulty" for axis in summary.rows("axes"))
     document = experiment.scenario.document
-    write_context(page, document.model_copy(update={"config": {}}) if varies_bug else document,
-                  f"{counted(len(overview), 'configuration')} with {counted(summary.count('seeds'), 'seed')} each")
+    write_context(
+        page,
+        document.model_copy(update={"config": {}}) if varies_bug else document,
+        f"{counted(len(overview), 'configuration')} with {counted(summary.count('seeds'), 'seed')} each",
+    )
     page.section("Warnings")
     for warning in experiment.warnings:
         page.item(Tone.WARNING, warning)
     axes = len(summary.rows("axes"))
     columns: list[Sequence[Cell]] = [[str(label) for label in overview[name]] for name in names[:axes]]
     columns += [_estimates(overview[name]) for name in names[axes:]]
-    columns.append([Styled(number(result) if isinstance(result, int) else str(result), "" if good else "red")
-                    for result, good in zip(overview[last], passed, strict=True)])
+    columns.append(
+        [
+            Styled(number(result) if isinstance(result, int) else str(result), "" if good else "red")
+            for result, good in zip(overview[last], passed, strict=True)
+        ]
+    )
     page.section("Configurations")
     page.table([*names, last], list(zip(*columns, strict=True)), "<" * axes + ">" * (len(columns) - axes), keys=axes)
     pooled = "" if "metrics" in summary.raw else f" {POOLED}"

@@ -20,10 +20,16 @@ def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fiel
     page.section("Search")
     unchecked = [Figure("Unchecked seeds", number(found.count("unchecked")))] if found.count("unchecked") else []
     rate = [] if checked_nothing(found) else [Figure("Violation rate", percent(found.number("rate")), f"95 % CI: {low} to {high}")]
-    page.figures([Figure("Seeds", number(found.number("done"))), *unchecked,
-                  Figure("Failing seeds", number(found.number("violations"))), *rate,
-                  Figure("Fault rate", quantity(Fields(document.config).get("nemesis.rate_per_s"), "1/s")),
-                  Figure("Events", number(found.number("events")))])
+    page.figures(
+        [
+            Figure("Seeds", number(found.number("done"))),
+            *unchecked,
+            Figure("Failing seeds", number(found.number("violations"))),
+            *rate,
+            Figure("Fault rate", quantity(Fields(document.config).get("nemesis.rate_per_s"), "1/s")),
+            Figure("Events", number(found.number("events"))),
+        ]
+    )
     if stop_at_first and found.count("violations"):
         page.prose(Styled("The search stopped at the first failing seed, so the rate tends to be too high.", "dim"))
     if found.part("shrunk"):
@@ -60,11 +66,21 @@ def _checks(page: Page, document: ScenarioDocument, found: Fields) -> None:
     violated, reached = found.part("properties"), found.part("reached")
     if not found.text("model"):
         page.section("Invariants")
-        page.checks((Tone.BAD, check.sentence, Styled(f"violated in {counted(violated.count(check.key), 'seed')}", "red"))
-                    if violated.count(check.key) else (Tone.GOOD, check.sentence, "") for check in checks if check.always)
+        page.checks(
+            (Tone.BAD, check.sentence, Styled(f"violated in {counted(violated.count(check.key), 'seed')}", "red"))
+            if violated.count(check.key)
+            else (Tone.GOOD, check.sentence, "")
+            for check in checks
+            if check.always
+        )
     page.section("Coverage checks")
-    page.checks((Tone.GOOD, check.sentence, f"in {counted(reached.count(check.key), 'seed')}") if reached.count(check.key)
-                else (Tone.WARNING, check.sentence, "not reached") for check in checks if not check.always)
+    page.checks(
+        (Tone.GOOD, check.sentence, f"in {counted(reached.count(check.key), 'seed')}")
+        if reached.count(check.key)
+        else (Tone.WARNING, check.sentence, "not reached")
+        for check in checks
+        if not check.always
+    )
 
 
 def _schedule(page: Page, shrunk: Fields) -> None:
@@ -74,11 +90,25 @@ def _schedule(page: Page, shrunk: Fields) -> None:
         page.prose("None: the violation does not recur when the faults are replayed without the nemesis.")
         return
     size = f"{len(actions)} of {counted(len(shrunk.items('schedule')), 'action')}, after {counted(shrunk.count('tried'), 'attempt')}."
-    page.prose(Styled("The violation needs no fault." if not actions else size if state == "exhausted"
-                      else f"{size} Without any one of them, the violation does not occur.", "dim"))
+    page.prose(
+        Styled(
+            "The violation needs no fault."
+            if not actions
+            else size
+            if state == "exhausted"
+            else f"{size} Without any one of them, the violation does not occur.",
+            "dim",
+        )
+    )
     violation, faults = shrunk.part("breach"), "only this schedule" if actions else "no faults"
-    page.table((), [*((_time(action), action_text(action)) for action in actions),
-                    (Styled(_time(violation), "red"), Styled(f"Violation with {faults}: {violation_detail(violation)}", "red"))], "><")
+    page.table(
+        (),
+        [
+            *((_time(action), action_text(action)) for action in actions),
+            (Styled(_time(violation), "red"), Styled(f"Violation with {faults}: {violation_detail(violation)}", "red")),
+        ],
+        "><",
+    )
 
 
 def _time(row: Fields) -> str:

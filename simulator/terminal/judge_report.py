@@ -21,8 +21,10 @@ def write_histories(page: Page, answers: Sequence[Fields], anomalies: Mapping[st
     page.verdict(verdict.tone, verdict.sentence)
     if len(answers) > 1:
         page.section("Histories")
-        page.checks((_verdict(history).tone, history.text("name") or f"History {index}", _OUTCOMES[history.text("verdict")])
-                    for index, history in enumerate(answers, 1))
+        page.checks(
+            (_verdict(history).tone, history.text("name") or f"History {index}", _OUTCOMES[history.text("verdict")])
+            for index, history in enumerate(answers, 1)
+        )
     for index, answer in enumerate(answers, 1):
         page.section()
         if len(answers) > 1:

@@ -15,8 +15,9 @@ MAX_LANES = 4
 Options = dict[str, object]
 
 
-def lanes_of(document: ScenarioDocument, words: Sequence[str], varied: Mapping[str, Sequence[str]],
-             suggesting: ScenarioDocument) -> dict[str, Options]:
+def lanes_of(
+    document: ScenarioDocument, words: Sequence[str], varied: Mapping[str, Sequence[str]], suggesting: ScenarioDocument
+) -> dict[str, Options]:
     """The options of each lane by its label: every combination of `words` and `varied`, or else the lanes that `suggesting` has.
 
     A single lane is compared with the unchanged scenario.
@@ -31,8 +32,10 @@ def lanes_of(document: ScenarioDocument, words: Sequence[str], varied: Mapping[s
     axes += [[(_label(key, text), _option(document, key, text)) for text in values] for key, values in varied.items()]
     if (count := prod(map(len, axes))) > MAX_LANES:
         raise CommandError(f"A comparison has at most {MAX_LANES} lanes, and this one would have {count}. For more, use experiment.")
-    lanes = {", ".join(label for label, _options in lane): {key: value for _label, options in lane for key, value in options.items()}
-             for lane in product(*axes)}
+    lanes = {
+        ", ".join(label for label, _options in lane): {key: value for _label, options in lane for key, value in options.items()}
+        for lane in product(*axes)
+    }
     if list(lanes) == [CURRENT]:
         raise CommandError("Name another lane to compare the current setup with.")
     return lanes if count > 1 else {CURRENT: {}, **lanes}

@@ -20,12 +20,16 @@ def write_list(page: Page, what: str, rows: Sequence[Fields], values_are_default
     grouped = bool(group) and page.screen.is_terminal
     for title, members in groupby(rows, lambda row: row.text(group) if grouped else ""):
         page.section(title)
-        page.table([] if grouped else [head for head, _cell in columns], [[cell(row) for _head, cell in columns] for row in members],
-                   "".join(">" if head in ("Scenarios", "Bugs") else "<" for head, _cell in columns))
+        page.table(
+            [] if grouped else [head for head, _cell in columns],
+            [[cell(row) for _head, cell in columns] for row in members],
+            "".join(">" if head in ("Scenarios", "Bugs") else "<" for head, _cell in columns),
+        )
 
 
 def _columns(what: str, is_terminal: bool, values_are_defaults: bool) -> tuple[list[Column], str]:
     """The columns, and the field that rows are grouped by."""
+
     def plain(head: str, name: str) -> Column:
         return head, lambda row: row.text(name)
 
@@ -33,12 +37,20 @@ def _columns(what: str, is_terminal: bool, values_are_defaults: bool) -> tuple[l
     value: Column = ("Default" if values_are_defaults else "Value", lambda row: _value(row.get("value"), is_terminal))
     tables: dict[str, tuple[list[Column], str]] = {
         "scenarios": ([key, plain("Title", "title")], "system"),
-        "systems": ([key, plain("Scenarios", "scenarios"), plain("Bugs", "planted_bugs"),
-                     ("Description", lambda row: f"{row.text('title')}. {row.text('summary')}")], ""),
+        "systems": (
+            [
+                key,
+                plain("Scenarios", "scenarios"),
+                plain("Bugs", "planted_bugs"),
+                ("Description", lambda row: f"{row.text('title')}. {row.text('summary')}"),
+            ],
+            "",
+        ),
         "strategies": ([key, ("Description", _strategy)], "family"),
         "bugs": ([key, plain("Description", "description")], "system"),
         "invariants": ([key, plain("Kind", "kind"), plain("Description", "description")], "system"),
-        "options": ([key, value, plain("Unit", "unit"), ("Description", lambda row: _option(row, is_terminal))], "")}
+        "options": ([key, value, plain("Unit", "unit"), ("Description", lambda row: _option(row, is_terminal))], ""),
+    }
     return tables[what]
 
 

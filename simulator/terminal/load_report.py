@@ -9,13 +9,29 @@ from simulator.terminal.units import UNKNOWN, duration, number, percent, quantit
 
 ROWS_SHOWN = 20
 _OUTCOMES = {
-    "timeout": "Timed out", "late": "Missed the deadline", "crashed": "Lost in a crash", "refused": "Sent to a crashed server",
-    "rejected": "Rejected (queue full)", "no_server": "No server available", "no_instance": "No server available",
-    "overflow": "Over the concurrency limit", "limited": "Over the rate limit", "shed": "Shed by a server",
-    "cancelled": "Cancelled for another attempt", "dropped": "Dropped by a balancer", "lost": "Lost in a balancer crash",
-    "failed": "Returned an error", "circuit_open": "Rejected by a circuit breaker"}
-_ORIGINS = {"errors": "returned errors", "down": "instances were down", "timeouts": "timeouts", "refusals": "rejected or throttled",
-            "circuit_open": "open circuit breaker"}
+    "timeout": "Timed out",
+    "late": "Missed the deadline",
+    "crashed": "Lost in a crash",
+    "refused": "Sent to a crashed server",
+    "rejected": "Rejected (queue full)",
+    "no_server": "No server available",
+    "no_instance": "No server available",
+    "overflow": "Over the concurrency limit",
+    "limited": "Over the rate limit",
+    "shed": "Shed by a server",
+    "cancelled": "Cancelled for another attempt",
+    "dropped": "Dropped by a balancer",
+    "lost": "Lost in a balancer crash",
+    "failed": "Returned an error",
+    "circuit_open": "Rejected by a circuit breaker",
+}
+_ORIGINS = {
+    "errors": "returned errors",
+    "down": "instances were down",
+    "timeouts": "timeouts",
+    "refusals": "rejected or throttled",
+    "circuit_open": "open circuit breaker",
+}
 _LATENCIES = {"mean": "Mean", "p50": "p50", "p90": "p90", "p99": "p99", "p99_9": "p99.9", "max": "Max"}
 _BRIEF = ("mean", "p50", "p99")
 
@@ -30,13 +46,22 @@ def write(page: Page, summary: Fields) -> None:
         _servers(page, summary)
     _components(page, summary)
     page.section("Failures by origin")
-    _table(page, ("Component", "Reason", "Failures"), [
-        (row.text("component"), _ORIGINS.get(row.text("reason"), row.text("reason")), number(row.number("count")))
-        for row in summary.rows("failure_origins")], "<<>")
+    _table(
+        page,
+        ("Component", "Reason", "Failures"),
+        [
+            (row.text("component"), _ORIGINS.get(row.text("reason"), row.text("reason")), number(row.number("count")))
+            for row in summary.rows("failure_origins")
+        ],
+        "<<>",
+    )
     page.section("Messages by queue")
     names = {"accepted": "Accepted", "processed": "Processed", "dead_letters": "Dead letters", "lost": "Lost", "pending": "Pending"}
-    _table(page, ("Queue", *names.values()), [(row.text("name"), *(number(row.number(name)) for name in names))
-                                              for row in summary.rows("queues")])
+    _table(
+        page,
+        ("Queue", *names.values()),
+        [(row.text("name"), *(number(row.number(name)) for name in names)) for row in summary.rows("queues")],
+    )
 
 
 def failure_reasons(summary: Fields) -> Iterator[Figure]:
@@ -56,9 +81,16 @@ def latency_figures(page: Page, summary: Fields) -> None:
         page.prose("No percentiles: there was no successful response.")
     else:
         names = [name for name in _LATENCIES if name in latency.raw]
-        page.table([*(_LATENCIES[name] for name in names), "Responses"],
-                   [[*(Styled(duration(latency.number(name)), "bold" if name == "p99" else "") for name in names),
-                     number(latency.number("count"))]], ">" * (len(names) + 1))
+        page.table(
+            [*(_LATENCIES[name] for name in names), "Responses"],
+            [
+                [
+                    *(Styled(duration(latency.number(name)), "bold" if name == "p99" else "") for name in names),
+                    number(latency.number("count")),
+                ]
+            ],
+            ">" * (len(names) + 1),
+        )
 
 
 def _requests(page: Page, summary: Fields) -> None:
@@ -68,17 +100,25 @@ def _requests(page: Page, summary: Fields) -> None:
     figures = [
         Figure("Sent", number(sent), f"after a warm-up of {quantity(warm_up_s, 's')}" if warm_up_s else ""),
         Figure("Succeeded", number(ok), share_of(ok, sent)),
-        Figure("Failed", Styled(number(failed), "red" if failed else ""), share_of(failed, sent)), *failure_reasons(summary),
+        Figure("Failed", Styled(number(failed), "red" if failed else ""), share_of(failed, sent)),
+        *failure_reasons(summary),
         Figure("Still in flight", number(open_now), share_of(open_now, sent)),
-        Figure("Throughput", quantity(summary.get("throughput_per_s"), "1/s"))]
+        Figure("Throughput", quantity(summary.get("throughput_per_s"), "1/s")),
+    ]
     if stop:
-        figures.append(Figure("In flight at the end", number(stop.number("in_flight")),
-                              f"allowed {quantity(stop.get('limit_s'), 's')} to finish"))
+        figures.append(
+            Figure("In flight at the end", number(stop.number("in_flight")), f"allowed {quantity(stop.get('limit_s'), 's')} to finish")
+        )
     if summary.get("cache_hit_ratio") is not None:
         figures.append(Figure("Cache hit rate", percent(summary.number("cache_hit_ratio"))))
     if closed:
-        figures.append(Figure("Closed-loop clients", number(closed.number("clients")),
-                              f"think time {duration(closed.number('think_ms'))}, response time {duration(closed.number('response_ms'))}"))
+        figures.append(
+            Figure(
+                "Closed-loop clients",
+                number(closed.number("clients")),
+                f"think time {duration(closed.number('think_ms'))}, response time {duration(closed.number('response_ms'))}",
+            )
+        )
     page.figures(figures)
     latency_figures(page, summary)
 
@@ -87,14 +127,24 @@ def _objective(page: Page, objective: Fields) -> None:
     if not objective:
         return
     page.section("SLO")
-    figures = [Figure("Unsuccessful", percent(objective.number("unanswered_share"), decimals=2),
-                      f"limit {number(100 * (objective.number('failure_share') or 0), 6)} %"),
-               Figure("Error budget used: errors", percent(objective.number("failure_budget")))]
+    figures = [
+        Figure(
+            "Unsuccessful",
+            percent(objective.number("unanswered_share"), decimals=2),
+            f"limit {number(100 * (objective.number('failure_share') or 0), 6)} %",
+        ),
+        Figure("Error budget used: errors", percent(objective.number("failure_budget"))),
+    ]
     if objective.get("below_ms") is not None:
         timely = percent(objective.number("timely_share"), decimals=2)
-        figures[:0] = [Figure(f"Succeeded within {duration(objective.number('below_ms'))}", timely,
-                              f"target {number(100 * (objective.number('percentile') or 0), 6)} %"),
-                       Figure("Error budget used: latency", percent(objective.number("late_budget")))]
+        figures[:0] = [
+            Figure(
+                f"Succeeded within {duration(objective.number('below_ms'))}",
+                timely,
+                f"target {number(100 * (objective.number('percentile') or 0), 6)} %",
+            ),
+            Figure("Error budget used: latency", percent(objective.number("late_budget"))),
+        ]
     page.figures(figures)
 
 
@@ -110,36 +160,68 @@ def _by_type(page: Page, summary: Fields) -> None:
         _table(page, ("Request", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(group) for group in requests])
     if users := summary.part("users"):
         page.section("Legitimate users")
-        page.figures([Figure("Succeeded", number(users.number("ok"))), Figure("Failed", number(users.number("fail"))),
-                      Figure("p99 latency", duration(users.number("p99")))])
+        page.figures(
+            [
+                Figure("Succeeded", number(users.number("ok"))),
+                Figure("Failed", number(users.number("fail"))),
+                Figure("p99 latency", duration(users.number("p99"))),
+            ]
+        )
 
 
 def _servers(page: Page, summary: Fields) -> None:
     little, servers = summary.part("little"), summary.rows("servers")
     page.section("Servers")
     error = little.number("error") if summary.get("stable") else None  # the law needs a steady state
-    page.figures([Figure("Utilisation", percent(summary.number("utilisation"))),
-                  Figure("Fairness (Jain)", number(summary.number("fairness")), "1 is an even load"),
-                  Figure("Mean requests in system", number(little.number("l")),
-                         "" if error is None else f"within {percent(error)} of Little's law")])
+    page.figures(
+        [
+            Figure("Utilisation", percent(summary.number("utilisation"))),
+            Figure("Fairness (Jain)", number(summary.number("fairness")), "1 is an even load"),
+            Figure(
+                "Mean requests in system", number(little.number("l")), "" if error is None else f"within {percent(error)} of Little's law"
+            ),
+        ]
+    )
     page.space()
     if len(servers) > ROWS_SHOWN:
         page.prose(Styled("The busiest first:", "dim"))
         servers.sort(key=lambda server: -(server.number("utilisation") or 0))
-    _table(page, ("Server", "Sent", "Succeeded", "Failed", "Utilisation", "Mean queue", "Longest queue"), [
-        (server.text("id") + "".join(f" ({flag})" for flag in ("backup", "disabled") if server.get(flag)),
-         *(number(server.number(name)) for name in ("sent", "ok", "failed")), percent(server.number("utilisation")),
-         UNKNOWN if server.get("mean_queue") is None else f"{server.number('mean_queue'):,.2f}", number(server.number("max_queue")))
-        for server in servers])
+    _table(
+        page,
+        ("Server", "Sent", "Succeeded", "Failed", "Utilisation", "Mean queue", "Longest queue"),
+        [
+            (
+                server.text("id") + "".join(f" ({flag})" for flag in ("backup", "disabled") if server.get(flag)),
+                *(number(server.number(name)) for name in ("sent", "ok", "failed")),
+                percent(server.number("utilisation")),
+                UNKNOWN if server.get("mean_queue") is None else f"{server.number('mean_queue'):,.2f}",
+                number(server.number("max_queue")),
+            )
+            for server in servers
+        ],
+    )
 
 
 def _components(page: Page, summary: Fields) -> None:
     components = [component for component in summary.rows("parts") if component.text("kind") != "clients"]
     page.section("By component")
-    _table(page, ("Component", "Instances", "Utilisation", "Failed", "Longest queue", "Share of latency", "Queued", "Working"), [
-        (component.text("name"), number(component.number("instances")), percent(component.number("utilisation")),
-         number(component.number("failed")), number(component.number("longest_queue")), percent(component.number("share")),
-         duration(component.number("waited_ms")), duration(component.number("worked_ms"))) for component in components])
+    _table(
+        page,
+        ("Component", "Instances", "Utilisation", "Failed", "Longest queue", "Share of latency", "Queued", "Working"),
+        [
+            (
+                component.text("name"),
+                number(component.number("instances")),
+                percent(component.number("utilisation")),
+                number(component.number("failed")),
+                number(component.number("longest_queue")),
+                percent(component.number("share")),
+                duration(component.number("waited_ms")),
+                duration(component.number("worked_ms")),
+            )
+            for component in components
+        ],
+    )
 
 
 def _table(page: Page, head: Sequence[str], rows: Sequence[Sequence[Cell]], align: str = "") -> None:

@@ -77,8 +77,11 @@ def _report_failure(command: "Command", found: Found, minimal: Trial) -> int:
         else:
             page.verdict(Tone.BAD, f"Seed {minimal.seed} failed ({counted(counts.count('seeds'), 'seed')} tried).")
         after = "random faults" if minimal.config.nemesis.faults else counted(len(minimal.actions), "action")
-        page.prose(f"Shrunk from {counted(found.actions, 'action')} in {command.options['time_limit']:g} s of load to {after} in "
-                   f"{minimal.config.time_limit_s:g} s.", indent=2)
+        page.prose(
+            f"Shrunk from {counted(found.actions, 'action')} in {command.options['time_limit']:g} s of load to {after} in "
+            f"{minimal.config.time_limit_s:g} s.",
+            indent=2,
+        )
         write_actions(page, "Faults of the shrunk test", [Fields(action.document()) for action in minimal.actions])
         page.section()
 

@@ -78,8 +78,15 @@ class LivePage:
         if folder:
             self._link.channel.send(Stored(self._number, str(folder)))
         valid = cast(bool | str, results_document(replayed, None)["valid"])
-        self._link.channel.send(Finished(replayed.lane, "" if replayed.lane else TOO_LARGE, valid, recorded.recording.header.repeatable,
-                                         branch.first_difference_ns(recorded) if branch else None))
+        self._link.channel.send(
+            Finished(
+                replayed.lane,
+                "" if replayed.lane else TOO_LARGE,
+                valid,
+                recorded.recording.header.repeatable,
+                branch.first_difference_ns(recorded) if branch else None,
+            )
+        )
 
     def serve(self) -> None:
         """Handle requests until the page has been closed, or until Ctrl-C."""
@@ -96,7 +103,8 @@ class LivePage:
                     self._handle(link.requests.popleft())
                     command.stdout.flush()
                 elif link.is_open is False and monotonic() > (
-                        link.changed_s + CLOSED_S if link.was_open else max(idle_s, link.changed_s) + UNOPENED_S):
+                    link.changed_s + CLOSED_S if link.was_open else max(idle_s, link.changed_s) + UNOPENED_S
+                ):
                     return
             command.say("--open: the page's server has ended unexpectedly.")
 

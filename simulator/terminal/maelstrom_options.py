@@ -18,16 +18,23 @@ DETERMINISTIC_JITTER_MS = 1.0
 HUNT_DEFAULTS = {"time_limit": 10.0, "nemesis": ("partition",), "nemesis_interval": 2.0}
 TEST_DEFAULTS = {"time_limit": 60.0, "nemesis": (), "nemesis_interval": 10.0}
 _FLAGS = {
-    "rate_per_s": "--rate", "time_limit_s": "--time-limit", "recovery_s": "--recovery-time", "init_timeout_s": "--init-timeout",
-    "network.latency_ms": "--latency", "targets.msgs_per_op": "--max-msgs-per-op", "targets.median_latency_ms": "--max-median-latency",
-    "targets.max_latency_ms": "--max-latency"}
+    "rate_per_s": "--rate",
+    "time_limit_s": "--time-limit",
+    "recovery_s": "--recovery-time",
+    "init_timeout_s": "--init-timeout",
+    "network.latency_ms": "--latency",
+    "targets.msgs_per_op": "--max-msgs-per-op",
+    "targets.median_latency_ms": "--max-median-latency",
+    "targets.max_latency_ms": "--max-latency",
+}
 
 
 def add_program(parser: ArgumentParser) -> None:
     """The options that name the program."""
     parser.add_argument("--bin", required=True, metavar="FILE", help="the program that runs a node")
-    parser.add_argument("--memory-limit", type=_positive, default=DEFAULT_MEMORY_MB, metavar="MB",
-                        help="for each node, on Linux (default: %(default)s)")
+    parser.add_argument(
+        "--memory-limit", type=_positive, default=DEFAULT_MEMORY_MB, metavar="MB", help="for each node, on Linux (default: %(default)s)"
+    )
     parser.add_argument("arguments", nargs="*", metavar="ARGUMENT", help="for the program; put -- before any that begins with a dash")
 
 
@@ -42,8 +49,14 @@ def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
     add("--concurrency", metavar="N", help="the number of clients; 2n is two for each node (default: 1n, in lin-kv 2n)")
     add("--latency", type=float, default=0.0, metavar="MS", help="mean latency between nodes and services (default: %(default)g)")
     add("--latency-dist", choices=get_args(Distribution), default="constant", help="(default: %(default)s)")
-    add("--nemesis", type=_faults, metavar="FAULTS", help=(
-        f"any of {', '.join(FAULTS)}, separated by commas; or all, or none (default: {'partition' if defaults['nemesis'] else 'none'})"))
+    add(
+        "--nemesis",
+        type=_faults,
+        metavar="FAULTS",
+        help=(
+            f"any of {', '.join(FAULTS)}, separated by commas; or all, or none (default: {'partition' if defaults['nemesis'] else 'none'})"
+        ),
+    )
     add("--nemesis-interval", type=_positive, metavar="SECONDS", help="mean time until a fault starts or stops (default: %(default)g)")
     add("--topology", choices=get_args(Topology), default="grid", help="the neighbours that broadcast suggests (default: %(default)s)")
     add("--availability", type=_availability, metavar="SHARE", help="the share of requests that must succeed: 0 to 1, or total")
@@ -69,8 +82,11 @@ def command_of(options: Mapping[str, object]) -> Command:
 def mistyped_flags(options: Mapping[str, object]) -> list[str]:
     """A warning for each flag with a typographic dash. Published Gossip Glomers scripts have one, and so run without their nemesis."""
     found = [re.fullmatch(r"[\u2013\u2014]-?([a-z-]+)", word) for word in cast(list[str], options["arguments"])]
-    return [f"Warning: {word[0]} begins with a typographic dash, so it is passed to the program. Did you mean --{word[1]}?"
-            for word in found if word]
+    return [
+        f"Warning: {word[0]} begins with a typographic dash, so it is passed to the program. Did you mean --{word[1]}?"
+        for word in found
+        if word
+    ]
 
 
 def seed_of(options: Mapping[str, object]) -> int:
@@ -88,15 +104,30 @@ def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
     nodes = _nodes(options)
     values = {name: options[name] for name in ("workload", "topology", "availability", "key_count", "max_txn_length", "max_writes_per_key")}
     try:
-        config = Config.model_validate(values | {
-            "nodes": nodes, "concurrency": _concurrency(options["concurrency"], len(nodes)), "rate_per_s": options["rate"],
-            "time_limit_s": options["time_limit"], "recovery_s": options["recovery_time"], "init_timeout_s": options["init_timeout"],
-            "consistency_models": _words(str(options["consistency_models"])), "deterministic": deterministic,
-            "network": {"latency_ms": options["latency"], "distribution": options["latency_dist"],
-                        "jitter_ms": DETERMINISTIC_JITTER_MS * deterministic},
-            "nemesis": {"faults": options["nemesis"], "rate_per_s": _fault_rate(cast(float, options["nemesis_interval"]))},
-            "targets": {"msgs_per_op": options["max_msgs_per_op"], "median_latency_ms": options["max_median_latency"],
-                        "max_latency_ms": options["max_latency"]}})
+        config = Config.model_validate(
+            values
+            | {
+                "nodes": nodes,
+                "concurrency": _concurrency(options["concurrency"], len(nodes)),
+                "rate_per_s": options["rate"],
+                "time_limit_s": options["time_limit"],
+                "recovery_s": options["recovery_time"],
+                "init_timeout_s": options["init_timeout"],
+                "consistency_models": _words(str(options["consistency_models"])),
+                "deterministic": deterministic,
+                "network": {
+                    "latency_ms": options["latency"],
+                    "distribution": options["latency_dist"],
+                    "jitter_ms": DETERMINISTIC_JITTER_MS * deterministic,
+                },
+                "nemesis": {"faults": options["nemesis"], "rate_per_s": _fault_rate(cast(float, options["nemesis_interval"]))},
+                "targets": {
+                    "msgs_per_op": options["max_msgs_per_op"],
+                    "median_latency_ms": options["max_median_latency"],
+                    "max_latency_ms": options["max_latency"],
+                },
+            }
+        )
     except ValidationError as invalid:
         error = invalid.errors()[0]
         path = ".".join(map(str, error["loc"]))

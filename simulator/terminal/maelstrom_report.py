@@ -33,13 +33,34 @@ def results_document(replayed: Replayed, folder: Path | None) -> dict[str, objec
     """What `--json` prints. A deterministic test that is not repeatable is at best unknown."""
     results, header, difference = Fields(replayed.results), replayed.recorded.recording.header, replayed.recorded.difference
     verdict = "unknown" if header.repeatable is False and results.text("valid") == "yes" else results.text("valid")
-    checks = [{"group": check.text("group"), "check": check.text("model"), "title": check.text("title"),
-               "valid": _VALID[check.text("verdict")], "message": _message(check), "counterexample": _counterexample(replayed, check),
-               **_stderr(replayed, check)} for check in results.rows("checks")]
-    warnings = [text for warning in results.rows("warnings") if (text := _message(warning))
-                and not any(text in str(check["message"]) for check in checks)]
-    return {**results.raw, "valid": _VALID[verdict], "checks": checks, "warnings": warnings, "difference": difference or None,
-            "program": header.program, "seed": header.seed, "digest": replayed.summary["digest"], "store": folder and str(folder)}
+    checks = [
+        {
+            "group": check.text("group"),
+            "check": check.text("model"),
+            "title": check.text("title"),
+            "valid": _VALID[check.text("verdict")],
+            "message": _message(check),
+            "counterexample": _counterexample(replayed, check),
+            **_stderr(replayed, check),
+        }
+        for check in results.rows("checks")
+    ]
+    warnings = [
+        text
+        for warning in results.rows("warnings")
+        if (text := _message(warning)) and not any(text in str(check["message"]) for check in checks)
+    ]
+    return {
+        **results.raw,
+        "valid": _VALID[verdict],
+        "checks": checks,
+        "warnings": warnings,
+        "difference": difference or None,
+        "program": header.program,
+        "seed": header.seed,
+        "digest": replayed.summary["digest"],
+        "store": folder and str(folder),
+    }
 
 
 def write_test(page: Page, replayed: Replayed, document: Mapping[str, object]) -> Finding:
@@ -129,9 +150,19 @@ def _write_evidence(page: Page, check: Fields) -> None:
         page.code(line)
     rows = check.rows("counterexample") if check.text("group") != PROGRESS else []
     page.section("Counterexample")
-    page.table(("Invoked", "Completed", "Node", "Operation"), [
-        (moment(row.number("invoked_ns")), moment(row.number("completed_ns")) if row.text("outcome") in ("ok", "fail") else "",
-         row.text("node"), _operation(row)) for row in rows[:MAX_ROWS]], ">><<")
+    page.table(
+        ("Invoked", "Completed", "Node", "Operation"),
+        [
+            (
+                moment(row.number("invoked_ns")),
+                moment(row.number("completed_ns")) if row.text("outcome") in ("ok", "fail") else "",
+                row.text("node"),
+                _operation(row),
+            )
+            for row in rows[:MAX_ROWS]
+        ],
+        ">><<",
+    )
     if len(rows) > MAX_ROWS:
         page.prose(Styled(f"And {len(rows) - MAX_ROWS:,} more.", "dim"))
 
@@ -141,26 +172,38 @@ def _operation(row: Fields) -> str:
         value = cast(Json, row.get(name))
         return "" if value is None else excerpt(value, 70)
 
-    asked = " ".join(filter(None, (
-        row.text("key") and f"key {row.text('key')}:", row.text("f"), shown("value") * (row.text("f") != "poll"))))
+    asked = " ".join(
+        filter(None, (row.text("key") and f"key {row.text('key')}:", row.text("f"), shown("value") * (row.text("f") != "poll")))
+    )
     outcome = {"ok": shown("result") or "ok", "fail": "failed"}.get(row.text("outcome"), "indeterminate")
     return f"{asked} → {outcome}"
 
 
 def _write_figures(page: Page, results: Fields) -> None:
     page.section("Operations")
-    page.table(("", "Succeeded", "Failed", "Indeterminate"), [
-        (f, *(number(Fields(counts).count(outcome)) for outcome in ("ok", "fail", "info")))
-        for f, counts in results.part("operations.by_f").raw.items()])
+    page.table(
+        ("", "Succeeded", "Failed", "Indeterminate"),
+        [
+            (f, *(number(Fields(counts).count(outcome)) for outcome in ("ok", "fail", "info")))
+            for f, counts in results.part("operations.by_f").raw.items()
+        ],
+    )
     page.space()
     page.figures([Figure("Availability", percent(results.number("operations.ok_fraction")))])
     page.section("Messages")
-    page.table(("", "Count", "Per operation"), [
-        (title, number(results.count(f"net.{name}.msg_count")), f"{results.number(f'net.{name}.msgs_per_op') or 0:.2f}")
-        for name, title in (("servers", "Between nodes and services"), ("clients", "With clients"))])
+    page.table(
+        ("", "Count", "Per operation"),
+        [
+            (title, number(results.count(f"net.{name}.msg_count")), f"{results.number(f'net.{name}.msgs_per_op') or 0:.2f}")
+            for name, title in (("servers", "Between nodes and services"), ("clients", "With clients"))
+        ],
+    )
     page.section("Stable latency")
     titles = {"0": "Minimum", "0.5": "Median", "0.95": "p95", "0.99": "p99", "1": "Maximum"}
     page.figures(Figure(titles[quantile], f"{ms:,} ms") for quantile, ms in results.part("stable_latency_ms").raw.items())
     page.section("Lag of the host")
-    page.figures(Figure(title, f"{results.number(f'host_lag_ms.{name}'):,.2f} ms")
-                 for name, title in (("mean", "Mean"), ("p99", "p99"), ("max", "Maximum")) if results.part("host_lag_ms"))
+    page.figures(
+        Figure(title, f"{results.number(f'host_lag_ms.{name}'):,.2f} ms")
+        for name, title in (("mean", "Mean"), ("p99", "p99"), ("max", "Maximum"))
+        if results.part("host_lag_ms")
+    )

@@ -53,8 +53,16 @@ class Page:
 
     def __init__(self, screen: Screen) -> None:
         self.screen = screen
-        self._console = Console(file=StringIO(), width=screen.width, height=25, color_system="standard" if screen.styled else None,
-                                force_terminal=False, force_jupyter=False, no_color=False, legacy_windows=False)
+        self._console = Console(
+            file=StringIO(),
+            width=screen.width,
+            height=25,
+            color_system="standard" if screen.styled else None,
+            force_terminal=False,
+            force_jupyter=False,
+            no_color=False,
+            legacy_windows=False,
+        )
         self._has_symbols = screen.is_terminal and screen.can_show("✓✗·█─")
         self._lines: list[Text] = []
         self._heading: Text | None = None

@@ -11,8 +11,19 @@ from simulator.terminal.screen import Screen
 
 INTERRUPTED = 130
 BROKEN_PIPE = 141
-INPUT_OPTIONS = ("recording", "mapping", "today", "workers", "today_strategy", "proxy_config", "upstream", "preset", "pairs", "servers",
-                 "objective")
+INPUT_OPTIONS = (
+    "recording",
+    "mapping",
+    "today",
+    "workers",
+    "today_strategy",
+    "proxy_config",
+    "upstream",
+    "preset",
+    "pairs",
+    "servers",
+    "objective",
+)
 """The options that build a scenario, by the names of `simulation_inputs.Options`."""
 
 

@@ -76,10 +76,21 @@ class Progress:
         from rich.console import Console
 
         file = cast(TextIO, _Raw(self._stream) if hasattr(self._stream, "style_func") else self._stream)
-        console = Console(file=file, force_terminal=True, force_jupyter=False, force_interactive=True,
-                          color_system="standard" if self._screen.styled else None, markup=False, highlight=False)
-        columns = (progress.TextColumn("  {task.description}"), progress.BarColumn(complete_style="cyan", pulse_style="cyan"),
-                   progress.TextColumn("{task.fields[count]}"), progress.TextColumn("{task.fields[time]}", style="dim"))
+        console = Console(
+            file=file,
+            force_terminal=True,
+            force_jupyter=False,
+            force_interactive=True,
+            color_system="standard" if self._screen.styled else None,
+            markup=False,
+            highlight=False,
+        )
+        columns = (
+            progress.TextColumn("  {task.description}"),
+            progress.BarColumn(complete_style="cyan", pulse_style="cyan"),
+            progress.TextColumn("{task.fields[count]}"),
+            progress.TextColumn("{task.fields[time]}", style="dim"),
+        )
         with progress.Progress(*columns, console=console, transient=True, auto_refresh=False, redirect_stdout=False) as bar:
             shown, task = None, None
             while not self._over.is_set():

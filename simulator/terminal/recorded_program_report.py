@@ -13,8 +13,9 @@ from simulator.terminal.run_report import write_ending
 from simulator.terminal.run_verdict import Finding
 
 
-def write_recorded(page: Page, recording: ProgramRecording, summary: Summary, history: list[dict[str, object]],
-                   commands: Iterable[tuple[str, str]]) -> None:
+def write_recorded(
+    page: Page, recording: ProgramRecording, summary: Summary, history: list[dict[str, object]], commands: Iterable[tuple[str, str]]
+) -> None:
     """The verdict, the counterexample, the figures and the `commands` to try next."""
     replayed = Replayed(RecordedRun(recording), summary, history, None)
     if summary.get("output") is None:

@@ -19,8 +19,9 @@ REFUSED_SHOWN = 10
 _LOSSES = {"lost": "Lost in the network", "cut": "Lost on failed links", "down": "Sent to crashed nodes", "dropped": "Dropped by an action"}
 
 
-def write_run(page: Page, document: ScenarioDocument, seed: int, summary: Fields, advice: Fields,
-              refused: Sequence[tuple[Action, str]] = ()) -> Finding:
+def write_run(
+    page: Page, document: ScenarioDocument, seed: int, summary: Fields, advice: Fields, refused: Sequence[tuple[Action, str]] = ()
+) -> Finding:
     """Write everything about a run and return its verdict. advice: the fields of `Advice`. refused: actions, each with the reason."""
     found = findings(document, summary)
     write_findings(page, found)
@@ -36,8 +37,10 @@ def write_run(page: Page, document: ScenarioDocument, seed: int, summary: Fields
     page.section(f"{document.facts.title} metrics")
     page.figures(metric_figures(summary))
     page.section("Output")
-    page.figures(Figure(titled(path), counted(len(value), "item") if isinstance(value, list) else quantity(value))
-                 for path, value in summary.part("output").leaves())
+    page.figures(
+        Figure(titled(path), counted(len(value), "item") if isinstance(value, list) else quantity(value))
+        for path, value in summary.part("output").leaves()
+    )
     _network(page, summary)
     advice_report.write(page, summary.part("recording"), advice)
     page.section("Run")
@@ -88,14 +91,21 @@ def metric_figures(summary: Fields) -> Iterator[Figure]:
 
 def _described(document: ScenarioDocument) -> list[str]:
     title, bug = in_language(document.title, "en"), document.config.get("faulty", "none")
-    return [*[title] * (title != "Untitled"), *[document.facts.title] * (document.facts.title not in title),
-            *[f"planted bug {bug}"] * (bug != "none"), f"{quantity(document.duration_s, 's')} simulated"]
+    return [
+        *[title] * (title != "Untitled"),
+        *[document.facts.title] * (document.facts.title not in title),
+        *[f"planted bug {bug}"] * (bug != "none"),
+        f"{quantity(document.duration_s, 's')} simulated",
+    ]
 
 
 def _refused(page: Page, refused: Sequence[tuple[Action, str]]) -> None:
     page.section("Refused actions")
-    page.table(("Time", "Action", "Reason"), [(moment(action.at_ns), action_text(Fields(action.document())), reason)
-                                              for action, reason in refused[:REFUSED_SHOWN]], "><<")
+    page.table(
+        ("Time", "Action", "Reason"),
+        [(moment(action.at_ns), action_text(Fields(action.document())), reason) for action, reason in refused[:REFUSED_SHOWN]],
+        "><<",
+    )
     if len(refused) > REFUSED_SHOWN:
         page.prose(Styled(f"And {len(refused) - REFUSED_SHOWN:,} more.", "dim"))
 
@@ -103,13 +113,21 @@ def _refused(page: Page, refused: Sequence[tuple[Action, str]]) -> None:
 def _checks(page: Page, document: ScenarioDocument, summary: Fields) -> None:
     violated = {violation.text("property"): violation.number("at_ns") for violation in summary.rows("breaches")}
     page.section("Invariants")
-    page.checks((Tone.BAD, check.sentence, Styled(f"violated at {moment(violated[check.key])}", "red")) if check.key in violated
-                else (Tone.GOOD, check.sentence, "") for check in invariants(document, summary))
+    page.checks(
+        (Tone.BAD, check.sentence, Styled(f"violated at {moment(violated[check.key])}", "red"))
+        if check.key in violated
+        else (Tone.GOOD, check.sentence, "")
+        for check in invariants(document, summary)
+    )
     reached = summary.part("reached")
     page.section("Coverage checks")
-    page.checks((Tone.NOTE, check.sentence, Styled("not reached", "dim")) if reached.number(check.key) is None
-                else (Tone.GOOD, check.sentence, f"at {moment(reached.number(check.key))}")
-                for check in document.facts.properties if check.key in reached.raw)
+    page.checks(
+        (Tone.NOTE, check.sentence, Styled("not reached", "dim"))
+        if reached.number(check.key) is None
+        else (Tone.GOOD, check.sentence, f"at {moment(reached.number(check.key))}")
+        for check in document.facts.properties
+        if check.key in reached.raw
+    )
 
 
 def _operations(page: Page, summary: Fields) -> None:
@@ -118,12 +136,16 @@ def _operations(page: Page, summary: Fields) -> None:
     if not total:
         return
     page.section("Requests" if "requests" in summary.raw else "Operations")
-    page.figures([
-        Figure("Succeeded", number(ok), share_of(ok, total)),
-        Figure("Failed", Styled(number(failed), "red" if failed else ""), share_of(failed, total)), *failure_reasons(summary),
-        Figure("Outcome unknown", number(unknown), share_of(unknown, total)),
-        Figure("Still pending", number(pending), f"{number(overdue)} overdue, counted as unsuccessful" if overdue else ""),
-        Figure("Throughput", quantity(summary.get("throughput_per_s"), "1/s"))])
+    page.figures(
+        [
+            Figure("Succeeded", number(ok), share_of(ok, total)),
+            Figure("Failed", Styled(number(failed), "red" if failed else ""), share_of(failed, total)),
+            *failure_reasons(summary),
+            Figure("Outcome unknown", number(unknown), share_of(unknown, total)),
+            Figure("Still pending", number(pending), f"{number(overdue)} overdue, counted as unsuccessful" if overdue else ""),
+            Figure("Throughput", quantity(summary.get("throughput_per_s"), "1/s")),
+        ]
+    )
     latency_figures(page, summary)
 
 
@@ -134,7 +156,14 @@ def _network(page: Page, summary: Fields) -> None:
     sent = messages.number("sent")
     kinds = {"delivered": "Messages delivered"} | {name: title for name, title in _LOSSES.items() if messages.count(name)}
     page.section("Network and disks" if writes else "Network")
-    page.figures([Figure("Messages sent", number(sent)),
-                  *(Figure(title, number(messages.number(name)), share_of(messages.number(name), sent)) for name, title in kinds.items()),
-                  *(Figure(title, number(writes.number(name)))
-                    for name, title in (("forced", "Writes with fsync"), ("lazy", "Writes without fsync")) if writes)])
+    page.figures(
+        [
+            Figure("Messages sent", number(sent)),
+            *(Figure(title, number(messages.number(name)), share_of(messages.number(name), sent)) for name, title in kinds.items()),
+            *(
+                Figure(title, number(writes.number(name)))
+                for name, title in (("forced", "Writes with fsync"), ("lazy", "Writes without fsync"))
+                if writes
+            ),
+        ]
+    )

@@ -57,9 +57,15 @@ def _violations(document: ScenarioDocument, summary: Fields) -> Iterator[Finding
 
 def _load(summary: Fields) -> Iterator[Finding]:
     """The sentences repeat each other, so one that another already contains is left out."""
-    tones = {"service": _tone(summary.get("served")), "objective.sentence": _tone(summary.get("objective.met")),
-             "stability": _tone(summary.get("stable")), "failures": Tone.WARNING, "unused_link": Tone.WARNING,
-             "bottleneck_sentence": Tone.WARNING if summary.get("bottleneck_details.saturated") else Tone.NOTE, "guess_note": Tone.WARNING}
+    tones = {
+        "service": _tone(summary.get("served")),
+        "objective.sentence": _tone(summary.get("objective.met")),
+        "stability": _tone(summary.get("stable")),
+        "failures": Tone.WARNING,
+        "unused_link": Tone.WARNING,
+        "bottleneck_sentence": Tone.WARNING if summary.get("bottleneck_details.saturated") else Tone.NOTE,
+        "guess_note": Tone.WARNING,
+    }
     said = ""
     for path, tone in tones.items():
         sentence = summary.text(path)
@@ -81,8 +87,11 @@ def _wrong_results(document: ScenarioDocument, summary: Fields) -> Iterator[Find
 
 def _operations(summary: Fields) -> Iterator[Finding]:
     ok, failed, unknown, pending = (summary.count(f"operations.{name}") for name in ("ok", "fail", "info", "open"))
-    parts = [f"{number(count)} {words}" for count, words in
-             ((failed, "failed"), (unknown, "with unknown outcome"), (0 if ok else pending, "still pending")) if count]
+    parts = [
+        f"{number(count)} {words}"
+        for count, words in ((failed, "failed"), (unknown, "with unknown outcome"), (0 if ok else pending, "still pending"))
+        if count
+    ]
     if parts:
         total = counted(ok + failed + unknown + pending, "operation")
         yield Finding(Tone.WARNING, f"{f'{number(ok)} of {total}' if ok else 'No operation'} succeeded: {', '.join(parts)}.")

@@ -19,9 +19,21 @@ class JsonAccessLog(AccessLogGenerator):
     def write_entry(self, host: str | None, date: datetime, request: str, status: int | None = None, length: int | None = None) -> None:
         """Write one line. The formatter adds the time."""
         method, _, path = request.partition(" ")
-        self._handler.handle(logging.makeLogRecord({
-            "name": "daphne.access", "levelno": logging.INFO, "levelname": "INFO", "msg": f"{request} {status}" if status else request,
-            "client": host, "method": method, "path": path, "status": status, "bytes": length}))
+        self._handler.handle(
+            logging.makeLogRecord(
+                {
+                    "name": "daphne.access",
+                    "levelno": logging.INFO,
+                    "levelname": "INFO",
+                    "msg": f"{request} {status}" if status else request,
+                    "client": host,
+                    "method": method,
+                    "path": path,
+                    "status": status,
+                    "bytes": length,
+                }
+            )
+        )
 
 
 def in_configured_format(access_log: AccessLogGenerator | None) -> AccessLogGenerator | None:

@@ -60,7 +60,7 @@ def _with_bare_imports(name: str) -> str:
     text = _text(name)
     pieces, offset = [], 0
     for match in _matches(text, dynamic=True):
-        pieces += [text[offset:match.start("target")], normpath(join(dirname(name), match["target"]))]
+        pieces += [text[offset : match.start("target")], normpath(join(dirname(name), match["target"]))]
         offset = match.end("target")
     return _COMMENT_LINES.sub("", "".join([*pieces, text[offset:]]))
 

@@ -43,13 +43,23 @@ def listed(who: Who, systems: Sequence[System], chosen: Choice) -> list[Line]:
 
 def by_system(found: list[Line], systems: Sequence[System]) -> list[Group]:
     """The built-in scenarios, grouped by system."""
-    return [{"key": system["key"], "title": _(system["title"]), "kernel": system["kernel"],
-             "url": reverse("system", args=[system["key"]]), "lines": some}
-            for system in systems if (some := [line for line in found if line.builtin and line.system == system["key"]])]
+    return [
+        {
+            "key": system["key"],
+            "title": _(system["title"]),
+            "kernel": system["kernel"],
+            "url": reverse("system", args=[system["key"]]),
+            "lines": some,
+        }
+        for system in systems
+        if (some := [line for line in found if line.builtin and line.system == system["key"]])
+    ]
 
 
 def own(found: list[Line]) -> list[Group]:
     """The saved scenarios: the viewer's own, and those that others share."""
-    groups = [("mine", _("My scenarios"), [line for line in found if line.mine]),
-              ("shared", _("Shared by others"), [line for line in found if not line.builtin and not line.mine])]
+    groups = [
+        ("mine", _("My scenarios"), [line for line in found if line.mine]),
+        ("shared", _("Shared by others"), [line for line in found if not line.builtin and not line.mine]),
+    ]
     return [{"key": key, "title": title, "kernel": "", "url": "", "lines": some} for key, title, some in groups if some]

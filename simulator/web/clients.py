@@ -1,6 +1,5 @@
 """Ties the jobs of a request to its client: they end when it disconnects."""
 
-
 from simulator.runs.jobs.web_jobs import Client, serving
 from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
 from simulator.web.throttling import address_of

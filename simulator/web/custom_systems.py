@@ -56,8 +56,9 @@ def file_of(system: str) -> Path | None:
 
 def unknown(system: str) -> Phrase:
     """The message for a system whose file is broken or whose folder is not loaded."""
-    sentence = N_("The system {system} is not available. If it is a custom system, fix its source file or pass its folder when starting "
-                  "distviz.")
+    sentence = N_(
+        "The system {system} is not available. If it is a custom system, fix its source file or pass its folder when starting distviz."
+    )
     return Phrase(sentence, system=system)
 
 
@@ -68,11 +69,29 @@ def _file(current: folder.Folder, name: str) -> dict[str, str]:
         return {"file": file, "title": file, "about": _("This file cannot be used yet: see above."), "kernel": "", "run": "", "url": ""}
     if system is not None:
         first = next(key for key, document in current.scenarios.items() if document.system == name)
-        return {"file": file, "title": _(system.title), "about": _(system.summary), "kernel": system.kernel,
-                "run": reverse("scenario", args=[first]), "url": reverse("system", args=[name])}
+        return {
+            "file": file,
+            "title": _(system.title),
+            "about": _(system.summary),
+            "kernel": system.kernel,
+            "run": reverse("scenario", args=[first]),
+            "url": reverse("system", args=[name]),
+        }
     if strategy is not None:
         about = _("A load-balancing strategy, listed in the menus under {family}.").format(family=_(strategy.family))
-        return {"file": file, "title": _(strategy.title), "about": about, "kernel": "traffic", "run": "",
-                "url": reverse("system", args=["load_balancer"])}
-    return {"file": file, "title": file, "about": _("This file registers neither a system nor a strategy."), "kernel": "", "run": "",
-            "url": ""}
+        return {
+            "file": file,
+            "title": _(strategy.title),
+            "about": about,
+            "kernel": "traffic",
+            "run": "",
+            "url": reverse("system", args=["load_balancer"]),
+        }
+    return {
+        "file": file,
+        "title": file,
+        "about": _("This file registers neither a system nor a strategy."),
+        "kernel": "",
+        "run": "",
+        "url": "",
+    }

@@ -67,5 +67,8 @@ def _database() -> bool:
 
 def probes() -> dict[str, Probe[bool]]:
     """A probe for each dependency."""
-    return {"database": Probe(_database), "broker": Probe(lambda: bool(announce.connection().ping())),
-            "worker": Probe(lambda: workers.live_count() > 0)}
+    return {
+        "database": Probe(_database),
+        "broker": Probe(lambda: bool(announce.connection().ping())),
+        "worker": Probe(lambda: workers.live_count() > 0),
+    }

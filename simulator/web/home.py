@@ -27,10 +27,16 @@ def page_data(who: Who) -> dict[str, object]:
     chosen = home_choice.choice()
     found = listed(who, systems, chosen)
     return {
-        "question": _localized(home().demonstration.question), "folder": own_folder(),
-        "featured": _featured(chosen, {line.key: line for line in found if line.public and line.playable},
-                              {system["key"]: {"system": _(system["title"]), "kernel": system["kernel"]} for system in systems}),
-        "own": own(found), "groups": by_system(found, systems), "count": len(found),
+        "question": _localized(home().demonstration.question),
+        "folder": own_folder(),
+        "featured": _featured(
+            chosen,
+            {line.key: line for line in found if line.public and line.playable},
+            {system["key"]: {"system": _(system["title"]), "kernel": system["kernel"]} for system in systems},
+        ),
+        "own": own(found),
+        "groups": by_system(found, systems),
+        "count": len(found),
     }
 
 
@@ -63,10 +69,16 @@ def demonstrate(request: HttpRequest) -> HttpResponse:
 
 
 def _featured(chosen: Choice, known: dict[str, Line], systems: dict[str, dict[str, str]]) -> list[dict[str, str]]:
-    return [{
-        "question": _localized(entry.question), "text": _localized(entry.text), "picture": entry.picture,
-        "url": reverse("scenario", args=[entry.scenario]), **systems[known[entry.scenario].system],
-    } for entry in home_choice.featured(chosen, known)]
+    return [
+        {
+            "question": _localized(entry.question),
+            "text": _localized(entry.text),
+            "picture": entry.picture,
+            "url": reverse("scenario", args=[entry.scenario]),
+            **systems[known[entry.scenario].system],
+        }
+        for entry in home_choice.featured(chosen, known)
+    ]
 
 
 def _localized(lines: BaseModel) -> str:

@@ -1,6 +1,5 @@
 """Load errors in the folder of custom systems. Every page shows them until they are fixed."""
 
-
 from django.utils.translation import gettext as _
 
 from simulator.runs.custom_systems import folder

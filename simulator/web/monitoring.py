@@ -70,4 +70,5 @@ def _counting(send: Send, bytes_sent: Counter) -> Send:
         if body:
             bytes_sent.inc(len(body))
         await send(message)
+
     return counted

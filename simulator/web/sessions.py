@@ -33,8 +33,9 @@ class SessionStore(db.SessionStore):
         if not settings.DISTVIZ_OPEN:
             return data
         if self.session_key is None and key and KEY.fullmatch(key) and has_work(of_session(key)):
-            self.model.objects.update_or_create(session_key=key, defaults={
-                "session_data": self.encode({}), "expire_date": self.get_expiry_date(expiry=COOKIE_AGE_S)})
+            self.model.objects.update_or_create(
+                session_key=key, defaults={"session_data": self.encode({}), "expire_date": self.get_expiry_date(expiry=COOKIE_AGE_S)}
+            )
             self._session_key = key
         if self.session_key and SESSION_KEY not in data:
             data.setdefault(VISITOR, self.session_key)  # also after a change of SECRET_KEY, which makes the stored data unreadable

@@ -14,8 +14,15 @@ from tests.stack import COMPILE_S, Stack
 from tests.tools import chromium
 
 FRAMES = 120
-ARGUMENTS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-             "--disable-component-update", "--disable-sync"]
+ARGUMENTS = [
+    "--no-sandbox",
+    "--disable-gpu",
+    "--disable-quic",
+    "--no-first-run",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-sync",
+]
 
 TIME_FRAMES = """frames => new Promise((done) => {
     const began = performance.now();

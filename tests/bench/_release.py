@@ -41,11 +41,13 @@ def environment(folder: Path, extra: Mapping[str, str] | None = None) -> dict[st
 
 def run(folder: Path, *arguments: str, extra: Mapping[str, str] | None = None) -> str:
     """Run `python ARGUMENTS` with the product of `folder`, which may be CURRENT, and return its output. extra: environment variables."""
-    return subprocess.run([sys.executable, *arguments], cwd=folder, env=environment(folder, extra), check=True, stdout=subprocess.PIPE,
-                          text=True).stdout
+    return subprocess.run(
+        [sys.executable, *arguments], cwd=folder, env=environment(folder, extra), check=True, stdout=subprocess.PIPE, text=True
+    ).stdout
 
 
 def start(folder: Path, *arguments: str, extra: Mapping[str, str] | None = None) -> subprocess.Popen[str]:
     """Like `run`, but return the running process, with pipes to its standard input and output."""
-    return subprocess.Popen([sys.executable, *arguments], cwd=folder, env=environment(folder, extra), stdin=subprocess.PIPE,
-                            stdout=subprocess.PIPE, text=True)
+    return subprocess.Popen(
+        [sys.executable, *arguments], cwd=folder, env=environment(folder, extra), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    )

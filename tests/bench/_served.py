@@ -46,9 +46,11 @@ def _measure(stack: Stack, visitor: Visitor, document: dict) -> str:
         visitor.get(path.removeprefix("/api"))
         largest = max((len(visitor.get(f"{path}segments/{number}/?v=2")) for number in range(run["segments"])), default=0)
     other = f", another user's run took {other_s:.1f} s" if other_s else ""
-    return (f"{run['state']} after {seconds:.0f} s with {run['segments']} segments of up to {largest / 1e6:.1f} MB; "
-            f"peak memory: job {peaks.jobs_mb:,.0f} MB, "
-            f"web server {peaks.web_mb:.0f} MB{other}. {run['error'] or ''}")
+    return (
+        f"{run['state']} after {seconds:.0f} s with {run['segments']} segments of up to {largest / 1e6:.1f} MB; "
+        f"peak memory: job {peaks.jobs_mb:,.0f} MB, "
+        f"web server {peaks.web_mb:.0f} MB{other}. {run['error'] or ''}"
+    )
 
 
 def _ends_within(visitor: Visitor, path: str, seconds: float) -> bool:

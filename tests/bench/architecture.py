@@ -33,8 +33,16 @@ def step(called: int | tuple[int, ...]) -> dict:
 def diagram() -> dict:
     """The architecture's config."""
     work = {"do": "work", "time": {"law": "exponential", "mean_ms": WORK_S * 1000}}
-    services = [{"kind": "service", "name": f"service_{number}", "instances": INSTANCES[number], "cores": CORES,
-                 "endpoints": [{"steps": [work, *map(step, called)]}]} for number, called in TREE.items()]
+    services = [
+        {
+            "kind": "service",
+            "name": f"service_{number}",
+            "instances": INSTANCES[number],
+            "cores": CORES,
+            "endpoints": [{"steps": [work, *map(step, called)]}],
+        }
+        for number, called in TREE.items()
+    ]
     return {"parts": [{"kind": "clients", "arrivals": {"law": "poisson", "rate_per_s": RATE_PER_S}}, *services]}
 
 
@@ -88,10 +96,14 @@ def main() -> None:
     """Print both throughputs and whether the target is met."""
     run_distviz(1)  # warm-up: compiles the kernel or loads it from the cache
     found = {"SimPy": (run_simpy, 0.2), "distviz": (run_distviz, 10)}
-    best = {name: max(((calls / spent_s, mean_s) for spent_s, calls, mean_s in (measure(seconds) for _ in range(TIMES))))
-            for name, (measure, seconds) in found.items()}
+    best = {
+        name: max(((calls / spent_s, mean_s) for spent_s, calls, mean_s in (measure(seconds) for _ in range(TIMES))))
+        for name, (measure, seconds) in found.items()
+    }
     for name, (speed, mean_s) in best.items():
         print(f"{name:8} {speed:10,.0f} calls per CPU-second   mean latency {mean_s * 1000:.2f} ms")
     times = best["distviz"][0] / best["SimPy"][0]
-    print(f"{times:.0f} x SimPy (target {TIMES_SIMPY}: {'met' if times >= TIMES_SIMPY else 'MISSED'}); "
-          f"target on the reference CPU: {CALLS_PER_S:,} calls per CPU-second")
+    print(
+        f"{times:.0f} x SimPy (target {TIMES_SIMPY}: {'met' if times >= TIMES_SIMPY else 'MISSED'}); "
+        f"target on the reference CPU: {CALLS_PER_S:,} calls per CPU-second"
+    )

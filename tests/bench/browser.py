@@ -15,10 +15,18 @@ STEP_LABELS = {"page": "page shown", "first picture": "first frame"}
 STEADY_LOAD = "Steady load: queueing at 60 % utilisation"
 
 BUSY = {
-    "format": "distviz-scenario/1", "system": "load_balancer", "title": "Two thousand in flight", "seed": 1, "duration_s": 60,
-    "config": {"arrivals": {"law": "poisson", "rate_per_s": 5000}, "servers": [{"count": 200, "slots": 1}],
-               "service": {"law": "exponential", "mean_ms": 30}, "client_delay": {"law": "constant", "delay_ms": 150},
-               "server_delay": {"law": "constant", "delay_ms": 40}},
+    "format": "distviz-scenario/1",
+    "system": "load_balancer",
+    "title": "Two thousand in flight",
+    "seed": 1,
+    "duration_s": 60,
+    "config": {
+        "arrivals": {"law": "poisson", "rate_per_s": 5000},
+        "servers": [{"count": 200, "slots": 1}],
+        "service": {"law": "exponential", "mean_ms": 30},
+        "client_delay": {"law": "constant", "delay_ms": 150},
+        "server_delay": {"law": "constant", "delay_ms": 40},
+    },
 }
 
 
@@ -44,8 +52,11 @@ def relative_position(canvas, at: tuple[float, float]) -> dict:
 
 def with_seed(button: Locator, seed: int) -> None:
     """Add an unused seed to the form of `button`, so that the run is not cached."""
-    button.evaluate("""(button, value) => button.form.append(
-        Object.assign(document.createElement('input'), { type: 'hidden', name: 'seed', value }))""", str(1_000_000 + seed))
+    button.evaluate(
+        """(button, value) => button.form.append(
+        Object.assign(document.createElement('input'), { type: 'hidden', name: 'seed', value }))""",
+        str(1_000_000 + seed),
+    )
 
 
 def run_and_watch(page: Page, seed: int) -> tuple[float, float]:
@@ -109,8 +120,10 @@ def branching(page: Page, scenario: str, at_s: float, node: str | None) -> None:
         if click < CLICKS - 1:
             page.go_back()
             expect(page).to_have_url(re.compile(re.escape(parent)))
-    print(f"{scenario}: click to first changed frame: median {statistics.median(timings):.0f} ms, "
-          f"max {max(timings):.0f} ms over {CLICKS} clicks")
+    print(
+        f"{scenario}: click to first changed frame: median {statistics.median(timings):.0f} ms, "
+        f"max {max(timings):.0f} ms over {CLICKS} clicks"
+    )
 
 
 def open_busy_run(page: Page) -> None:
@@ -136,5 +149,6 @@ def scrubbing(page: Page) -> None:
         seek(page, at_s)
     page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))")
     timings = page.evaluate("performance.getEntriesByName('scrub').map((each) => each.duration)")
-    print(f"scrubbing within loaded segments: median {statistics.median(timings):.0f} ms, "
-          f"max {max(timings):.0f} ms over {len(timings)} seeks")
+    print(
+        f"scrubbing within loaded segments: median {statistics.median(timings):.0f} ms, max {max(timings):.0f} ms over {len(timings)} seeks"
+    )

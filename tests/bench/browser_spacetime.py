@@ -68,5 +68,6 @@ def diagram(page: Page) -> None:
 def seeking(page: Page) -> None:
     uniform = random.Random(1).random
     timings = sorted(page.evaluate(SEEK, [uniform() for _ in range(SEEKS)]))
-    print(f"seek to a random time: median {timings[SEEKS // 2]:.0f} ms, p95 {timings[SEEKS * 95 // 100 - 1]:.0f} ms, "
-          f"max {timings[-1]:.0f} ms")
+    print(
+        f"seek to a random time: median {timings[SEEKS // 2]:.0f} ms, p95 {timings[SEEKS * 95 // 100 - 1]:.0f} ms, max {timings[-1]:.0f} ms"
+    )

@@ -22,8 +22,11 @@ def dozen(rate_per_s: int) -> dict:
     parts = [
         {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": rate_per_s}, "asks": [{"part": "gateway"}]},
         {"kind": "gateway", "name": "gateway", "target": "balancer"},
-        {"kind": "balancer", "name": "balancer",
-         "routes": [{"target": "catalogue", "weight": 3}, {"target": "search"}, {"target": "checkout"}]},
+        {
+            "kind": "balancer",
+            "name": "balancer",
+            "routes": [{"target": "catalogue", "weight": 3}, {"target": "search"}, {"target": "checkout"}],
+        },
         service("catalogue", {"part": "products", "endpoint": "read", "cache": "cache"}),
         service("search", {"part": "products", "endpoint": "read"}),
         service("checkout", {"part": "payments"}, {"part": "orders", "endpoint": "write"}, {"part": "events"}),
@@ -58,5 +61,7 @@ def main() -> None:
             mark(page, "whole run")
             part(page, "catalogue").click()
             timings = [time_edit(page) for _ in range(EDITS + 1)][1:]
-            print(f"12 components, {rate_per_s:,} requests/s, cursor at {at_s} s: edit to new picture: "
-                  f"median {statistics.median(timings):.0f} ms, max {max(timings):.0f} ms over {EDITS} edits")
+            print(
+                f"12 components, {rate_per_s:,} requests/s, cursor at {at_s} s: edit to new picture: "
+                f"median {statistics.median(timings):.0f} ms, max {max(timings):.0f} ms over {EDITS} edits"
+            )

@@ -26,8 +26,10 @@ def main() -> None:
     assert metrics["rounds"] == ROUNDS
     spent_s, longest_s = timestamps[-1] - timestamps[0], max(after - before for before, after in pairwise(timestamps))
     print(f"plain NumPy loop {baseline_s:5.1f} CPU-s  accuracy {baseline_accuracy:.3f}")
-    print(f"distviz          {spent_s:5.1f} CPU-s  accuracy {metrics['accuracy']:.3f}  {spent_s / baseline_s:.1f} times as long  "
-          f"(target {AT_MOST_S:.0f} s: {'met' if spent_s < AT_MOST_S else 'MISSED'})")
+    print(
+        f"distviz          {spent_s:5.1f} CPU-s  accuracy {metrics['accuracy']:.3f}  {spent_s / baseline_s:.1f} times as long  "
+        f"(target {AT_MOST_S:.0f} s: {'met' if spent_s < AT_MOST_S else 'MISSED'})"
+    )
     print(f"  {len(timestamps) - 1} segments, slowest {longest_s:.2f} CPU-s")
 
 
@@ -40,7 +42,7 @@ def plain_loop() -> tuple[float, float]:
         for local, shard in zip(trained, shards, strict=True):
             for order in (rng.permutation(shard) for _ in range(EPOCHS)):
                 for first in range(0, len(order), BATCH):
-                    local[:] -= RATE * textbook.gradient(local, order[first:first + BATCH])
+                    local[:] -= RATE * textbook.gradient(local, order[first : first + BATCH])
         weights = np.average(trained, 0, [*map(len, shards)])
     accuracy = (textbook.probabilities(weights, held_out).argmax(axis=1) == textbook.Y[held_out]).mean()
     return time.process_time() - began, float(accuracy)

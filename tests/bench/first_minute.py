@@ -28,8 +28,9 @@ class Started:
         self.url = f"http://127.0.0.1:{self.port}"
         environment = {name: value for name, value in os.environ.items() if not name.startswith(("DISTVIZ_", "MAKE", "NUMBA_", "DJANGO_"))}
         environment |= {"UV_NO_CACHE": "1", "PIP_NO_CACHE_DIR": "1"}
-        self.process = subprocess.Popen(["make", "run", f"PORT={self.port}"], cwd=folder, env=environment, stdout=subprocess.PIPE,
-                                        stderr=subprocess.STDOUT, text=True)
+        self.process = subprocess.Popen(
+            ["make", "run", f"PORT={self.port}"], cwd=folder, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        )
         threading.Thread(target=self._read, daemon=True).start()
 
     def record_step(self, step: str) -> None:

@@ -6,8 +6,7 @@ from loky import cpu_count
 
 from tests.bench._release import CURRENT, run
 
-HUNTS = (("raft-first-election",), ("paxos-duel",),
-         ("commit-deadlocks", "--seeds", "150", "--set", "faulty=decides_when_in_doubt"))
+HUNTS = (("raft-first-election",), ("paxos-duel",), ("commit-deadlocks", "--seeds", "150", "--set", "faulty=decides_when_in_doubt"))
 PLAIN_LOOP = "sum(number * number for number in range(40_000_000))"
 
 
@@ -19,8 +18,10 @@ def timed(*arguments: str) -> tuple[float, str]:
 
 def ceiling(cores: int) -> float:
     """The speedup of independent processes that share nothing. Virtual cores often give less than their number."""
-    together = ("import subprocess, sys\n"
-                f"for process in [subprocess.Popen([sys.executable, '-c', {PLAIN_LOOP!r}]) for _ in range({cores})]: process.wait()")
+    together = (
+        "import subprocess, sys\n"
+        f"for process in [subprocess.Popen([sys.executable, '-c', {PLAIN_LOOP!r}]) for _ in range({cores})]: process.wait()"
+    )
     return cores * timed("-c", PLAIN_LOOP)[0] / timed("-c", together)[0]
 
 

@@ -29,8 +29,7 @@ SAMPLE = [name for name in HARDEST if name.startswith("plain/")][::3] + [name fo
 """Without architectures, whose kernel the release would have to compile."""
 RUN_KEYS = ("format", "system", "config", "duration_s", "warm_up_s", "actions")
 """The keys of a scenario that decide a run. The release does not know all of the others."""
-HEADER = (f"| case | {_release.RELEASE}: found / seeds | CPU s | now: found / seeds | CPU s | speedup |\n"
-          "|---|---|---|---|---|---|")
+HEADER = f"| case | {_release.RELEASE}: found / seeds | CPU s | now: found / seeds | CPU s | speedup |\n|---|---|---|---|---|---|"
 LEGEND = "* hardest quarter. (uniform): the release rejects the scenario, so the peer is the uniform nemesis of the current code."
 
 
@@ -112,13 +111,18 @@ def totals(results: dict[str, Pair]) -> Iterator[str]:
     """A line for each group of cases, and the bugs that only one version found."""
     for title, is_hard in (("hardest quarter", True), ("others", False)):
         for kind in ("plain", "tuned", ""):
-            pairs = [pair for name, pair in results.items()
-                     if name.startswith(kind) and (name in HARDEST) == is_hard and (is_hard or pair.peer.found or pair.now.found)]
+            pairs = [
+                pair
+                for name, pair in results.items()
+                if name.startswith(kind) and (name in HARDEST) == is_hard and (is_hard or pair.peer.found or pair.now.found)
+            ]
             if pairs:
                 before_s, after_s = sum(pair.peer.to_find_s for pair in pairs), sum(pair.now.to_find_s for pair in pairs)
                 mean = geometric_mean(peer.to_find_s / now.to_find_s for peer, now in pairs)
-                yield (f"- {title}, {kind or 'together'} ({len(pairs)} cases): {before_s:.1f} s before, {after_s:.1f} s now, "
-                       f"{before_s / after_s:.1f} times as fast in total, {mean:.1f} as a geometric mean")
+                yield (
+                    f"- {title}, {kind or 'together'} ({len(pairs)} cases): {before_s:.1f} s before, {after_s:.1f} s now, "
+                    f"{before_s / after_s:.1f} times as fast in total, {mean:.1f} as a geometric mean"
+                )
     for title, pattern in (("the current code only", (False, True)), ("the peer only", (True, False)), ("neither", (False, False))):
         names = [name for name, pair in results.items() if tuple(bool(search.found) for search in pair) == pattern]
         yield f"- found within the cap by {title}: {', '.join(names) or 'none'}"

@@ -10,8 +10,13 @@ from tests.stack import Stack, Visitor, alive, children, forget_peak, resident_m
 
 ROWS = 3_200_000
 REPEATS = 3
-LONG = {"format": "distviz-scenario/1", "system": "federated_learning", "title": "Long", "duration_s": 2_592_000,
-        "config": {"clients": 200, "rounds": 140, "training": {"batch": 4, "epochs": 2}}}
+LONG = {
+    "format": "distviz-scenario/1",
+    "system": "federated_learning",
+    "title": "Long",
+    "duration_s": 2_592_000,
+    "config": {"clients": 200, "rounds": 140, "training": {"batch": 4, "epochs": 2}},
+}
 """One sample of this run takes longer than a lease."""
 
 
@@ -61,15 +66,23 @@ def _large_log(stack: Stack, visitor: Visitor) -> None:
     body = head + b"".join(b"%d.%02d,%d\n" % (*divmod(row, 100), 1 + row * 7919 % 40) for row in range(ROWS)) + b"\r\n--x--\r\n"
     forget_peak(stack.pids()["web"])
     with Peaks(stack) as peaks:
-        key = json.loads(visitor.send("/api/recordings/", iter([body]), "multipart/form-data; boundary=x",
-                                      **{"Content-Length": str(len(body))}))["key"]
+        key = json.loads(
+            visitor.send("/api/recordings/", iter([body]), "multipart/form-data; boundary=x", **{"Content-Length": str(len(body))})
+        )["key"]
         visitor.get(f"/api/recordings/{key}/")
-        document = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Log", "duration_s": 1,
-                    "config": {"arrivals": {"law": "recorded", "recording": key}}}
+        document = {
+            "format": "distviz-scenario/1",
+            "system": "load_balancer",
+            "title": "Log",
+            "duration_s": 1,
+            "config": {"arrivals": {"law": "recorded", "recording": key}},
+        }
         run = ended(visitor, f"/api/runs/{visitor.post('/api/runs/', {'document': document})['id']}/")
         exported = visitor.get(f"/api/runs/{run['id']}/document.json")
         imported = ended(visitor, f"/api/runs/{json.loads(visitor.send('/api/runs/import/', exported, 'application/json'))['id']}/")
     same = "the same" if imported["digest"] == run["digest"] is not None else "A DIFFERENT"
-    print(f"  {ROWS:,} rows uploaded, run, exported ({len(exported) / 1e6:.0f} MB) and imported with {same} digest; "
-          f"peak memory: web server {peaks.web_mb:.0f} MB, largest job {peaks.jobs_mb:.0f} MB, "
-          f"largest job afterwards {max(map(resident_mb, [*stack.jobs(), *children(stack.pids()['web'])])):.0f} MB")
+    print(
+        f"  {ROWS:,} rows uploaded, run, exported ({len(exported) / 1e6:.0f} MB) and imported with {same} digest; "
+        f"peak memory: web server {peaks.web_mb:.0f} MB, largest job {peaks.jobs_mb:.0f} MB, "
+        f"largest job afterwards {max(map(resident_mb, [*stack.jobs(), *children(stack.pids()['web'])])):.0f} MB"
+    )

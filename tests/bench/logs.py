@@ -40,7 +40,8 @@ def log(lines: int) -> Iterator[str]:
         stamps = {end: datetime.fromtimestamp(end, UTC).strftime("%d/%b/%Y:%H:%M:%S +0000") for end in set(ends.tolist())}
         yield "".join(
             f'10.0.1.99 - - [{stamps[end]}] "GET {PATHS[item % 5].format(item)} HTTP/1.1" 200 512 "-" "Mozilla/5.0 (X11)" {ms / 1000:.3f}\n'
-            for end, ms, item in zip(ends.tolist(), (took[order] // 1e6).tolist(), rng.integers(0, 5000, BLOCK).tolist(), strict=True))
+            for end, ms, item in zip(ends.tolist(), (took[order] // 1e6).tolist(), rng.integers(0, 5000, BLOCK).tolist(), strict=True)
+        )
 
 
 def read() -> None:

@@ -34,6 +34,9 @@ def _measure(maximum: Maximum) -> None:
         pass
     run.summary()
     costs = list(document.facts.costs(document.options, document.duration_ns, {})) if document.facts.costs else []
-    print(f"{maximum.system:19}{maximum.label:48}{maximum.duration_s:5g} s: {time.process_time():5.1f} CPU-s "
-          f"{resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024:6,.0f} MB {run.events:10,} events; estimated minimum "
-          f"{sum(cost.cpu_s for cost in costs):.1f} s, {sum(cost.memory_bytes for cost in costs) / MB:,.0f} MB", flush=True)
+    print(
+        f"{maximum.system:19}{maximum.label:48}{maximum.duration_s:5g} s: {time.process_time():5.1f} CPU-s "
+        f"{resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024:6,.0f} MB {run.events:10,} events; estimated minimum "
+        f"{sum(cost.cpu_s for cost in costs):.1f} s, {sum(cost.memory_bytes for cost in costs) / MB:,.0f} MB",
+        flush=True,
+    )

@@ -16,9 +16,17 @@ PUBLISHED = (("grid", 100, 27.8, 452, 791), ("tree4", 100, 12.0, 386, 505), ("li
 
 
 def measured(program: Path, topology: str, latency_ms: float, deterministic: bool) -> tuple[Fields, float]:
-    config = Config.model_validate({
-        "workload": "broadcast", "nodes": tuple(f"n{number}" for number in range(25)), "rate_per_s": 100, "time_limit_s": 20,
-        "topology": topology, "network": {"latency_ms": latency_ms, "jitter_ms": float(deterministic)}, "deterministic": deterministic})
+    config = Config.model_validate(
+        {
+            "workload": "broadcast",
+            "nodes": tuple(f"n{number}" for number in range(25)),
+            "rate_per_s": 100,
+            "time_limit_s": 20,
+            "topology": topology,
+            "network": {"latency_ms": latency_ms, "jitter_ms": float(deterministic)},
+            "deterministic": deterministic,
+        }
+    )
     began = time.perf_counter()
     recorded = run_test(Trial(find_command(str(program)), config, 1))
     seconds = (time.perf_counter() - began) / (2 if deterministic else 1)  # a deterministic test runs twice
@@ -39,5 +47,9 @@ def main() -> None:
                 found, seconds = measured(program, topology, latency_ms, deterministic)
                 stable = found.part("stable_latency_ms")
                 figures = map(beside, (found.number("net.servers.msgs_per_op"), stable.number("0.5"), stable.number("1")), published)
-                print(f"{topology}, {latency_ms} ms, {'virtual' if deterministic else 'real'} time: valid {found.text('valid')};",
-                      "msgs/op {}, median {}, maximum {};".format(*figures), f"{seconds:.1f} s; lag {found.get('host_lag_ms')}", flush=True)
+                print(
+                    f"{topology}, {latency_ms} ms, {'virtual' if deterministic else 'real'} time: valid {found.text('valid')};",
+                    "msgs/op {}, median {}, maximum {};".format(*figures),
+                    f"{seconds:.1f} s; lag {found.get('host_lag_ms')}",
+                    flush=True,
+                )

@@ -13,8 +13,18 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 from tests.bench.actors import kernel
 
-SCENARIOS = ("paxos-duel", "multi-paxos-steady", "raft-first-election", "commit-deadlocks", "store-pacelc", "store-causal",
-             "store-eventual", "resize-modulo", "hdfs-fencing", "record-append")
+SCENARIOS = (
+    "paxos-duel",
+    "multi-paxos-steady",
+    "raft-first-election",
+    "commit-deadlocks",
+    "store-pacelc",
+    "store-causal",
+    "store-eventual",
+    "resize-modulo",
+    "hdfs-fencing",
+    "record-append",
+)
 LONG_LOG = {"snapshot_after": 1_000_000, "think_ms": 5.0, "write_share": 1.0}
 TARGET = 100_000
 TIMES = 3
@@ -44,14 +54,19 @@ def rate(document: ScenarioDocument, traced: bool, checked: bool = True) -> tupl
 def main() -> None:
     """Measure and print a table."""
     usual, long = documents(1), documents(10)
-    print(f"{'events per CPU-second':26} {'simulate':>10} {'10 x as long':>13} {'no trace':>10} {'no checks':>10}   "
-          f"events (target: {TARGET:,}/s)")
+    print(
+        f"{'events per CPU-second':26} {'simulate':>10} {'10 x as long':>13} {'no trace':>10} {'no checks':>10}   "
+        f"events (target: {TARGET:,}/s)"
+    )
     for name in usual:
         (traced, events), (untraced, _events), (unchecked, _events) = (
-            max(rate(usual[name], *mode) for _ in range(TIMES)) for mode in ((True, True), (False, True), (False, False)))
+            max(rate(usual[name], *mode) for _ in range(TIMES)) for mode in ((True, True), (False, True), (False, False))
+        )
         long_rate, long_events = rate(long[name], traced=True)
-        print(f"{name:26} {traced:10,.0f} {long_rate:13,.0f} {untraced:10,.0f} {unchecked:10,.0f}   "
-              f"{events:,} and {long_events:,}", flush=True)
+        print(
+            f"{name:26} {traced:10,.0f} {long_rate:13,.0f} {untraced:10,.0f} {unchecked:10,.0f}   {events:,} and {long_events:,}",
+            flush=True,
+        )
     took, deliveries = min(kernel(200_000) for _ in range(TIMES))
     print(f"bare kernel: {deliveries / took:,.0f} deliveries per CPU-second")
 

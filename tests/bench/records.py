@@ -11,9 +11,11 @@ from simulator.scenarios.document import ScenarioDocument, parse
 
 RECORDS, AT_MOST_S = 1_000_000, 30.0
 CONFIG = {
-    "topics": {"partitions": 100, "replication_factor": 3, "min_insync_replicas": 2}, "brokers": {"count": 3},
+    "topics": {"partitions": 100, "replication_factor": 3, "min_insync_replicas": 2},
+    "brokers": {"count": 3},
     "producers": {"between": {"law": "constant", "delay_ms": 0.05}, "records": RECORDS},
-    "consumers": {"work": {"law": "constant", "delay_ms": 0.01}}}
+    "consumers": {"work": {"law": "constant", "delay_ms": 0.01}},
+}
 
 
 def scenario() -> ScenarioDocument:

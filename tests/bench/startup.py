@@ -42,11 +42,14 @@ def main() -> None:
         file = scratch / "scenario.json"
         file.write_text('{"format": "distviz-scenario/1", "system": "raft", "duration_s": 5}', encoding="utf-8")
         print(f"{'wall seconds (CPU seconds)':<46}{_release.RELEASE:>14}{'now':>14}{'ratio':>8}{'SimPy/s':>9}{'scaled':>8}  target")
-        for label, scenario, terminal in (("paxos-duel, piped", "paxos-duel", False), ("paxos-duel, on a terminal", "paxos-duel", True),
-                                          ("raft-first-election, piped", "raft-first-election", False),
-                                          ("raft-first-election, on a terminal", "raft-first-election", True),
-                                          ("a scenario file, piped", str(file), False),
-                                          ("a scenario file, on a terminal", str(file), True)):
+        for label, scenario, terminal in (
+            ("paxos-duel, piped", "paxos-duel", False),
+            ("paxos-duel, on a terminal", "paxos-duel", True),
+            ("raft-first-election, piped", "raft-first-election", False),
+            ("raft-first-election, on a terminal", "raft-first-election", True),
+            ("a scenario file, piped", str(file), False),
+            ("a scenario file, on a terminal", str(file), True),
+        ):
             pairs = [(timed(release, scenario, scratch, terminal), scaled(scenario, scratch, terminal)) for _ in range(STARTS + 1)]
             before, now = zip(*pairs[1:], strict=True)
             report(label, typical(before), typical(now), WARM_TARGET_S)
@@ -72,8 +75,13 @@ def timed(folder: Path, scenario: str, scratch: Path, terminal: bool = False) ->
     variables = {"DISTVIZ_VAR": str(scratch / "var"), "NUMBA_CACHE_DIR": str(scratch / "kernels"), "TERM": "xterm-256color"}
     reader, writer = pty.openpty() if terminal else os.pipe()
     began = Timing(time.perf_counter(), children_cpu_s())
-    process = subprocess.Popen([sys.executable, "-m", "distviz", "simulate", scenario], cwd=folder, stdout=writer, stderr=writer,
-                               env=_release.environment(folder, variables))
+    process = subprocess.Popen(
+        [sys.executable, "-m", "distviz", "simulate", scenario],
+        cwd=folder,
+        stdout=writer,
+        stderr=writer,
+        env=_release.environment(folder, variables),
+    )
     os.close(writer)
     output = b""
     with open(reader, "rb", buffering=0) as stream, suppress(OSError):  # Linux reports the end of a terminal's output as an error
@@ -96,5 +104,7 @@ def report(label: str, before: Timing | None, now: Timing, target_s: float) -> N
     cells = [f"{timing.wall_s:.2f} ({timing.cpu_s:.2f})" if timing else "-" for timing in (before, now)]
     ratio = f"{before.wall_s / now.wall_s:.1f}x" if before else "-"
     verdict = "met" if now.scaled_s < target_s else "MISSED"
-    print(f"{label:<46}{cells[0]:>14}{cells[1]:>14}{ratio:>8}{now.simpy_per_s:>9,.0f}{now.scaled_s:>8.2f}"
-          f"  under {target_s:g} s: {verdict}", flush=True)
+    print(
+        f"{label:<46}{cells[0]:>14}{cells[1]:>14}{ratio:>8}{now.simpy_per_s:>9,.0f}{now.scaled_s:>8.2f}  under {target_s:g} s: {verdict}",
+        flush=True,
+    )

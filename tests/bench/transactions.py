@@ -8,8 +8,13 @@ from simulator.judges.transactions.judging import judge
 from tests.judges.transactions import stores
 
 STORES = {
-    "correct": stores.Store, "snapshot isolation": stores.Snapshots, "read committed": stores.ReadCommitted,
-    "lost updates": stores.NoFirstCommitter, "stale reads": stores.Stale, "any version": stores.Wild}
+    "correct": stores.Store,
+    "snapshot isolation": stores.Snapshots,
+    "read committed": stores.ReadCommitted,
+    "lost updates": stores.NoFirstCommitter,
+    "stale reads": stores.Stale,
+    "any version": stores.Wild,
+}
 
 
 def timed(function: Callable[[], object]) -> tuple[object, float]:

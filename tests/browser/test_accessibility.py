@@ -18,20 +18,64 @@ SETTLED = """async () => {
 }"""
 
 FOR_ALL = [
-    "/", "/?q=raft", "/runs/", "/scenarios/one-slow-server/", "/scenarios/raft-isolated-leader/", "/compare/new/?scenario=one-slow-server",
-    "/systems/load_balancer/", "/systems/sharded_files/", "/hunts/", "/hunts/new/?scenario=raft-bug-to-find", "/experiments/",
-    "/experiments/new/?scenario=one-slow-server", "/experiments/new/?scenario=calm&kind=sizing", "/judge/", "/recordings/",
-    "/accounts/login/", "/accounts/forgotten/", "/follow/", "/nowhere/",
-    "/challenges/", "/challenges/zone-loss/", "/challenges/new/", "/assignments/new/", "/classes/"]
+    "/",
+    "/?q=raft",
+    "/runs/",
+    "/scenarios/one-slow-server/",
+    "/scenarios/raft-isolated-leader/",
+    "/compare/new/?scenario=one-slow-server",
+    "/systems/load_balancer/",
+    "/systems/sharded_files/",
+    "/hunts/",
+    "/hunts/new/?scenario=raft-bug-to-find",
+    "/experiments/",
+    "/experiments/new/?scenario=one-slow-server",
+    "/experiments/new/?scenario=calm&kind=sizing",
+    "/judge/",
+    "/recordings/",
+    "/accounts/login/",
+    "/accounts/forgotten/",
+    "/follow/",
+    "/nowhere/",
+    "/challenges/",
+    "/challenges/zone-loss/",
+    "/challenges/new/",
+    "/assignments/new/",
+    "/classes/",
+]
 FOR_STAFF = [
-    "/admin/", "/admin/runs/scenario/", "/admin/runs/scenario/add/", "/admin/runs/scenario/home/", "/admin/runs/scenario/import/",
-    "/admin/runs/run/", "/admin/runs/comparison/", "/admin/runs/hunt/", "/admin/runs/experiment/", "/admin/runs/recording/",
-    "/admin/auth/user/", "/admin/auth/user/add/", "/admin/auth/user/1/change/", "/admin/auth/user/1/history/",
-    "/admin/auth/user/1/password/", "/admin/auth/group/add/", "/admin/password_change/", "/admin/auth/user/import/",
-    "/admin/runs/course/", "/admin/runs/courseclass/", "/accounts/", "/accounts/password/"]
-STAGES = ["Round robin with one slow server", "Paxos: duelling proposers cause a livelock", "Multi-Paxos: leader failover",
-          "Raft: leader in a minority partition", "2PC: the blocking problem",
-          "CAP theorem: choosing availability (AP)", "HDFS: rack failure and re-replication"]
+    "/admin/",
+    "/admin/runs/scenario/",
+    "/admin/runs/scenario/add/",
+    "/admin/runs/scenario/home/",
+    "/admin/runs/scenario/import/",
+    "/admin/runs/run/",
+    "/admin/runs/comparison/",
+    "/admin/runs/hunt/",
+    "/admin/runs/experiment/",
+    "/admin/runs/recording/",
+    "/admin/auth/user/",
+    "/admin/auth/user/add/",
+    "/admin/auth/user/1/change/",
+    "/admin/auth/user/1/history/",
+    "/admin/auth/user/1/password/",
+    "/admin/auth/group/add/",
+    "/admin/password_change/",
+    "/admin/auth/user/import/",
+    "/admin/runs/course/",
+    "/admin/runs/courseclass/",
+    "/accounts/",
+    "/accounts/password/",
+]
+STAGES = [
+    "Round robin with one slow server",
+    "Paxos: duelling proposers cause a livelock",
+    "Multi-Paxos: leader failover",
+    "Raft: leader in a minority partition",
+    "2PC: the blocking problem",
+    "CAP theorem: choosing availability (AP)",
+    "HDFS: rack failure and re-replication",
+]
 
 
 def barriers(page: Page, within: dict | None = None, **options) -> Iterator[str]:
@@ -97,12 +141,16 @@ def test_comparison_has_no_accessibility_violations(page):
 
 def test_result_pages_have_no_accessibility_violations(page):
     page.goto("/runs/")
-    axes = [{"path": "strategy", "values": [{"name": "random"}, {"name": "least_connections"}]},
-            {"path": "arrivals.rate_per_s", "values": [60, 110]}]
+    axes = [
+        {"path": "strategy", "values": [{"name": "random"}, {"name": "least_connections"}]},
+        {"path": "arrivals.rate_per_s", "values": [60, 110]},
+    ]
     sizing = {"servers": "servers.0.count", "low": 2, "high": 8, "percentile": 0.99, "below_ms": 500, "lost": 1}
-    made = [("experiments", post(page, "/api/experiments/", scenario="one-slow-server", seeds=3, duration_s=10, axes=axes)),
-            ("experiments", post(page, "/api/experiments/", scenario="calm", kind="sizing", seeds=3, duration_s=10, sizing=sizing)),
-            ("hunts", post(page, "/api/hunts/", scenario="paxos-duel", seeds=20, config={"faulty": "accepts_below_promise"}))]
+    made = [
+        ("experiments", post(page, "/api/experiments/", scenario="one-slow-server", seeds=3, duration_s=10, axes=axes)),
+        ("experiments", post(page, "/api/experiments/", scenario="calm", kind="sizing", seeds=3, duration_s=10, sizing=sizing)),
+        ("hunts", post(page, "/api/hunts/", scenario="paxos-duel", seeds=20, config={"faulty": "accepts_below_promise"})),
+    ]
     found = []
     for kind, created in made:
         wait_until_done(page, f"/api/{kind}/{created['id']}/")

@@ -23,8 +23,9 @@ def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page.get_by_label("What to look for (one item per line) English").fill("Who leads at 3 s?\nWho answers the clients?")
     expect(page.locator("[data-sketch] .sketch-node")).to_have_count(10)  # two more than before
     page.get_by_text("4 changes").click()
-    expect(page.locator(".changes").get_by_role("listitem")).to_contain_text([
-        "Seven servers, one cut off", "Who leads at 3 s? Who answers the clients?", "Seven of them, and one is alone.", "5 → 7"])
+    expect(page.locator(".changes").get_by_role("listitem")).to_contain_text(
+        ["Seven servers, one cut off", "Who leads at 3 s? Who answers the clients?", "Seven of them, and one is alone.", "5 → 7"]
+    )
     page.get_by_label("Visibility").select_option("public")
     page.get_by_role("button", name="Save and run").click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.proof
 
 def bakery() -> dict:
     """A diagram with user-chosen names, in which bread requests are cached and cake requests are not."""
+
     def sold(name: str, part: str) -> dict:
         return {"name": name, "steps": [{"do": "work", "time": at_rate(200)}, {"do": "call", "part": part, "endpoint": "read"}]}
 
@@ -20,10 +21,16 @@ def bakery() -> dict:
         clients(60, name="hungry", things=50, asks=[{"part": "counter", "endpoint": name} for name in ("bread", "cake")]),
         {"kind": "service", "name": "counter", "price": 0.75, "endpoints": [sold("bread", "shelf"), sold("cake", "oven")]},
         {"kind": "cache", "name": "shelf", "target": "cellar", "ttl_s": None, "work": constant(1), "price": 0.1},
-        *[{"kind": "store", "name": name, "read": constant(20), "price": 0.2} for name in ("cellar", "oven")]]
-    return {"format": "distviz-scenario/1", "system": "architecture", "title": "Bakery", "duration_s": 30,
-            "objective": {"percentile": 0.99, "below_ms": 80, "failure_share": 0.001},
-            "config": {"parts": parts, "links": [*chain(["hungry", "counter", "shelf", "cellar"]), *chain(["counter", "oven"])]}}
+        *[{"kind": "store", "name": name, "read": constant(20), "price": 0.2} for name in ("cellar", "oven")],
+    ]
+    return {
+        "format": "distviz-scenario/1",
+        "system": "architecture",
+        "title": "Bakery",
+        "duration_s": 30,
+        "objective": {"percentile": 0.99, "below_ms": 80, "failure_share": 0.001},
+        "config": {"parts": parts, "links": [*chain(["hungry", "counter", "shelf", "cellar"]), *chain(["counter", "oven"])]},
+    }
 
 
 def posted(page: Page, path: str, body: dict) -> dict:
@@ -61,7 +68,8 @@ def test_experiment_reports_max_load_within_slo(page):
     assert [load["largest_met"] for load in said["answer"]["loads"]] == [120, 180]
     expect(page.locator(".experiment-sentence")).to_contain_text(
         "The highest load that meets the SLO is 180 requests/s or more with counter: Instances 2; "
-        "with counter: Instances 1 it is 120 requests/s.")
+        "with counter: Instances 1 it is 120 requests/s."
+    )
 
 
 def test_sizing_reports_instance_count_and_cost(page):

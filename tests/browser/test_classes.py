@@ -38,7 +38,7 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     found = list(barriers(page))
     page.get_by_role("button", name="Save").click()
     page.wait_for_url("**/change/")
-    assert selected(page, "chapter") == [keys[2], keys[3], keys[0], *keys[-len(rest):]]
+    assert selected(page, "chapter") == [keys[2], keys[3], keys[0], *keys[-len(rest) :]]
     assert selected(page, f"concepts-{keys[2]}") == [concepts[1], concepts[0], *concepts[2:-1]]
 
     page.get_by_role("link", name="Assign to a class").click()

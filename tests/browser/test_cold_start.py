@@ -11,10 +11,18 @@ from tests.stack import COMPILE_S, Stack, command_of, family, wait_until
 from tests.systems.architecture.diagrams import chain, clients
 
 pytestmark = pytest.mark.proof
-PARTS = [clients(50, name="clients"), {"kind": "balancer", "name": "balancer", "target": "service"},
-         {"kind": "service", "name": "service", "instances": 2}]
-DIAGRAM = {"format": "distviz-scenario/1", "system": "architecture", "title": "Behind a balancer", "duration_s": 20,
-           "config": {"parts": PARTS, "links": chain([part["name"] for part in PARTS])}}
+PARTS = [
+    clients(50, name="clients"),
+    {"kind": "balancer", "name": "balancer", "target": "service"},
+    {"kind": "service", "name": "service", "instances": 2},
+]
+DIAGRAM = {
+    "format": "distviz-scenario/1",
+    "system": "architecture",
+    "title": "Behind a balancer",
+    "duration_s": 20,
+    "config": {"parts": PARTS, "links": chain([part["name"] for part in PARTS])},
+}
 
 
 @pytest.fixture(scope="module")

@@ -11,8 +11,14 @@ POST = """async ([path, body]) => {
   const { ask } = await import(new URL("lib/rest.js", document.querySelector("script[src*=main]").src));
   return ask("POST", `/api/comparisons/${path}`, body);
 }"""
-DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Test", "duration_s": 6, "seed": 5, "config": {
-    "arrivals": {"law": "poisson", "rate_per_s": 30}, "servers": [{"count": 4}], "strategy": {"name": "round_robin"}}}
+DOCUMENT = {
+    "format": "distviz-scenario/1",
+    "system": "load_balancer",
+    "title": "Test",
+    "duration_s": 6,
+    "seed": 5,
+    "config": {"arrivals": {"law": "poisson", "rate_per_s": 30}, "servers": [{"count": 4}], "strategy": {"name": "round_robin"}},
+}
 RANDOM = {"title": "Random", "config": {"strategy": {"name": "random"}}}
 
 

@@ -1,4 +1,4 @@
-""""Follow me" with a teacher and two students: one creates a branch and the other loses the connection."""
+""" "Follow me" with a teacher and two students: one creates a branch and the other loses the connection."""
 
 import re
 

@@ -35,8 +35,10 @@ class Hand:
 def ingress_log(file: Path) -> None:
     """Write an ingress-nginx log of 8,000 requests served by 15 servers: timestamps in whole seconds, all latency as upstream time."""
     truth = played("power_of_two", 15, 0.66, seed=9)
-    requests = [Asked(BEGIN_MS + int(start) // MS, int(took) // MS, 200, "GET", "/checkout")
-                for start, took in zip(truth.start, truth.duration, strict=True)]
+    requests = [
+        Asked(BEGIN_MS + int(start) // MS, int(took) // MS, 200, "GET", "/checkout")
+        for start, took in zip(truth.start, truth.duration, strict=True)
+    ]
     file.write_text(KINDS["ingress-nginx"].text(requests))
 
 

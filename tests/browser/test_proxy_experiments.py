@@ -65,8 +65,9 @@ def test_a_sizing_shows_the_total_and_its_report_fits_the_window(page, scenario)
     page.get_by_label("Latency threshold", exact=True).fill("1200")
     page.get_by_role("button", name="Find the number of servers").click()
     sizing = finished(page)
-    expect(page.locator(".experiment-size-answer")).to_have_text([f"{size['servers'] + 1} servers in total"
-                                                                  for size in sizing["answer"]["sizes"]])
+    expect(page.locator(".experiment-size-answer")).to_have_text(
+        [f"{size['servers'] + 1} servers in total" for size in sizing["answer"]["sizes"]]
+    )
     report = page.request.get(f"/api/experiments/{sizing['id']}/report.html").text()
     page.goto("about:blank")
     page.set_content(report)

@@ -13,7 +13,8 @@ from tests.conftest import PATIENCE_MS
 
 SCENARIO, BROKEN_S = "Raft: figure 8 without the commit rule", 4.12
 ACTING = re.compile(
-    "^(Actions|Group actions|Heal|Compare|Undo|Share|Cancel|Go to the parent|Draw a network partition|Partition|Crash|Inject)")
+    "^(Actions|Group actions|Heal|Compare|Undo|Share|Cancel|Go to the parent|Draw a network partition|Partition|Crash|Inject)"
+)
 NOBODY = "00000000-0000-4000-8000-000000000000"
 
 
@@ -91,8 +92,11 @@ def test_run_embeds_in_cross_origin_iframe(page, quiet, stack, elsewhere):
     assert page.request.patch(f"/api/runs/{run}/", data={"visibility": "unlisted"}, headers={"X-CSRFToken": token, "Referer": page.url}).ok
     folder, address = elsewhere
     for name, frames in (("blog", (f"embed/runs/{run}/?t={BROKEN_S}&speed=0.5", f"embed/runs/{NOBODY}/")), ("trap", (f"runs/{run}/",))):
-        (folder / f"{name}.html").write_text("<!doctype html><title>A blog</title><link rel=icon href=data:,>" + "".join(
-            f'<iframe src="{stack.url}/{frame}" width="1300" height="700"></iframe>' for frame in frames), encoding="utf-8")
+        (folder / f"{name}.html").write_text(
+            "<!doctype html><title>A blog</title><link rel=icon href=data:,>"
+            + "".join(f'<iframe src="{stack.url}/{frame}" width="1300" height="700"></iframe>' for frame in frames),
+            encoding="utf-8",
+        )
 
     blog = quiet()
     blog.goto(f"{address}/blog.html")

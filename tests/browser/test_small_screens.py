@@ -93,7 +93,11 @@ def test_first_screen_of_a_phone_says_what_distviz_is(page):
     page.set_viewport_size(PHONE)
     page.goto("/")
     hero = page.locator(".hero")
-    for wanted in (hero.get_by_text("distviz is a distributed systems simulator"), hero.get_by_role("button", name="Break it yourself"),
-                   hero.locator("a[href='/learn/']"), hero.locator("a[href='/draw/']")):
+    for wanted in (
+        hero.get_by_text("distviz is a distributed systems simulator"),
+        hero.get_by_role("button", name="Break it yourself"),
+        hero.locator("a[href='/learn/']"),
+        hero.locator("a[href='/draw/']"),
+    ):
         expect(wanted).to_be_in_viewport(ratio=1)
     assert page.locator(".site").bounding_box()["height"] < 60, "the navigation fits on one line"

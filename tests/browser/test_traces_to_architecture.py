@@ -11,9 +11,19 @@ pytestmark = pytest.mark.proof
 
 
 def test_imported_traces_open_as_a_scenario_and_run(page, tmp_path):
-    requests = [Piece("shop", "GET /orders", at, at + 30_400, "server", children=[
-        Piece("shop", "look", at + 5000, at + 25_400, "client", children=[Piece("stock", "look", at + 5200, at + 25_200, "server")])])
-        for at in range(0, 2_000_000, 100_000)]
+    requests = [
+        Piece(
+            "shop",
+            "GET /orders",
+            at,
+            at + 30_400,
+            "server",
+            children=[
+                Piece("shop", "look", at + 5000, at + 25_400, "client", children=[Piece("stock", "look", at + 5200, at + 25_200, "server")])
+            ],
+        )
+        for at in range(0, 2_000_000, 100_000)
+    ]
     (tmp_path / "orders.json").write_text(otlp(numbered(*requests)))
     page.goto("/recordings/")
     page.locator("#file").set_input_files(tmp_path / "orders.json")

@@ -15,7 +15,9 @@ def test_write_skew_is_reported_and_visualized(page):
     anomaly = region.get_by_role("article")
     expect(anomaly.get_by_role("img", name="Dependency order: T1 → T2 → T1")).to_be_visible()
     steps = anomaly.get_by_role("listitem").all_text_contents()
-    assert steps == ['T1 read "on call" from bob and did not see "at home", which T2 wrote.',
-                     'T2 read "on call" from ada and did not see "at home", which T1 wrote.']
+    assert steps == [
+        'T1 read "on call" from bob and did not see "at home", which T2 wrote.',
+        'T2 read "on call" from ada and did not see "at home", which T1 wrote.',
+    ]
     anomaly.get_by_role("button", name="Show Write skew").click()
     expect(page.locator(".verdict-part").get_by_role("listitem")).to_have_count(2)

@@ -171,11 +171,14 @@ def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(pa
 
 
 def drop(page, name, text):
-    transfer = page.evaluate_handle("""([name, text]) => {
+    transfer = page.evaluate_handle(
+        """([name, text]) => {
         const transfer = new DataTransfer();
         transfer.items.add(new File([text], name));
         return transfer;
-    }""", [name, text])
+    }""",
+        [name, text],
+    )
     page.get_by_role("application").dispatch_event("drop", {"dataTransfer": transfer})
 
 

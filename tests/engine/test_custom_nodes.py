@@ -58,15 +58,22 @@ class Phase(Enum):
 
 def start(begin="pass", tick="pass", receive="pass", keep=True, watch=(), check=lambda world: None, bases=(Node,), **attributes):
     """Two nodes of a class `Mine`, whose handlers run these statements; `tick` runs every millisecond."""
-    source = (f"def begin(self):\n self.ticks = 0\n {begin}\n"
-              "def on_start(self):\n Node.set_timer(self, 'tick', MS)\n"
-              f"def on_tick_timeout(self):\n self.ticks += 1\n {tick}\n Node.set_timer(self, 'tick', MS)\n"
-              f"def on_data(self, m, src):\n {receive}\n")
+    source = (
+        f"def begin(self):\n self.ticks = 0\n {begin}\n"
+        "def on_start(self):\n Node.set_timer(self, 'tick', MS)\n"
+        f"def on_tick_timeout(self):\n self.ticks += 1\n {tick}\n Node.set_timer(self, 'tick', MS)\n"
+        f"def on_data(self, m, src):\n {receive}\n"
+    )
     methods = {}
     exec(source, globals() | {"defaultdict": defaultdict, "deque": deque, "Log": Log}, methods)
     role = type("Mine", bases, {"role": "peer", "on_restart": methods["on_start"]} | methods | attributes)
-    facts = replace(toys.TOY, cast=lambda _config: {"peer-0": role, "peer-1": role}, messages=(Data,), timers=("tick",),
-                    properties=(always("It holds.", watch=watch)(check),))
+    facts = replace(
+        toys.TOY,
+        cast=lambda _config: {"peer-0": role, "peer-1": role},
+        messages=(Data,),
+        timers=("tick",),
+        properties=(always("It holds.", watch=watch)(check),),
+    )
     return again(facts, keep)
 
 
@@ -104,14 +111,28 @@ class Other(NamedTuple):
 
 
 @both_modes
-@pytest.mark.parametrize(("before", "after", "is_change"), [
-    ("Data(1)", "Other(1)", True), ("1", "True", True), ("{'a': 1, 'b': 2}", "{'b': 2, 'a': 1}", True),
-    ("{'a': (Data(1),)}", "{'a': (Other(1),)}", True), ("frozenset([Data(1)])", "frozenset([Other(1)])", True),
-    ("Table({'a': 0})", "Table({'a': False})", True), ("Log().plus([Data(1)])", "Log().plus([Other(1)])", True),
-    ("Data((1, 2))", "Data((1, 2))", False), ("1", "1.0", False)])
+@pytest.mark.parametrize(
+    ("before", "after", "is_change"),
+    [
+        ("Data(1)", "Other(1)", True),
+        ("1", "True", True),
+        ("{'a': 1, 'b': 2}", "{'b': 2, 'a': 1}", True),
+        ("{'a': (Data(1),)}", "{'a': (Other(1),)}", True),
+        ("frozenset([Data(1)])", "frozenset([Other(1)])", True),
+        ("Table({'a': 0})", "Table({'a': False})", True),
+        ("Log().plus([Data(1)])", "Log().plus([Other(1)])", True),
+        ("Data((1, 2))", "Data((1, 2))", False),
+        ("1", "1.0", False),
+    ],
+)
 def test_an_equal_value_of_another_type_is_a_change(keep, before, after, is_change):
-    run = start(f"self.mode = {before}", f"self.mode = {after}", keep=keep, watch=("mode",),
-                check=lambda world: Breach("It changed.") if world.node.ticks else None)
+    run = start(
+        f"self.mode = {before}",
+        f"self.mode = {after}",
+        keep=keep,
+        watch=("mode",),
+        check=lambda world: Breach("It changed.") if world.node.ticks else None,
+    )
     run.advance(3 * MS)
     assert bool(run.cluster.telling.breaches) == is_change
 
@@ -126,27 +147,32 @@ def test_message_name_clashing_with_engine_handler_is_rejected(name):
 
 
 def test_same_name_properties_are_reported_separately():
-    limits = [always("Few ticks.", watch=("ticks",))(lambda world, most=most: Breach("Many.") if world.node.ticks > most else None)
-              for most in (99, 1)]
+    limits = [
+        always("Few ticks.", watch=("ticks",))(lambda world, most=most: Breach("Many.") if world.node.ticks > most else None)
+        for most in (99, 1)
+    ]
     run = again(replace(start().facts, properties=with_distinct_keys(limits)))
     run.advance(5 * MS)
     assert list(run.cluster.telling.breaches) == ["<lambda>_2"]
 
 
 @both_modes
-@pytest.mark.parametrize("parts", [
-    {"begin": "self.state = 'idle'"},
-    {"tick": "self.state = 'down'"},
-    {"begin": "self.state = Phase.IDLE", "tick": "self.state = Phase.BUSY"},
-    {"state": "paused"},
-    {"state": lambda self: "idle"},
-    {"begin": "self.state = 0", "tick": "self.state += 1; self.persist()", "durable": ("state",)},
-    {"begin": "self.clock = 0", "tick": "self.clock += 1"},
-    {"clock": lambda self: self.ticks},
-    *({"begin": f"self.{name} = 1"} for name in METHODS),
-    {"begin": "self.role = 'peer'"},
-    {"begin": "self.role = 'peer'", "role": ""},
-])
+@pytest.mark.parametrize(
+    "parts",
+    [
+        {"begin": "self.state = 'idle'"},
+        {"tick": "self.state = 'down'"},
+        {"begin": "self.state = Phase.IDLE", "tick": "self.state = Phase.BUSY"},
+        {"state": "paused"},
+        {"state": lambda self: "idle"},
+        {"begin": "self.state = 0", "tick": "self.state += 1; self.persist()", "durable": ("state",)},
+        {"begin": "self.clock = 0", "tick": "self.clock += 1"},
+        {"clock": lambda self: self.ticks},
+        *({"begin": f"self.{name} = 1"} for name in METHODS),
+        {"begin": "self.role = 'peer'"},
+        {"begin": "self.role = 'peer'", "role": ""},
+    ],
+)
 def test_unreserved_names_do_not_affect_faults(parts, keep):
     expected = survive(start(keep=keep))
     assert expected["pause"] == expected["crash"] == 0 < expected["restart"]
@@ -154,8 +180,13 @@ def test_unreserved_names_do_not_affect_faults(parts, keep):
 
 
 def test_a_field_called_state_is_shown_watched_and_persisted():
-    run = start("self.state = 'idle'", "self.state = 'busy'; self.persist()", durable=("state",), watch=("state",),
-                check=lambda world: Breach("Busy.") if world.node.state == "busy" else None)
+    run = start(
+        "self.state = 'idle'",
+        "self.state = 'busy'; self.persist()",
+        durable=("state",),
+        watch=("state",),
+        check=lambda world: Breach("Busy.") if world.node.state == "busy" else None,
+    )
     run.advance(2 * MS)
     run.apply(Action(run.now_ns, "crash", "peer-0"))
     shown = run.keyframe()["nodes"][0]
@@ -192,22 +223,32 @@ def test_every_attribute_of_node_is_reserved_a_method_or_documented():
 @pytest.mark.parametrize("name", RESERVED)
 def test_reserved_name_is_rejected_everywhere(name):
     mixin = type("Mixin", (), {name: 0})
-    for parts in ({"begin": f"self.{name} = 0"}, {"tick": f"setattr(self, '{name}', ())", "keep": False}, {name: 0},
-                  {name: lambda self: 0}, {"durable": (name,)}, {"bases": (mixin, Node)}, {"bases": (Node, mixin)},
-                  {"__init__": lambda self: setattr(self, name, {})}):
+    for parts in (
+        {"begin": f"self.{name} = 0"},
+        {"tick": f"setattr(self, '{name}', ())", "keep": False},
+        {name: 0},
+        {name: lambda self: 0},
+        {"durable": (name,)},
+        {"bases": (mixin, Node)},
+        {"bases": (Node, mixin)},
+        {"__init__": lambda self: setattr(self, name, {})},
+    ):
         assert refusal(**parts) == f"Mine.{name} is reserved by the engine: choose another name."
 
 
-@pytest.mark.parametrize(("parts", "said"), [
-    ({"begin": "self.role = 'follower'"}, "Mine.role is reserved"),
-    ({"tick": "self.role = 'leader'"}, "Mine.role is reserved"),
-    ({"bases": (Node, type("Mixin", (), {"state": "idle"}))}, "Mine.state is reserved"),
-    ({"begin": "self.clock = 0", "tick": "self.clock()"}, "The field Mine.clock shadows a method"),
-    ({"begin": "self.send = True", "tick": "self.broadcast(Data(1), ['peer-1'])"}, "The field Mine.send shadows a method"),
-    ({"note": "text", "tick": "self.note('Hello.')"}, "The field Mine.note shadows a method"),
-    ({"durable": "ticks", "tick": "self.persist()"}, "Mine.durable must be a tuple"),
-    ({"durable": ("term",), "term": 0, "tick": "self.persist()"}, "Mine.term is persisted but is not a field"),
-])
+@pytest.mark.parametrize(
+    ("parts", "said"),
+    [
+        ({"begin": "self.role = 'follower'"}, "Mine.role is reserved"),
+        ({"tick": "self.role = 'leader'"}, "Mine.role is reserved"),
+        ({"bases": (Node, type("Mixin", (), {"state": "idle"}))}, "Mine.state is reserved"),
+        ({"begin": "self.clock = 0", "tick": "self.clock()"}, "The field Mine.clock shadows a method"),
+        ({"begin": "self.send = True", "tick": "self.broadcast(Data(1), ['peer-1'])"}, "The field Mine.send shadows a method"),
+        ({"note": "text", "tick": "self.note('Hello.')"}, "The field Mine.note shadows a method"),
+        ({"durable": "ticks", "tick": "self.persist()"}, "Mine.durable must be a tuple"),
+        ({"durable": ("term",), "term": 0, "tick": "self.persist()"}, "Mine.term is persisted but is not a field"),
+    ],
+)
 def test_other_clashes_are_rejected(parts, said):
     assert refusal(**parts).startswith(said)
 
@@ -222,55 +263,74 @@ def test_unrelated_error_is_not_wrapped():
 
 @both_modes
 @pytest.mark.parametrize("where", ["begin", "tick"])
-@pytest.mark.parametrize(("value", "said"), [
-    ("[]", "a list: use a tuple"), ("set()", "a set: use a frozenset"), ("(1, (2, [3]))", "a list"), ("{'a': {'b': set()}}", "a set"),
-    ("Data([])", "a list"), ("Log([[1]])", "a list"), ("Lease([])", "a list"), ("deque()", "a value of type deque"),
-    ("Box()", "a value of type Box"), ("b'x'", "a value of type bytes"),
-])
+@pytest.mark.parametrize(
+    ("value", "said"),
+    [
+        ("[]", "a list: use a tuple"),
+        ("set()", "a set: use a frozenset"),
+        ("(1, (2, [3]))", "a list"),
+        ("{'a': {'b': set()}}", "a set"),
+        ("Data([])", "a list"),
+        ("Log([[1]])", "a list"),
+        ("Lease([])", "a list"),
+        ("deque()", "a value of type deque"),
+        ("Box()", "a value of type Box"),
+        ("b'x'", "a value of type bytes"),
+    ],
+)
 def test_unrecordable_value_is_rejected(value, said, where, keep):
     assert refusal(keep=keep, **{where: f"self.x = {value}"}).startswith(f"Mine.x contains {said}")
 
 
-@pytest.mark.parametrize(("begin", "tick", "said"), [
-    ("self.x = tuple(range(9))", "self.x += ([],)", "Mine.x contains a list"),
-    ("self.x = Log(range(9))", "self.x = self.x.plus([{1}])", "Mine.x contains a set"),
-    ("self.x = {1: 1, 2: 2}", "self.x = self.x | {3: []}", "Mine.x contains a list"),
-    ("self.x = frozenset()", "self.x = set()", "Mine.x contains a set"),
-    ("self.x = float('inf')", "self.x = 1.5", "Mine.x contains inf"),  # the restart changes it back
-    ("pass", "self.send('peer-1', Data((1, [2])))", "Data.body contains a list"),
-    ("pass", "self.note('{who}', who={1})", "Mine.note(who) contains a set"),
-    ("pass", "self.invoke('write', 'x', [1])", "Mine.invoke(value) contains a list"),
-    ("pass", "self.complete(self.invoke('read'), 'ok', [1])", "Mine.complete(result) contains a list"),
-])
+@pytest.mark.parametrize(
+    ("begin", "tick", "said"),
+    [
+        ("self.x = tuple(range(9))", "self.x += ([],)", "Mine.x contains a list"),
+        ("self.x = Log(range(9))", "self.x = self.x.plus([{1}])", "Mine.x contains a set"),
+        ("self.x = {1: 1, 2: 2}", "self.x = self.x | {3: []}", "Mine.x contains a list"),
+        ("self.x = frozenset()", "self.x = set()", "Mine.x contains a set"),
+        ("self.x = float('inf')", "self.x = 1.5", "Mine.x contains inf"),  # the restart changes it back
+        ("pass", "self.send('peer-1', Data((1, [2])))", "Data.body contains a list"),
+        ("pass", "self.note('{who}', who={1})", "Mine.note(who) contains a set"),
+        ("pass", "self.invoke('write', 'x', [1])", "Mine.invoke(value) contains a list"),
+        ("pass", "self.complete(self.invoke('read'), 'ok', [1])", "Mine.complete(result) contains a list"),
+    ],
+)
 def test_unrecordable_value_is_rejected_everywhere(begin, tick, said):
     assert refusal(begin=begin, tick=tick, keep=False).startswith(said)
 
 
 @both_modes
-@pytest.mark.parametrize(("begin", "tick"), [
-    ("self.x = {}", "self.x[self.ticks] = 1"),
-    ("self.x = {}", "self.x[self.ticks] = 1; self.x = dict(self.x)"),
-    ("self.x = {'a': {'n': 0}}", "self.x['a']['n'] += 1"),
-    ("self.x = (1, Data({}))", "self.x[1].body[1] = 1"),
-    ("self.x = defaultdict(int)", "self.x['missing']"),
-    ("self.x = Lease()", "self.x.until += 1"),
-    ("self.x = SlottedLease()", "self.x.until += 1"),
-    ("self.x = Table({})", "self.x.rows[1] = 1"),
-    ("self.x = Log()", "self.x = self.x.plus([{'n': 0}]); self.x[0]['n'] = self.ticks // 3"),
-    ("self.x = tuple(range(9))", "self.x += ({'n': 0},); self.x[9]['n'] = self.ticks // 3"),
-    ("self.x = {}", "self.x = {}; self.persist('x'); self.x[1] = 1"),
-    ("self.x = {}", "self.x[1] = 1; self.reach(toys.POINT, 1.0)"),
-])
+@pytest.mark.parametrize(
+    ("begin", "tick"),
+    [
+        ("self.x = {}", "self.x[self.ticks] = 1"),
+        ("self.x = {}", "self.x[self.ticks] = 1; self.x = dict(self.x)"),
+        ("self.x = {'a': {'n': 0}}", "self.x['a']['n'] += 1"),
+        ("self.x = (1, Data({}))", "self.x[1].body[1] = 1"),
+        ("self.x = defaultdict(int)", "self.x['missing']"),
+        ("self.x = Lease()", "self.x.until += 1"),
+        ("self.x = SlottedLease()", "self.x.until += 1"),
+        ("self.x = Table({})", "self.x.rows[1] = 1"),
+        ("self.x = Log()", "self.x = self.x.plus([{'n': 0}]); self.x[0]['n'] = self.ticks // 3"),
+        ("self.x = tuple(range(9))", "self.x += ({'n': 0},); self.x[9]['n'] = self.ticks // 3"),
+        ("self.x = {}", "self.x = {}; self.persist('x'); self.x[1] = 1"),
+        ("self.x = {}", "self.x[1] = 1; self.reach(toys.POINT, 1.0)"),
+    ],
+)
 def test_in_place_mutation_is_rejected(begin, tick, keep):
     assert refusal(begin=begin, tick=tick, keep=keep) == "Mine.x was mutated in place: assign a new value to the field instead."
 
 
-@pytest.mark.parametrize("parts", [
-    {"begin": "self._x = []", "tick": "self._x.append(1); self.persist('_x')"},
-    {"begin": "self._x = Box()", "tick": "self._x.until += 1; self.persist('_x')"},
-    {"begin": "self._x = set()", "tick": "self._x.add(self.ticks)", "watch": ("_x",)},
-    {"begin": "self._x = SHARED_LIST", "tick": "self._x.append(1)"},
-])
+@pytest.mark.parametrize(
+    "parts",
+    [
+        {"begin": "self._x = []", "tick": "self._x.append(1); self.persist('_x')"},
+        {"begin": "self._x = Box()", "tick": "self._x.until += 1; self.persist('_x')"},
+        {"begin": "self._x = set()", "tick": "self._x.add(self.ticks)", "watch": ("_x",)},
+        {"begin": "self._x = SHARED_LIST", "tick": "self._x.append(1)"},
+    ],
+)
 def test_mutating_persisted_watched_or_shared_private_field_is_rejected(parts):
     assert refusal(**parts).startswith("Mine._x was mutated in place")
 
@@ -281,10 +341,17 @@ def test_a_custom_action_is_checked_too():
         run.cluster.own_action(run.cluster.ordered[0], "put", {})
 
 
-@pytest.mark.parametrize(("first", "tick"), [
-    (list, "self.x.append(1)"), (set, "self.x.add(1)"), (lambda: ({},), "self.x[0][1] = 1"), (int, "type(self).x += 1"),
-    (count, "next(self.x)"), (lambda: random.Random(1), "self.x.random()"),
-])
+@pytest.mark.parametrize(
+    ("first", "tick"),
+    [
+        (list, "self.x.append(1)"),
+        (set, "self.x.add(1)"),
+        (lambda: ({},), "self.x[0][1] = 1"),
+        (int, "type(self).x += 1"),
+        (count, "next(self.x)"),
+        (lambda: random.Random(1), "self.x.random()"),
+    ],
+)
 def test_modified_class_attribute_is_rejected_in_this_run_and_the_next(first, tick):
     run = start(tick=tick, x=first())
     for attempt in (lambda: survive(run), lambda: survive(again(run.facts))):
@@ -292,24 +359,33 @@ def test_modified_class_attribute_is_rejected_in_this_run_and_the_next(first, ti
             attempt()
 
 
-@pytest.mark.parametrize("parts", [
-    {"begin": "self._x, self._y = [], Box()", "tick": "self._x.append(1); self._y.until += 1"},
-    {"begin": "self._x = []", "tick": "self._x = [*self._x, 1]; self.persist('_x')", "watch": ("_x",)},
-    {"begin": "self.x = {}", "tick": "self.x = dict(self.x); self.x[self.ticks] = {}; self.persist('x')"},
-    {"begin": "self.x = Lease()", "tick": "self.x = replace(self.x, until=self.ticks)"},
-    {"begin": "self.x = ()", "tick": "self.x = list(self.x); self.x.append(1); self.x = tuple(self.x)"},
-    {"begin": "self.x = Log()", "tick": "self.x = self.x.part(0, 3).plus([{'n': self.ticks}]); self.persist('x')"},
-    {"begin": "self.x = float('inf')"},
-    {"tick": "self.first_set_here = frozenset(self.NEXT[1]); self.log.debug('tick')", "NEXT": {1: [2]}, "log": logging.getLogger("mine")},
-])
+@pytest.mark.parametrize(
+    "parts",
+    [
+        {"begin": "self._x, self._y = [], Box()", "tick": "self._x.append(1); self._y.until += 1"},
+        {"begin": "self._x = []", "tick": "self._x = [*self._x, 1]; self.persist('_x')", "watch": ("_x",)},
+        {"begin": "self.x = {}", "tick": "self.x = dict(self.x); self.x[self.ticks] = {}; self.persist('x')"},
+        {"begin": "self.x = Lease()", "tick": "self.x = replace(self.x, until=self.ticks)"},
+        {"begin": "self.x = ()", "tick": "self.x = list(self.x); self.x.append(1); self.x = tuple(self.x)"},
+        {"begin": "self.x = Log()", "tick": "self.x = self.x.part(0, 3).plus([{'n': self.ticks}]); self.persist('x')"},
+        {"begin": "self.x = float('inf')"},
+        {
+            "tick": "self.first_set_here = frozenset(self.NEXT[1]); self.log.debug('tick')",
+            "NEXT": {1: [2]},
+            "log": logging.getLogger("mine"),
+        },
+    ],
+)
 def test_valid_usage_is_accepted(parts):
     assert survive(start(**parts)) == survive(start())
 
 
 def test_sender_and_receivers_do_not_share_a_dict_in_a_message():
-    run = start("self._out, self.got = {}, ()",
-                "self._out['n'] = self.ticks; self.broadcast(Data(self._out), ['peer-0', 'peer-1']); self._out['n'] = -1",
-                "self.got += (m.body.pop('n'),)")
+    run = start(
+        "self._out, self.got = {}, ()",
+        "self._out['n'] = self.ticks; self.broadcast(Data(self._out), ['peer-0', 'peer-1']); self._out['n'] = -1",
+        "self.got += (m.body.pop('n'),)",
+    )
     run.advance(round(1.99 * MS))
     assert [set(node.got) for node in run.cluster.ordered] == [{1}, {1}]
     assert run.tables()["bodies"] == [[{"n": 1}]] * 4

@@ -30,11 +30,50 @@ class Box:
 
 
 VALUES = [
-    None, True, -7, 2**63, 2**70, 0.0, -0.0, 0.1, 1e-4, 1e-5, 9.9e-5, 1.5e-7, -1e-10, 1e15, 1e16, 1.5e300, "", "node-1", "3e-4",
-    'a"\\/\n\t\x00\x1f', "\x7f", "é", "日志", "\U0001f600", (), Pair(1, Pair("x", None)), frozenset({"b", "a", 3}), Log([Pair(1, 2)]),
-    Box(2, "x"), {}, {"b": 1, "a": {"d": 1, "c": 2}}, {7: Pair(1, 2)}, {7: frozenset({2, 10})}, {10: "x", 9: "y", -1: "z"},
-    {True: 1}, {None: 1}, {1.5: 1}, {("a", 1): Pair(1, 2)}, {Pair(1, 2): 3}, {"a": {10: 1, 9: 2}}, {1: {("a", "b"): Pair(1, 2)}},
-    {2: {("a", "b"): Pair(1, 2)}, 1: 0}, Pair({10: 1, 9: 2}, 0), ((), ((3, 1e-9),)),
+    None,
+    True,
+    -7,
+    2**63,
+    2**70,
+    0.0,
+    -0.0,
+    0.1,
+    1e-4,
+    1e-5,
+    9.9e-5,
+    1.5e-7,
+    -1e-10,
+    1e15,
+    1e16,
+    1.5e300,
+    "",
+    "node-1",
+    "3e-4",
+    'a"\\/\n\t\x00\x1f',
+    "\x7f",
+    "é",
+    "日志",
+    "\U0001f600",
+    (),
+    Pair(1, Pair("x", None)),
+    frozenset({"b", "a", 3}),
+    Log([Pair(1, 2)]),
+    Box(2, "x"),
+    {},
+    {"b": 1, "a": {"d": 1, "c": 2}},
+    {7: Pair(1, 2)},
+    {7: frozenset({2, 10})},
+    {10: "x", 9: "y", -1: "z"},
+    {True: 1},
+    {None: 1},
+    {1.5: 1},
+    {("a", 1): Pair(1, 2)},
+    {Pair(1, 2): 3},
+    {"a": {10: 1, 9: 2}},
+    {1: {("a", "b"): Pair(1, 2)}},
+    {2: {("a", "b"): Pair(1, 2)}, 1: 0},
+    Pair({10: 1, 9: 2}, 0),
+    ((), ((3, 1e-9),)),
 ]
 
 
@@ -57,8 +96,18 @@ def test_floats_of_every_magnitude_are_encoded_as_by_json():
         assert fast_lines([{"value": value}]) == lines([{"value": value}])
 
 
-@pytest.mark.parametrize("name", ["multi-paxos-gap", "paxos-learner", "commit-one-transaction", "edge-qos-2-forgot",
-                                  "log-high-watermark", "mapreduce-mean-combiner", "record-append"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "multi-paxos-gap",
+        "paxos-learner",
+        "commit-one-transaction",
+        "edge-qos-2-forgot",
+        "log-high-watermark",
+        "mapreduce-mean-combiner",
+        "record-append",
+    ],
+)
 def test_a_run_has_the_same_digest_with_either_encoder(name):
     document = builtin()[name]
     digests = []

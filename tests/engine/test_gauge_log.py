@@ -88,9 +88,22 @@ def test_window_over_budget_is_flagged_and_keeps_samples(monkeypatch):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key", [
-    "paxos-duel", "multi-paxos-leader-crash", "raft-figure-8", "commit-crash-all-voted-yes", "store-failover", "hdfs-lost-rack",
-    "record-append", "log-last-replica", "mapreduce-lost-output", "edge-everyday", "federated-server-dies"])
+@pytest.mark.parametrize(
+    "key",
+    [
+        "paxos-duel",
+        "multi-paxos-leader-crash",
+        "raft-figure-8",
+        "commit-crash-all-voted-yes",
+        "store-failover",
+        "hdfs-lost-rack",
+        "record-append",
+        "log-last-replica",
+        "mapreduce-lost-output",
+        "edge-everyday",
+        "federated-server-dies",
+    ],
+)
 def test_builtin_system_gauges_are_exact_between_samples(key):
     scenario = library.builtin()[key]
     segments, playing = list(play.prepare(scenario).segments()), play.prepare(scenario)

@@ -15,8 +15,11 @@ pytestmark = pytest.mark.proof
 def faults(clients, kind, seeds=4):
     """The actions of type `kind` after the first operation, in the first seeds whose mix treats clients in this way."""
     nemesis = {"rate_per_s": 30, "mean_duration_ms": 20, "faults": [kind]}
-    document = hunted(parse({"format": "distviz-scenario/1", "system": "raft", "duration_s": 1,
-                             "config": {"servers": 3, "clients": 2, "nemesis": nemesis}}))
+    document = hunted(
+        parse(
+            {"format": "distviz-scenario/1", "system": "raft", "duration_s": 1, "config": {"servers": 3, "clients": 2, "nemesis": nemesis}}
+        )
+    )
     # With a hub_chance of 0 no single fault is left to the uniform nemesis, which knows nothing of clients.
     chosen = [seed for seed in range(200) if (mix := draw_mix(seed, [kind])).clients == clients and not mix.uniform and not mix.hub_chance]
     for seed in chosen[:seeds]:

@@ -35,8 +35,13 @@ def newest(world: World[Config]) -> int:
 def of_cluster(cluster: Cluster[Config]) -> int:
     return newest(cluster)
 """
-MISSPELT = {"self.send(": "self.sned(", "(self.token,": "(self.tokn,", "options.lease_ms": "options.leese_ms",
-            "holder.token": "holder.toekn", "world.now_ns": "world.now_sn"}
+MISSPELT = {
+    "self.send(": "self.sned(",
+    "(self.token,": "(self.tokn,",
+    "options.lease_ms": "options.leese_ms",
+    "holder.token": "holder.toekn",
+    "world.now_ns": "world.now_sn",
+}
 
 
 def test_subscripted_node_is_plain_node_at_runtime():
@@ -45,7 +50,14 @@ def test_subscripted_node_is_plain_node_at_runtime():
 
     assert Holder.__mro__ == (Holder, Node, object)
     assert [name for name in vars(World) if name[0] != "_" and not hasattr(Cluster, name)] == [
-        "seed", "options", "nodes", "roster", "node", "operation", "ghost"]  # these are set by Cluster.__init__
+        "seed",
+        "options",
+        "nodes",
+        "roster",
+        "node",
+        "operation",
+        "ghost",
+    ]  # these are set by Cluster.__init__
 
 
 def test_released_keywords_are_aliases_of_current_ones():
@@ -59,8 +71,13 @@ def test_mypy_accepts_a_correct_system_and_reports_each_misspelling(tmp_path):
     (tmp_path / "correct.py").write_text(SYSTEM, encoding="utf-8")
     for number, (right, wrong) in enumerate(MISSPELT.items()):
         (tmp_path / f"misspelt_{number}.py").write_text(SYSTEM.replace(right, wrong), encoding="utf-8")
-    done = subprocess.run([sys.executable, "-m", "mypy", f"--cache-dir={tmp_path}/cache", *map(str, sorted(tmp_path.glob("*.py")))],
-                          cwd=ROOT, capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        [sys.executable, "-m", "mypy", f"--cache-dir={tmp_path}/cache", *map(str, sorted(tmp_path.glob("*.py")))],
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     errors = sorted(line for line in done.stdout.splitlines() if ": error: " in line)
     assert len(errors) == len(MISSPELT), done.stdout
     for number, (error, wrong) in enumerate(zip(errors, MISSPELT.values(), strict=True)):
@@ -73,7 +90,8 @@ def test_the_stubs_match_the_code():
     command = [sys.executable, "-m", "mypy.stubtest", "--concise", "--ignore-disjoint-bases", "--mypy-config-file=pyproject.toml", *modules]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert {line.split()[0].removeprefix("simulator.engine.") for line in done.stdout.splitlines()} == {
-        "actor.Node.__class_getitem__", "cluster.Cluster.__class_getitem__",  # Generic in the stubs
+        "actor.Node.__class_getitem__",
+        "cluster.Cluster.__class_getitem__",  # Generic in the stubs
         "actor.Node.state",  # a node may define a field of this name
         *(f"cluster.Cluster.{name}" for name in ("nodes", "options", "ordered", "playing")),  # attributes, read-only in the stub
     }, done.stdout

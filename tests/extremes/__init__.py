@@ -12,8 +12,20 @@ from tests.extremes import diagrams
 from tests.extremes.options import Json, base_config, settings
 from tests.extremes.repair import applied, document_of
 
-SYSTEMS = ("architecture", "edge", "federated_learning", "load_balancer", "map_reduce", "multi_paxos", "paxos", "raft",
-           "replicated_log", "replicated_store", "sharded_files", "two_phase_commit")
+SYSTEMS = (
+    "architecture",
+    "edge",
+    "federated_learning",
+    "load_balancer",
+    "map_reduce",
+    "multi_paxos",
+    "paxos",
+    "raft",
+    "replicated_log",
+    "replicated_store",
+    "sharded_files",
+    "two_phase_commit",
+)
 DURATIONS_S = (0.001, 1, 60, 3600, 30 * 86_400, MAX_NS // S)
 """Includes both bounds and the longest run that a member may request."""
 

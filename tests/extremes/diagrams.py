@@ -29,8 +29,10 @@ def chain(depth: int, steps: Callable[[str], list[Json]], errors: float = 0, lin
     """
     names = [f"s{number}" for number in range(depth)]
     parts = [clients(), *(service(name, *steps(following)) for name, following in pairwise(names)), service(names[-1], errors=errors)]
-    return {"parts": parts,
-            "links": [{"source": source, "target": other, **link} for source, other in pairwise(["clients", *names]) if link]}
+    return {
+        "parts": parts,
+        "links": [{"source": source, "target": other, **link} for source, other in pairwise(["clients", *names]) if link],
+    }
 
 
 def fan_out(depth: int, width: int) -> Json:
@@ -46,22 +48,33 @@ def loop(copies: int, share: float = 1, work_ms: float = 0.1) -> Json:
 def every_kind() -> Json:
     """Every kind of component, step and threat, all of them in use."""
     saga = {"do": "saga", "steps": [{"part": "payments", "endpoint": "pay", "undo": "refund"}]}
-    steps = [{"do": "work"}, {"do": "pause"}, call("cache", endpoint="read"), together(call("function")), saga,
-             {"do": "publish", "part": "store", "queue": "queue"}]
+    steps = [
+        {"do": "work"},
+        {"do": "pause"},
+        call("cache", endpoint="read"),
+        together(call("function")),
+        saga,
+        {"do": "publish", "part": "store", "queue": "queue"},
+    ]
     endpoints = [{"name": "pay", "deed": "paid"}, {"name": "refund", "undoes": "paid"}, {"name": "ship", "deed": "shipped"}]
     threat = {"source": "shop", "target": "payments"}
     parts = [
         clients(20, asks=[{"part": "gateway"}]),
         {"kind": "gateway", "name": "gateway", "routes": [{"target": "balancer"}, {"target": "shop"}]},
-        {"kind": "balancer", "name": "balancer", "target": "shop"}, service("shop", *steps, instances=2),
-        {"kind": "cache", "name": "cache", "target": "store"}, {"kind": "store", "name": "store", "instances": 3},
+        {"kind": "balancer", "name": "balancer", "target": "shop"},
+        service("shop", *steps, instances=2),
+        {"kind": "cache", "name": "cache", "target": "store"},
+        {"kind": "store", "name": "store", "instances": 3},
         {"kind": "queue", "name": "queue", "target": "payments", "endpoint": "ship"},
         {"kind": "function", "name": "function", "steps": [{"do": "work"}]},
-        {"kind": "service", "name": "payments", "endpoints": endpoints}]
+        {"kind": "service", "name": "payments", "endpoints": endpoints},
+    ]
     return {
         "parts": [part | {"guessed": ["price"]} for part in parts],
-        "links": [{"source": "balancer", "target": "shop"}], "agreements": [{"deeds": ["paid", "shipped"]}],
-        "threats": {"forged": threat, "changed": threat, "replayed": threat, "lying": {"store": "store"}}}
+        "links": [{"source": "balancer", "target": "shop"}],
+        "agreements": [{"deeds": ["paid", "shipped"]}],
+        "threats": {"forged": threat, "changed": threat, "replayed": threat, "lying": {"store": "store"}},
+    }
 
 
 def extreme() -> Iterator[tuple[str, Json]]:
@@ -76,19 +89,27 @@ def extreme() -> Iterator[tuple[str, Json]]:
     yield "8 layers of 16 rare calls", chain(8, lambda following: [together(*[call(following, share=0.05)] * 16)])
     yield "100 attempts in each of 8 layers, all failing", chain(8, lambda following: [call(following)], 1, retries)
     yield "100 attempts in each of 8 layers, none failing", chain(8, lambda following: [call(following)], 0, retries)
-    yield "100 attempts in each of 8 layers, all timing out", chain(
-        8, lambda following: [{"do": "pause"}, call(following)], 0, retries | {"timeout_ms": 0.001})
+    yield (
+        "100 attempts in each of 8 layers, all timing out",
+        chain(8, lambda following: [{"do": "pause"}, call(following)], 0, retries | {"timeout_ms": 0.001}),
+    )
     yield "sagas of 10 steps in 8 layers", chain(8, lambda following: [{"do": "saga", "steps": [{"part": following, "undo": "get"}] * 10}])
-    yield "a compensation that always fails", chain(
-        2, lambda following: [{"do": "saga", "steps": [{"part": following, "undo": "get"}]}], 1, {"backoff_ms": 0})
-    yield "parallel calls nested 3 deep", chain(
-        2, lambda following: [together(*[together(*[together(*[call(following)] * 16)] * 16)] * 16)])
+    yield (
+        "a compensation that always fails",
+        chain(2, lambda following: [{"do": "saga", "steps": [{"part": following, "undo": "get"}]}], 1, {"backoff_ms": 0}),
+    )
+    yield (
+        "parallel calls nested 3 deep",
+        chain(2, lambda following: [together(*[together(*[together(*[call(following)] * 16)] * 16)] * 16)]),
+    )
     leaves = [f"leaf{number}" for number in range(98)]
-    wide = [together(*map(call, leaves[first:first + 16])) for first in range(0, len(leaves), 16)]
+    wide = [together(*map(call, leaves[first : first + 16])) for first in range(0, len(leaves), 16)]
     yield "one service calls 98", {"parts": [clients(100), service("hub", *wide), *map(service, leaves)]}
     names = [f"s{number}" for number in range(40)]
-    yield "each of 40 services calls all later ones", {
-        "parts": [clients(), *(service(name, *map(call, names[place + 1:])) for place, name in enumerate(names))]}
+    yield (
+        "each of 40 services calls all later ones",
+        {"parts": [clients(), *(service(name, *map(call, names[place + 1 :])) for place, name in enumerate(names))]},
+    )
     yield "98 caches before 50 endpoints", _caches()
     yield "a queue loop that dies out", loop(1, 0.5)
     yield "a queue loop that never ends", loop(1)
@@ -106,6 +127,7 @@ def _caches() -> Json:
 
 def drawn(rng: random.Random) -> Json:
     """Components and links of a random layered diagram, sometimes closed into a loop by a queue."""
+
     def steps(following: str) -> list[Json]:
         step = call(following, times=rng.choice((1, 1, 2, 1000)), share=rng.choice((1, 1, 0.5, 0.001)), needed=rng.random() < 0.8)
         return [{"do": rng.choice(("work", "pause"))}, together(*[step] * rng.choice((1, 2, 16)))]

@@ -17,8 +17,12 @@ class Maximum(NamedTuple):
         return {"format": FORMAT, "system": self.system, "config": self.config, "duration_s": self.duration_s}
 
 
-_CACHED = [diagrams.clients(100, people=1_000_000, things=100_000), diagrams.service("shop", diagrams.call("cache"), instances=997),
-           {"kind": "cache", "name": "cache", "target": "store"}, {"kind": "store", "name": "store"}]
+_CACHED = [
+    diagrams.clients(100, people=1_000_000, things=100_000),
+    diagrams.service("shop", diagrams.call("cache"), instances=997),
+    {"kind": "cache", "name": "cache", "target": "store"},
+    {"kind": "store", "name": "store"},
+]
 
 MAXIMA = (
     Maximum("edge", "20,000 devices, 200 nodes, 50 sites", {"devices": {"count": 20_000, "nodes": 200}, "sites": {"count": 50}}),
@@ -32,11 +36,17 @@ MAXIMA = (
     Maximum("sharded_files", "1,000 nodes in a rack", {"nodes_per_rack": 1000}),
     Maximum("sharded_files", "500 clients", {"clients": 500}),
     Maximum("sharded_files", "10,000 shards", {"design": {"name": "hashed", "shards": 10_000}}),
-    Maximum("load_balancer", "1,000 servers, 64 balancers, 1,000,000 sources",
-            {"servers": [{"count": 1000}], "balancers": {"count": 64}, "sources": {"population": 1_000_000}}),
+    Maximum(
+        "load_balancer",
+        "1,000 servers, 64 balancers, 1,000,000 sources",
+        {"servers": [{"count": 1000}], "balancers": {"count": 64}, "sources": {"population": 1_000_000}},
+    ),
     Maximum("load_balancer", "100,000 closed-loop clients", {"arrivals": {"law": "closed", "clients": 100_000}}),
-    Maximum("load_balancer", "fan-out of 2,000 on 1,000 servers",
-            {"fan_out": 2000, "servers": [{"count": 1000}], "arrivals": {"law": "poisson", "rate_per_s": 20}}),
+    Maximum(
+        "load_balancer",
+        "fan-out of 2,000 on 1,000 servers",
+        {"fan_out": 2000, "servers": [{"count": 1000}], "arrivals": {"law": "poisson", "rate_per_s": 20}},
+    ),
     Maximum("load_balancer", "ring of 8,388,608 points", {"strategy": {"name": "ring_hash", "minimum_ring": 8_388_608}}),
     Maximum("load_balancer", "Maglev table of 5,000,011", {"strategy": {"name": "maglev", "table_size": 5_000_011}}),
     Maximum("architecture", "100 components", diagrams.chain(99, lambda following: [diagrams.call(following)])),

@@ -91,8 +91,10 @@ def _filled(node: Json, root: Json, value: object) -> object:
     if "discriminator" in node and isinstance(value, dict):
         return _filled(dict(_members(node, root))[value[node["discriminator"]["propertyName"]]], root, value)
     if "properties" in node and isinstance(value, dict):
-        return {name: _filled(child, root, value[name] if name in value else deepcopy(child.get("default", child.get("const"))))
-                for name, child in node["properties"].items()}
+        return {
+            name: _filled(child, root, value[name] if name in value else deepcopy(child.get("default", child.get("const"))))
+            for name, child in node["properties"].items()
+        }
     if "items" in node and isinstance(value, list):
         return [_filled(node["items"], root, item) for item in value]
     return value
@@ -169,5 +171,5 @@ def _values(node: Json) -> list[object]:
     if node.get("maxLength", 0) >= LONG_TEXT:
         most = node["maxLength"]
         texts = ["0;" * most, "0123abcd " * most] if "pattern" in node else [" ".join(map(str, range(most)))]
-        return [text[:most - 1] for text in texts if re.search(node.get("pattern", ""), text[:most - 1])][:1]
+        return [text[: most - 1] for text in texts if re.search(node.get("pattern", ""), text[: most - 1])][:1]
     return {"null": [None], "boolean": [False, True]}.get(node.get("type"), [])

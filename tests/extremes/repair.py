@@ -86,11 +86,15 @@ def _repaired(system: str, config: Json, setting: Setting, second_tries: int) ->
 
 def _changes(system: str, config: Json, setting: Setting) -> Iterator[Json]:
     """`config` with one other option changed, the nearest first: to the same number as `setting`, or to a bound or choice."""
+
     def shared(path: Path) -> int:
         return next((depth for depth, (part, other) in enumerate(zip(path, setting.path, strict=False)) if part != other), -1)
 
-    near = [candidate
-            for candidate in settings(system) if shared(candidate.path) >= min(2, len(setting.path) - 2) and shared(candidate.path) >= 0]
+    near = [
+        candidate
+        for candidate in settings(system)
+        if shared(candidate.path) >= min(2, len(setting.path) - 2) and shared(candidate.path) >= 0
+    ]
     for other in sorted(near, key=lambda candidate: -shared(candidate.path)):
         try:
             now = read(config, other.path)

@@ -19,8 +19,18 @@ class FakeLesson(FakeStage):
 
     def shown(self, **changed) -> dict:
         """The teacher's stage state, paused at 5 s, with `changed` as overrides."""
-        return {"runs": [self.first[0]["id"]], "comparison": None, "t_ns": 5 * S, "said_ms": time.time() * 1000, "playing": False,
-                "speed": 1, "stretches": [], "tab": "topology", "selection": None, "why": None} | changed
+        return {
+            "runs": [self.first[0]["id"]],
+            "comparison": None,
+            "t_ns": 5 * S,
+            "said_ms": time.time() * 1000,
+            "playing": False,
+            "speed": 1,
+            "stretches": [],
+            "tab": "topology",
+            "selection": None,
+            "why": None,
+        } | changed
 
     def tell(self, state: str = "led", **changed) -> None:
         """Send a lesson update."""

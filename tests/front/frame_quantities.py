@@ -6,22 +6,45 @@ from itertools import pairwise
 
 NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 COUNTERS = {
-    "Nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "Operations in progress": "in_progress",
-    "queued": "queued", "Queued requests": "queued", "in service": "busy", "succeeded": "ok", "failed": "failed",
+    "Nodes up": "nodes_up",
+    "messages in flight": "in_flight",
+    "Messages in flight": "in_flight",
+    "Operations in progress": "in_progress",
+    "queued": "queued",
+    "Queued requests": "queued",
+    "in service": "busy",
+    "succeeded": "ok",
+    "failed": "failed",
     "in the system": "in_system",
 }
 """Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {
-    "consumer lag": "committed_lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
-    "being replicated": "replicating", "divergent keys": "divergent", "mean age": "age", "devices connected to a site": "connected",
-    "dropped": "dropped", "readings dropped": "dropped", "sent": "traffic", "privacy budget used": "epsilon", "maps": "maps_done",
-    "reducers": "reduces_done", "caught up": "lag_gone_in", "speculative attempts": "copies",
+    "consumer lag": "committed_lag",
+    "offline partitions": "offline",
+    "under-replicated": "under_replicated",
+    "lost": "lost",
+    "being replicated": "replicating",
+    "divergent keys": "divergent",
+    "mean age": "age",
+    "devices connected to a site": "connected",
+    "dropped": "dropped",
+    "readings dropped": "dropped",
+    "sent": "traffic",
+    "privacy budget used": "epsilon",
+    "maps": "maps_done",
+    "reducers": "reduces_done",
+    "caught up": "lag_gone_in",
+    "speculative attempts": "copies",
 }
 SENTENCES = {
     "in_flight": [rf"Messages in flight: ({NUMBER})"],
     "in_progress": [rf"Pending operations: ({NUMBER})"],
-    "queued": [rf"in the system, ({NUMBER}) queued", rf"requests/s, ({NUMBER}) queued", rf"with ({NUMBER}) requests queued",
-               rf"(?:: |; )({NUMBER}) requests? (?:is|are) queued(?! at| there)"],
+    "queued": [
+        rf"in the system, ({NUMBER}) queued",
+        rf"requests/s, ({NUMBER}) queued",
+        rf"with ({NUMBER}) requests queued",
+        rf"(?:: |; )({NUMBER}) requests? (?:is|are) queued(?! at| there)",
+    ],
     "in_system": [rf"({NUMBER}) in the system"],
     "oldest": [rf"(?:at most|up to|newest reading is) ({NUMBER} (?:s|min|h)) old"],
     "connected": [rf"({NUMBER}) of {NUMBER} devices are connected"],
@@ -123,6 +146,10 @@ def _architecture(lane):
 
 
 PICTURES = {
-    "load_balancer": _load_balancer, "replicated_log": _replicated_log, "sharded_files": _sharded_files,
-    "replicated_store": _replicated_store, "federated_learning": _federated_learning, "architecture": _architecture,
+    "load_balancer": _load_balancer,
+    "replicated_log": _replicated_log,
+    "sharded_files": _sharded_files,
+    "replicated_store": _replicated_store,
+    "federated_learning": _federated_learning,
+    "architecture": _architecture,
 }

@@ -44,16 +44,20 @@ def recount(run: dict, payloads: list[bytes], t_ns: float) -> dict[str, float]:
         counts["in_flight"] = _in_flight(segment["tables"]["messages"], t_ns)
     if run["system"] == "architecture":
         return counts | _levels(run, payloads, nodes, t_ns)
-    counts["in_progress"] = sum(row["invoked_ns"] <= t_ns and (row["completed_ns"] is None or row["completed_ns"] > t_ns)
-                                for row in segment["tables"]["operations"])
+    counts["in_progress"] = sum(
+        row["invoked_ns"] <= t_ns and (row["completed_ns"] is None or row["completed_ns"] > t_ns) for row in segment["tables"]["operations"]
+    )
     return counts | OWN[run["system"]](nodes, run["config"], t_ns)
 
 
 def _in_flight(messages: dict, t_ns: float) -> int:
     ends = messages.get("end_ns", messages["arrive_ns"])
-    return sum(sent <= t_ns and (fate in (IN_FLIGHT, WAITING) or t_ns < (arrives if isnan(end) else end))
-               for sent, arrives, end, fate in zip(messages["sent_ns"].tolist(), messages["arrive_ns"].tolist(), ends.tolist(),
-                                                   messages["fate"].tolist(), strict=True))
+    return sum(
+        sent <= t_ns and (fate in (IN_FLIGHT, WAITING) or t_ns < (arrives if isnan(end) else end))
+        for sent, arrives, end, fate in zip(
+            messages["sent_ns"].tolist(), messages["arrive_ns"].tolist(), ends.tolist(), messages["fate"].tolist(), strict=True
+        )
+    )
 
 
 def _at_servers(segment: dict, t_ns: float) -> dict[str, float]:
@@ -93,13 +97,18 @@ def _spread(values: list[int]) -> int:
 
 def _raft(nodes, _config, _t_ns):
     servers = _of(nodes, "server", THERE)
-    return {"leaders": sum(server["standing"] == "leader" for server in _of(nodes, "server", RUNNING)),
-            "term": max(server["term"] for server in servers), "lag": _spread([server["last_applied"] for server in servers])}
+    return {
+        "leaders": sum(server["standing"] == "leader" for server in _of(nodes, "server", RUNNING)),
+        "term": max(server["term"] for server in servers),
+        "lag": _spread([server["last_applied"] for server in servers]),
+    }
 
 
 def _multi_paxos(nodes, _config, _t_ns):
-    return {"leaders": sum(server["phase"] == "leading" for server in _of(nodes, "server", RUNNING)),
-            "behind": _spread([server["applied"] for server in _of(nodes, "server", THERE)])}
+    return {
+        "leaders": sum(server["phase"] == "leading" for server in _of(nodes, "server", RUNNING)),
+        "behind": _spread([server["applied"] for server in _of(nodes, "server", THERE)]),
+    }
 
 
 def _two_phase_commit(nodes, _config, _t_ns):
@@ -156,8 +165,11 @@ def _edge(nodes, _config, t_ns):
 
 
 def _federated_learning(nodes, _config, _t_ns):
-    return {name: value for server in _of(nodes, "server", RUNNING) for name, value in (
-        ("accuracy", 100 * server["curve"][-1]["accuracy"]), ("round", server["round"]))}
+    return {
+        name: value
+        for server in _of(nodes, "server", RUNNING)
+        for name, value in (("accuracy", 100 * server["curve"][-1]["accuracy"]), ("round", server["round"]))
+    }
 
 
 def _map_reduce(nodes, _config, _t_ns):
@@ -166,7 +178,14 @@ def _map_reduce(nodes, _config, _t_ns):
 
 
 OWN = {
-    "raft": _raft, "multi_paxos": _multi_paxos, "two_phase_commit": _two_phase_commit, "replicated_store": _store, "sharded_files": _files,
-    "replicated_log": _log, "edge": _edge, "federated_learning": _federated_learning, "map_reduce": _map_reduce,
+    "raft": _raft,
+    "multi_paxos": _multi_paxos,
+    "two_phase_commit": _two_phase_commit,
+    "replicated_store": _store,
+    "sharded_files": _files,
+    "replicated_log": _log,
+    "edge": _edge,
+    "federated_learning": _federated_learning,
+    "map_reduce": _map_reduce,
     "paxos": lambda nodes, _config, _t_ns: {"learned": sum(node.get("learned") is not None for node in nodes)},
 }

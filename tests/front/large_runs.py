@@ -11,8 +11,13 @@ from tests.front.fake_cluster import FakeCluster
 from tests.front.synthetic_files import FakeFiles, Files
 
 BRANCHES, LONG, RATE_PER_S, DELAY_MS = 9, 11, 580, 20
-BUSY_PAXOS = {"servers": 5, "clients": 6, "think_ms": 12, "log_kept": 3,
-              "network": {"delay": {"law": "exponential", "minimum_ms": 0.5, "mean_ms": 2}}}
+BUSY_PAXOS = {
+    "servers": 5,
+    "clients": 6,
+    "think_ms": 12,
+    "log_kept": 3,
+    "network": {"delay": {"law": "exponential", "minimum_ms": 0.5, "mean_ms": 2}},
+}
 
 
 def play(page: Page, speed: str) -> None:
@@ -70,17 +75,30 @@ def open_architecture(page: Page, site) -> int:
 
 def hundred_parts():
     """Clients and a service that calls nine others in parallel, each followed by a chain of up to ten more."""
+
     def service(name, steps):
         work = {"do": "work", "time": {"law": "exponential", "mean_ms": 0.5}}
         return {"kind": "service", "name": name, "cores": 4, "endpoints": [{"steps": [work, *steps]}]}
 
     names = [[f"part_{branch}_{place}" for place in range(LONG)] for branch in range(BRANCHES - 1)]
     names.append([f"last_{place}" for place in range(LONG - 1)])
-    rows = [service(name, [{"do": "call", "part": behind}] if behind else [])
-            for row in names for name, behind in zip(row, [*row[1:], None], strict=True)]
+    rows = [
+        service(name, [{"do": "call", "part": behind}] if behind else [])
+        for row in names
+        for name, behind in zip(row, [*row[1:], None], strict=True)
+    ]
     front = service("front", [{"do": "together", "branches": [[{"do": "call", "part": row[0]}] for row in names]}])
     parts = [{"kind": "clients", "arrivals": {"law": "poisson", "rate_per_s": RATE_PER_S}}, front, *rows]
     delay = {"law": "constant", "delay_ms": DELAY_MS}
     pairs = [("clients", "front"), *[("front", row[0]) for row in names], *[pair for row in names for pair in pairwise(row)]]
-    return {"format": "distviz-scenario/1", "system": "architecture", "title": "A hundred parts", "seed": 1, "duration_s": 4, "config": {
-        "parts": parts, "links": [{"source": source, "target": target, "timeout_ms": None, "delay": delay} for source, target in pairs]}}
+    return {
+        "format": "distviz-scenario/1",
+        "system": "architecture",
+        "title": "A hundred parts",
+        "seed": 1,
+        "duration_s": 4,
+        "config": {
+            "parts": parts,
+            "links": [{"source": source, "target": target, "timeout_ms": None, "delay": delay} for source, target in pairs],
+        },
+    }

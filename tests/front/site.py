@@ -128,6 +128,7 @@ def serving() -> Iterator[Site]:
     """Serve a Site on a free loopback port and its WebSockets on another. Playwright's WebSocket routing would pass each segment through
     three processes.
     """
+
     def converse(socket: ServerConnection) -> None:
         with suppress(ConnectionClosed):
             if site.converse:

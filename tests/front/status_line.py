@@ -59,9 +59,20 @@ def recorded(scenario: str | dict) -> Recorded:
     document = parse(library.builtin()[scenario].document() if isinstance(scenario, str) else scenario)
     plan = play.prepare(document).plan
     payloads, summary = computed(document.document())
-    return Recorded({"system": document.system, "config": document.config, "duration_ns": document.duration_ns, "state": "done",
-                     "actions": [action.document() for action in document.deeds()], "journal": [],
-                     "window_ns": plan.window_ns, "sample_ns": plan.sample_ns, "summary": json.loads(summary)}, payloads)
+    return Recorded(
+        {
+            "system": document.system,
+            "config": document.config,
+            "duration_ns": document.duration_ns,
+            "state": "done",
+            "actions": [action.document() for action in document.deeds()],
+            "journal": [],
+            "window_ns": plan.window_ns,
+            "sample_ns": plan.sample_ns,
+            "summary": json.loads(summary),
+        },
+        payloads,
+    )
 
 
 @cache
@@ -77,8 +88,10 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
     site.answer("/segments/", lambda asked: Answer(b"".join(runs[int(asked.path.split("/")[-1])].payloads), "application/octet-stream"))
     key = runs[0].run["system"]
     system = system_of(key)
-    given = [{"run": lane.run, "sizes": [len(payload) for payload in lane.payloads], "title": title}
-             for title, lane in zip("ABCD", runs, strict=False)]
+    given = [
+        {"run": lane.run, "sizes": [len(payload) for payload in lane.payloads], "title": title}
+        for title, lane in zip("ABCD", runs, strict=False)
+    ]
     data = {"runs": given, "system": system, "adapter": ADAPTERS[system["kernel"]], "module": module_of(key) if own else None}
     page.evaluate(f"(text) => ({LOAD})(JSON.parse(text))", json.dumps(data))  # Playwright is slow to pass large objects
 

@@ -43,8 +43,9 @@ class Reader:
         self.long_ns = max(self.run["duration_ns"] // 20, S)
         rows = {} if self.system in SAMPLED else {row["id"]: row for row in self.rows("operations") if row["f"] not in ("poll", "seek")}
         self.operations = list(rows.values())
-        self.ended = [(row["completed_ns"], int(row["outcome"] == "ok"), int(row["outcome"] != "ok"))
-                      for row in self.operations if row["outcome"]]
+        self.ended = [
+            (row["completed_ns"], int(row["outcome"] == "ok"), int(row["outcome"] != "ok")) for row in self.operations if row["outcome"]
+        ]
         if self.system in SAMPLED:
             ok, failed = self.column("honest_ok") or self.column("ok"), self.column("honest_failed") or self.column("failed")
             self.ended = list(zip(self.column("t_ns"), ok, failed, strict=True))
@@ -63,8 +64,12 @@ class Reader:
     def column(self, name: str) -> list[float]:
         """A column of all samples."""
         if name not in self._columns:
-            self._columns[name] = [value for segment in self.segments if name in segment["tables"]["samples"]
-                                   for value in segment["tables"]["samples"][name].tolist()]
+            self._columns[name] = [
+                value
+                for segment in self.segments
+                if name in segment["tables"]["samples"]
+                for value in segment["tables"]["samples"][name].tolist()
+            ]
         return self._columns[name]
 
     def counts(self, from_ns: float, until_ns: float) -> tuple[int, int]:
@@ -81,8 +86,11 @@ class Reader:
         """The keyframe with all rows up to `t_ns` applied, plus the latest sample."""
         segment = self.segments[t_ns // self.run["window_ns"]]
         keyframe, tables = segment["keyframe"], segment["tables"]
-        past = {name: [row for row in rows if row["at_ns"] <= t_ns] for name, rows in tables.items()
-                if name in ("joined", "health", "changes", "network", "balancer_changes")}
+        past = {
+            name: [row for row in rows if row["at_ns"] <= t_ns]
+            for name, rows in tables.items()
+            if name in ("joined", "health", "changes", "network", "balancer_changes")
+        }
         if self.system == "load_balancer":
             nodes = {node["id"]: node | {"role": role} for role in ("server", "balancer") for node in keyframe[f"{role}s"]}
             for role, table in (("server", "changes"), ("balancer", "balancer_changes")):
@@ -158,8 +166,10 @@ def outage(reader: Reader, now: State) -> str:
         "replicated_log": steadily(reader, "offline", t_ns) or (now.of("consumer") and not now.of("consumer", "up")),
         "sharded_files": steadily(reader, "lost", t_ns) or (now.of("name_node") and not now.of("name_node", "up")),
         "map_reduce": any(node.get("outcome") == "failed" for node in clients),
-        "federated_learning": any(node["state"] == "down" and node["round"] < node["rounds"] for node in now.of("server")
-                                  if "rounds" in node) or any(node.get("round", 0) >= 3 and node["accuracy"] < 0.15 for node in servers),
+        "federated_learning": any(
+            node["state"] == "down" and node["round"] < node["rounds"] for node in now.of("server") if "rounds" in node
+        )
+        or any(node.get("round", 0) >= 3 and node["accuracy"] < 0.15 for node in servers),
         "edge": not now.of("region", "up"),
         "architecture": rising(reader, "dead_letters", t_ns) >= 20,
     }
@@ -168,8 +178,11 @@ def outage(reader: Reader, now: State) -> str:
 
 def steadily(reader: Reader, gauge: str, t_ns: int) -> bool:
     """Whether a gauge is above 0 in the samples on both sides of a time."""
-    near = [value for at_ns, value in zip(reader.column("t_ns"), reader.column(gauge), strict=False)
-            if abs(at_ns - t_ns) <= reader.run["sample_ns"]]
+    near = [
+        value
+        for at_ns, value in zip(reader.column("t_ns"), reader.column(gauge), strict=False)
+        if abs(at_ns - t_ns) <= reader.run["sample_ns"]
+    ]
     return bool(near) and min(near) > 0
 
 
@@ -189,9 +202,16 @@ def masked(reader: Reader, now: State) -> bool:
 
 def calm(reader: Reader, now: State) -> bool:
     """Whether a system with no injected faults is free of hangs, backlogs and degradation."""
+
     def peak(gauge):
-        return max((value for at_ns, value in zip(reader.column("t_ns"), reader.column(gauge), strict=False)
-                    if at_ns <= now.t_ns + reader.run["sample_ns"] and value == value), default=0)
+        return max(
+            (
+                value
+                for at_ns, value in zip(reader.column("t_ns"), reader.column(gauge), strict=False)
+                if at_ns <= now.t_ns + reader.run["sample_ns"] and value == value
+            ),
+            default=0,
+        )
 
     if reader.system == "federated_learning":
         last = now.of("server")[0]["curve"][-1:]
@@ -200,14 +220,25 @@ def calm(reader: Reader, now: State) -> bool:
         return is_learning and all(node["attack"] == "none" for node in clients) and now.of("server")[0]["phase"] != "spent"
     if reader.system == "map_reduce":
         return now.gauges.get("maps_done", 0) == 0 or now.of("client")[0]["outcome"] == "done"
-    limits = {"waiting": 10, "lag_age": 2, "under_replicated": 0, "dead_letters": 0, "dropped": 0, "term": 2, "highest": 2,
-              "queued": 9, "deleted_unread": 0, "oldest_doubt_s": 0.5}
+    limits = {
+        "waiting": 10,
+        "lag_age": 2,
+        "under_replicated": 0,
+        "dead_letters": 0,
+        "dropped": 0,
+        "term": 2,
+        "highest": 2,
+        "queued": 9,
+        "deleted_unread": 0,
+        "oldest_doubt_s": 0.5,
+    }
     fresh = reader.system != "edge" or peak("oldest") <= 1.2 * reader.config["readings"]["every_s"]
     return fresh and reader.oldest_pending_ns(now.t_ns) < S / 2 and all(peak(gauge) <= limit for gauge, limit in limits.items())
 
 
 def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], int]:
     """The claims in a status line that the rows contradict, and the number of claims checked."""
+
     def count(text):
         return int(text.replace(",", ""))
 
@@ -233,8 +264,9 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
         return all(now.nodes[name]["state"] == state for name in re.findall(r"\w+-\d+", names))
 
     checks = {
-        rf"([\d,]+) of ([\d,]+) (?:customer )?\w+ (?:failed|aborted)[a-z ]* in the last {TIME}":
-            lambda failed, both, *time: recent(*time) == (count(both) - count(failed), count(failed)),
+        rf"([\d,]+) of ([\d,]+) (?:customer )?\w+ (?:failed|aborted)[a-z ]* in the last {TIME}": lambda failed, both, *time: (
+            recent(*time) == (count(both) - count(failed), count(failed))
+        ),
         rf"([\d,]+) (?:customer )?\w+ (?:succeeded|committed) in the last {TIME}": lambda ok, *time: recent(*time)[0] == count(ok),
         r"^([\d.]+) % of (?:user )?requests fail$": lambda share: rounds_to(share, 100 * last_window()[1] / sum(last_window()[:2])),
         r"^([\d,.]+) req/s succeed": lambda rate: rounds_to(rate, last_window()[0] / last_window()[2]),
@@ -248,10 +280,12 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
         r"^([\d,]+) messages? from .* dead-lettered": lambda many: now.gauges["dead_letters"] == count(many),
         r"([\d,]+) requests are waiting for a response": lambda many: now.queued[None] == count(many),
         r"(a network partition)": lambda _words: bool(now.cut),
-        r"accuracy is (\d+) % after round (\d+)":
-            lambda share, number: abs(100 * now.of("server")[0]["curve"][int(number)]["accuracy"] - int(share)) <= 0.5,
+        r"accuracy is (\d+) % after round (\d+)": lambda share, number: (
+            abs(100 * now.of("server")[0]["curve"][int(number)]["accuracy"] - int(share)) <= 0.5
+        ),
     }
     clauses = re.split(r"; |\. ", words.partition(": ")[2].removesuffix("."))
-    found = [(clause, check(*match.groups())) for clause in clauses for pattern, check in checks.items()
-             if (match := re.search(pattern, clause))]
+    found = [
+        (clause, check(*match.groups())) for clause in clauses for pattern, check in checks.items() if (match := re.search(pattern, clause))
+    ]
     return [clause for clause, true in found if not true], len(found)

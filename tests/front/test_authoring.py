@@ -13,12 +13,15 @@ from simulator.scenarios.library import builtin
 def run(page, site):
     """Run a JavaScript function body with `given` and the form's modules in scope."""
     page.goto(f"{site}/tests/front/charts/blank.html")
-    return lambda body, given: page.evaluate(f"""async (text) => {{
+    return lambda body, given: page.evaluate(
+        f"""async (text) => {{
         const {{ toForm, toDocument }} = await import("/static/distviz/authoring/scenario.js");
         const {{ StoryWarning, withNewBeat }} = await import("/static/distviz/authoring/beats.js");
         const given = JSON.parse(text);
         {body}
-    }}""", json.dumps(given))
+    }}""",
+        json.dumps(given),
+    )
 
 
 def schema_of(document):
@@ -37,11 +40,14 @@ def test_builtin_scenarios_round_trip_through_the_form(run):
 
 def test_new_beat_takes_over_button_and_setup_change_lists_stale_beats(run):
     document = builtin()["raft-isolated-leader"]
-    turns, unchanged, changed = run("""
+    turns, unchanged, changed = run(
+        """
         const base = toForm(...given);
         const warning = (now) => StoryWarning({ form: { document: { value: now }, base: { value: base } } })?.props.children ?? null;
         const beats = base.beats.map((beat, index) => (index === 1 ? { ...beat, text: { en: "Mine", "zh-hans": "" } } : beat));
         return [withNewBeat(base.beats.slice(-2), 60).map(({ turn }) => Boolean(turn)), warning({ ...base, title: "Mine" }),
-                warning({ ...base, beats, config: { ...base.config, servers: 7 } })];""", [document.document(), schema_of(document)])
+                warning({ ...base, beats, config: { ...base.config, servers: 7 } })];""",
+        [document.document(), schema_of(document)],
+    )
     assert turns == [False, False, True] and unchanged is None
     assert changed.endswith("may no longer be accurate: 1, 3, 4, 5.")

@@ -35,6 +35,7 @@ MOMENTS = {
 @pytest.fixture
 def picture(page, site):
     """Loads a run, and returns a function from a size and a time to what its picture shows."""
+
     def load(scenario, config=None, without=""):
         fake = FakeCluster(scenario, (("", config or {}),))
         run = fake.first[0]
@@ -61,7 +62,7 @@ def test_word_count_shows_words_and_the_gantt_chart(picture, size):
     look = picture("mapreduce-word-count")
     texts = look(size, 30)["texts"]
     assert {f"worker-{number}" for number in range(6)} | {"0 s", "four"} <= set(texts)
-    files = "".join(texts[texts.index("file 0"):])
+    files = "".join(texts[texts.index("file 0") :])
     assert all(f"{word}: {COUNTS[word]}" in files for word in ("that", "here", "and", "we"))
     assert f": {COUNTS['that']}" not in look(size, 15)["texts"], "the output is not known yet"
 
@@ -73,10 +74,16 @@ def test_other_jobs_show_their_records(picture, job, shown):
     assert [problem for size in SIZES for at_s in (7.3, 44) for problem in look(size, at_s)["problems"]] == []
 
 
-@pytest.mark.parametrize("config", [
-    {"splits": 1, "reducers": 1, "workers": 1}, {"splits": 128, "reducers": 30, "workers": 14, "map_slots": 3, "split_mb": 8},
-    {"input": {"name": "own", "text": " "}}, {"input": {"name": "own", "text": "x" * 500 + "\n分布式系统" * 30}, "combiner": False},
-], ids=["one", "many", "empty", "long"])
+@pytest.mark.parametrize(
+    "config",
+    [
+        {"splits": 1, "reducers": 1, "workers": 1},
+        {"splits": 128, "reducers": 30, "workers": 14, "map_slots": 3, "split_mb": 8},
+        {"input": {"name": "own", "text": " "}},
+        {"input": {"name": "own", "text": "x" * 500 + "\n分布式系统" * 30}, "combiner": False},
+    ],
+    ids=["one", "many", "empty", "long"],
+)
 def test_other_sizes_and_texts_are_readable(picture, config):
     look = picture("mapreduce-word-count", config)
     for found in (look(size, at_s) for size in SIZES for at_s in (44, 0, 7.3)):
@@ -87,8 +94,10 @@ def test_next_job_shows_nothing_of_the_previous_one(picture):
     """The crashed master and the crashed worker keep their attempts of the first job."""
     actions = [{"at_ns": 15 * 10**9, "kind": "crash", "target": target} for target in ("master-0", "worker-2")]
     document = builtin()["mapreduce-word-count"].document() | {"duration_s": 120, "beats": None}
-    look = picture(document | {"actions": [*actions, {"at_ns": 100 * 10**9, "kind": "submit", "target": "client-0"}]},
-                   {"failures": {"lost_master_s": 5, "lost_worker_s": 5, "answer_s": 5}})
+    look = picture(
+        document | {"actions": [*actions, {"at_ns": 100 * 10**9, "kind": "submit", "target": "client-0"}]},
+        {"failures": {"lost_master_s": 5, "lost_worker_s": 5, "answer_s": 5}},
+    )
     texts = look(DESK, 102)["texts"]
     assert "queued" in texts and "0 s" not in texts and not [text for text in texts if text.startswith(("re-executing", "lost with"))]
 
@@ -129,10 +138,17 @@ def headline_at(page, site, scenario, at_s):
     return dict(row.split("\n") for row in rows.all_inner_texts())
 
 
-@pytest.mark.parametrize(("scenario", "at_s", "title", "value"), [
-    ("mapreduce-lost-output", 15, "including lost outputs", None), ("mapreduce-lost-output", 20, "including lost outputs", "2"),
-    ("mapreduce-lost-output", 50, "including lost outputs", None), ("hdfs-lost-rack", 300, "undetected crashes", "4"),
-    ("hdfs-lost-rack", 800, "undetected crashes", None), ("record-append", 25, "actually under-replicated", "1")])
+@pytest.mark.parametrize(
+    ("scenario", "at_s", "title", "value"),
+    [
+        ("mapreduce-lost-output", 15, "including lost outputs", None),
+        ("mapreduce-lost-output", 20, "including lost outputs", "2"),
+        ("mapreduce-lost-output", 50, "including lost outputs", None),
+        ("hdfs-lost-rack", 300, "undetected crashes", "4"),
+        ("hdfs-lost-rack", 800, "undetected crashes", None),
+        ("record-append", 25, "actually under-replicated", "1"),
+    ],
+)
 def test_headline_shows_a_crash_until_it_is_detected(page, site, scenario, at_s, title, value):
     assert headline_at(page, site, scenario, at_s).get(title) == value
 
@@ -146,29 +162,52 @@ def test_counts_before_detection_name_their_source_and_add_the_true_figure(page,
     assert (before["under-replicated"], before["actually under-replicated"]) == ("0", str(sum(count < 3 for count in replicas.values())))
 
 
-BUSY_GFS = builtin()["record-append"].document() | {"duration_s": 60, "beats": None, "actions": [
-    {"at_ns": at_s * 10**9, "kind": kind, "target": f"chunkserver-{node}"}
-    for at_s, kind, node in ((5, "crash", 1), (9, "restart", 1), (20, "crash", 2), (24, "restart", 2))]}
-BUSY = {"files": 2, "think_ms": 100, "mix": {"create": 0, "write": 0, "append": 1, "read": 0, "delete": 0},
-        "size": {"law": "constant", "mb": 1.0}, "network": {"loss": 0.1}, "disk": {"fsync_ms": 50}}
-UNSYNCED_GFS = BUSY_GFS | {"actions": [
-    {"at_ns": round(at_s * 1e9), "kind": kind, "target": target, "params": params} for at_s, kind, target, params in (
-        (5, "append", "client-0", {"file": "f0", "mb": 4.0}), (9, "slow_disk", "chunkserver-1", {"fsync_ms": 900}),
-        (10, "append", "client-0", {"file": "f0", "mb": 4.0}), (10.5, "crash", "chunkserver-1", {}),
-        (10.6, "restart", "chunkserver-1", {}))]}
+BUSY_GFS = builtin()["record-append"].document() | {
+    "duration_s": 60,
+    "beats": None,
+    "actions": [
+        {"at_ns": at_s * 10**9, "kind": kind, "target": f"chunkserver-{node}"}
+        for at_s, kind, node in ((5, "crash", 1), (9, "restart", 1), (20, "crash", 2), (24, "restart", 2))
+    ],
+}
+BUSY = {
+    "files": 2,
+    "think_ms": 100,
+    "mix": {"create": 0, "write": 0, "append": 1, "read": 0, "delete": 0},
+    "size": {"law": "constant", "mb": 1.0},
+    "network": {"loss": 0.1},
+    "disk": {"fsync_ms": 50},
+}
+UNSYNCED_GFS = BUSY_GFS | {
+    "actions": [
+        {"at_ns": round(at_s * 1e9), "kind": kind, "target": target, "params": params}
+        for at_s, kind, target, params in (
+            (5, "append", "client-0", {"file": "f0", "mb": 4.0}),
+            (9, "slow_disk", "chunkserver-1", {"fsync_ms": 900}),
+            (10, "append", "client-0", {"file": "f0", "mb": 4.0}),
+            (10.5, "crash", "chunkserver-1", {}),
+            (10.6, "restart", "chunkserver-1", {}),
+        )
+    ]
+}
 
 
-@pytest.mark.parametrize(("scenario", "config", "times"), [
-    ("record-append", {}, (7, 11.5, 25, 90, 125)), (BUSY_GFS, BUSY, (15, 30, 59)), (UNSYNCED_GFS, {}, (10.3, 10.7, 20))],
-    ids=["built-in", "busy", "write lost in a crash"])
+@pytest.mark.parametrize(
+    ("scenario", "config", "times"),
+    [("record-append", {}, (7, 11.5, 25, 90, 125)), (BUSY_GFS, BUSY, (15, 30, 59)), (UNSYNCED_GFS, {}, (10.3, 10.7, 20))],
+    ids=["built-in", "busy", "write lost in a crash"],
+)
 def test_appended_records_are_those_on_the_chunkservers_disks(page, picture, scenario, config, times):
     picture(scenario, config)
     fake = FakeCluster(scenario, (("", config),))
     playing, expected = play.prepare(fake.documents[fake.first[0]["id"]]), {}
     for at_s in times:
         playing.live(round(at_s * 1e9))
-        replicas = {f"{node.id} {handle}": [piece.id for piece in chunk.pieces if piece.kind == "record"]
-                    for node in playing._simulation.cluster.of("chunkserver") for handle, chunk in node.chunks().items()}
+        replicas = {
+            f"{node.id} {handle}": [piece.id for piece in chunk.pieces if piece.kind == "record"]
+            for node in playing._simulation.cluster.of("chunkserver")
+            for handle, chunk in node.chunks().items()
+        }
         expected[at_s] = {replica: [ids, len(ids) - len(set(ids))] for replica, ids in replicas.items() if ids}
     assert any(duplicates for _ids, duplicates in expected[times[-1]].values())
     for at_s in (*times, *reversed(times)):

@@ -17,6 +17,7 @@ EWMA = {"name": "peak_ewma"}
 @pytest.fixture
 def compare(page, site):
     """compare(t_ns, *documents) -> (the status of lanes A, B, ..., the requests of each)."""
+
     def at(t_ns, *documents):
         runs = [recorded(scenario) for scenario in documents]
         load(page, site, *runs)
@@ -42,8 +43,9 @@ def test_queues_are_contrasted_while_the_p99_does_not_show_the_overload(compare)
     """The requests that round robin sends to a paused server have no response yet."""
     pause = {"actions": [{"at_ns": 2 * S, "kind": "pause", "target": "server-0"}]}
     status, (stuck, _) = compare(9 * S, document(10, 80, 5, [{"count": 4}]) | pause, document(10, 80, 5, [{"count": 4}]))
-    queued = sum(request["sent_ns"] + request["at_server"] <= 9 * S and not request["sent_ns"] + request["start"] <= 9 * S
-                 for request in stuck)
+    queued = sum(
+        request["sent_ns"] + request["at_server"] <= 9 * S and not request["sent_ns"] + request["start"] <= 9 * S for request in stuck
+    )
     assert status["words"].startswith(f"“A” cannot keep up, “B” can: {queued} requests are queued against ")
 
 
@@ -80,7 +82,8 @@ def test_healthy_lanes_are_compared_by_their_tails(compare):
 
 
 def test_a_saturated_proxy_is_overloaded(compare):
-    one_core, four_cores = (document(10, 150, 5, [{"count": 6}], balancers={"kind": {"name": "layer_7", "request_ms": 10, "cores": cores}})
-                            for cores in (1, 4))
+    one_core, four_cores = (
+        document(10, 150, 5, [{"count": 6}], balancers={"kind": {"name": "layer_7", "request_ms": 10, "cores": cores}}) for cores in (1, 4)
+    )
     assert compare(9 * S, one_core)[0]["words"].startswith("Overload: the balancer cannot keep up")
     assert compare(9 * S, one_core, four_cores)[0]["words"].startswith("“A” cannot keep up, “B” can: ")

@@ -23,5 +23,5 @@ def test_delete_affecting_others_needs_confirmation(page, site, sure):
     page.goto(f"{site}/tests/front/charts/blank.html")
     page.once("dialog", decide)
     assert page.evaluate(ASK) is sure and said == ["It has branches."]
-    assert asked == ["/api/runs/1/", "/api/runs/1/?confirm=true"][:1 + sure]
+    assert asked == ["/api/runs/1/", "/api/runs/1/?confirm=true"][: 1 + sure]
     page.troubles.clear()  # the expected 409 before confirmation

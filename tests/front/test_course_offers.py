@@ -9,9 +9,22 @@ from tests.front.status_line import S
 
 pytestmark = pytest.mark.proof
 
-CHALLENGE = {"key": "c", "title": "A challenge", "text": "", "hints": [], "goals": [], "options": [], "answers": [], "answer": "",
-             "url": "/", "faults": 1, "until_s": None, "allowed_kinds": [], "free_kinds": ["restart"],
-             "course": {"url": "/learn/quorum/", "chapter": "Replication"}}
+CHALLENGE = {
+    "key": "c",
+    "title": "A challenge",
+    "text": "",
+    "hints": [],
+    "goals": [],
+    "options": [],
+    "answers": [],
+    "answer": "",
+    "url": "/",
+    "faults": 1,
+    "until_s": None,
+    "allowed_kinds": [],
+    "free_kinds": ["restart"],
+    "course": {"url": "/learn/quorum/", "chapter": "Replication"},
+}
 
 
 def open_challenge(page, site, at_s: float, **rules) -> None:
@@ -22,10 +35,17 @@ def open_challenge(page, site, at_s: float, **rules) -> None:
     fake.open(page, site, t_ns=int(at_s * S), challenge=CHALLENGE | rules)
 
 
-@pytest.mark.parametrize(("at_s", "rules", "offer"), [
-    (3, {"allowed_kinds": ["crash"]}, "View results"), (3, {"allowed_kinds": ["restart"], "faults": 0}, "Restart server-0"),
-    (3, {"allowed_kinds": ["restart"], "until_s": 2.5}, "View results"), (1.5, {"allowed_kinds": ["crash"]}, "Crash server-"),
-    (1.5, {"allowed_kinds": ["pause"]}, "Inject a fault"), (1.5, {"allowed_kinds": ["crash"], "faults": 0}, "View results")])
+@pytest.mark.parametrize(
+    ("at_s", "rules", "offer"),
+    [
+        (3, {"allowed_kinds": ["crash"]}, "View results"),
+        (3, {"allowed_kinds": ["restart"], "faults": 0}, "Restart server-0"),
+        (3, {"allowed_kinds": ["restart"], "until_s": 2.5}, "View results"),
+        (1.5, {"allowed_kinds": ["crash"]}, "Crash server-"),
+        (1.5, {"allowed_kinds": ["pause"]}, "Inject a fault"),
+        (1.5, {"allowed_kinds": ["crash"], "faults": 0}, "View results"),
+    ],
+)
 def test_the_status_strip_keeps_to_the_rules(page, site, at_s, rules, offer):
     open_challenge(page, site, at_s, **rules)
     expect(page.get_by_role("group", name="Current status").get_by_role("button").last).to_contain_text(offer)

@@ -14,15 +14,34 @@ SMALL = {
     "parts": [
         {"kind": "clients", "name": "people", "asks": [{"part": "door", "endpoint": "buy"}]},
         {"kind": "balancer", "name": "door", "target": "shop"},
-        {"kind": "service", "name": "shop", "endpoints": [{"name": "buy", "steps": [
-            {"do": "work"}, {"do": "together", "branches": [[{"do": "call", "part": "store", "endpoint": "read"}]]},
-            {"do": "saga", "steps": [
-                {"part": "store", "endpoint": "write", "undo": ""}, {"part": "bank", "endpoint": "pay", "undo": "refund"}]}]}]},
+        {
+            "kind": "service",
+            "name": "shop",
+            "endpoints": [
+                {
+                    "name": "buy",
+                    "steps": [
+                        {"do": "work"},
+                        {"do": "together", "branches": [[{"do": "call", "part": "store", "endpoint": "read"}]]},
+                        {
+                            "do": "saga",
+                            "steps": [
+                                {"part": "store", "endpoint": "write", "undo": ""},
+                                {"part": "bank", "endpoint": "pay", "undo": "refund"},
+                            ],
+                        },
+                    ],
+                }
+            ],
+        },
         {"kind": "service", "name": "bank", "endpoints": [{"name": "pay", "steps": []}, {"name": "refund", "steps": []}]},
-        {"kind": "store", "name": "store"}],
+        {"kind": "store", "name": "store"},
+    ],
     "links": [{"source": "shop", "target": "store"}, {"source": "shop", "target": "bank"}],
     "actions": [
-        {"kind": "crash", "target": "store-0", "params": {}}, {"kind": "partition", "target": "", "params": {"groups": "shop-0|bank-0"}}],
+        {"kind": "crash", "target": "store-0", "params": {}},
+        {"kind": "partition", "target": "", "params": {"groups": "shop-0|bank-0"}},
+    ],
 }
 
 
@@ -30,11 +49,14 @@ SMALL = {
 def edit(page, site):
     """edit(name, *given) -> the result of applying an edit function to the SMALL diagram."""
     page.goto(f"{site}/tests/front/charts/blank.html")
-    return lambda name, *given, drawing=SMALL: page.evaluate("""async ([drawing, name, given]) => {
+    return lambda name, *given, drawing=SMALL: page.evaluate(
+        """async ([drawing, name, given]) => {
         const modules = await Promise.all(
             ["edits", "connections"].map((file) => import(`/static/distviz/systems/architecture/editor/${file}.js`)));
         return Object.assign({}, ...modules)[name](drawing, ...given);
-    }""", [drawing, name, given])
+    }""",
+        [drawing, name, given],
+    )
 
 
 def named(drawing, name):
@@ -62,8 +84,10 @@ def test_renaming_a_component_or_endpoint_updates_references(edit):
 
 def test_threats_are_updated_on_rename_and_cleared_on_removal(edit):
     def naming(name):
-        return {key: {field: name if value == "" else value for field, value in threat.items()}
-                for key, threat in Threats().model_dump().items()}
+        return {
+            key: {field: name if value == "" else value for field, value in threat.items()}
+            for key, threat in Threats().model_dump().items()
+        }
 
     drawing = SMALL | {"threats": naming("store")}
     assert edit("rename", "store", "ledger", drawing=drawing)["threats"] == naming("ledger")
@@ -74,9 +98,15 @@ def test_threats_are_updated_on_rename_and_cleared_on_removal(edit):
 
 def test_publish_step_tracks_rename_and_removal_of_its_targets(edit):
     step = {"do": "publish", "part": "ledger", "queue": "events"}
-    drawing = {"parts": [{"kind": "service", "name": "shop", "endpoints": [{"name": "get", "steps": [step]}]},
-                         {"kind": "store", "name": "ledger"}, {"kind": "queue", "name": "events", "target": ""}],
-               "links": [], "actions": []}
+    drawing = {
+        "parts": [
+            {"kind": "service", "name": "shop", "endpoints": [{"name": "get", "steps": [step]}]},
+            {"kind": "store", "name": "ledger"},
+            {"kind": "queue", "name": "events", "target": ""},
+        ],
+        "links": [],
+        "actions": [],
+    }
     now = edit("rename", "events", "news", drawing=drawing)
     assert named(now, "shop")["endpoints"][0]["steps"] == [{"do": "publish", "part": "ledger", "queue": "news"}]
     for gone in ("ledger", "events"):
@@ -91,9 +121,16 @@ def test_connect_depends_on_component_kind_and_disconnect_reverts_it(edit):
     assert [call["part"] for call in named(edit("connect", "people", "bank"), "people")["asks"]] == ["door", "bank"]
 
 
-@pytest.mark.parametrize(("source", "target", "why"), [
-    ("door", "door", "itself"), ("store", "shop", "cannot call other components"), ("shop", "people", "cannot be called"),
-    ("bank", "door", "circular dependency"), ("shop", "store", "already calls")])
+@pytest.mark.parametrize(
+    ("source", "target", "why"),
+    [
+        ("door", "door", "itself"),
+        ("store", "shop", "cannot call other components"),
+        ("shop", "people", "cannot be called"),
+        ("bank", "door", "circular dependency"),
+        ("shop", "store", "already calls"),
+    ],
+)
 def test_invalid_connection_reports_reason(edit, source, target, why):
     assert re.search(why, edit("arrowError", source, target))
 
@@ -155,10 +192,20 @@ def summary(config, **more):
 
 def random_command(chance, step):
     first, second = chance.randrange(100), chance.randrange(100)
-    return chance.choices([
-        ("add", chance.choice(KINDS)), ("connect", first, second), ("remove", first), ("cut", first), ("copy", first, second),
-        ("rename", first, f"名 {step}.-1"), ("path", first, chance.choice(["", "/a", "/b"])), ("parallel", first), ("undo",),
-    ], [2, 12, 1, 2, 0.5, 1, 2, 1, 1])[0]
+    return chance.choices(
+        [
+            ("add", chance.choice(KINDS)),
+            ("connect", first, second),
+            ("remove", first),
+            ("cut", first),
+            ("copy", first, second),
+            ("rename", first, f"名 {step}.-1"),
+            ("path", first, chance.choice(["", "/a", "/b"])),
+            ("parallel", first),
+            ("undo",),
+        ],
+        [2, 12, 1, 2, 0.5, 1, 2, 1, 1],
+    )[0]
 
 
 @pytest.mark.proof
@@ -185,13 +232,21 @@ def test_every_template_sustains_its_load(draw, index):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("arrows", [
-    "service>cache service>database", "service>database service>cache service 2>database", "service>cache cache>database service 2>cache",
-    "service>database service 2>database service>cache service 2>cache"])
+@pytest.mark.parametrize(
+    "arrows",
+    [
+        "service>cache service>database",
+        "service>database service>cache service 2>database",
+        "service>cache cache>database service 2>cache",
+        "service>database service 2>database service>cache service 2>cache",
+    ],
+)
 def test_with_the_defaults_a_crashed_cache_overloads_the_database(draw, arrows):
     pairs = re.findall(r"(service 2|\w+)>(\w+)", arrows)
-    script = [*(("add", kind) for kind in ("clients", "balancer", "service", "service", "cache", "store")),
-              *(("connect", *pair) for pair in [("users", "balancer"), ("balancer", "service"), ("balancer", "service 2"), *pairs])]
+    script = [
+        *(("add", kind) for kind in ("clients", "balancer", "service", "service", "cache", "store")),
+        *(("connect", *pair) for pair in [("users", "balancer"), ("balancer", "service"), ("balancer", "service 2"), *pairs]),
+    ]
     config = draw(*script)[-1]["config"]
     assert summary(config, duration_s=20)["served"]
     crashed = summary(config, duration_s=20, actions=[{"at_ns": 2_000_000_000, "kind": "crash", "target": "cache-0"}])

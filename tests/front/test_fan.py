@@ -30,13 +30,25 @@ LANES = [("Round robin", {}), ("Peak EWMA", {"strategy": {"name": "peak_ewma"}})
 
 def document(seconds, rate_per_s, mean_ms, servers, **config):
     """A scenario with round robin, Poisson arrivals and exponential service times."""
-    return {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Test", "duration_s": seconds, "seed": 3, "config": {
-        "arrivals": {"law": "poisson", "rate_per_s": rate_per_s}, "service": {"law": "exponential", "mean_ms": mean_ms},
-        "servers": servers, "strategy": {"name": "round_robin"}, **config}}
+    return {
+        "format": "distviz-scenario/1",
+        "system": "load_balancer",
+        "title": "Test",
+        "duration_s": seconds,
+        "seed": 3,
+        "config": {
+            "arrivals": {"law": "poisson", "rate_per_s": rate_per_s},
+            "service": {"law": "exponential", "mean_ms": mean_ms},
+            "servers": servers,
+            "strategy": {"name": "round_robin"},
+            **config,
+        },
+    }
 
 
-PROXY_QUEUE = document(10, 150, 50, [{"count": 6, "max_connections": 1}], queue={"on": True},
-                       server_delay={"law": "constant", "delay_ms": 5})
+PROXY_QUEUE = document(
+    10, 150, 50, [{"count": 6, "max_connections": 1}], queue={"on": True}, server_delay={"law": "constant", "delay_ms": 5}
+)
 RATE_LIMITED = document(10, 150, 5, [{"count": 6}], rate_limit={"rate_per_s": 50})
 SEVERAL_BALANCERS = document(10, 150, 50, [{"count": 6}], balancers={"count": 5})
 
@@ -98,8 +110,12 @@ def test_p99_of_a_sampled_trace_includes_a_server_that_the_sample_misses(probe):
 
 def test_heap_has_a_dot_per_queued_request_and_the_wait_matches_theory(probe):
     call, payloads = probe("one-slow-server")
-    queued = sum(request["server"] == 9 and request["sent_ns"] + request["at_server"] <= 30 * S
-                 and not request["sent_ns"] + request["start"] <= 30 * S for request in requests_of(payloads))
+    queued = sum(
+        request["server"] == 9
+        and request["sent_ns"] + request["at_server"] <= 30 * S
+        and not request["sent_ns"] + request["start"] <= 30 * S
+        for request in requests_of(payloads)
+    )
     drawn = call("draw", 30 * S, 530, 400)
     words = " ".join(drawn["texts"])
     assert drawn["red"] == queued > 150 and f"{queued} queued at server-9 (5× slower)" in words
@@ -136,7 +152,7 @@ def test_failures_are_written_beside_the_node_at_which_they_occur(probe):
     def headline(scenario, t_ns):
         drawn = probe(scenario)[0]("draw", t_ns, 1076, 470)
         assert "No backlog" not in drawn["texts"]
-        text, = (text for text in drawn["placed"] if re.match(r"\d+ requests/s( fail)?$", text["text"]))
+        (text,) = (text for text in drawn["placed"] if re.match(r"\d+ requests/s( fail)?$", text["text"]))
         return text, drawn["layout"]
 
     text, layout = headline("black-hole", 23 * S)
@@ -164,7 +180,7 @@ def test_requests_that_wait_for_a_saturated_proxy_are_shown_and_count_as_queued(
     balancers = {"kind": {"name": "layer_7", "request_ms": 10, "cores": 1}}
     call, payloads = probe(document(10, 150, 5, [{"count": 6}], balancers=balancers, server_delay=server_delay))
     segment = unpack(payloads[-2])
-    balancer, = segment["keyframe"]["balancers"]
+    (balancer,) = segment["keyframe"]["balancers"]
     texts = call("draw", segment["from_ns"], 1076, 470)["texts"]
     waiting = int(re.search(r"≈ (\d+) queued at the balancer", " ".join(texts))[1])
     assert waiting == pytest.approx(balancer["inside"], abs=3) and waiting > 300
@@ -180,11 +196,23 @@ def test_queued_figure_includes_the_proxy_queue(probe):
     assert texts[2:4] == ["queued", str(samples["pending"][-1] + samples["queued"][-1])]
 
 
-@pytest.mark.parametrize(("scenario", "seconds"), [
-    ("one-slow-server", 36), ("black-hole", 23), ("overload", 50), ("grey-failure", 25), ("panic", 30), ("crash-at-the-peak", 27),
-    ("many-small-servers", 30), (PROXY_QUEUE, 9), (SEVERAL_BALANCERS, 9), (RATE_LIMITED, 8),
-    (document(2, 3000, 100, [{"count": 300}]), 1.5),
-], ids=lambda value: "custom" if isinstance(value, dict) else None)
+@pytest.mark.parametrize(
+    ("scenario", "seconds"),
+    [
+        ("one-slow-server", 36),
+        ("black-hole", 23),
+        ("overload", 50),
+        ("grey-failure", 25),
+        ("panic", 30),
+        ("crash-at-the-peak", 27),
+        ("many-small-servers", 30),
+        (PROXY_QUEUE, 9),
+        (SEVERAL_BALANCERS, 9),
+        (RATE_LIMITED, 8),
+        (document(2, 3000, 100, [{"count": 300}]), 1.5),
+    ],
+    ids=lambda value: "custom" if isinstance(value, dict) else None,
+)
 def test_nothing_covers_text_and_every_node_can_be_clicked_at_any_size(probe, scenario, seconds):
     call, _payloads = probe(scenario)
     assert {size: faults for size in SIZES if (faults := call("draw", seconds * S, *size)["faults"])} == {}

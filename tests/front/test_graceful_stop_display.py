@@ -22,8 +22,11 @@ NOTE = """async (lane) => {
 
 
 def test_graceful_stop_appears_in_results_but_not_on_stage(page, site):
-    config = {"arrivals": {"law": "deterministic", "rate_per_s": 20}, "service": {"law": "deterministic", "mean_ms": 90},
-              "servers": [{"count": 1}]}
+    config = {
+        "arrivals": {"law": "deterministic", "rate_per_s": 20},
+        "service": {"law": "deterministic", "mean_ms": 90},
+        "servers": [{"count": 1}],
+    }
     document = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 10}
     load(page, site, *(recorded(document | {"config": config | {"graceful_stop_s": limit}}) for limit in (None, 2, 60)))
     without, short, long = page.evaluate(FRAMES, [9920 * MS, 9990 * MS, 10 * S])

@@ -35,6 +35,7 @@ LINES = """<a href="#system-raft">Understand Raft</a><a href="#find">Find</a><se
 @pytest.fixture
 def play(page, site):
     """play(**options) -> a blank page with the player, without a distviz server."""
+
     def start(**options):
         page.goto(f"{site}/tests/front/charts/blank.html")
         page.evaluate(PLAY, options)
@@ -79,6 +80,7 @@ def test_server_is_selectable_by_mouse_or_keyboard_in_any_lane(play):
 @pytest.fixture
 def lines(page, site):
     """lines(query) -> the visible titles on a page with three scenarios. `above` is extra HTML placed before them."""
+
     def shown(query: str = "", above: str = "") -> list[str]:
         entry = {"key": "raft-split-vote", "system": "raft", "tags": [], "text": "All stand, and Nobody wins."}
         site.answer("/search-index/", lambda _one: told({"concepts": {}, "scenarios": {"/scenarios/raft-split-vote/": entry}}))
@@ -100,9 +102,13 @@ def titles(page) -> list[str]:
 def test_search_matches_scenario_text_and_system(page, lines):
     every = lines()
     assert every == ["Split votes", "Old value", "The duel"]
-    for words, found in (("raft lease", ["Old value"]), ("PROPOSERS", ["The duel"]),
-                         ("nobody", ["Split votes"]),
-                         ("", every), ("nothing", [])):
+    for words, found in (
+        ("raft lease", ["Old value"]),
+        ("PROPOSERS", ["The duel"]),
+        ("nobody", ["Split votes"]),
+        ("", every),
+        ("nothing", []),
+    ):
         page.get_by_role("searchbox").fill(words)
         expect(page.locator("li:visible")).to_have_count(len(found))
         assert titles(page) == found
@@ -118,8 +124,7 @@ def test_system_and_bug_filters_apply_and_appear_in_url(page, lines):
     page.get_by_role("link", name="Raft", exact=True).click()
     page.get_by_label("bug").uncheck()
     assert len(titles(page)) == 3 and page.url.endswith("/home.html")
-    assert lines("?q=duel") == ["The duel"] and lines("?system=paxos") == [
-        "The duel"]
+    assert lines("?q=duel") == ["The duel"] and lines("?system=paxos") == ["The duel"]
 
 
 def test_anchor_links_focus_search_and_reveal_filtered_out_system(page, lines):

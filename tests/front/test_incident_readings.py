@@ -18,21 +18,31 @@ def test_a_deploy_shows_its_phases_and_is_no_fault(page, site):
     load(page, site, recorded(document | {"actions": [{"at_ns": 2 * S, "kind": "deploy", "target": "web-0", "params": {}}]}))
     moments = readings(page, [at * S for at in (1, 3, 7, 11, 15)])
     assert [Counter(instance["state"] for instance in now["components"]["web"]["instances"]) for now in moments] == [
-        {"up": 2, "off": 2}, {"up": 2, "starting": 1, "off": 1}, {"up": 2, "starting": 1, "draining": 1},
-        {"up": 2, "draining": 1, "off": 1}, {"up": 2, "off": 2}]
+        {"up": 2, "off": 2},
+        {"up": 2, "starting": 1, "off": 1},
+        {"up": 2, "starting": 1, "draining": 1},
+        {"up": 2, "draining": 1, "off": 1},
+        {"up": 2, "off": 2},
+    ]
     assert [now["cost_per_h"] for now in moments] == [2, 3, 4, 3, 2]
     assert {(line["tone"], line["more"]) for line in lines(page, [at * S for at in (1, 3, 7, 11, 15)])} == {("ok", "")}
 
 
 def test_a_breaker_shows_its_state_and_is_named_as_the_cause(page, site):
     breaker = {"window": 10, "open_s": 4, "half_open_calls": 5}
-    config = {"parts": [clients(50), service("app", None, "api"), service("api", constant(500), cores=100)],
-              "links": [link("app", "api", circuit_breaker=breaker)]}
+    config = {
+        "parts": [clients(50), service("app", None, "api"), service("api", constant(500), cores=100)],
+        "links": [link("app", "api", circuit_breaker=breaker)],
+    }
     actions = [{"at_ns": at * S, "kind": kind, "target": "api-0", "params": {}} for at, kind in ((2, "crash"), (3, "restart"))]
     load(page, site, recorded(scenario("architecture", 10, config) | {"actions": actions}))
     moments = readings(page, [round(at * S) for at in (1, 5.5, 6.3, 9)])
     assert [[found["breaker"] for found in now["links"]] for now in moments] == [
-        [None, "closed"], [None, "open"], [None, "half_open"], [None, "closed"]]
+        [None, "closed"],
+        [None, "open"],
+        [None, "half_open"],
+        [None, "closed"],
+    ]
     assert lines(page, [round(5.5 * S)])[0]["words"].endswith("The circuit breaker for api is open.")
     after_a_jump = """async (t_ns) => {
         const { readingsAt } = await import("/static/distviz/systems/architecture/readings.js");
@@ -47,9 +57,19 @@ def test_a_breaker_shows_its_state_and_is_named_as_the_cause(page, site):
 def pipeline(attack_per_s: int) -> dict:
     """api serves 250 requests/s and rejects the rest. Each leaves a message for a worker that handles 50 per second."""
     attacker = [clients(attack_per_s, name="bots", hostile=True)] if attack_per_s else []
-    return scenario("architecture", 20, {"parts": [
-        clients(300 - attack_per_s), *attacker, service("api", constant(4), "events", cores=1, threads=2, backlog=5),
-        {"kind": "queue", "name": "events", "target": "worker", "at_once": 10}, service("worker", constant(20), cores=1)]})
+    return scenario(
+        "architecture",
+        20,
+        {
+            "parts": [
+                clients(300 - attack_per_s),
+                *attacker,
+                service("api", constant(4), "events", cores=1, threads=2, backlog=5),
+                {"kind": "queue", "name": "events", "target": "worker", "at_once": 10},
+                service("worker", constant(20), cores=1),
+            ]
+        },
+    )
 
 
 @pytest.mark.parametrize("attack_per_s", [0, 200])

@@ -14,8 +14,16 @@ WHOLE = 0.95
 
 def answer(operations):
     """A checker response in which `operations` violate the first model."""
-    rows = [{"model": title.lower().replace(" ", "_"), "title": title, "verdict": "yes", "said": "One order explains it.",
-             "witness": operations} for title in MODELS]
+    rows = [
+        {
+            "model": title.lower().replace(" ", "_"),
+            "title": title,
+            "verdict": "yes",
+            "said": "One order explains it.",
+            "witness": operations,
+        }
+        for title in MODELS
+    ]
     rows[0] |= {"verdict": "no", "said": "No order explains these answers.", "witness": None, "conflict": operations, "smallest": True}
     return {"object": "register", "verdicts": rows, "anomalies": {"stale": [], "lost": [], "duplicated": []}}
 

@@ -1,4 +1,4 @@
-""""Follow me" in the browser: confirmation before a run is shared with a class, and what a follower can do without affecting others."""
+""" "Follow me" in the browser: confirmation before a run is shared with a class, and what a follower can do without affecting others."""
 
 import pytest
 from playwright.sync_api import expect

@@ -52,11 +52,14 @@ def test_clock_offset_is_estimated_from_fastest_message(clocks):
 
 
 def test_new_leader_machine_resets_clock_offset(clocks):
-    assert clocks("""() => {
+    assert (
+        clocks("""() => {
       const clock = heard();
       clock.receive({ ...told, said_ms: 800000 }, 0, 906000);
       return clock.at(907000) / 1e9;
-    }""") == 12
+    }""")
+        == 12
+    )
 
 
 def test_small_lag_is_corrected_smoothly_within_seconds(clocks):

@@ -21,15 +21,25 @@ DRAWN = """async (given) => ({ ...await (await import("/tests/front/log_picture_
 
 def scenario(config, actions=(), duration_s=3):
     timed = [{"at_ns": round(at_s * S), "kind": kind, "target": target} for at_s, kind, target in actions]
-    return {"format": "distviz-scenario/1", "system": "replicated_log", "title": "Log", "seed": 1, "duration_s": duration_s,
-            "config": config, "actions": timed}
+    return {
+        "format": "distviz-scenario/1",
+        "system": "replicated_log",
+        "title": "Log",
+        "seed": 1,
+        "duration_s": duration_s,
+        "config": config,
+        "actions": timed,
+    }
 
 
 def partitions(count, consumers=3):
     """Each partition gets a record every 120 ms or less, and consumer-1 crashes at 1 s."""
     producers = {"partitioner": "round_robin", "between": {"law": "constant", "delay_ms": 10}, "linger_ms": 100}
-    config = {"topics": {"partitions": count, "replication_factor": 3}, "producers": producers,
-              "consumers": {"count": consumers, "commit_s": 0.2}}
+    config = {
+        "topics": {"partitions": count, "replication_factor": 3},
+        "producers": producers,
+        "consumers": {"count": consumers, "commit_s": 0.2},
+    }
     return scenario(config, [(1, "crash", "consumer-1")], 2)
 
 
@@ -61,8 +71,11 @@ def middle(box):
 
 def texts_in(picture, box):
     """From left to right."""
-    inside = [text for text in picture["texts"]
-              if box["left"] <= middle(text)[0] <= box["right"] and box["top"] <= middle(text)[1] <= box["bottom"]]
+    inside = [
+        text
+        for text in picture["texts"]
+        if box["left"] <= middle(text)[0] <= box["right"] and box["top"] <= middle(text)[1] <= box["bottom"]
+    ]
     return [text["text"] for text in sorted(inside, key=lambda text: text["left"])]
 
 
@@ -109,8 +122,9 @@ def check_replicas(picture, panel, nodes):
         assert numbers(texts_in(picture, panel), "high watermark #") == [nodes[f"broker-{state['leader']}"]["high_watermarks"][name]]
 
 
-@pytest.mark.parametrize(("key", "times"), [
-    ("log-first-records", (3.3, 9, 20.05)), ("log-last-replica", (3, 5.5, 9, 14)), ("log-silent-follower", (30, 50, 70))])
+@pytest.mark.parametrize(
+    ("key", "times"), [("log-first-records", (3.3, 9, 20.05)), ("log-last-replica", (3, 5.5, 9, 14)), ("log-silent-follower", (30, 50, 70))]
+)
 def test_replicas_offsets_and_lag_match_the_trace(page, site, key, times):
     log = Log(page, site, FakeCluster(key))
     for at_s in times:
@@ -138,8 +152,12 @@ def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, co
 @pytest.mark.parametrize("protocol", ["none", "classic", "consumer"])
 def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_healthy(page, site, protocol):
     """500 records per second are processed at once, but committed only every 5 s."""
-    config = {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 2}, "linger_ms": 200},
-              "consumers": {"protocol": protocol, "reset": "earliest"}, "coordinators": {"first_wait_s": 0}}
+    config = {
+        "topics": {"partitions": 1},
+        "producers": {"between": {"law": "constant", "delay_ms": 2}, "linger_ms": 200},
+        "consumers": {"protocol": protocol, "reset": "earliest"},
+        "coordinators": {"first_wait_s": 0},
+    }
     log = Log(page, site, FakeCluster(scenario(config, duration_s=12)))
     page.evaluate("() => import('/tests/front/frame_reader.js').then((reader) => (window.reader = reader))")
     lags = []
@@ -158,17 +176,27 @@ def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_health
 
 def test_lag_adds_up_while_the_leader_changes(page, site):
     """The controller's new leader learns of its election only after the slow network has delivered the metadata."""
-    config = {"network": {"delay": {"law": "constant", "delay_ms": 60}}, "topics": {"partitions": 1, "replication_factor": 3},
-              "brokers": {"session_s": 1, "heartbeat_s": 0.2}, "consumers": {"commit_s": 1}}
+    config = {
+        "network": {"delay": {"law": "constant", "delay_ms": 60}},
+        "topics": {"partitions": 1, "replication_factor": 3},
+        "brokers": {"session_s": 1, "heartbeat_s": 0.2},
+        "consumers": {"commit_s": 1},
+    }
     log = Log(page, site, FakeCluster(scenario(config, [(2.5, "crash", "broker-0")], 5)))
     for step in range(48, 96):
         picture = log.drawn(step / 20)
         assert_lag_adds_up(texts_in(picture, picture["panels"][0]))
 
 
-@pytest.mark.parametrize(("key", "acks", "before_s", "after_s"), [
-    ("log-isolated-leader", "1", 199, 212), ("log-isolated-leader", "all", 199, 212),
-    ("log-acks", "1", 10, 24.9), ("log-acks", "0", 10, 24.9)])
+@pytest.mark.parametrize(
+    ("key", "acks", "before_s", "after_s"),
+    [
+        ("log-isolated-leader", "1", 199, 212),
+        ("log-isolated-leader", "all", 199, 212),
+        ("log-acks", "1", 10, 24.9),
+        ("log-acks", "0", 10, 24.9),
+    ],
+)
 def test_lost_records_match_the_metric_and_do_not_appear_early(page, site, key, acks, before_s, after_s):
     producers = FakeCluster(key).raw["config"]["producers"] | {"acks": acks}
     log = Log(page, site, FakeCluster(key, [("", {"producers": producers})]))
@@ -178,9 +206,13 @@ def test_lost_records_match_the_metric_and_do_not_appear_early(page, site, key, 
     assert not numbers(words(log.drawn(before_s)), "# acknowledged records? lost")
 
 
-@pytest.mark.parametrize(("key", "at_s", "pattern", "metric", "metric_s"), [
-    ("log-group-lost-work", 10, "# records skipped: consumer-1", "passed_over", 22),
-    ("log-bug-to-find", 4.2, "# records? .* stored twice", "stored_twice", 4.2)])
+@pytest.mark.parametrize(
+    ("key", "at_s", "pattern", "metric", "metric_s"),
+    [
+        ("log-group-lost-work", 10, "# records skipped: consumer-1", "passed_over", 22),
+        ("log-bug-to-find", 4.2, "# records? .* stored twice", "stored_twice", 4.2),
+    ],
+)
 def test_skipped_and_duplicate_records_match_their_metrics(page, site, key, at_s, pattern, metric, metric_s):
     log = Log(page, site, FakeCluster(key))
     assert sum(numbers(words(log.drawn(at_s)), pattern)) == log.metrics(metric_s)[metric] > 0
@@ -193,11 +225,15 @@ def test_unread_records_deleted_by_retention_match_the_metric(page, site):
     assert numbers(words(log.drawn(4.9)), "Retention deleted # unread") == [log.metrics(4.9)["deleted_unread"]]
 
 
-@pytest.mark.parametrize(("key", "healthy_s", "at_s", "problem", "legend"), [
-    ("log-silent-follower", 4, 30, "Writes stalled: broker-2 cannot reach the leader", "link down"),
-    ("log-last-replica", 1, 9, "Offline: no running replica may become leader", "eligible leader replica"),
-    ("log-zombie", 3, 4.9, "A transaction left open at offset", "open transaction"),
-    ("log-group-two-owners", 11, 14.15, "Two owners: consumer-0 and consumer-2", "committed offset")])
+@pytest.mark.parametrize(
+    ("key", "healthy_s", "at_s", "problem", "legend"),
+    [
+        ("log-silent-follower", 4, 30, "Writes stalled: broker-2 cannot reach the leader", "link down"),
+        ("log-last-replica", 1, 9, "Offline: no running replica may become leader", "eligible leader replica"),
+        ("log-zombie", 3, 4.9, "A transaction left open at offset", "open transaction"),
+        ("log-group-two-owners", 11, 14.15, "Two owners: consumer-0 and consumer-2", "committed offset"),
+    ],
+)
 def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healthy_s, at_s, problem, legend):
     log = Log(page, site, FakeCluster(key))
     picture = log.drawn(at_s)
@@ -212,8 +248,9 @@ def test_partitions_and_consumers_agree_on_the_owner(page, site):
     for at_s, count in ((55, 4), (71, 0)):
         picture = log.drawn(at_s)
         owned = [text for text in texts_in(picture, picture["nodes"]["consumer-1"]) if text.startswith("owns ")]
-        blamed = [panel["name"] for panel in picture["panels"]
-                  if re.search("owner down|Owner consumer-1", " ".join(texts_in(picture, panel)))]
+        blamed = [
+            panel["name"] for panel in picture["panels"] if re.search("owner down|Owner consumer-1", " ".join(texts_in(picture, panel)))
+        ]
         assert blamed == re.findall(r"t0-\d+", "".join(owned)) and len(blamed) == count, at_s
 
 
@@ -224,9 +261,15 @@ def test_legend_explains_the_axis_break_acks_and_red_lag(page, site):
     assert ["lag that is high or has no running consumer" in texts for texts in (healthy, lagging)] == [False, True]
 
 
-@pytest.mark.parametrize(("key", "at_s", "expected"), [
-    ("log-silent-follower", 4, {}), ("log-silent-follower", 30, {"stalled partitions": "1"}),
-    ("log-silent-follower", 55, {"under-replicated": "1"}), ("log-acks", 12, {"stalled partitions": "1"})])
+@pytest.mark.parametrize(
+    ("key", "at_s", "expected"),
+    [
+        ("log-silent-follower", 4, {}),
+        ("log-silent-follower", 30, {"stalled partitions": "1"}),
+        ("log-silent-follower", 55, {"under-replicated": "1"}),
+        ("log-acks", 12, {"stalled partitions": "1"}),
+    ],
+)
 def test_headline_shows_a_fault_before_and_after_kafka_detects_it(page, site, key, at_s, expected):
     Log(page, site, FakeCluster(key), at_s)
     rows = page.locator(".lane-headline > div")
@@ -235,9 +278,17 @@ def test_headline_shows_a_fault_before_and_after_kafka_detects_it(page, site, ke
     assert {title: value for title, value in counters.items() if value != "0" and title != "consumer lag"} == expected
 
 
-@pytest.mark.parametrize(("document", "at_s", "count"), [
-    ("log-first-records", 3.3, 3), ("log-zombie", 5.3, 2), ("log-last-replica", 9, 1),
-    (partitions(12), 1.9, 12), (partitions(200, 30), 1.9, 200)], ids=["three", "transactions", "offline", "twelve", "many"])
+@pytest.mark.parametrize(
+    ("document", "at_s", "count"),
+    [
+        ("log-first-records", 3.3, 3),
+        ("log-zombie", 5.3, 2),
+        ("log-last-replica", 9, 1),
+        (partitions(12), 1.9, 12),
+        (partitions(200, 30), 1.9, 200),
+    ],
+    ids=["three", "transactions", "offline", "twelve", "many"],
+)
 def test_every_partition_and_node_fits_every_box_and_nothing_covers_text(page, site, document, at_s, count):
     log = Log(page, site, FakeCluster(document))
     for size in (DESK, COURSE, EMBED, PHONE, LANE):
@@ -246,8 +297,9 @@ def test_every_partition_and_node_fits_every_box_and_nothing_covers_text(page, s
         assert len({panel["name"] for panel in picture["panels"]}) == count and set(picture["nodes"]) == set(log.nodes(at_s))
         assert any(len(panel["rows"]) == 3 for panel in picture["panels"]), size
         assert count > 12 or {panel["name"] for panel in picture["panels"]} <= set(words(picture)), size
-        assert all(0 <= box["left"] < box["right"] <= size[0] and 0 <= box["top"] < box["bottom"] <= size[1]
-                   for box in boxes + picture["texts"]), size
+        assert all(
+            0 <= box["left"] < box["right"] <= size[0] and 0 <= box["top"] < box["bottom"] <= size[1] for box in boxes + picture["texts"]
+        ), size
         assert not [pair for group in (boxes, picture["texts"]) for pair in combinations(group, 2) if overlap(*pair)], size
         wires = [{"left": x - 3, "right": x + 3, "top": y - 3, "bottom": y + 3} for wire in picture["wires"] for x, y in wire["points"]]
         assert not [text for text in picture["texts"] for dot in picture["dots"] + wires if overlap(text, dot)], size
@@ -259,16 +311,28 @@ FAST = {"between": {"law": "constant", "delay_ms": 20}}
 ALARMS = r"NaN|undefined|\d lost|records? lost|twice|duplicate|more than once"
 
 
-@pytest.mark.parametrize(("config", "actions"), [
-    ({"producers": {"count": 0}, "consumers": {"count": 0}}, []),
-    ({"brokers": {"count": 1}, "controllers": {"count": 1}, "producers": FAST | {"acks": "0", "count": 3}}, []),
-    ({"brokers": {"count": 15}, "controllers": {"count": 9}, "topics": {"count": 2, "partitions": 2, "replication_factor": 7}}, []),
-    ({"consumers": {"protocol": "consumer", "groups": 3, "count": 2}, "producers": FAST},
-     [(1, "add_consumer", ""), (1, "add_producer", "")]),
-    ({"topics": {"cleanup": "compact", "segment_s": 0.2}, "brokers": {"cleaner_s": 0.3},
-      "producers": FAST | {"acks": "0", "partitioner": "keys", "keys": 4}}, []),
-    ({"producers": FAST | {"acks": "1"}}, [(1, "crash", "producer-0"), (1.5, "restart", "producer-0")]),
-], ids=["no clients", "one broker", "many brokers", "groups", "compaction", "restart"])
+@pytest.mark.parametrize(
+    ("config", "actions"),
+    [
+        ({"producers": {"count": 0}, "consumers": {"count": 0}}, []),
+        ({"brokers": {"count": 1}, "controllers": {"count": 1}, "producers": FAST | {"acks": "0", "count": 3}}, []),
+        ({"brokers": {"count": 15}, "controllers": {"count": 9}, "topics": {"count": 2, "partitions": 2, "replication_factor": 7}}, []),
+        (
+            {"consumers": {"protocol": "consumer", "groups": 3, "count": 2}, "producers": FAST},
+            [(1, "add_consumer", ""), (1, "add_producer", "")],
+        ),
+        (
+            {
+                "topics": {"cleanup": "compact", "segment_s": 0.2},
+                "brokers": {"cleaner_s": 0.3},
+                "producers": FAST | {"acks": "0", "partitioner": "keys", "keys": 4},
+            },
+            [],
+        ),
+        ({"producers": FAST | {"acks": "1"}}, [(1, "crash", "producer-0"), (1.5, "restart", "producer-0")]),
+    ],
+    ids=["no clients", "one broker", "many brokers", "groups", "compaction", "restart"],
+)
 def test_other_setups_fit_and_show_no_false_alarm(page, site, config, actions):
     log = Log(page, site, FakeCluster(scenario(config, actions)))
     for at_s in (2.9, 0, 1.2):
@@ -300,8 +364,10 @@ def test_controllers_are_small_unless_an_action_targets_one(page, site):
 
 def test_unhealthy_or_chosen_partition_is_the_expanded_one(page, site):
     log = Log(page, site, FakeCluster(partitions(12)))
-    expanded = [[panel["name"] for panel in log.drawn(at_s, **view)["panels"] if panel["rows"]]
-                for at_s, view in ((0.9, {}), (1.9, {}), (1.9, {"partition": "t0-8"}))]
+    expanded = [
+        [panel["name"] for panel in log.drawn(at_s, **view)["panels"] if panel["rows"]]
+        for at_s, view in ((0.9, {}), (1.9, {}), (1.9, {"partition": "t0-8"}))
+    ]
     assert expanded == [["t0-0"], ["t0-1"], ["t0-8"]]
 
 

@@ -15,11 +15,14 @@ def test_unseen_records_are_counted_beside_a_violation(page, site):
     kafka.overwritten(log, 0, 0, 1, 2, 3)
     log.send(("b", 0, 4), ("b", 1, 5))
     page.goto(f"{site}/tests/front/charts/blank.html")
-    page.evaluate("""async (text) => {
+    page.evaluate(
+        """async (text) => {
         const { html, render, signal } = await import("/static/distviz/lib/html.js");
         const { Verdicts } = await import("/static/distviz/history/verdict_table.js");
         render(html`<${Verdicts} answer=${JSON.parse(text)} marked=${signal(null)} />`, document.body);
-    }""", json.dumps(told(judge_text(json.dumps(log.entries))[0])))
+    }""",
+        json.dumps(told(judge_text(json.dumps(log.entries))[0])),
+    )
     expect(page.get_by_role("row", name="Exactly once")).to_contain_text("record 1 was acknowledged at offset 0 but never read")
     expect(page.get_by_role("listitem")).to_contain_text("Unseen records: 2")
     page.get_by_role("button", name="Show Unseen records").click()

@@ -64,22 +64,54 @@ def _is_rounded(text, value):
 
 def document(system, seconds, config, *actions):
     """A scenario; actions are (time in s, kind, target, params)."""
-    return {"format": "distviz-scenario/1", "system": system, "title": "Test", "duration_s": seconds, "seed": 4, "config": config,
-            "actions": [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": params}
-                        for at_s, kind, target, params in actions]}
+    return {
+        "format": "distviz-scenario/1",
+        "system": system,
+        "title": "Test",
+        "duration_s": seconds,
+        "seed": 4,
+        "config": config,
+        "actions": [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": params} for at_s, kind, target, params in actions],
+    }
 
 
-SLOW_SERVER = document("load_balancer", 2.1, {
-    "arrivals": {"law": "poisson", "rate_per_s": 400}, "service": {"law": "exponential", "mean_ms": 8},
-    "servers": [{"count": 3}, {"count": 1, "speed": 0.2}], "strategy": {"name": "round_robin"}})
-PARTITIONED_STORE = document("replicated_store", 1.1, {
-    "replicas": 3, "replication": {"name": "dynamo", "w": 1, "r": 1, "sloppy": False, "read_repair": False, "anti_entropy_s": None},
-}, (0.3, "partition", "", {"groups": "replica-0,client-0|replica-1,replica-2,client-1,client-2,client-3"}), (0.8, "crash", "replica-2", {}))
-FAILING_SERVICE = document("architecture", 2.1, {
-    "parts": [{"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": 300}},
-              {"kind": "service", "name": "app", "instances": 1, "cores": 1,
-               "endpoints": [{"name": "get", "steps": [{"do": "work", "time": {"law": "deterministic", "mean_ms": 400}}]}]}],
-    "links": [{"source": "users", "target": "app", "timeout_ms": 300.0, "tries": 1}]})
+SLOW_SERVER = document(
+    "load_balancer",
+    2.1,
+    {
+        "arrivals": {"law": "poisson", "rate_per_s": 400},
+        "service": {"law": "exponential", "mean_ms": 8},
+        "servers": [{"count": 3}, {"count": 1, "speed": 0.2}],
+        "strategy": {"name": "round_robin"},
+    },
+)
+PARTITIONED_STORE = document(
+    "replicated_store",
+    1.1,
+    {
+        "replicas": 3,
+        "replication": {"name": "dynamo", "w": 1, "r": 1, "sloppy": False, "read_repair": False, "anti_entropy_s": None},
+    },
+    (0.3, "partition", "", {"groups": "replica-0,client-0|replica-1,replica-2,client-1,client-2,client-3"}),
+    (0.8, "crash", "replica-2", {}),
+)
+FAILING_SERVICE = document(
+    "architecture",
+    2.1,
+    {
+        "parts": [
+            {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": 300}},
+            {
+                "kind": "service",
+                "name": "app",
+                "instances": 1,
+                "cores": 1,
+                "endpoints": [{"name": "get", "steps": [{"do": "work", "time": {"law": "deterministic", "mean_ms": 400}}]}],
+            },
+        ],
+        "links": [{"source": "users", "target": "app", "timeout_ms": 300.0, "tries": 1}],
+    },
+)
 
 
 @pytest.mark.proof
@@ -132,15 +164,20 @@ def as_older_engines_stored(payload):
 
 @pytest.mark.proof
 def test_older_run_shows_last_sample_with_note_and_no_epsilon_without_noise(page, site):
-    for scenario, t_ns, title, value in ((PARTITIONED_STORE, 800_400_000, "Replicas up", "3"),
-                                         ("federated-two-liars", 6_001_000_000, "Privacy budget spent (epsilon)", None)):
+    for scenario, t_ns, title, value in (
+        (PARTITIONED_STORE, 800_400_000, "Replicas up", "3"),
+        ("federated-two-liars", 6_001_000_000, "Privacy budget spent (epsilon)", None),
+    ):
         runs = FakeCluster(scenario)
         runs.payloads = {id: [as_older_engines_stored(payload) for payload in payloads] for id, payloads in runs.payloads.items()}
         stage = Stage(page, site, runs)
         frame = stage.ask("paused", t_ns, False)
         assert frame["lanes"][0]["inspector"].get(title) == value
-        assert all(len(set(map(value_of, places.values()))) == 1 for name, places in shown(frame, 0, runs.system).items()
-                   if name in ("divergent", "traffic"))
+        assert all(
+            len(set(map(value_of, places.values()))) == 1
+            for name, places in shown(frame, 0, runs.system).items()
+            if name in ("divergent", "traffic")
+        )
         expect(page.locator(".counters-note")).to_contain_text("Gauge metrics show the latest sample")
 
 

@@ -50,8 +50,14 @@ MEASURE = """async (run) => {
 def test_scenario_plays_in_about_a_minute_with_early_first_event(page, site, key):
     document = parse(library.builtin()[key].document())
     plan, payloads = play.prepare(document).plan, computed(document.document()).payloads
-    run = {"duration_ns": document.duration_ns, "window_ns": plan.window_ns, "sample_ns": plan.sample_ns,
-           "segments": len(payloads), "actions": [action.document() for action in document.deeds()], "kernel": document.facts.kernel}
+    run = {
+        "duration_ns": document.duration_ns,
+        "window_ns": plan.window_ns,
+        "sample_ns": plan.sample_ns,
+        "segments": len(payloads),
+        "actions": [action.document() for action in document.deeds()],
+        "kernel": document.facts.kernel,
+    }
     site.answer("/segments/", lambda asked: Answer(payloads[int(asked.path[10:])], "application/octet-stream"))
     page.goto(f"{site}/tests/front/charts/blank.html")
     told = page.evaluate(MEASURE, json.loads(json.dumps(run)))

@@ -21,8 +21,21 @@ SYSTEMS = sorted(folder.name for folder in (OWN / "systems").iterdir() if folder
 CARDS = {"gallery", "lib", "vendor"}
 FORM = {"controls", "lib", "setup", "stage", "trace", "vendor"}
 STAGE = {
-    "challenge", "controls", "course", "inspector", "layouts", "lesson", "lib", "marks", "results", "sharing", "stage", "story", "trace",
-    "vendor"}
+    "challenge",
+    "controls",
+    "course",
+    "inspector",
+    "layouts",
+    "lesson",
+    "lib",
+    "marks",
+    "results",
+    "sharing",
+    "stage",
+    "story",
+    "trace",
+    "vendor",
+}
 STAGE_BUDGET = 170, 715
 """The modules and kB of a stage, including the folder of its system."""
 LOG_BUDGET = 175, 730
@@ -116,9 +129,16 @@ def test_no_shared_module_imports_from_a_system():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("tab", "module"), [
-    ("spacetime", "spacetime/spacetime.js"), ("history", "history/history.js"), ("charts", "results/charts.js"),
-    ("results", "results/summary.js"), ("log", "stage/event_log.js")])
+@pytest.mark.parametrize(
+    ("tab", "module"),
+    [
+        ("spacetime", "spacetime/spacetime.js"),
+        ("history", "history/history.js"),
+        ("charts", "results/charts.js"),
+        ("results", "results/summary.js"),
+        ("log", "stage/event_log.js"),
+    ],
+)
 def test_a_view_is_loaded_when_it_is_first_opened(page, site, tab, module):
     requested = []
     page.on("request", lambda request: requested.append(request.url.partition("/static/distviz/")[2]))
@@ -155,10 +175,18 @@ def test_hovering_run_button_prefetches_stage(page, site):
     asked = []
     page.on("request", lambda request: asked.append(request.url))
     config = pages.document()["config"]
-    card = {"key": "one", "url": "/scenarios/one/", "system": "load_balancer", "kernel": "traffic", "duration_s": 60, "config": config,
-            "actions": []}
+    card = {
+        "key": "one",
+        "url": "/scenarios/one/",
+        "system": "load_balancer",
+        "kernel": "traffic",
+        "duration_s": 60,
+        "config": config,
+        "actions": [],
+    }
     body = pages.html("system", {"scenarios": [card]}).replace(
-        pages.PLACES, '<div data-sketch="one"></div><form action="/scenarios/one/" method="post" data-once><button>Run</button></form>')
+        pages.PLACES, '<div data-sketch="one"></div><form action="/scenarios/one/" method="post" data-once><button>Run</button></form>'
+    )
     page.route(f"{site}/gallery", lambda route: route.fulfill(body=body, content_type="text/html"))
     page.goto(f"{site}/gallery")
     expect(page.locator("[data-sketch] svg")).to_be_attached()

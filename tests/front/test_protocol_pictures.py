@@ -98,13 +98,30 @@ def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
                 assert seen["logRows"] == sum(name.startswith("server") for name in cards), where
 
 
-@pytest.mark.parametrize(("system", "config"), [
-    ("paxos", {"together": True, "acceptors": 5}), ("multi_paxos", {"servers": 9}), ("raft", {}),
-    ("two_phase_commit", {"protocol": {"name": "paxos_commit"}}), ("replicated_store", {"replication": {"name": "chain"}})])
+@pytest.mark.parametrize(
+    ("system", "config"),
+    [
+        ("paxos", {"together": True, "acceptors": 5}),
+        ("multi_paxos", {"servers": 9}),
+        ("raft", {}),
+        ("two_phase_commit", {"protocol": {"name": "paxos_commit"}}),
+        ("replicated_store", {"replication": {"name": "chain"}}),
+    ],
+)
 def test_text_stays_readable_under_random_faults(page, site, system, config):
     nemesis = {"rate_per_s": 12, "mean_duration_ms": 200}
-    probe = Probe(page, site, {"format": "distviz-scenario/1", "system": system, "title": "Random faults", "duration_s": 1.5, "seed": 5,
-                               "config": config | {"nemesis": nemesis}})
+    probe = Probe(
+        page,
+        site,
+        {
+            "format": "distviz-scenario/1",
+            "system": system,
+            "title": "Random faults",
+            "duration_s": 1.5,
+            "seed": 5,
+            "config": config | {"nemesis": nemesis},
+        },
+    )
     for size, at_s in zip(SIZES * 2, (0, 0.35, 0.55, 0.6, 0.87, 1, 1.25, 1.5), strict=True):
         seen = probe.look(size, at_s)
         assert (seen["covered"], seen["colliding"], seen["unexplained"]) == ([], [], []), (size, at_s)
@@ -161,6 +178,13 @@ def test_cards_do_not_contradict_each_other(page, site):
 
 def test_value_given_by_a_user_is_not_shortened(page, site):
     write = {"at_ns": 100_000_000, "kind": "write", "target": "client-0", "params": {"key": "x", "value": "3.14"}}
-    document = {"format": "distviz-scenario/1", "system": "replicated_store", "title": "One write", "duration_s": 1, "seed": 1,
-                "config": {"replicas": 3, "clients": 1, "keys": 1, "read_share": 1}, "actions": [write]}
+    document = {
+        "format": "distviz-scenario/1",
+        "system": "replicated_store",
+        "title": "One write",
+        "duration_s": 1,
+        "seed": 1,
+        "config": {"replicas": 3, "clients": 1, "keys": 1, "read_share": 1},
+        "actions": [write],
+    }
     assert "x = “3.14”" in Probe(page, site, document).look(DESK, 0.9)["cards"]["replica-0"]

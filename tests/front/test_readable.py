@@ -41,13 +41,19 @@ def test_canvas_text_meets_minimum_font_size(page, site, stage, size):
 
 
 @pytest.mark.quick_rows("value2-open-30-b11 working, b12 preparing")
-@pytest.mark.parametrize(("value", "name", "room", "said"), [
-    ({"number": 45, "f": "write", "key": "x", "value": "0.24"}, "current", 14, "write x “0.24”"),
-    (OPEN, "open", 99, "b11 state working, since 5 ns, b12 state preparing, since 7 ns"),
-    (OPEN, "open", 30, "b11 working, b12 preparing"), (OPEN, "open", 24, "b11 working and 1 more"),
-    ({"k0.2": {"write": True, "holders": ["a7"]}, "k0.0": {"write": True, "holders": []}}, "locks", 12, "k0.2, k0.0"),
-    ({"data_node-4": "dead", "data_node-5": "dead", "data_node-6": "dead"}, "liveness", 12, "data_node-4 dead and 2 more"),
-    ({"number": 3, "node": "proposer-1"}, "ballot", 2, "3 (proposer-1)"), (None, "current", 1, "–")])
+@pytest.mark.parametrize(
+    ("value", "name", "room", "said"),
+    [
+        ({"number": 45, "f": "write", "key": "x", "value": "0.24"}, "current", 14, "write x “0.24”"),
+        (OPEN, "open", 99, "b11 state working, since 5 ns, b12 state preparing, since 7 ns"),
+        (OPEN, "open", 30, "b11 working, b12 preparing"),
+        (OPEN, "open", 24, "b11 working and 1 more"),
+        ({"k0.2": {"write": True, "holders": ["a7"]}, "k0.0": {"write": True, "holders": []}}, "locks", 12, "k0.2, k0.0"),
+        ({"data_node-4": "dead", "data_node-5": "dead", "data_node-6": "dead"}, "liveness", 12, "data_node-4 dead and 2 more"),
+        ({"number": 3, "node": "proposer-1"}, "ballot", 2, "3 (proposer-1)"),
+        (None, "current", 1, "–"),
+    ],
+)
 def test_long_value_is_abbreviated_to_its_key_fields(page, site, value, name, room, said):
     page.goto(f"{site}/tests/front/charts/blank.html")
     assert page.evaluate(BRIEF, [value, name, room]) == said

@@ -28,8 +28,12 @@ SHOW = """async ([t_ns, name]) => {
 def shop(**options) -> dict:
     """Checkouts need 400 writes a second from a database that can do 300. The catalogue is not affected."""
     checkout = service("checkout", constant(4), "orders_db", instances=3, cores=2, threads=16, backlog=50)
-    parts = [clients(600, name="users", asks=[{"part": "catalogue"}, {"part": "checkout", "share": 2}], **options),
-             service("catalogue", constant(1)), checkout, {"kind": "store", "name": "orders_db", "cores": 3, "read": constant(10)}]
+    parts = [
+        clients(600, name="users", asks=[{"part": "catalogue"}, {"part": "checkout", "share": 2}], **options),
+        service("catalogue", constant(1)),
+        checkout,
+        {"kind": "store", "name": "orders_db", "cores": 3, "read": constant(10)},
+    ]
     return scenario("architecture", 8, {"parts": parts, "links": chain(["users", "checkout", "orders_db"])})
 
 
@@ -37,12 +41,28 @@ def subset(found: dict, expected: dict) -> dict:
     return {name: found[name] for name in expected}
 
 
-@pytest.mark.parametrize("document", [
-    pytest.param(lambda: builtin("retry-storm", 20), id="retry storm"), pytest.param(lambda: builtin("half-open", 30), id="SYN flood"),
-    pytest.param(lambda: builtin("stolen-passwords", 14, warm_up_s=13), id="credential stuffing in the warm-up"),
-    pytest.param(lambda: builtin("cold-starts", 30), id="cold starts"),
-    pytest.param(lambda: (shop := builtin("hotel-search", 3)) | {"config": shop["config"] | {"finishes_late_work": True, "parts": [
-        shop["config"]["parts"][0] | {"patience_ms": 25}, *shop["config"]["parts"][1:]]}}, id="responses after the deadline")])
+@pytest.mark.parametrize(
+    "document",
+    [
+        pytest.param(lambda: builtin("retry-storm", 20), id="retry storm"),
+        pytest.param(lambda: builtin("half-open", 30), id="SYN flood"),
+        pytest.param(lambda: builtin("stolen-passwords", 14, warm_up_s=13), id="credential stuffing in the warm-up"),
+        pytest.param(lambda: builtin("cold-starts", 30), id="cold starts"),
+        pytest.param(
+            lambda: (
+                (shop := builtin("hotel-search", 3))
+                | {
+                    "config": shop["config"]
+                    | {
+                        "finishes_late_work": True,
+                        "parts": [shop["config"]["parts"][0] | {"patience_ms": 25}, *shop["config"]["parts"][1:]],
+                    }
+                }
+            ),
+            id="responses after the deadline",
+        ),
+    ],
+)
 def test_readings_match_a_recount_of_the_calls(page, site, document):
     document = document()
     recount, run = Recount(document), recorded(document)
@@ -52,8 +72,9 @@ def test_readings_match_a_recount_of_the_calls(page, site, document):
         goodput, expected = now["goodput"], recount.goodput(*window)
         assert subset(goodput, expected) == pytest.approx(expected)
         assert sum(reason["rate"] for reason in goodput["reasons"]) == pytest.approx(goodput["failed"])
-        assert {reason["component"]: reason["rate"] for reason in goodput["reasons"]
-                if reason["reason"] in ("throttled", "rejected", "dropped")} == pytest.approx(recount.refusals(*window))
+        assert {
+            reason["component"]: reason["rate"] for reason in goodput["reasons"] if reason["reason"] in ("throttled", "rejected", "dropped")
+        } == pytest.approx(recount.refusals(*window))
         for found in now["links"]:
             expected = recount.traffic(found["source"], found["target"], *window)
             assert subset(found, expected) == pytest.approx(expected), (found, window)
@@ -82,7 +103,8 @@ def test_bottleneck_is_the_saturated_resource_and_its_caller_is_blocked(page, si
     assert (latency["work_ms"], latency["downstream"][0]["ms"]) == pytest.approx((4, 156), rel=0.02)
     assert line["words"].partition(": ")[2] == (
         f"{round(100 * checkout['errors'])} % of checkout requests fail. The bottleneck is orders_db: "
-        f"demand {bottleneck['demand']:.0f} req/s, capacity 300 req/s; {checkout['queued']} requests are queued at checkout.")
+        f"demand {bottleneck['demand']:.0f} req/s, capacity 300 req/s; {checkout['queued']} requests are queued at checkout."
+    )
 
     page.evaluate(SHOW, [7 * S, "checkout"])
     expect(page.locator(".breakdown dt")).to_have_text(["In its own queue", "Waiting for orders_db", "Own work"])
@@ -155,30 +177,44 @@ def test_threats_are_active_from_when_they_begin(page, site):
     document["config"]["threats"]["changed"] = {"source": "thieves", "target": "site", "share": 0.1}
     load(page, site, recorded(document))
     assert [[(threat["type"], threat["active"]) for threat in now["threats"]] for now in readings(page, [0, 5 * S, 7 * S])] == [
-        [("tampering", False), ("stolen_tokens", False)], [("tampering", True), ("stolen_tokens", False)],
-        [("tampering", True), ("stolen_tokens", True)]]
+        [("tampering", False), ("stolen_tokens", False)],
+        [("tampering", True), ("stolen_tokens", False)],
+        [("tampering", True), ("stolen_tokens", True)],
+    ]
 
 
-@pytest.mark.parametrize(("key", "expected"), [
-    ("false-payments", {("orders", "forgeries"): "forged", ("payment", "forgeries"): "changed", ("payment", "duplicates"): "twice"}),
-    ("lying-replica", {("catalogue", "forged_reads"): "lying"}), ("stolen-tokens", {("thieves", "stolen_requests"): "stolen"})])
+@pytest.mark.parametrize(
+    ("key", "expected"),
+    [
+        ("false-payments", {("orders", "forgeries"): "forged", ("payment", "forgeries"): "changed", ("payment", "duplicates"): "twice"}),
+        ("lying-replica", {("catalogue", "forged_reads"): "lying"}),
+        ("stolen-tokens", {("thieves", "stolen_requests"): "stolen"}),
+    ],
+)
 def test_harm_equals_the_results_of_a_run_that_ends_at_that_time(page, site, key, expected):
     load(page, site, recorded(builtin(key, 14)))
     metrics = {metric["key"]: metric["value"] for metric in play.simulate(parse(builtin(key, 10)))["metrics"]}
-    start, later = ({(name, kind): count for name, found in now["components"].items() for kind, count in found["harm"].items() if count}
-                    for now in readings(page, [0, 10 * S]))
+    start, later = (
+        {(name, kind): count for name, found in now["components"].items() for kind, count in found["harm"].items() if count}
+        for now in readings(page, [0, 10 * S])
+    )
     assert (start, later) == ({}, {place: metrics[name] for place, name in expected.items()})
 
 
-@pytest.mark.parametrize(("name", "column", "title", "objective"), [
-    ("errors", "recent_p99_ms", "p99 latency", 50), ("function at its limit", "recent_goodput", "Goodput", None)])
+@pytest.mark.parametrize(
+    ("name", "column", "title", "objective"),
+    [("errors", "recent_p99_ms", "p99 latency", 50), ("function at its limit", "recent_goodput", "Goodput", None)],
+)
 def test_timeline_metric_equals_the_readings(page, site, name, column, title, objective):
     load(page, site, recorded(CASES[name][0] | {"objective": {"below_ms": 50}}))
-    found = page.evaluate("""async (t_ns) => {
+    found = page.evaluate(
+        """async (t_ns) => {
       const { courseOf } = await import("/static/distviz/trace/events.js");
       const { kernel, system, lanes: [{ store }] } = window.desk;
       const { name, title, read, objective } = kernel.keyMeasure(store, system);
       const course = courseOf(store, name);
       return [name, title, objective?.value ?? null, read({ t_ns }, store), course.values[course.t_ns.indexOf(t_ns)]];
-    }""", 8 * S)
+    }""",
+        8 * S,
+    )
     assert found[:3] == [column, title, objective] and found[3] == pytest.approx(found[4])

@@ -80,7 +80,7 @@ def test_loopback_server_offers_html_export(page, site, stage, sure):
     page.once("dialog", lambda dialog: dialog.accept() if sure else dialog.dismiss())
     page.get_by_role("button", name="Save as a single HTML file").click()
     expect(page.get_by_role("alert").filter(has_text="Too long.")).to_have_count(int(sure))
-    assert asked == ["file.html", "file.html?confirm=true"][:1 + sure]
+    assert asked == ["file.html", "file.html?confirm=true"][: 1 + sure]
     page.troubles.clear()  # the server's error responses are expected
 
 

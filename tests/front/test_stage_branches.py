@@ -86,10 +86,21 @@ def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, wor
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("run", "short", "words"), [
-    ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "This run was computed with engine version 4."),
-    ({"outdated": False, "engine_version": "5", "older": {"engine_version": "4", "digest": "ab" * 32, "same": False, "measures": [SLOWER]}},
-     "differs from engine 4", "The traces differ.")])
+@pytest.mark.parametrize(
+    ("run", "short", "words"),
+    [
+        ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "This run was computed with engine version 4."),
+        (
+            {
+                "outdated": False,
+                "engine_version": "5",
+                "older": {"engine_version": "4", "digest": "ab" * 32, "same": False, "measures": [SLOWER]},
+            },
+            "differs from engine 4",
+            "The traces differ.",
+        ),
+    ],
+)
 def test_header_of_older_run_opens_engine_version_details(page, site, run, short, words):
     FakeCluster("paxos-duel", **run).open(page, site, t_ns=S)
     page.get_by_role("button", name=short, exact=True).click()

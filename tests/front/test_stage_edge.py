@@ -46,15 +46,33 @@ PAINTED = """async ([runs, ratio]) => {
 
 def scenario(duration_s, config, *actions):
     """Build a scenario document. Each action is (second, kind, target, params)."""
-    return {"format": "distviz-scenario/1", "system": "edge", "title": "Sites", "seed": 1, "duration_s": duration_s, "config": config,
-            "actions": [{"at_ns": at * S, "kind": kind, "target": target, "params": params} for at, kind, target, params in actions]}
+    return {
+        "format": "distviz-scenario/1",
+        "system": "edge",
+        "title": "Sites",
+        "seed": 1,
+        "duration_s": duration_s,
+        "config": config,
+        "actions": [{"at_ns": at * S, "kind": kind, "target": target, "params": params} for at, kind, target, params in actions],
+    }
 
 
-OUTAGE = scenario(40, {
-    "devices": {"count": 6}, "readings": {"every_s": 2}, "mqtt": {"keep_alive_s": 6}, "value": {"winner": "version_vector"},
-    "sites": {"count": 2, "spool": {"size_bytes": 4000}}, "network": {"uplink": {"rate_kb_s": 20}}, "reconnect": {"longest_pause_s": 1},
-}, (5, "cut_uplink", "site-1", {}), (20, "set_value", "site-0", {"value": 19}), (21, "set_value", "site-1", {"value": 23}),
-    (25, "mend_uplink", "site-1", {}))
+OUTAGE = scenario(
+    40,
+    {
+        "devices": {"count": 6},
+        "readings": {"every_s": 2},
+        "mqtt": {"keep_alive_s": 6},
+        "value": {"winner": "version_vector"},
+        "sites": {"count": 2, "spool": {"size_bytes": 4000}},
+        "network": {"uplink": {"rate_kb_s": 20}},
+        "reconnect": {"longest_pause_s": 1},
+    },
+    (5, "cut_uplink", "site-1", {}),
+    (20, "set_value", "site-0", {"value": 19}),
+    (21, "set_value", "site-1", {"value": 23}),
+    (25, "mend_uplink", "site-1", {}),
+)
 
 
 @pytest.fixture
@@ -67,6 +85,7 @@ def ask(page, site):
 @pytest.fixture
 def stage(page, site):
     """Open a scenario document at the given second and return its fake server."""
+
     def opened(document, at_s, size=(1440, 900), **more):
         page.set_viewport_size({"width": size[0], "height": size[1]})
         page.add_init_script(f"({MEASURE})()")
@@ -76,6 +95,7 @@ def stage(page, site):
         page.evaluate(WATCH)
         page.wait_for_function("() => window.seen?.shown")
         return fake
+
     return opened
 
 
@@ -93,6 +113,7 @@ def test_freshness_thresholds_follow_reading_and_summary_intervals(ask):
     def bounds(summary_s):
         config = {"readings": {"every_s": 10}, "sites": {"summary_s": summary_s}}
         return [ns / S for ns in ask("systems/edge/ages.js", "boundsOf", {"config": config, "duration_ns": 7200 * S})]
+
     assert bounds(None) == [15, 120, 900]
     assert bounds(60)[0] == 90
 
@@ -100,6 +121,7 @@ def test_freshness_thresholds_follow_reading_and_summary_intervals(ask):
 def test_batched_device_takes_age_grade_of_nearest_sample(ask):
     def grades(heard_s, devices, at_s):
         return ask("systems/edge/ages.js", "gradesOf", [second * S for second in heard_s], devices, at_s * S, BOUNDS)
+
     assert grades([100, 800, 950, 990], 4, 1000) == [1, 1, 1, 1, 0]
     assert grades([1, 1, 1, 1, 995, 996, 997, 998, 999], 201, 1000) == [113, 0, 0, 88, 0]
     assert grades([0], 1, 10) == [0, 0, 0, 0, 1], "its first reading is not due yet"
@@ -154,6 +176,7 @@ def test_packets_use_mqtt_names(ask):
     def name(kind, topic="", payload=None, **body):
         message = {"kind": kind, "title": kind, "body": body | {"message": {"topic": topic, "payload": payload}}}
         return ask("systems/edge/packets.js", "packetOf", message)["name"]
+
     assert name("Publish", "reading/d0", {"made_ns": 5}, qos=2, packet=7, dup=True) == "PUBLISH QoS 2 #7 DUP"
     assert name("Pubrel", packet=7) == "PUBREL #7"
     assert name("Publish", "status/d0", {"online": False}, qos=1) == "will message: status/d0"
@@ -161,11 +184,15 @@ def test_packets_use_mqtt_names(ask):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("at_s", "said", "shown"), [
-    (19, "Data loss: the spool of site-1 is full", ["link down", "spool full", "20 kB/s", "3 of 3 stale, up to 1[456] s"]),
-    (4.5, "Healthy: data from all 6 devices is fresh", ["spool 0 %", "3 devices"]),
-    (6, "Degraded: the uplink of site-1 is down, but this has not been detected yet", ["down, undetected"]),
-    (39, "there are conflicting values (19 and 23) at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"])])
+@pytest.mark.parametrize(
+    ("at_s", "said", "shown"),
+    [
+        (19, "Data loss: the spool of site-1 is full", ["link down", "spool full", "20 kB/s", "3 of 3 stale, up to 1[456] s"]),
+        (4.5, "Healthy: data from all 6 devices is fresh", ["spool 0 %", "3 devices"]),
+        (6, "Degraded: the uplink of site-1 is down, but this has not been detected yet", ["down, undetected"]),
+        (39, "there are conflicting values (19 and 23) at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"]),
+    ],
+)
 def test_status_line_canvas_and_live_region_track_outage(page, stage, at_s, said, shown):
     stage(OUTAGE, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)
@@ -175,15 +202,42 @@ def test_status_line_canvas_and_live_region_track_outage(page, stage, at_s, said
 
 
 @pytest.mark.quick_rows("line")
-@pytest.mark.parametrize(("document", "at_s", "said", "shown"), [
-    (scenario(6, {"devices": {"count": 60, "nodes": 4}, "sites": {"count": 1}, "mqtt": {"connects_per_s": 5}}), 3.1,
-     "44 connection requests are queued at site-0; 16 of 60 devices are connected", "44 connection requests queued"),
-    (scenario(12, {"devices": {"count": 20, "nodes": 2}, "updates": {"first_share": 0.25, "install_s": 1, "watch_s": 4}},
-              (2, "roll_out", "cloud-0", {"breaks": 1})), 5.5, "firmware 2 (wave 1 of 2) has broken 5 of 20 devices", "wave 1 of 2"),
-    (scenario(6, {"devices": {"count": 2}, "readings": {"every_s": 1}, "tasks": {"every_s": 1, "place": "cloud"}}), 5,
-     "is fresh", "Where the last task ran"),
-    (scenario(20, {"devices": {"count": 1}, "readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 4}}, (3, "move", "device-0", {"site": 1})),
-     15, "the cloud lists 1 connected device as offline", "1 will message")], ids=["line", "update", "tasks", "will"])
+@pytest.mark.parametrize(
+    ("document", "at_s", "said", "shown"),
+    [
+        (
+            scenario(6, {"devices": {"count": 60, "nodes": 4}, "sites": {"count": 1}, "mqtt": {"connects_per_s": 5}}),
+            3.1,
+            "44 connection requests are queued at site-0; 16 of 60 devices are connected",
+            "44 connection requests queued",
+        ),
+        (
+            scenario(
+                12,
+                {"devices": {"count": 20, "nodes": 2}, "updates": {"first_share": 0.25, "install_s": 1, "watch_s": 4}},
+                (2, "roll_out", "cloud-0", {"breaks": 1}),
+            ),
+            5.5,
+            "firmware 2 (wave 1 of 2) has broken 5 of 20 devices",
+            "wave 1 of 2",
+        ),
+        (
+            scenario(6, {"devices": {"count": 2}, "readings": {"every_s": 1}, "tasks": {"every_s": 1, "place": "cloud"}}),
+            5,
+            "is fresh",
+            "Where the last task ran",
+        ),
+        (
+            scenario(
+                20, {"devices": {"count": 1}, "readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 4}}, (3, "move", "device-0", {"site": 1})
+            ),
+            15,
+            "the cloud lists 1 connected device as offline",
+            "1 will message",
+        ),
+    ],
+    ids=["line", "update", "tasks", "will"],
+)
 def test_other_events_in_status_line_and_canvas(page, stage, document, at_s, said, shown):
     stage(document, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)

@@ -48,8 +48,15 @@ ACTIVITY = """async (cases) => {
 
 def federation(*lanes, actions=(), **config):
     """Ten rounds of twenty clients."""
-    document = {"format": "distviz-scenario/1", "system": "federated_learning", "title": "Digits", "seed": 1, "duration_s": END / S,
-                "config": {"rounds": 10} | config, "actions": list(actions)}
+    document = {
+        "format": "distviz-scenario/1",
+        "system": "federated_learning",
+        "title": "Digits",
+        "seed": 1,
+        "duration_s": END / S,
+        "config": {"rounds": 10} | config,
+        "actions": list(actions),
+    }
     return FakeCluster(document, lanes or (("", {}),))
 
 
@@ -91,8 +98,9 @@ def test_layout_has_no_overlaps_at_any_size(blank):
             boxes = [*plan["boxes"], *plan["charts"].values(), *plan["meters"].values()]
             assert len(plan["boxes"]) == clients + 1 and {"rounds", "labels"} <= set(plan["charts"])
             assert all(apart(a, b) for a, b in combinations(boxes, 2)), (clients, width, height)
-            assert all(0 <= box["x"] < box["x"] + box["width"] <= width and 0 <= box["y"] < box["y"] + box["height"] <= height
-                       for box in boxes)
+            assert all(
+                0 <= box["x"] < box["x"] + box["width"] <= width and 0 <= box["y"] < box["y"] + box["height"] <= height for box in boxes
+            )
 
 
 def test_client_is_a_straggler_after_missing_its_round(blank):
@@ -100,11 +108,16 @@ def test_client_is_a_straggler_after_missing_its_round(blank):
     over = {"round": 4, "phase": "resting", "picked": ["c"]}
     ignored = over | {"answered": ["c"], "directions": [{"client": "c", "kept": False}]}
     cases = [
-        (asked, {"doing": "idle", "round": 3}, "asked"), (asked, {"doing": "training", "round": 4}, "training"),
-        (asked, {"doing": "training", "round": 3}, "late"), (over, {"doing": "sending", "round": 4}, "late"),
-        (asked | {"answered": ["c"]}, {"doing": "idle", "round": 4}, "answered"), (ignored, {"doing": "idle", "round": 4}, "ignored"),
-        (asked, {"doing": "dropped", "round": 4}, "dropped"), (asked, {"state": "down", "doing": "training", "round": 4}, "down"),
-        (asked | {"picked": []}, {"doing": "idle", "round": 2}, "idle")]
+        (asked, {"doing": "idle", "round": 3}, "asked"),
+        (asked, {"doing": "training", "round": 4}, "training"),
+        (asked, {"doing": "training", "round": 3}, "late"),
+        (over, {"doing": "sending", "round": 4}, "late"),
+        (asked | {"answered": ["c"]}, {"doing": "idle", "round": 4}, "answered"),
+        (ignored, {"doing": "idle", "round": 4}, "ignored"),
+        (asked, {"doing": "dropped", "round": 4}, "dropped"),
+        (asked, {"state": "down", "doing": "training", "round": 4}, "down"),
+        (asked | {"picked": []}, {"doing": "idle", "round": 2}, "idle"),
+    ]
     assert blank.evaluate(ACTIVITY, cases) == [activity for *_, activity in cases]
 
 
@@ -120,11 +133,14 @@ def test_drawing_is_preprocessed_like_optical_digits(blank):
 @pytest.mark.proof
 def test_trained_model_recognises_handwriting(blank):
     stage = federation()
-    model = blank.evaluate("""async (bytes) => {
+    model = blank.evaluate(
+        """async (bytes) => {
       const { decodeSegment } = await import("/static/distviz/trace/decode.js");
       const { keyframe } = await decodeSegment(new Uint8Array(bytes));
       return keyframe.nodes[0].fields.model;
-    }""", list(stage.payloads[stage.first[0]["id"]][-1]))
+    }""",
+        list(stage.payloads[stage.first[0]["id"]][-1]),
+    )
     read = blank.evaluate(READ, [model, HANDS])
     assert read["samples"] == list(range(10))
     right = [answers.count(digit) for digit, answers in enumerate(read["hands"])]
@@ -191,8 +207,9 @@ def test_every_client_fault_appears_in_node_table_and_on_card(page, site):
     page.add_init_script(f"({MEASURE})()")
     ills = [{"at_ns": 1, "kind": "crash", "target": "client-5"}, {"at_ns": 1, "kind": "pause", "target": "client-6"}]
     devices = {"stragglers": 3, "dropout": 0.3}
-    stage = federation(actions=ills, rounds=1, deadline_s=1, devices=devices, attack={"attackers": 1},
-                       privacy={"protection": "noise", "budget": 30})
+    stage = federation(
+        actions=ills, rounds=1, deadline_s=1, devices=devices, attack={"attackers": 1}, privacy={"protection": "noise", "budget": 30}
+    )
     opened(page, site, stage, t_ns=2 * S, size=(390, 844))
     told = " ".join(page.locator(".lane tbody tr td:nth-of-type(1)").all_text_contents())
     assert all(word in told for word in ("poisoning", "late", "dropped out", "crashed", "paused")), told

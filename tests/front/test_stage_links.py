@@ -7,9 +7,20 @@ from simulator.scenarios.library import builtin
 from tests.front.fake_cluster import FakeCluster
 
 SCENARIOS = (
-    "architecture-three-layers", "commit-crash-all-voted-yes", "edge-qos-2-forgot", "federated-masked-sum", "hdfs-lost-rack",
-    "log-high-watermark", "mapreduce-slow-disk", "multi-paxos-gap", "one-slow-server", "paxos-learner", "raft-log-repair",
-    "record-append", "resize-modulo", "store-failover",
+    "architecture-three-layers",
+    "commit-crash-all-voted-yes",
+    "edge-qos-2-forgot",
+    "federated-masked-sum",
+    "hdfs-lost-rack",
+    "log-high-watermark",
+    "mapreduce-slow-disk",
+    "multi-paxos-gap",
+    "one-slow-server",
+    "paxos-learner",
+    "raft-log-repair",
+    "record-append",
+    "resize-modulo",
+    "store-failover",
 )
 SIZE = {"width": 1280, "height": 800}
 SHARE = 5 / 16

@@ -77,12 +77,15 @@ EXTENT = """async ([nodes, system]) => {
 }"""
 
 
-@pytest.mark.parametrize(("logs", "parting"), [
-    ([[1, 1, 2], [1, 1, 2]], None),
-    ([[1, 1, 2, 2], [1, 1, 3], [1]], [3, 3]),
-    ([[1, 1, 2, 2], [1, 1]], [3, 3]),
-    ([[1, 2, 2, 4], [1, 3, 3, 4]], [2, 3]),
-])
+@pytest.mark.parametrize(
+    ("logs", "parting"),
+    [
+        ([[1, 1, 2], [1, 1, 2]], None),
+        ([[1, 1, 2, 2], [1, 1, 3], [1]], [3, 3]),
+        ([[1, 1, 2, 2], [1, 1]], [3, 3]),
+        ([[1, 2, 2, 4], [1, 3, 3, 4]], [2, 3]),
+    ],
+)
 def test_logs_diverge_at_conflict_or_end_of_shortest_log(page, ask, logs, parting):
     nodes = [server(f"server-{place}", terms) for place, terms in enumerate(logs)]
     assert page.evaluate(EXTENT, [nodes, RAFT])["parting"] == parting

@@ -43,8 +43,18 @@ def evaluate(page, site, body, argument=None):
 def lane(tmp_path_factory):
     """A broadcast that never tells the other nodes, under partitions."""
     path = hosting.program(tmp_path_factory.mktemp("node"), NO_GOSSIP, "seen = []")
-    recorded = run_test(hosting.trial(path, workload="broadcast", nodes=("n0", "n1", "n2"), time_limit_s=2, recovery_s=3, rate_per_s=20,
-                                      deterministic=True, nemesis={"faults": ("partition",), "rate_per_s": 2}))
+    recorded = run_test(
+        hosting.trial(
+            path,
+            workload="broadcast",
+            nodes=("n0", "n1", "n2"),
+            time_limit_s=2,
+            recovery_s=3,
+            rate_per_s=20,
+            deterministic=True,
+            nemesis={"faults": ("partition",), "rate_per_s": 2},
+        )
+    )
     return play_lane(Scenario(Inputs(recorded.document, programs={recorded.recording.key: recorded.recording})))
 
 
@@ -58,9 +68,19 @@ class RecordedStage(FakeStage):
     def _run(self, options, **more):
         document, plan = self.lane.document, self.lane.plan
         return super()._run(options, **more) | {
-            "id": str(uuid.uuid4()), "title": "node: broadcast", "system": "maelstrom", "duration_ns": plan.duration_ns, "actions": [],
-            "window_ns": plan.window_ns, "sample_ns": plan.sample_ns, "segments": len(self.lane.payloads), "progress_ns": plan.duration_ns,
-            "config": document["config"], "nodes": nodes_of(document), "summary": json.loads(json.dumps(told_summary(self.lane.summary)))}
+            "id": str(uuid.uuid4()),
+            "title": "node: broadcast",
+            "system": "maelstrom",
+            "duration_ns": plan.duration_ns,
+            "actions": [],
+            "window_ns": plan.window_ns,
+            "sample_ns": plan.sample_ns,
+            "segments": len(self.lane.payloads),
+            "progress_ns": plan.duration_ns,
+            "config": document["config"],
+            "nodes": nodes_of(document),
+            "summary": json.loads(json.dumps(told_summary(self.lane.summary))),
+        }
 
     def _add(self, run, options):
         self.runs[run["id"]], self.payloads[run["id"]] = run, self.lane.payloads
@@ -71,17 +91,29 @@ class RecordedStage(FakeStage):
 
 def test_suggested_links_are_those_that_the_nodes_receive(page, site):
     cases = [(topology, count) for topology in ("grid", "line", "tree", "tree3", "tree4") for count in (1, 2, 5, 9, 24, 100)]
-    found = evaluate(page, site, """const { suggestedLinks } = await load("cluster");
-        return given.map(([topology, count]) => suggestedLinks({ workload: "broadcast", topology }, count));""", cases)
+    found = evaluate(
+        page,
+        site,
+        """const { suggestedLinks } = await load("cluster");
+        return given.map(([topology, count]) => suggestedLinks({ workload: "broadcast", topology }, count));""",
+        cases,
+    )
     for (topology, count), links in zip(cases, found, strict=True):
         sent = neighbours(topology, [str(index) for index in range(count)])
         assert sorted(links) == sorted([int(a), int(b)] for a in sent for b in sent[a] if int(a) < int(b)), (topology, count)
 
 
 def test_nodes_are_largest_and_nothing_overlaps(page, site):
-    cases = [(count, clients, shape, size) for count, clients in ((1, 1), (1, 400), (3, 6), (5, 20), (9, 9), (25, 25), (100, 100))
-             for shape in ("grid", "line", "tree4", "hub", "mesh") for size in ((1070, 590), (374, 500))]
-    layouts = evaluate(page, site, """const { arrange } = await load("layout");
+    cases = [
+        (count, clients, shape, size)
+        for count, clients in ((1, 1), (1, 400), (3, 6), (5, 20), (9, 9), (25, 25), (100, 100))
+        for shape in ("grid", "line", "tree4", "hub", "mesh")
+        for size in ((1070, 590), (374, 500))
+    ]
+    layouts = evaluate(
+        page,
+        site,
+        """const { arrange } = await load("layout");
         const some = (length, role, name) => Array.from({ length }, (_, index) => ({ id: name(index), role }));
         return given.map(([count, clients, shape, size]) => {
           const nodes = [...some(count, "server", (n) => `n${n}`), ...some(clients + 1, "client", (n) => `c${n}`),
@@ -91,11 +123,13 @@ def test_nodes_are_largest_and_nothing_overlaps(page, site):
           const config = { workload: "broadcast", topology: shape === "hub" || shape === "mesh" ? "total" : shape };
           return arrange(nodes, config, [...links, [0, nodes.length - 1]], ...size)
             .map(({ x, y, width, height }) => [x, y, x + width, y + height]);
-        });""", cases)
+        });""",
+        cases,
+    )
     for case, boxes in zip(cases, layouts, strict=True):
         count, clients, _shape, (width, height) = case
         shown = [box for box in boxes if box[2] > box[0]]
-        assert shown == [*boxes[:count], *boxes[count + 1:-2], boxes[-1]], case  # not c0, and not the unused service
+        assert shown == [*boxes[:count], *boxes[count + 1 : -2], boxes[-1]], case  # not c0, and not the unused service
         assert all(0 <= left < right <= width and 0 <= top < bottom <= height for left, top, right, bottom in shown), case
         assert not any(a[0] < b[2] and b[0] < a[2] and a[1] < b[3] and b[1] < a[3] for a, b in combinations(shown, 2)), case
         for number in range(clients):
@@ -104,7 +138,10 @@ def test_nodes_are_largest_and_nothing_overlaps(page, site):
 
 
 def test_texts_of_sets_sentences_and_networks(page, site):
-    assert evaluate(page, site, """const { setText, sentenceText } = await load("program_text");
+    assert evaluate(
+        page,
+        site,
+        """const { setText, sentenceText } = await load("program_text");
         const { partitionText, impairmentText } = await load("cluster");
         const ids = ["a", "b", "d"];
         const links = ids.flatMap((src) => ids.filter((dst) => dst !== src).map((dst) => ({ src, dst, loss: 0.2 })));
@@ -114,13 +151,24 @@ def test_texts_of_sets_sentences_and_networks(page, site):
           sentenceText({ template: "{count:,}: {why}", values: { count: 12345, why } }),
           partitionText(ids, [["a", "b"], ["b", "a"], ["d", "b"], ["b", "d"]]), partitionText(ids, [["a", "b"]]),
           impairmentText(ids, links), impairmentText(ids, links.slice(4)), impairmentText(ids, [{ src: "a", dst: "b", loss: 0 }]),
-        ].map((text) => text.replace(/\\s/g, " "));""") == [
-        '8 elements: 0–3, 7, 7, 10, "7"', "5 elements: 0, 2, …, 8", "12,345: n0 wrote {count} $&.", "network partition: b | a, d",
-        "link failure: a ↛ b", "messages between all nodes: 20 % lost", "2 links are slow or lossy", ""]
+        ].map((text) => text.replace(/\\s/g, " "));""",
+    ) == [
+        '8 elements: 0–3, 7, 7, 10, "7"',
+        "5 elements: 0, 2, …, 8",
+        "12,345: n0 wrote {count} $&.",
+        "network partition: b | a, d",
+        "link failure: a ↛ b",
+        "messages between all nodes: 20 % lost",
+        "2 links are slow or lossy",
+        "",
+    ]
 
 
 def test_kinds_are_merged_by_title_across_runs(page, site):
-    assert evaluate(page, site, """const { adaptSegment } = await load("segments");
+    assert evaluate(
+        page,
+        site,
+        """const { adaptSegment } = await load("segments");
         const kinds = [];
         const adapted = (declared, bodies) => {
           const messages = { kind: Uint8Array.from(bodies.keys()), src: bodies.map(() => 0), dst: bodies.map(() => 1) };
@@ -130,15 +178,20 @@ def test_kinds_are_merged_by_title_across_runs(page, site):
           return bodies.map(([body], row) => [kinds[messages.kind[row]].title, body]);
         };
         return [adapted([["vote", "term"], ["vote", "to", "term"]], [[1], ["n1", 2]]),
-          adapted([["ping"], ["vote", "term"]], [[], [3]]), kinds.length];""") == [
-        [["vote", {"term": 1}], ["vote", {"to": "n1", "term": 2}]], [["ping", {}], ["vote", {"term": 3}]], 2]
+          adapted([["ping"], ["vote", "term"]], [[], [3]]), kinds.length];""",
+    ) == [[["vote", {"term": 1}], ["vote", {"to": "n1", "term": 2}]], [["ping", {}], ["vote", {"term": 3}]], 2]
 
 
 def test_only_workloads_with_final_reads_recover(page, site):
-    phases = evaluate(page, site, """const { phaseOf } = await load("phases");
+    phases = evaluate(
+        page,
+        site,
+        """const { phaseOf } = await load("phases");
         const segments = () => [{ meta: { test: { start_ns: 0, end_ns: null } } }];
         const frame = { t_ns: 2e9, open: [] };
-        return given.map((workload) => phaseOf({ segments, config: { workload, time_limit_s: 1 } }, frame));""", WORKLOADS)
+        return given.map((workload) => phaseOf({ segments, config: { workload, time_limit_s: 1 } }, frame));""",
+        WORKLOADS,
+    )
     assert [phase == "recovery" for phase in phases] == [workload_class(name).final_reads for name in WORKLOADS]
 
 
@@ -146,7 +199,10 @@ def test_status_line_agrees_with_the_history(page, site, lane):
     start_ns, final_ns = lane.told[0]["invoked_ns"], lane.told[-1]["invoked_ns"]
     times = [start_ns - 1, start_ns + 1000, start_ns + 3 * S // 2, start_ns + 4 * S, final_ns, lane.plan.duration_ns]
     given = {"data": RecordedStage(lane).data(), "payloads": [b64encode(payload).decode() for payload in lane.payloads], "times": times}
-    lines, unrepeatable, offered = evaluate(page, site, """
+    lines, unrepeatable, offered = evaluate(
+        page,
+        site,
+        """
         const { actors } = await import("/static/distviz/stage/adapter_actors.js");
         const { TraceStore } = await import("/static/distviz/trace/store.js");
         const kernel = (await load("maelstrom")).adapt(actors);
@@ -162,13 +218,18 @@ def test_status_line_agrees_with_the_history(page, site, lane):
         const groups = (target) => kernel.offers(desk, target).filter(({ params }) => params).map(({ params }) => params.groups);
         return [given.times.map((t_ns) => line(run, t_ns)), line({ ...run, summary: { output } }, run.duration_ns),
           [groups({ node: "n1" }), groups({ node: "c1", nodes: ["n0", "c1"] }),
-            kernel.offers(desk, { node: "c1" }), frame.partitionable]];""", given)
+            kernel.offers(desk, { node: "c1" }), frame.partitionable]];""",
+        given,
+    )
     recent = sum(times[2] - S <= operation["completed_ns"] <= times[2] for operation in lane.told)
     assert lines[0] == "ok Starting: the nodes are being initialised."
     assert lines[1] == "unknown Load: there is a network partition; no operation has completed yet."
     assert lines[2].endswith(f" {recent} operations succeeded in the last 1 s.") and recent > 5
-    assert lines[3:] == ["ok Recovery: no faults and no requests; the final reads begin in 1 s.", "ok Final reads: 3 clients are reading.",
-                         "failed Finished, invalid: the check “No lost elements” failed."]
+    assert lines[3:] == [
+        "ok Recovery: no faults and no requests; the final reads begin in 1 s.",
+        "ok Final reads: 3 clients are reading.",
+        "failed Finished, invalid: the check “No lost elements” failed.",
+    ]
     assert unrepeatable.startswith("unknown Finished, no verdict: Two runs")
     assert offered == [["n1|n0,n2"], ["n0|n1,n2"], [], ["n0", "n1", "n2"]]
 

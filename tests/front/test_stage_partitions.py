@@ -22,10 +22,15 @@ def nodes(position=1, **state):
     """A controller, a leader with four records, of which three are readable, and a consumer."""
     log = {"t0-0": [{**BATCH, "base": 0}, {**BATCH, "base": 2}]}
     return [
-        {"id": "controller-0", "role": "controller", "state": "up",
-         "fields": {"epoch": 1, "standing": "leader", "partitions": {"t0-0": STATE | state, "__transaction_state-1": STATE}}},
+        {
+            "id": "controller-0",
+            "role": "controller",
+            "state": "up",
+            "fields": {"epoch": 1, "standing": "leader", "partitions": {"t0-0": STATE | state, "__transaction_state-1": STATE}},
+        },
         {"id": "broker-0", "role": "broker", "state": "up", "fields": {"logs": log, "high_watermarks": {"t0-0": 3}}},
-        {"id": "consumer-4", "role": "consumer", "state": "up", "fields": {"positions": {"t0-0": position}}}]
+        {"id": "consumer-4", "role": "consumer", "state": "up", "fields": {"positions": {"t0-0": position}}},
+    ]
 
 
 def test_partition_state_comes_from_leader_and_consumers(ask):

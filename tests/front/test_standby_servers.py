@@ -8,8 +8,11 @@ from tests.front.status_line import S, load, recorded
 
 pytestmark = pytest.mark.proof
 
-CONFIG = {"arrivals": {"law": "deterministic", "rate_per_s": 200}, "service": {"law": "deterministic", "mean_ms": 10},
-          "servers": [{"count": 2, "slots": 2}, {"count": 1, "slots": 8, "backup": True}, {"count": 1, "slots": 8, "disabled": True}]}
+CONFIG = {
+    "arrivals": {"law": "deterministic", "rate_per_s": 200},
+    "service": {"law": "deterministic", "mean_ms": 10},
+    "servers": [{"count": 2, "slots": 2}, {"count": 1, "slots": 8, "backup": True}, {"count": 1, "slots": 8, "disabled": True}],
+}
 DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 5, "config": CONFIG}
 OFFERED = """async (config) => {
   const { Load, capacityPerS, offered } = await import("/static/distviz/setup/offered_load.js");
@@ -39,4 +42,5 @@ def test_results_mark_the_servers(page, site):
     FakeCluster(DOCUMENT).open(page, site, t_ns=S)
     page.get_by_role("tab", name="Results").click()
     expect(page.get_by_role("region", name="By server").get_by_role("rowheader")).to_have_text(
-        ["server-0", "server-1", "server-2 backup", "server-3 disabled"])
+        ["server-0", "server-1", "server-2 backup", "server-3 disabled"]
+    )

@@ -85,9 +85,10 @@ def test_status_does_not_flap_at_a_failure_rate_threshold(page, site, errors):
 
 def older(run: Recorded) -> Recorded:
     """The run of an architecture without the columns that engine 7 added."""
-    kept = {"samples": ("t_ns", "sent", "delivered", "lost", "in_flight", "ok", "failed", "unknown", "mean_ms", "p99_ms", "waiting",
-                        "busiest"),
-            "levels": ("busy", "waiting", "outside", "taken", "blame_ms")}
+    kept = {
+        "samples": ("t_ns", "sent", "delivered", "lost", "in_flight", "ok", "failed", "unknown", "mean_ms", "p99_ms", "waiting", "busiest"),
+        "levels": ("busy", "waiting", "outside", "taken", "blame_ms"),
+    }
     segments = [msgpack.unpackb(zlib.decompress(payload)) for payload in run.payloads]
     for segment in segments:
         segment["tables"] |= {table: {name: segment["tables"][table][name] for name in names} for table, names in kept.items()}
@@ -96,10 +97,16 @@ def older(run: Recorded) -> Recorded:
 
 
 @pytest.mark.quick_rows("dead letters")
-@pytest.mark.parametrize(("name", "said"), [
-    ("dead letters", "Dead letters: at least "), ("database behind threads", "The bottleneck is db."),
-    ("SYN flood", "A SYN flood fills the backlog of front_door"), ("function at its limit", "resize is throttling calls")],
-    ids=["dead letters", "database behind threads", "SYN flood", "function at its limit"])
+@pytest.mark.parametrize(
+    ("name", "said"),
+    [
+        ("dead letters", "Dead letters: at least "),
+        ("database behind threads", "The bottleneck is db."),
+        ("SYN flood", "A SYN flood fills the backlog of front_door"),
+        ("function at its limit", "resize is throttling calls"),
+    ],
+    ids=["dead letters", "database behind threads", "SYN flood", "function at its limit"],
+)
 def test_status_is_correct_for_older_engine_run(page, site, name, said):
     document, at_s, tone, _pattern = CASES[name]
     load(page, site, older(recorded(document)))
@@ -131,7 +138,8 @@ def test_outage_shows_in_status_live_region_and_results_with_restart_button(page
     expect(page.locator(".lane [aria-live]")).to_have_text(re.compile("^Outage: no quorum"))
     page.get_by_role("tab", name="Results").click()
     expect(page.get_by_role("region", name="Verdict").locator(".note.error")).to_have_text(
-        re.compile(r"^Outage at [\d.]+ s: no quorum .* No invariant violated\.$"))
+        re.compile(r"^Outage at [\d.]+ s: no quorum .* No invariant violated\.$")
+    )
     strip.get_by_role("button", name="Restart server-0").click()
     assert {"kind": "restart", "target": "server-0"}.items() <= fake.acts()[0].items()
 
@@ -185,10 +193,24 @@ def test_results_of_a_comparison_open_with_its_outage(page, site):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("seed", [2, 3, 4])
-@pytest.mark.parametrize(("system", "duration_s", "config"), [
-    ("raft", 3, {}), ("raft", 3, {"servers": 7}), ("multi_paxos", 5, {}), ("multi_paxos", 5, {"servers": 7}), ("paxos", 5, {}),
-    ("two_phase_commit", 4, {}), ("replicated_store", 4, {}), ("replicated_log", 10, {"consumers": {"count": 2, "protocol": "classic"}}),
-    ("sharded_files", 30, {}), ("edge", 60, {}), ("federated_learning", 5, {}), ("load_balancer", 20, {}), ("architecture", 10, {})])
+@pytest.mark.parametrize(
+    ("system", "duration_s", "config"),
+    [
+        ("raft", 3, {}),
+        ("raft", 3, {"servers": 7}),
+        ("multi_paxos", 5, {}),
+        ("multi_paxos", 5, {"servers": 7}),
+        ("paxos", 5, {}),
+        ("two_phase_commit", 4, {}),
+        ("replicated_store", 4, {}),
+        ("replicated_log", 10, {"consumers": {"count": 2, "protocol": "classic"}}),
+        ("sharded_files", 30, {}),
+        ("edge", 60, {}),
+        ("federated_learning", 5, {}),
+        ("load_balancer", 20, {}),
+        ("architecture", 10, {}),
+    ],
+)
 def test_default_config_is_never_reported_unhealthy(page, site, system, duration_s, config, seed):
     load(page, site, recorded(scenario(system, duration_s, config) | {"seed": seed}))
     said = lines(page, [duration_s * S * step // 200 for step in range(200)])
@@ -197,9 +219,22 @@ def test_default_config_is_never_reported_unhealthy(page, site, system, duration
 
 @pytest.mark.proof
 @pytest.mark.parametrize("seed", [2, 3])
-@pytest.mark.parametrize(("system", "duration_s"), [
-    ("raft", 6), ("multi_paxos", 8), ("paxos", 6), ("two_phase_commit", 6), ("replicated_store", 6), ("replicated_log", 15),
-    ("sharded_files", 40), ("map_reduce", 40), ("edge", 60), ("federated_learning", 8), ("architecture", 10)])
+@pytest.mark.parametrize(
+    ("system", "duration_s"),
+    [
+        ("raft", 6),
+        ("multi_paxos", 8),
+        ("paxos", 6),
+        ("two_phase_commit", 6),
+        ("replicated_store", 6),
+        ("replicated_log", 15),
+        ("sharded_files", 40),
+        ("map_reduce", 40),
+        ("edge", 60),
+        ("federated_learning", 8),
+        ("architecture", 10),
+    ],
+)
 def test_status_matches_trace_under_random_faults(page, site, system, duration_s, seed):
     nemesis = {"rate_per_s": 8 / duration_s, "mean_duration_ms": 200 * duration_s, "spare": "nobody"}
     run = recorded(scenario(system, duration_s, {"nemesis": nemesis}) | {"seed": seed})

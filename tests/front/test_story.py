@@ -15,8 +15,10 @@ COMPARE = {"label": "Compare them", "compare": LANES}
 
 def beats(turn):
     texts = [("Round robin", "All servers are busy."), ("The queue grows", "server-2 has a long line."), ("Your turn", "Does it help?")]
-    return [{"at_ns": at_ns, "title": title, "text": text, "turn": None if at_ns < 2 * S else turn}
-            for at_ns, (title, text) in zip((S // 2, S, 2 * S), texts, strict=True)]
+    return [
+        {"at_ns": at_ns, "title": title, "text": text, "turn": None if at_ns < 2 * S else turn}
+        for at_ns, (title, text) in zip((S // 2, S, 2 * S), texts, strict=True)
+    ]
 
 
 @pytest.fixture

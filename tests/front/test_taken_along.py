@@ -39,6 +39,7 @@ FRAMES = """async (text) => {
 @pytest.fixture
 def stage(page, site):
     """Open a stage at the given time."""
+
     def opened(fake, t_ns=1_200_000_000):
         page.set_viewport_size({"width": 1440, "height": 900})
         fake.open(page, site, t_ns=t_ns)

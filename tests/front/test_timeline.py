@@ -10,8 +10,10 @@ from tests.front.fake_stage import FakeStage
 from tests.front.synthetic import S
 
 SLOW = {"servers": 6, "rate": 60, "service_s": 0.06, "seconds": 6, "slow": [(2, 0, 5, 5.0)]}
-BEATS = [{"at_ns": at_ns, "title": title, "text": title, "turn": None}
-         for at_ns, title in ((S, "Round robin"), (5 * S // 2, "The queue grows"), (5 * S, "Your turn"))]
+BEATS = [
+    {"at_ns": at_ns, "title": title, "text": title, "turn": None}
+    for at_ns, title in ((S, "Round robin"), (5 * S // 2, "The queue grows"), (5 * S, "Your turn"))
+]
 ASK = """async ([name, ...given]) => (await import("/static/distviz/stage/timeline_span.js"))[name](...given)"""
 
 
@@ -143,8 +145,13 @@ def test_pinch_zooms_without_moving_the_cursor(stage):
     page = stage(390, 844)
     box = track(page).bounding_box()
     hands = page.context.new_cdp_session(page)
-    touch = lambda kind, *xs: hands.send("Input.dispatchTouchEvent", {  # noqa: E731
-        "type": kind, "touchPoints": [{"x": box["x"] + x * box["width"], "y": box["y"] + 40, "id": finger} for finger, x in enumerate(xs)]})
+    touch = lambda kind, *xs: hands.send(
+        "Input.dispatchTouchEvent",
+        {  # noqa: E731
+            "type": kind,
+            "touchPoints": [{"x": box["x"] + x * box["width"], "y": box["y"] + 40, "id": finger} for finger, x in enumerate(xs)],
+        },
+    )
     touch("touchStart", 0.4)
     touch("touchStart", 0.4, 0.6)
     touch("touchMove", 0.2, 0.8)

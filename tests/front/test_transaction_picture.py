@@ -42,8 +42,15 @@ def variant(key, duration_s, config=(), **replication):
     """The start of a built-in scenario, with changed options."""
     built_in = library.builtin()[key].document()
     options = built_in["config"] | dict(config) | {"replication": built_in["config"]["replication"] | replication}
-    return {"format": "distviz-scenario/1", "system": "replicated_store", "title": key, "seed": built_in["seed"], "duration_s": duration_s,
-            "config": options, "actions": [action for action in built_in.get("actions", ()) if action["at_ns"] < duration_s * 1e9]}
+    return {
+        "format": "distviz-scenario/1",
+        "system": "replicated_store",
+        "title": key,
+        "seed": built_in["seed"],
+        "duration_s": duration_s,
+        "config": options,
+        "actions": [action for action in built_in.get("actions", ()) if action["at_ns"] < duration_s * 1e9],
+    }
 
 
 def checked(document, monkeypatch):
@@ -66,10 +73,16 @@ def share_a_read(history, first, second):
     return any(step[0] == "r" and step[1] in written and step in history[first]["result"] for step in history[second]["result"])
 
 
-@pytest.mark.parametrize(("key", "isolation", "expected"), [
-    ("store-write-skew", "snapshot", {"write_skew"}), ("store-write-skew", "serializable", set()),
-    ("store-lost-update", "read_committed", {"lost_update"}), ("store-lost-update", "snapshot", set()),
-    ("store-lost-update", "serializable", set())])
+@pytest.mark.parametrize(
+    ("key", "isolation", "expected"),
+    [
+        ("store-write-skew", "snapshot", {"write_skew"}),
+        ("store-write-skew", "serializable", set()),
+        ("store-lost-update", "read_committed", {"lost_update"}),
+        ("store-lost-update", "snapshot", set()),
+        ("store-lost-update", "serializable", set()),
+    ],
+)
 def test_marked_anomalies_agree_with_the_checker(page, site, monkeypatch, key, isolation, expected):
     document = variant(key, 3, {"think_ms": 60}, isolation=isolation)
     history, found = checked(document, monkeypatch)
@@ -149,8 +162,14 @@ def test_every_workload_stays_readable_under_random_faults(page, site, workload)
 
 
 def test_ends_of_a_chain_are_named(page, site):
-    document = {"format": "distviz-scenario/1", "system": "replicated_store", "title": "Chain", "duration_s": 0.5, "seed": 1,
-                "config": {"replication": {"name": "chain"}, "replicas": 3}}
+    document = {
+        "format": "distviz-scenario/1",
+        "system": "replicated_store",
+        "title": "Chain",
+        "duration_s": 0.5,
+        "seed": 1,
+        "config": {"replication": {"name": "chain"}, "replicas": 3},
+    }
     seen = Probe(page, site, document).look(DESK, 0.4)
     assert [re.findall("head|tail", seen["cards"][f"replica-{number}"]) for number in range(3)] == [["head"], [], ["tail"]]
     assert not any("primary" in text for text in seen["texts"])

@@ -21,8 +21,18 @@ DRAWN = """async ([module, draw, box, given]) => {
   return seen;
 }"""
 SERVER = {"id": "server-9", "state": "up", "slow": 1, "speed": 1, "slots": 1, "queue_limit": None, "known_down": False}
-NODE = {"id": "n-1", "role": "server", "state": "up", "slow_ms": 0, "skew_ms": 0, "drift_ppm": 0, "fsync_ms": 0,
-        "fields": {}, "durable": {}, "hue": -1}
+NODE = {
+    "id": "n-1",
+    "role": "server",
+    "state": "up",
+    "slow_ms": 0,
+    "skew_ms": 0,
+    "drift_ppm": 0,
+    "fsync_ms": 0,
+    "fields": {},
+    "durable": {},
+    "hue": -1,
+}
 BOX = {"x": 0, "y": 0, "width": 240, "height": 60}
 
 

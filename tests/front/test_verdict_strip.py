@@ -53,10 +53,20 @@ def test_invariant_violation_shows_once_it_occurs_and_links_to_cause(page, site)
 
 @pytest.mark.proof
 def test_a_healthy_moment_is_not_shown_above_bad_results(page, site):
-    config = {"arrivals": {"law": "deterministic", "rate_per_s": 20}, "servers": [{"count": 1}],
-              "service": {"law": "deterministic", "mean_ms": 10}}
-    fake = FakeCluster({"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 10, "config": config,
-                        "actions": [{"at_ns": 5_000_000_000, "kind": "crash", "target": "server-0"}]})
+    config = {
+        "arrivals": {"law": "deterministic", "rate_per_s": 20},
+        "servers": [{"count": 1}],
+        "service": {"law": "deterministic", "mean_ms": 10},
+    }
+    fake = FakeCluster(
+        {
+            "format": "distviz-scenario/1",
+            "system": "load_balancer",
+            "duration_s": 10,
+            "config": config,
+            "actions": [{"at_ns": 5_000_000_000, "kind": "crash", "target": "server-0"}],
+        }
+    )
     fake.open(page, site, t_ns=2_000_000_000)
     expect(strip(page)).to_contain_text("Healthy:")
     page.get_by_role("tab", name="Results").click()

@@ -8,9 +8,14 @@ from tests.front.test_stage_branches import PLAIN
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("waits", "words", "value"), [
-    ({"compiled": 0.4}, "Compiling (one-off)", "0.4"), ({}, "Waiting for a free worker", None),
-    ({"unattended": True}, "No worker is responding", None)])
+@pytest.mark.parametrize(
+    ("waits", "words", "value"),
+    [
+        ({"compiled": 0.4}, "Compiling (one-off)", "0.4"),
+        ({}, "Waiting for a free worker", None),
+        ({"unattended": True}, "No worker is responding", None),
+    ],
+)
 def test_queued_run_shows_why_it_is_waiting(page, site, waits, words, value):
     FakeStage([("", PLAIN)], state="queued", **waits).open(page, site)
     bar = page.get_by_role("progressbar", name=words)

@@ -25,6 +25,7 @@ class TooSlow(BaseException):
 @contextmanager
 def cpu_limit(seconds: float) -> Iterator[None]:
     """Raise TooSlow in the block after the given CPU time."""
+
     def expired(_signal: int, _frame: FrameType | None) -> None:
         raise TooSlow(f"more than {seconds:g} CPU-seconds")
 
@@ -84,8 +85,10 @@ class Campaign:
         return failure is None and len(self.edges) > known
 
     def summary(self) -> str:
-        return (f"{self.executions:,} executions, {self.seconds:,.0f} CPU-seconds, {len(self.edges):,} edges, "
-                f"{len(self.findings)} distinct findings")
+        return (
+            f"{self.executions:,} executions, {self.seconds:,.0f} CPU-seconds, {len(self.edges):,} edges, "
+            f"{len(self.findings)} distinct findings"
+        )
 
     def _failure(self, data: bytes, tracer: Tracer | None) -> BaseException | None:
         before = sys.gettrace()

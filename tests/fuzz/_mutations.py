@@ -11,8 +11,17 @@ def mutated_bytes(data: bytes, rng: random.Random, tokens: Sequence[bytes], corp
     end = min(len(data), start + rng.choice((0, 0, 1, 1, 2, 8, 40, 200)))
     token, other = rng.choice(tokens or [b""]), rng.choice(corpus)
     at = rng.randint(0, len(other))
-    piece = rng.choice((b"", rng.randbytes(1), token, token, token * rng.choice((2, 30, 5000)),
-                        data[start:end] * rng.choice((2, 10, 300)), other[at:at + rng.randint(1, 200)]))
+    piece = rng.choice(
+        (
+            b"",
+            rng.randbytes(1),
+            token,
+            token,
+            token * rng.choice((2, 30, 5000)),
+            data[start:end] * rng.choice((2, 10, 300)),
+            other[at : at + rng.randint(1, 200)],
+        )
+    )
     return data[:start] + piece + data[end:]
 
 

@@ -31,9 +31,32 @@ SEEDS: list[bytes] = [
 ]
 TOKENS: list[bytes] = [
     *(title.encode() for titles in TITLES.values() for title in titles.split()[:3]),
-    *(token.encode() for token in (*",;\t|，\"'<>@#= \n\r\0/(é王ß\ufeff\xa0\u0130\ufdfa", '""', '="', "\r\n", "sep=;", "mailto:", "von ",
-                                   ", Jr.", "a@example.org", "Points Possible", "N/A", "1.0", "2.03E+07", "Advisor ", "{line}")),
-    b"\xff\xfe", b"\xfe\xff", b"\x1f\x8b", b"\x81", b"\xe9", b"\xcd\xf5",
+    *(
+        token.encode()
+        for token in (
+            *",;\t|，\"'<>@#= \n\r\0/(é王ß\ufeff\xa0\u0130\ufdfa",
+            '""',
+            '="',
+            "\r\n",
+            "sep=;",
+            "mailto:",
+            "von ",
+            ", Jr.",
+            "a@example.org",
+            "Points Possible",
+            "N/A",
+            "1.0",
+            "2.03E+07",
+            "Advisor ",
+            "{line}",
+        )
+    ),
+    b"\xff\xfe",
+    b"\xfe\xff",
+    b"\x1f\x8b",
+    b"\x81",
+    b"\xe9",
+    b"\xcd\xf5",
 ]
 
 

@@ -55,6 +55,11 @@ def test_the_seeds_are_valid_files(target, filename):
 
 @pytest.mark.proof
 def test_the_command_ends_with_a_summary():
-    done = subprocess.run([sys.executable, "-m", "tests.fuzz", "compose", "--minutes", "0"], cwd=Path(__file__).parents[2],
-                          capture_output=True, text=True, check=True)
+    done = subprocess.run(
+        [sys.executable, "-m", "tests.fuzz", "compose", "--minutes", "0"],
+        cwd=Path(__file__).parents[2],
+        capture_output=True,
+        text=True,
+        check=True,
+    )
     assert re.fullmatch(r"compose: 6 executions, \d+ CPU-seconds, [\d,]+ edges, 0 distinct findings\n", done.stdout)

@@ -9,14 +9,28 @@ from tests.fuzz._mutations import mutate_tree
 from tests.importers.importing import outcome
 from tests.importers.traces.written import FORMATS, Piece, numbered, zipkin
 
-TRACED = ("importers/traces", "importers/compose", "importers/diagram", "importers/uploads.py", "importers/logs/lines.py",
-          "importers/encoding.py")
+TRACED = (
+    "importers/traces",
+    "importers/compose",
+    "importers/diagram",
+    "importers/uploads.py",
+    "importers/logs/lines.py",
+    "importers/encoding.py",
+)
 
 
 def _request() -> Piece:
-    return Piece("shop", "GET /", 0, 900, "server", children=[
-        Piece("shop", "get", 100, 500, "client", children=[Piece("cart", "get", 150, 450, "server", True)]),
-        Piece("shop", "send", 200, 600, "producer", children=[Piece("mail", "take", 700, 1500, "consumer")])])
+    return Piece(
+        "shop",
+        "GET /",
+        0,
+        900,
+        "server",
+        children=[
+            Piece("shop", "get", 100, 500, "client", children=[Piece("cart", "get", 150, 450, "server", True)]),
+            Piece("shop", "send", 200, 600, "producer", children=[Piece("mail", "take", 700, 1500, "consumer")]),
+        ],
+    )
 
 
 def _with_peers() -> bytes:
@@ -26,17 +40,112 @@ def _with_peers() -> bytes:
     return json.dumps(spans + [client | {"id": f"{at}", "tags": tags} for at, tags in enumerate(peers, 1)]).encode()
 
 
-SEEDS = [*(write(numbered(_request())).encode() for write in FORMATS), _with_peers(), gzip.compress(_with_peers(), mtime=0),
-         zipkin(numbered(*(Piece("shop", "GET", at, at + 50, "server") for at in range(10)))).encode()]
-_KEYS = ["traceId", "id", "parentId", "spanId", "spanID", "parentSpanId", "kind", "name", "timestamp", "duration", "tags", "attributes",
-         "links", "references", "refType", "process", "processes", "remoteEndpoint", "serviceName", "annotations", "key", "value", "vStr",
-         *sorted(READ)]
-_VALUES = [None, True, 0, 1, -1, 2**62 - 1, 2**62 // 1000, 10**30, 1e-9, float("nan"), "1e999", "9" * 5000, "", " ", "\0", "\ud800",
-           "服务", "shop", "cart", "redis", "mysql", "kafka", "nginx", "clients", "CLIENT", "SERVER", "PRODUCER", "CONSUMER", "GET",
-           "FOLLOWS_FROM", "cs", "sr", "ms", "abc1", "abc2", "abc3", "abc4", [], {}, [[1]], {"serviceName": "redis"},
-           {"serviceName": "kafka"}, {"db.system": "cart"}, [{"traceId": f"{1 << 64:x}", "spanId": "abc2"}]]
-TOKENS = [*(f'"{key}":'.encode() for key in _KEYS), b"{", b"}", b"[", b"]", b",", b'"', b"\n", b"{},", b"0", b"9", b"-", b".", b"e9",
-          b"NaN", b"null", b"\\u0000", b"\\ud800", b"/", b"?", b"=", b"//", b"```", b"\xff\xfe", b"\x1f\x8b", b"0001-01-01T00:00:00+23:59"]
+SEEDS = [
+    *(write(numbered(_request())).encode() for write in FORMATS),
+    _with_peers(),
+    gzip.compress(_with_peers(), mtime=0),
+    zipkin(numbered(*(Piece("shop", "GET", at, at + 50, "server") for at in range(10)))).encode(),
+]
+_KEYS = [
+    "traceId",
+    "id",
+    "parentId",
+    "spanId",
+    "spanID",
+    "parentSpanId",
+    "kind",
+    "name",
+    "timestamp",
+    "duration",
+    "tags",
+    "attributes",
+    "links",
+    "references",
+    "refType",
+    "process",
+    "processes",
+    "remoteEndpoint",
+    "serviceName",
+    "annotations",
+    "key",
+    "value",
+    "vStr",
+    *sorted(READ),
+]
+_VALUES = [
+    None,
+    True,
+    0,
+    1,
+    -1,
+    2**62 - 1,
+    2**62 // 1000,
+    10**30,
+    1e-9,
+    float("nan"),
+    "1e999",
+    "9" * 5000,
+    "",
+    " ",
+    "\0",
+    "\ud800",
+    "服务",
+    "shop",
+    "cart",
+    "redis",
+    "mysql",
+    "kafka",
+    "nginx",
+    "clients",
+    "CLIENT",
+    "SERVER",
+    "PRODUCER",
+    "CONSUMER",
+    "GET",
+    "FOLLOWS_FROM",
+    "cs",
+    "sr",
+    "ms",
+    "abc1",
+    "abc2",
+    "abc3",
+    "abc4",
+    [],
+    {},
+    [[1]],
+    {"serviceName": "redis"},
+    {"serviceName": "kafka"},
+    {"db.system": "cart"},
+    [{"traceId": f"{1 << 64:x}", "spanId": "abc2"}],
+]
+TOKENS = [
+    *(f'"{key}":'.encode() for key in _KEYS),
+    b"{",
+    b"}",
+    b"[",
+    b"]",
+    b",",
+    b'"',
+    b"\n",
+    b"{},",
+    b"0",
+    b"9",
+    b"-",
+    b".",
+    b"e9",
+    b"NaN",
+    b"null",
+    b"\\u0000",
+    b"\\ud800",
+    b"/",
+    b"?",
+    b"=",
+    b"//",
+    b"```",
+    b"\xff\xfe",
+    b"\x1f\x8b",
+    b"0001-01-01T00:00:00+23:59",
+]
 
 
 def read(data: bytes) -> None:

@@ -9,9 +9,13 @@ CHINESE = "姓名,城市\n张三,北京\n李四,上海\n"
 
 
 @pytest.mark.parametrize("text", [WESTERN, CHINESE], ids=["western", "chinese"])
-@pytest.mark.parametrize(("mark", "encoding"), [
-    *(("\ufeff", encoding) for encoding in ("utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be")),
-    *(("", encoding) for encoding in ("utf-8", "utf-16-le", "utf-16-be"))])
+@pytest.mark.parametrize(
+    ("mark", "encoding"),
+    [
+        *(("\ufeff", encoding) for encoding in ("utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be")),
+        *(("", encoding) for encoding in ("utf-8", "utf-16-le", "utf-16-be")),
+    ],
+)
 def test_unicode_is_recognised_with_or_without_a_byte_order_mark(text, mark, encoding):
     content = (mark + text).encode(encoding)
     assert content.decode(unicode_encoding(content) or "utf-8") == content.decode(stream_encoding(content)) == decode_text(content) == text

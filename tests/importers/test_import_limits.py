@@ -20,8 +20,15 @@ WORDS = "word " * 10_000
 
 
 def span(id_, parent=0, service="shop", start=0, duration=10, name="get", trace=1, **more):
-    return {"traceId": f"{trace:x}", "id": f"{id_:x}", "parentId": f"{parent:x}", "name": name, "timestamp": EPOCH_US + start,
-            "duration": duration, "localEndpoint": {"serviceName": service}} | more
+    return {
+        "traceId": f"{trace:x}",
+        "id": f"{id_:x}",
+        "parentId": f"{parent:x}",
+        "name": name,
+        "timestamp": EPOCH_US + start,
+        "duration": duration,
+        "localEndpoint": {"serviceName": service},
+    } | more
 
 
 def word(number):
@@ -86,7 +93,8 @@ def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
 @pytest.mark.parametrize("key", ["!reset []", "!reset {}", "[b]"])
 def test_non_scalar_key_is_rejected_with_line_number(key):
     assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == (
-        "Invalid YAML at line 2. A key must be text, not a list or a mapping.")
+        "Invalid YAML at line 2. A key must be text, not a list or a mapping."
+    )
 
 
 def test_aliases_are_refused_before_they_are_expanded():
@@ -98,11 +106,24 @@ def test_variable_values_count_towards_size_limit():
         interpolated("$A" * 100, {"A": WORDS}, str, Budget())
 
 
-@pytest.mark.parametrize("service", [
-    f"image: 0x{'f' * 5000}", f"image: a, cpus: {'1:' * 500}1.5", f"image: a, cpus: {'9' * 400}", "image: a, cpus: 1.0e-320",
-    "image: !!bool maybe", "image: !!int ''", "image: !!timestamp soon", "image: a, links: {1: b}", "image: 2024-13-45",
-    r'image: a}, "\0\ud800": {image: grafana', f"image: a}}, ? {'b' * 6000} : {{image: grafana", r'image: a, extends: {file: "\ud800"}',
-], ids=lambda service: service[:30])
+@pytest.mark.parametrize(
+    "service",
+    [
+        f"image: 0x{'f' * 5000}",
+        f"image: a, cpus: {'1:' * 500}1.5",
+        f"image: a, cpus: {'9' * 400}",
+        "image: a, cpus: 1.0e-320",
+        "image: !!bool maybe",
+        "image: !!int ''",
+        "image: !!timestamp soon",
+        "image: a, links: {1: b}",
+        "image: 2024-13-45",
+        r'image: a}, "\0\ud800": {image: grafana',
+        f"image: a}}, ? {'b' * 6000} : {{image: grafana",
+        r'image: a, extends: {file: "\ud800"}',
+    ],
+    ids=lambda service: service[:30],
+)
 def test_odd_scalars_do_not_prevent_an_import(service):
     assert not isinstance(outcome(f"services: {{a: {{{service}}}}}", "compose.yaml"), str)
 
@@ -113,10 +134,11 @@ GROWING = {
     "deep": (200, lambda n: [span(at + 1, at, start=at, duration=2 * (n - at)) for at in range(n)]),
     "wide": (200, lambda n: [span(1, duration=n)] + [span(at + 2, 1, "cart", at, 1) for at in range(n)]),
     "cycle": (200, lambda n: [span(at + 1, (at + 1) % n + 1) for at in range(n)]),
-    "many callees": (500, lambda n: [span(1, duration=3 * n)] + [
-        span(at + 2, 1, f"s{at // 50}", 3 * at, 1, word(at)) for at in range(n)]),
-    "services that call each other": (200, lambda n: [
-        span(at + 1, at, f"s{at // 200}{at % 2}", at, 2 * (n - at), word(at)) for at in range(n)]),
+    "many callees": (500, lambda n: [span(1, duration=3 * n)] + [span(at + 2, 1, f"s{at // 50}", 3 * at, 1, word(at)) for at in range(n)]),
+    "services that call each other": (
+        200,
+        lambda n: [span(at + 1, at, f"s{at // 200}{at % 2}", at, 2 * (n - at), word(at)) for at in range(n)],
+    ),
 }
 
 
@@ -130,9 +152,13 @@ def test_four_times_the_spans_take_at_most_five_times_the_steps(shape):
 
 
 @pytest.mark.quick_rows("extends")
-@pytest.mark.parametrize("body", [
-    pytest.param(lambda at: f"extends: s{at - 1}" if at else "image: a", id="extends"),
-    pytest.param(lambda at: f"image: a, links: [{', '.join(f's{n}' for n in range(at))}]", id="links")])
+@pytest.mark.parametrize(
+    "body",
+    [
+        pytest.param(lambda at: f"extends: s{at - 1}" if at else "image: a", id="extends"),
+        pytest.param(lambda at: f"image: a, links: [{', '.join(f's{n}' for n in range(at))}]", id="links"),
+    ],
+)
 def test_compose_import_cost_is_linear_in_file_size(body):
     small, large = services(24, body), services(96, body)
 
@@ -165,12 +191,20 @@ def test_millions_of_empty_objects_are_refused_before_they_are_parsed():
     assert peak_bytes(refused) < 60e6
 
 
-@pytest.mark.parametrize(("limit", "text", "message"), [
-    ("MAX_CONTAINERS", "[" + "[]," * 20 + "0]", "10 JSON objects"), ("MAX_VALUES", "[" + "0," * 20 + "0]", "10 JSON values"),
-    ("MAX_DOCUMENTS", "0 " * 20, "10 JSON documents"),
-    ("MAX_SAMPLES", json.dumps([record for at in range(1, 5) for record in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]),
-     "exceeds 10"),
-], ids=lambda value: value[:14])
+@pytest.mark.parametrize(
+    ("limit", "text", "message"),
+    [
+        ("MAX_CONTAINERS", "[" + "[]," * 20 + "0]", "10 JSON objects"),
+        ("MAX_VALUES", "[" + "0," * 20 + "0]", "10 JSON values"),
+        ("MAX_DOCUMENTS", "0 " * 20, "10 JSON documents"),
+        (
+            "MAX_SAMPLES",
+            json.dumps([record for at in range(1, 5) for record in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]),
+            "exceeds 10",
+        ),
+    ],
+    ids=lambda value: value[:14],
+)
 def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message):
     monkeypatch.setattr(limits, limit, 10)
     with pytest.raises(Mistake, match=message) as refusal:
@@ -182,15 +216,31 @@ TRACE_REFUSALS = {
     "long step": (lambda: [span(1, duration=4 * 10**9)], "takes more than an hour on average"),
     "rate": (lambda: [span(1, trace=at, start=at % 2) for at in range(1, 30)], "10,000,000 requests per second"),
     "instances": (lambda: [span(1, trace=at, start=at, duration=10**9) for at in range(1, 30)], "1,000 instances"),
-    "queues": (lambda: [span(1), span(2, 1, kind="PRODUCER", tags={"messaging.system": "kafka"})] + [
-        span(at + 3, 2, f"s{at % 2}", name=word(at), kind="CONSUMER") for at in range(120)], "100 components"),
+    "queues": (
+        lambda: (
+            [span(1), span(2, 1, kind="PRODUCER", tags={"messaging.system": "kafka"})]
+            + [span(at + 3, 2, f"s{at % 2}", name=word(at), kind="CONSUMER") for at in range(120)]
+        ),
+        "100 components",
+    ),
     "spans without a time": (lambda: {"scopeSpans": [{"spans": [{"name": "a"}] * 100_001}]}, "100,000 spans"),
-    "parallel calls": (lambda: [span(1, duration=10**6)] + [
-        span(at + 2, 1, f"s{at // 64 % 2}", at // 64 * 20, name=word(at // 64)) for at in range(64 * 160)], "10,000 calls"),
-    "links": (lambda: [span(at + 1, 0, f"a{at}", trace=at + 1) for at in range(35)] + [
-        span(100 + to, at + 1, f"b{to}", trace=at + 1) for at in range(35) for to in range(30)], "1,000 links"),
-    "document": (lambda: [span(1, duration=10**6)] + [
-        span(at + 2, 1, f"s{at // 50}", 20 * at, name=word(at).ljust(80, "x")) for at in range(2000)], "exceeds a limit.*512 kB"),
+    "parallel calls": (
+        lambda: (
+            [span(1, duration=10**6)] + [span(at + 2, 1, f"s{at // 64 % 2}", at // 64 * 20, name=word(at // 64)) for at in range(64 * 160)]
+        ),
+        "10,000 calls",
+    ),
+    "links": (
+        lambda: (
+            [span(at + 1, 0, f"a{at}", trace=at + 1) for at in range(35)]
+            + [span(100 + to, at + 1, f"b{to}", trace=at + 1) for at in range(35) for to in range(30)]
+        ),
+        "1,000 links",
+    ),
+    "document": (
+        lambda: [span(1, duration=10**6)] + [span(at + 2, 1, f"s{at // 50}", 20 * at, name=word(at).ljust(80, "x")) for at in range(2000)],
+        "exceeds a limit.*512 kB",
+    ),
 }
 
 
@@ -204,8 +254,11 @@ def test_traces_past_a_limit_are_refused_with_that_limit(case):
 
 def test_equal_network_times_give_a_constant_delay():
     for network in range(1, 20):
-        spans = [record for at in range(1, 8) for record in (
-            span(1, trace=at, duration=100 + network, kind="CLIENT"), span(2, 1, "cart", 0, 100, trace=at, kind="SERVER"))]
+        spans = [
+            record
+            for at in range(1, 8)
+            for record in (span(1, trace=at, duration=100 + network, kind="CLIENT"), span(2, 1, "cart", 0, 100, trace=at, kind="SERVER"))
+        ]
         delay = imported(json.dumps(spans), "t.json")[0]["config"]["links"][1]["delay"]
         assert delay == {"law": "constant", "delay_ms": pytest.approx(network / 2000)}
 

@@ -20,20 +20,36 @@ EXAMPLES = pytest.mark.parametrize("examples", [5, pytest.param(300, marks=pytes
 NAMES = st.sampled_from(["web", "api", "worker", "db", "cache", "queue", "proxy", "clients", "服务", "1"])
 IMAGES = st.sampled_from(["shop", "shop:${TAG:-1}", "postgres:16", "redis", "rabbitmq", "nginx", "grafana/grafana"])
 NUMBERS = st.integers(0, 4) | st.integers() | st.floats() | st.sampled_from(["0.5", "${N}", "1e-9"])
-ANYTHING = st.recursive(st.none() | st.booleans() | NUMBERS | NAMES | st.text(st.characters(), max_size=5),
-                        lambda inner: st.lists(inner, max_size=3) | st.dictionaries(NAMES | st.integers(), inner, max_size=3), max_leaves=5)
+ANYTHING = st.recursive(
+    st.none() | st.booleans() | NUMBERS | NAMES | st.text(st.characters(), max_size=5),
+    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(NAMES | st.integers(), inner, max_size=3),
+    max_leaves=5,
+)
 FIELDS = {
-    "depends_on": st.lists(NAMES, max_size=4), "links": st.lists(NAMES, max_size=3), "networks": st.lists(NAMES, max_size=2),
+    "depends_on": st.lists(NAMES, max_size=4),
+    "links": st.lists(NAMES, max_size=3),
+    "networks": st.lists(NAMES, max_size=2),
     "environment": st.dictionaries(st.sampled_from(["DB_HOST", "URL", "MODE"]), NAMES | NAMES.map("http://{}:80".format), max_size=2),
-    "command": st.lists(NAMES | st.just("--host"), max_size=3), "cpus": NUMBERS,
-    "deploy": st.fixed_dictionaries({"replicas": st.integers(0, 4)})}
+    "command": st.lists(NAMES | st.just("--host"), max_size=3),
+    "cpus": NUMBERS,
+    "deploy": st.fixed_dictionaries({"replicas": st.integers(0, 4)}),
+}
 SERVICES = st.dictionaries(NAMES, st.fixed_dictionaries({"image": IMAGES}, optional=FIELDS), min_size=1, max_size=7)
-ODD_FIELDS = st.dictionaries(st.sampled_from([*FIELDS, "image", "extends", "scale", "cpu_quota", "mem_limit", "profiles"]),
-                             ANYTHING, max_size=2)
+ODD_FIELDS = st.dictionaries(
+    st.sampled_from([*FIELDS, "image", "extends", "scale", "cpu_quota", "mem_limit", "profiles"]), ANYTHING, max_size=2
+)
 TIMES = st.integers(0, 5000) | st.integers(0, 10**10)
-PIECES = st.builds(Piece, st.sampled_from(["shop", "cart", "redis", " ", "\0"]), st.sampled_from(["GET", "put"]) | st.text(max_size=4),
-                   TIMES, TIMES, st.sampled_from(["internal", "server", "client", "producer", "consumer"]), st.booleans(),
-                   id=st.integers(1, 6), trace=st.integers(1, 2))
+PIECES = st.builds(
+    Piece,
+    st.sampled_from(["shop", "cart", "redis", " ", "\0"]),
+    st.sampled_from(["GET", "put"]) | st.text(max_size=4),
+    TIMES,
+    TIMES,
+    st.sampled_from(["internal", "server", "client", "producer", "consumer"]),
+    st.booleans(),
+    id=st.integers(1, 6),
+    trace=st.integers(1, 2),
+)
 
 
 def check(examples, *strategies):

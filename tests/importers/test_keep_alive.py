@@ -30,7 +30,11 @@ def test_environment_serves_one_function_until_keep_alive_expires():
     """One function is called every 5 minutes and another every 15, which determines the cold starts."""
     rows = found([("often", 5 * n) for n in range(25)] + [("seldom", 15 * n + 1) for n in range(8)])
     assert {policy: row["cold"] for policy, row in rows.items() if policy != "histogram"} == {
-        "none": 33, "fixed_1": 33, "fixed_10": 1 + 8, "fixed_20": 1 + 1}
+        "none": 33,
+        "fixed_1": 33,
+        "fixed_10": 1 + 8,
+        "fixed_20": 1 + 1,
+    }
     idle = {policy: row["idle_gb_s"] / 0.5 / 60 for policy, row in rows.items()}
     assert idle["none"] == 0 and idle["fixed_1"] == pytest.approx(33, rel=0.01)
     assert idle["fixed_10"] == pytest.approx(24 * 5 + 10 + 8 * 10, rel=0.02)
@@ -44,9 +48,14 @@ def test_histogram_policy_prewarms_periodic_calls():
     assert rows["histogram"]["idle_gb_s"] < rows["fixed_20"]["idle_gb_s"] / 2
 
 
-@pytest.mark.parametrize("names", [
-    ("app", "func", "end_timestamp", "duration"), ("App", "Function Name", "end time", "Duration"),
-    ("HashApp", "HashFunction", "EndTimestamp", "duration_s")])
+@pytest.mark.parametrize(
+    "names",
+    [
+        ("app", "func", "end_timestamp", "duration"),
+        ("App", "Function Name", "end time", "Duration"),
+        ("HashApp", "HashFunction", "EndTimestamp", "duration_s"),
+    ],
+)
 def test_invocation_log_becomes_serverless_scenario_for_any_column_spelling(names):
     read = logs.read(log([("one", 0), ("two", 1), ("one", 2)], names), "calls")
     document = logs.replay(read)

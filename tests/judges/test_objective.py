@@ -7,13 +7,16 @@ from simulator.judges.objective import Objective, RequestCounts, judge
 WITHIN = Objective(percentile=0.99, below_ms=300, failure_share=0.001)
 
 
-@pytest.mark.parametrize(("found", "met", "words"), [
-    (RequestCounts(10_000, 9_950, 5), True, "99.5 % of requests succeeded within 300 ms; 50 % of the error budget"),
-    (RequestCounts(10_000, 9_899, 5), False, "98.9 % of requests succeeded within 300 ms; the target is 99 %"),
-    (RequestCounts(10_000, 9_989, 11), False, "0.11 % of requests failed; the limit is 0.1 %"),
-    (RequestCounts(10_000, 9_000, 20), False, "90 % of requests succeeded within 300 ms (target: 99 %), and 0.2 % failed"),
-    (RequestCounts(0, 0, 0), True, "No request has finished"),
-])
+@pytest.mark.parametrize(
+    ("found", "met", "words"),
+    [
+        (RequestCounts(10_000, 9_950, 5), True, "99.5 % of requests succeeded within 300 ms; 50 % of the error budget"),
+        (RequestCounts(10_000, 9_899, 5), False, "98.9 % of requests succeeded within 300 ms; the target is 99 %"),
+        (RequestCounts(10_000, 9_989, 11), False, "0.11 % of requests failed; the limit is 0.1 %"),
+        (RequestCounts(10_000, 9_000, 20), False, "90 % of requests succeeded within 300 ms (target: 99 %), and 0.2 % failed"),
+        (RequestCounts(0, 0, 0), True, "No request has finished"),
+    ],
+)
 def test_slo_verdict_and_message(found, met, words):
     held = judge(WITHIN, True, found)
     assert held.met is met and words in held.sentence

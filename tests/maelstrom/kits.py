@@ -10,7 +10,9 @@ from simulator.scenarios.exercises.starter_kit import BUILD, PROGRAM, write_kit
 
 TOOLS = {"python": "python3", "javascript": "node", "go": "go", "rust": "rustc"}
 PROBES = {
-    "python": ("probe.py", """#!/usr/bin/env python3
+    "python": (
+        "probe.py",
+        """#!/usr/bin/env python3
 from distviz_node import Node
 node, ticks = Node(), []
 def tick():
@@ -26,8 +28,11 @@ node.on("sample")(lambda request: node.reply(request, {"now_ms": node.now_ms, "r
 async def relay(request):
     node.reply(request, {"value": (await node.rpc("lin-kv", {"type": "read"}, 50)).value})
 node.run()
-"""),
-    "javascript": ("probe.mjs", """#!/usr/bin/env node
+""",
+    ),
+    "javascript": (
+        "probe.mjs",
+        """#!/usr/bin/env node
 import { Node } from "./distviz_node.mjs";
 const node = new Node();
 let ticks = 0;
@@ -43,8 +48,11 @@ node.on("relay", async (request) => {
   node.reply(request, { value: reply.value });
 });
 node.run();
-"""),
-    "go": ("probe/main.go", """package main
+""",
+    ),
+    "go": (
+        "probe/main.go",
+        """package main
 import ("kit/node"; "time")
 func main() {
     n, ticks := node.New(), 0
@@ -73,8 +81,11 @@ func main() {
     })
     n.Run()
 }
-"""),
-    "rust": ("probe.rs", """#[macro_use] mod distviz_node;
+""",
+    ),
+    "rust": (
+        "probe.rs",
+        """#[macro_use] mod distviz_node;
 use std::time::Duration;
 fn main() {
     let mut node = distviz_node::Node::new((0, None));
@@ -98,7 +109,8 @@ fn main() {
     });
     node.run();
 }
-"""),
+""",
+    ),
 }
 
 

@@ -68,8 +68,10 @@ def opened(folder: Path, *words: str) -> Iterator[Opened]:
     browser.chmod(0o755)
     command = [sys.executable, "-m", "distviz", "maelstrom", *words, "--open", "--json", "--store", str(folder / "store")]
     environment = os.environ | {"BROWSER": str(browser)}
-    with os.fdopen(os.open(fifo, os.O_RDWR)) as urls, subprocess.Popen(
-            command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+    with (
+        os.fdopen(os.open(fifo, os.O_RDWR)) as urls,
+        subprocess.Popen(command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process,
+    ):
         page = Opened(process, "")
         try:
             first = process.stderr.readline()

@@ -11,8 +11,11 @@ from tests.maelstrom.kits import built
 
 pytestmark = pytest.mark.proof
 
-AWKWARD = {"text": 'quote " slash \\ / \n\t\x00 é 中 😀 \u2028', "numbers": [0, -7, 2**53 - 1, 1.5, -2.5e-7],
-           "rest": [None, True, {}, [[]]]}
+AWKWARD = {
+    "text": 'quote " slash \\ / \n\t\x00 é 中 😀 \u2028',
+    "numbers": [0, -7, 2**53 - 1, 1.5, -2.5e-7],
+    "rest": [None, True, {}, [[]]],
+}
 
 
 class Probe:
@@ -74,8 +77,10 @@ def test_early_messages_and_timers_wait_for_init(start):
     probe = start(5)
     assert probe.step("n0", {"type": "echo", "msg_id": 0, "echo": AWKWARD}) == []
     assert probe.step("c0", probe.init_body()) == [
-        ("c0", {"type": "init_ok", "in_reply_to": 1}), ("distviz", {"type": "set_timer", "timer": 1, "after_ms": 20}),
-        ("n0", {"type": "echo_ok", "in_reply_to": 0, "echo": AWKWARD})]
+        ("c0", {"type": "init_ok", "in_reply_to": 1}),
+        ("distviz", {"type": "set_timer", "timer": 1, "after_ms": 20}),
+        ("n0", {"type": "echo_ok", "in_reply_to": 0, "echo": AWKWARD}),
+    ]
 
 
 def test_a_periodic_timer_repeats_until_it_is_cancelled(start):
@@ -95,10 +100,15 @@ def test_only_unknown_requests_get_error_10(start):
     probe.finish()
 
 
-@pytest.mark.parametrize(("reply", "expected"), [
-    ({"type": "read_ok", "value": 3}, {"type": "relay_ok", "value": 3}),
-    ({"type": "error", "code": 20, "text": "missing"}, {"type": "error", "code": 20, "text": "missing"}),
-    (None, {"type": "error", "code": 0, "text": "lin-kv did not reply"})], ids=["reply", "error", "timeout"])
+@pytest.mark.parametrize(
+    ("reply", "expected"),
+    [
+        ({"type": "read_ok", "value": 3}, {"type": "relay_ok", "value": 3}),
+        ({"type": "error", "code": 20, "text": "missing"}, {"type": "error", "code": 20, "text": "missing"}),
+        (None, {"type": "error", "code": 0, "text": "lin-kv did not reply"}),
+    ],
+    ids=["reply", "error", "timeout"],
+)
 def test_an_rpc_ends_exactly_once(start, reply, expected):
     probe = ready(start)
     (dest, request), (_, timer) = probe.step("c1", {"type": "relay", "msg_id": 9})

@@ -48,11 +48,14 @@ def test_crash_shows_the_last_lines_of_stderr(tmp_path):
     assert check["stderr"][0].startswith("Traceback") and check["stderr"][-1] == "AssertionError: not yet written"
 
 
-@pytest.mark.parametrize(("kind", "handler"), [
-    ("unflushed", f"buffered.write(json.dumps({OK}) + chr(10))"),
-    ("no_newline", f"print(json.dumps({OK}), end='', flush=True)"),
-    ("no_init_ok", "print('got it', file=sys.stderr)"),
-])
+@pytest.mark.parametrize(
+    ("kind", "handler"),
+    [
+        ("unflushed", f"buffered.write(json.dumps({OK}) + chr(10))"),
+        ("no_newline", f"print(json.dumps({OK}), end='', flush=True)"),
+        ("no_init_ok", "print('got it', file=sys.stderr)"),
+    ],
+)
 def test_missing_init_ok_is_explained(tmp_path, kind, handler):
     setup = "import atexit; buffered = open(1, 'w', closefd=False); atexit.register(buffered.flush)"
     found = results(program(tmp_path, handler, setup), init_timeout_s=1)
@@ -70,13 +73,16 @@ def test_unmodified_program_in_a_deterministic_run(tmp_path):
     assert check["check"] == "no_done" and "adapter" in check["message"]
 
 
-@pytest.mark.parametrize(("handler", "words"), [
-    ("send(message['src'], {'type': 'echo_ok', 'echo': body['echo']})", "answers no request"),
-    ("send(message['src'], {'type': 'echo', 'in_reply_to': body['msg_id']})", "must have the type echo_ok"),
-    ("reply()", "The field echo is missing"),
-    ("send(message['src'], {'type': 'error', 'code': 10, 'in_reply_to': body['msg_id']})", '"code": 10'),
-    ("pass", "did not reply to echo within 5 s"),
-])
+@pytest.mark.parametrize(
+    ("handler", "words"),
+    [
+        ("send(message['src'], {'type': 'echo_ok', 'echo': body['echo']})", "answers no request"),
+        ("send(message['src'], {'type': 'echo', 'in_reply_to': body['msg_id']})", "must have the type echo_ok"),
+        ("reply()", "The field echo is missing"),
+        ("send(message['src'], {'type': 'error', 'code': 10, 'in_reply_to': body['msg_id']})", '"code": 10'),
+        ("pass", "did not reply to echo within 5 s"),
+    ],
+)
 def test_operations_that_never_succeed_are_explained(tmp_path, handler, words):
     found = results(program(tmp_path, f"if kind == 'init': reply()\nelse: {handler}"), deterministic=True)
     assert found["valid"] is False and found["warnings"] == []
@@ -112,10 +118,14 @@ def test_constant_in_reply_to_is_a_warning_but_a_duplicate_reply_is_not(tmp_path
     assert results(program(tmp_path, twice), **options | {"rate_per_s": 5})["warnings"] == []
 
 
-@pytest.mark.parametrize(("text", "mode", "words"), [
-    (f"#!{sys.executable}\n", 0o644, "chmod +x"), ("#!/usr/bin/env python3\r\n", 0o755, "Windows line endings"),
-    ("#!/no/such/python\n", 0o755, "names /no/such/python"),
-])
+@pytest.mark.parametrize(
+    ("text", "mode", "words"),
+    [
+        (f"#!{sys.executable}\n", 0o644, "chmod +x"),
+        ("#!/usr/bin/env python3\r\n", 0o755, "Windows line endings"),
+        ("#!/no/such/python\n", 0o755, "names /no/such/python"),
+    ],
+)
 def test_file_that_cannot_run_is_refused(tmp_path, text, mode, words):
     path = tmp_path / "node"
     path.write_bytes(text.encode())

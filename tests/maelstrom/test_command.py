@@ -34,9 +34,27 @@ def test_defaults_are_maelstroms():
 
 
 def test_flags_of_a_gossip_glomers_script():
-    config, arguments = parsed("-w", "txn-rw-register", "--node-count", "2", "--concurrency", "2n", "--time-limit", "20", "--rate", "1000",
-                               "--consistency-models", "read-committed", "--availability", "total", "--nemesis", "partition",
-                               "--", "-v", "x")
+    config, arguments = parsed(
+        "-w",
+        "txn-rw-register",
+        "--node-count",
+        "2",
+        "--concurrency",
+        "2n",
+        "--time-limit",
+        "20",
+        "--rate",
+        "1000",
+        "--consistency-models",
+        "read-committed",
+        "--availability",
+        "total",
+        "--nemesis",
+        "partition",
+        "--",
+        "-v",
+        "x",
+    )
     assert (config.nodes, config.clients, config.availability, config.nemesis.faults) == (("n0", "n1"), 4, 1, ("partition",))
     assert arguments == ["-v", "x"]
 
@@ -47,12 +65,24 @@ def test_flag_with_a_typographic_dash_is_pointed_out():
     assert config.nemesis.faults == () and warning.endswith("Did you mean --nemesis?")
 
 
-@pytest.mark.parametrize(("words", "message"), [
-    ("--rate -1", "--rate: "), ("--rate nan", "--rate: "), ("--time-limit 0", "--time-limit: "), ("--latency 1e9", "--latency: "),
-    ("--node-count 101", "--node-count must"), ("--concurrency many", "--concurrency must"), ("--nodes a,a", "--nodes: "),
-    ("--nodes c1", "--nodes: "), ("--availability 2", "--availability: "), ("--consistency-models causal", "--consistency-models: "),
-    ("--rate 10000", "the limit is 200,000"), ("-w echo --max-latency 5", "Only broadcast"), ("--nemesis partitions", "partition"),
-])
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [
+        ("--rate -1", "--rate: "),
+        ("--rate nan", "--rate: "),
+        ("--time-limit 0", "--time-limit: "),
+        ("--latency 1e9", "--latency: "),
+        ("--node-count 101", "--node-count must"),
+        ("--concurrency many", "--concurrency must"),
+        ("--nodes a,a", "--nodes: "),
+        ("--nodes c1", "--nodes: "),
+        ("--availability 2", "--availability: "),
+        ("--consistency-models causal", "--consistency-models: "),
+        ("--rate 10000", "the limit is 200,000"),
+        ("-w echo --max-latency 5", "Only broadcast"),
+        ("--nemesis partitions", "partition"),
+    ],
+)
 def test_invalid_flag_is_named(words, message):
     with pytest.raises((ProgramError, CommandError), match=message):
         parsed(*words.split())
@@ -77,8 +107,26 @@ def test_programs_text_cannot_control_the_terminal(tmp_path):
 
 
 def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
-    words = ("maelstrom", "hunt", "-w", "broadcast", "--bin", program(tmp_path, GOSSIP, "seen = []"), "--node-count", "3",
-             "--time-limit", "3", "--recovery-time", "2", "--nemesis-interval", "0.4", "--seeds", "2", "--no-store", "--json")
+    words = (
+        "maelstrom",
+        "hunt",
+        "-w",
+        "broadcast",
+        "--bin",
+        program(tmp_path, GOSSIP, "seen = []"),
+        "--node-count",
+        "3",
+        "--time-limit",
+        "3",
+        "--recovery-time",
+        "2",
+        "--nemesis-interval",
+        "0.4",
+        "--seeds",
+        "2",
+        "--no-store",
+        "--json",
+    )
     alone, together = (processes.run(*words, "--nemesis", "partition,duplication", "--jobs", jobs) for jobs in (1, 2))
     found = json.loads(alone.out)
     assert alone.code == together.code == 1 and found["hunt"] == json.loads(together.out)["hunt"]

@@ -11,12 +11,16 @@ from tests.maelstrom.workload_models import Database, Log
 pytestmark = pytest.mark.proof
 
 
-@pytest.mark.parametrize("rewrite", [
-    lambda txn: [["append", key, value] for _f, key, value in txn],
-    lambda txn: [step for step in txn if step[0] == "r"],
-    lambda txn: txn[::-1],
-    lambda txn: [[f, str(key), value] for f, key, value in txn],
-], ids=["reads as appends", "writes omitted", "reversed", "string keys"])
+@pytest.mark.parametrize(
+    "rewrite",
+    [
+        lambda txn: [["append", key, value] for _f, key, value in txn],
+        lambda txn: [step for step in txn if step[0] == "r"],
+        lambda txn: txn[::-1],
+        lambda txn: [[f, str(key), value] for f, key, value in txn],
+    ],
+    ids=["reads as appends", "writes omitted", "reversed", "string keys"],
+)
 def test_14_and_57_a_reply_with_other_micro_operations_is_invalid(rewrite):
     load, database = workload("txn-list-append"), Database()
     checked = load.check(drive(load, lambda node, body: {"txn": rewrite(database(node, body)["txn"])}, 100))

@@ -21,6 +21,7 @@ PARTITIONED = "-w broadcast --node-count 3 --rate 10 --time-limit 6 --nemesis pa
 @pytest.fixture
 def run(tmp_path_factory):
     """Returns the --json results of a kit's program, after checking that a second run agreed."""
+
     def run(name, flags, language="python", seed=1):
         parser = ArgumentParser()
         maelstrom_options.add_program(parser)

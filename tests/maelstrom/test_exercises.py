@@ -22,11 +22,18 @@ from simulator.terminal.management.commands.maelstrom import Command
 pytestmark = pytest.mark.proof
 
 SYMPTOMS = {
-    "build-echo": ("echo", "but replied with"), "build-unique-ids": ("unique_ids", '"n111"'),
-    "build-broadcast": ("set_full", "misses it"), "build-broadcast-batched": ("set_full", "misses it"),
-    "build-g-set": ("set_full", "misses it"), "build-g-counter": ("counter", "final read"), "build-pn-counter": ("counter", "final read"),
-    "build-lin-kv": ("linearizable", "read"), "build-kafka": ("one_log", "at offset"),
-    "build-txn-list-append": ("strict-serializable", "realtime"), "build-txn-rw-register": ("read-committed", "G1b")}
+    "build-echo": ("echo", "but replied with"),
+    "build-unique-ids": ("unique_ids", '"n111"'),
+    "build-broadcast": ("set_full", "misses it"),
+    "build-broadcast-batched": ("set_full", "misses it"),
+    "build-g-set": ("set_full", "misses it"),
+    "build-g-counter": ("counter", "final read"),
+    "build-pn-counter": ("counter", "final read"),
+    "build-lin-kv": ("linearizable", "read"),
+    "build-kafka": ("one_log", "at offset"),
+    "build-txn-list-append": ("strict-serializable", "realtime"),
+    "build-txn-rw-register": ("read-committed", "G1b"),
+}
 """The check that each bug fails first, and words of its message. The questions and explanations rely on them."""
 TARGET_CHECKS = ("availability", "msgs_per_op", "median_latency", "max_latency")
 
@@ -41,6 +48,7 @@ def kit(tmp_path_factory):
 @pytest.fixture
 def run(kit, monkeypatch):
     """Runs a page's command in the kit. Later flags replace earlier ones. The second run, which checks repeatability, is optional."""
+
     def results(command, *flags, twice=False):
         distviz, maelstrom, *words = shlex.split(command)
         options = vars(Command().create_parser(distviz, maelstrom).parse_args([*words, *flags]))
@@ -100,9 +108,14 @@ def test_the_planted_bug_fails_as_the_page_says(run, key):
     assert words in message
 
 
-@pytest.mark.parametrize(("key", "flags"), [
-    ("build-unique-ids", "--node-count 10"), ("build-broadcast-batched", "--nemesis none --time-limit 5"),
-    ("build-txn-list-append", "--consistency-models serializable")])
+@pytest.mark.parametrize(
+    ("key", "flags"),
+    [
+        ("build-unique-ids", "--node-count 10"),
+        ("build-broadcast-batched", "--nemesis none --time-limit 5"),
+        ("build-txn-list-append", "--consistency-models serializable"),
+    ],
+)
 def test_a_bug_stays_hidden_where_the_page_says_so(run, key, flags):
     assert run(exercise_content.page(key).bug.command, *flags.split())["valid"] is True
 

@@ -79,11 +79,19 @@ def test_pause_stops_a_real_process_until_the_test_resumes_it(tmp_path):
     assert replay(recorded, False).results["valid"] == "yes"
 
 
-@pytest.mark.parametrize(("fault", "is_valid"), [("partition", False), ("kill", False), ("loss", False), ("pause", True),
-                                                 ("duplication", True), ("delay", True)])
+@pytest.mark.parametrize(
+    ("fault", "is_valid"), [("partition", False), ("kill", False), ("loss", False), ("pause", True), ("duplication", True), ("delay", True)]
+)
 def test_gossip_without_retries_fails_only_under_lossy_faults(tmp_path, fault, is_valid):
-    found = replayed(program(tmp_path, GOSSIP, "seen = []"), **THREE, deterministic=True, time_limit_s=3, rate_per_s=20, recovery_s=2,
-                     nemesis={"faults": (fault,), "rate_per_s": 2})
+    found = replayed(
+        program(tmp_path, GOSSIP, "seen = []"),
+        **THREE,
+        deterministic=True,
+        time_limit_s=3,
+        rate_per_s=20,
+        recovery_s=2,
+        nemesis={"faults": (fault,), "rate_per_s": 2},
+    )
     assert found.results["valid"] == ("yes" if is_valid else "no")
     assert len(tables(found.recorded, "actions")) >= 2
     if fault == "duplication":
@@ -91,11 +99,17 @@ def test_gossip_without_retries_fails_only_under_lossy_faults(tmp_path, fault, i
 
 
 def test_same_faults_in_another_real_time_run(tmp_path):
-    test = trial(program(tmp_path), nodes=("n0", "n1", "n2"), nemesis={"faults": ("partition", "delay"), "rate_per_s": 30},
-                 actions=[Action(70 * MS, "isolate", "n2")])
+    test = trial(
+        program(tmp_path),
+        nodes=("n0", "n1", "n2"),
+        nemesis={"faults": ("partition", "delay"), "rate_per_s": 30},
+        actions=[Action(70 * MS, "isolate", "n2")],
+    )
     first = run_test(replace(test, actions_start_ns=0))
-    first, second = ([(row["at_ns"] - run.recording.header.start_ns, row["kind"], row["params"]) for row in tables(run, "actions")]
-                     for run in (first, run_test(same_faults(first, test.command))))
+    first, second = (
+        [(row["at_ns"] - run.recording.header.start_ns, row["kind"], row["params"]) for row in tables(run, "actions")]
+        for run in (first, run_test(same_faults(first, test.command)))
+    )
     assert first == second and {"partition", "extra_delay", "isolate"} <= {kind for _at_ns, kind, _params in first}
 
 
@@ -151,28 +165,40 @@ def test_large_and_odd_values_arrive_unchanged(tmp_path):
         reply(id=2**70 + body['msg_id'])
     """
     path = program(tmp_path, handler)
-    path.write_text(path.read_text().replace('    kind = body["type"]', "    body = body if type(body) is dict else {'type': 'list', "
-                                             "'value': body[0]}\n    kind = body['type']"))
+    path.write_text(
+        path.read_text().replace(
+            '    kind = body["type"]',
+            "    body = body if type(body) is dict else {'type': 'list', 'value': body[0]}\n    kind = body['type']",
+        )
+    )
     found = replayed(path, workload="unique-ids")
     assert found.results["valid"] == "yes" and found.history[0]["result"] == str(2**70 + 1)
 
 
 def test_flood_of_log_lines_is_thinned_and_its_file_is_bounded(tmp_path, monkeypatch):
     monkeypatch.setattr(stderr_lines, "MAX_FILE_BYTES", 100_000)
-    test = trial(program(tmp_path, f"sys.stderr.write(('x' * 50 + chr(10)) * 3000); sys.stderr.flush(); {ECHO}"), deterministic=True,
-                 time_limit_s=1, recovery_s=10, rate_per_s=20)
+    test = trial(
+        program(tmp_path, f"sys.stderr.write(('x' * 50 + chr(10)) * 3000); sys.stderr.flush(); {ECHO}"),
+        deterministic=True,
+        time_limit_s=1,
+        recovery_s=10,
+        rate_per_s=20,
+    )
     recorded = run_test(replace(test, logging=Logging(tmp_path)))
     notes = [row["values"]["line"] for row in tables(recorded, "notes")]
     assert 200 < len(notes) < 3000 and any(line.startswith("[+") for line in notes)
     assert (tmp_path / "n0.log").stat().st_size < 101_000 and replay(recorded, False).results["valid"] == "yes"
 
 
-@pytest.mark.parametrize(("kind", "handler"), [
-    ("message_limit", "send(me, {'type': 'again'})"),
-    ("line_limit", "sys.stdout.write('x' * 17_000_000); sys.stdout.flush()"),
-    ("memory_limit", "held = bytearray(b'x') * 60_000_000; sys.stdin.read()"),
-    ("input_limit", "while True: send(me, {'type': 'large', 'text': 'x' * 100_000})"),
-])
+@pytest.mark.parametrize(
+    ("kind", "handler"),
+    [
+        ("message_limit", "send(me, {'type': 'again'})"),
+        ("line_limit", "sys.stdout.write('x' * 17_000_000); sys.stdout.flush()"),
+        ("memory_limit", "held = bytearray(b'x') * 60_000_000; sys.stdin.read()"),
+        ("input_limit", "while True: send(me, {'type': 'large', 'text': 'x' * 100_000})"),
+    ],
+)
 def test_limit_ends_the_test_without_a_verdict(tmp_path, monkeypatch, kind, handler):
     monkeypatch.setattr(recorder, "MAX_OUTPUTS", 500 if kind == "message_limit" else 10**6)
     monkeypatch.setattr(node_process, "MAX_UNREAD_MB", 1)

@@ -18,11 +18,22 @@ CONFIG = Config.model_validate({"nodes": tuple(f"n{number}" for number in range(
 SMALL, LARGE = Lag(0.3, 1.0, 4.0), Lag(5.0, 20.0, 90.0)
 
 
-@pytest.mark.parametrize(("value_ms", "lag", "is_maximum", "verdict"), [
-    (590, SMALL, True, "yes"), (590, LARGE, True, "unknown"), (500, LARGE, True, "yes"), (640, SMALL, True, "no"),
-    (640, LARGE, True, "unknown"), (1400, LARGE, True, "no"), (610, SMALL, False, "no"), (610, LARGE, False, "unknown"),
-    (600, None, True, "no"), (599, None, True, "yes"), (None, None, True, "unknown"),
-])
+@pytest.mark.parametrize(
+    ("value_ms", "lag", "is_maximum", "verdict"),
+    [
+        (590, SMALL, True, "yes"),
+        (590, LARGE, True, "unknown"),
+        (500, LARGE, True, "yes"),
+        (640, SMALL, True, "no"),
+        (640, LARGE, True, "unknown"),
+        (1400, LARGE, True, "no"),
+        (610, SMALL, False, "no"),
+        (610, LARGE, False, "unknown"),
+        (600, None, True, "no"),
+        (599, None, True, "yes"),
+        (None, None, True, "unknown"),
+    ],
+)
 def test_target_of_600_ms(value_ms, lag, is_maximum, verdict):
     assert latency_verdict("latency", value_ms, 600, CONFIG, lag, is_maximum).verdict == verdict
 

@@ -73,7 +73,8 @@ def test_fault_in_a_live_test_is_recorded_and_repeated(tmp_path):
         assert page.post("1/again")["test"] == 2
         headers = [store.load(Path(test["folder"])).recording.header for test in (first, page.until(2))]
         assert [[(action["kind"], action["at_ns"] - header.start_ns) for action in header.actions] for header in headers] == [
-            [("isolate", at_ns - headers[0].start_ns)]] * 2
+            [("isolate", at_ns - headers[0].start_ns)]
+        ] * 2
         page.events.close()
         out, _errors = page.process.communicate(timeout=TIMEOUT_S)
     assert page.process.returncode == 1 and [json.loads(line)["seed"] for line in out.splitlines()] == [1, 1]
@@ -98,12 +99,19 @@ def test_deterministic_test_has_branches_and_a_guarded_page(tmp_path):
 
         origin = page.url.rsplit("/", 2)[0]
         for status, method, route, body, headers in [
-                (403, "GET", "/", None, {}), (403, "GET", "/wrong/events", None, {}), (403, "GET", "", None, {"Host": "example.org:80"}),
-                (403, "POST", "1/again", b"{}", {}), (403, "POST", "1/again", b"{}", {"Origin": "http://example.org"}),
-                (413, "POST", "1/again", None, {"Origin": origin, "Content-Length": "99999"}),
-                (400, "POST", "1/branch", b"[", {"Origin": origin}), (400, "POST", "1/branch", b'{"kind": []}', {"Origin": origin}),
-                (404, "GET", "9/finished/data", None, {}), (404, "GET", "1/live/data", None, {}), (404, "GET", "../node", None, {}),
-                (400, "GET", "1/finished/segments?from=-1", None, {})]:
+            (403, "GET", "/", None, {}),
+            (403, "GET", "/wrong/events", None, {}),
+            (403, "GET", "", None, {"Host": "example.org:80"}),
+            (403, "POST", "1/again", b"{}", {}),
+            (403, "POST", "1/again", b"{}", {"Origin": "http://example.org"}),
+            (413, "POST", "1/again", None, {"Origin": origin, "Content-Length": "99999"}),
+            (400, "POST", "1/branch", b"[", {"Origin": origin}),
+            (400, "POST", "1/branch", b'{"kind": []}', {"Origin": origin}),
+            (404, "GET", "9/finished/data", None, {}),
+            (404, "GET", "1/live/data", None, {}),
+            (404, "GET", "../node", None, {}),
+            (400, "GET", "1/finished/segments?from=-1", None, {}),
+        ]:
             with page.send(method, route, body, **headers) as response:
                 assert (response.status, list(json.load(response))) == (status, ["error"]), route
         assert "target" in page.post("1/branch", kind="crash", target="n9", at_ns=400 * MS)["error"]
@@ -126,8 +134,11 @@ def test_branch_keeps_the_original_faults_and_notices_another_program(tmp_path):
     assert (branch.trial.actions, branch.journal) == ([original, action], (action,))
     with pytest.raises(ActionRefused):
         plan_branch(test.command, 1, parent, [], Action(260 * MS, "crash", "n1"))
-    for change, expected in [("print('log', file=sys.stderr)", None), ("if message['time'] > 200e6: body['echo'] = 1", None),
-                             ("if message['time'] > 150e6: body['echo'] = 1", True)]:
+    for change, expected in [
+        ("print('log', file=sys.stderr)", None),
+        ("if message['time'] > 200e6: body['echo'] = 1", None),
+        ("if message['time'] > 150e6: body['echo'] = 1", True),
+    ]:
         program(tmp_path, f"if kind == 'echo':\n    {change}\nif kind in ('init', 'echo'): {ECHO}")
         differs_ns = branch.first_difference_ns(run_test(branch.trial))
         assert (differs_ns and 150 * MS < differs_ns <= 200 * MS) == expected

@@ -12,8 +12,9 @@ pytestmark = pytest.mark.proof
 
 
 def config(count, *faults, time_limit_s=3600):
-    return Config.model_validate({"nodes": tuple(f"n{number}" for number in range(count)), "time_limit_s": time_limit_s,
-                                  "nemesis": {"faults": faults}})
+    return Config.model_validate(
+        {"nodes": tuple(f"n{number}" for number in range(count)), "time_limit_s": time_limit_s, "nemesis": {"faults": faults}}
+    )
 
 
 def test_no_faults_by_default():
@@ -23,7 +24,7 @@ def test_no_faults_by_default():
 def test_partitions_alternate_with_heals_every_ten_seconds_on_average():
     actions = schedule(config(5, "partition"), 1, S)
     assert actions[0].at_ns == S + 1 and 330 < len(actions) < 390
-    assert [action.kind for action in actions] == (["partition", "heal"] * 200)[:len(actions)]
+    assert [action.kind for action in actions] == (["partition", "heal"] * 200)[: len(actions)]
 
 
 @pytest.mark.parametrize("count", [2, 3, 4, 5, 7, 25])

@@ -102,20 +102,32 @@ def test_a_recording_that_ends_before_its_test_has_no_verdict():
     assert (run.ok, run.verdict) == (False, UNFINISHED)
 
 
-@pytest.mark.parametrize("vary", [
-    lambda path: distviz.simulate(path, seed=2), lambda path: distviz.simulate(path, {"rate_per_s": 9}),
-    lambda path: distviz.simulate(path, {"duration_s": 60}), lambda path: distviz.simulate(path, actions=[(1, "crash", "n0")]),
-    lambda path: distviz.compare(path, {"a": {}, "b": {}}), distviz.hunt, distviz.experiment,
-    *(lambda path, words=words: command(words[0], path, *words[1:])
-      for words in (["simulate", "--seed", "2"], ["simulate", "--set", "topology=line"], ["hunt"], ["compare"], ["experiment"]))])
+@pytest.mark.parametrize(
+    "vary",
+    [
+        lambda path: distviz.simulate(path, seed=2),
+        lambda path: distviz.simulate(path, {"rate_per_s": 9}),
+        lambda path: distviz.simulate(path, {"duration_s": 60}),
+        lambda path: distviz.simulate(path, actions=[(1, "crash", "n0")]),
+        lambda path: distviz.compare(path, {"a": {}, "b": {}}),
+        distviz.hunt,
+        distviz.experiment,
+        *(
+            lambda path, words=words: command(words[0], path, *words[1:])
+            for words in (["simulate", "--seed", "2"], ["simulate", "--set", "topology=line"], ["hunt"], ["compare"], ["experiment"])
+        ),
+    ],
+)
 def test_varying_a_recorded_run_is_refused(vary):
     with pytest.raises((distviz.DistvizError, CommandError)) as refusal:
         vary(path_of("lost_element"))
     assert str(refusal.value) == FIXED
 
 
-@pytest.mark.parametrize(("source", "sentence"), [
-    ("maelstrom", NO_PROGRAM), ({"system": "maelstrom"}, NO_PROGRAM), (exported("real_time")["scenario"], NOT_INCLUDED)])
+@pytest.mark.parametrize(
+    ("source", "sentence"),
+    [("maelstrom", NO_PROGRAM), ({"system": "maelstrom"}, NO_PROGRAM), (exported("real_time")["scenario"], NOT_INCLUDED)],
+)
 def test_a_scenario_without_its_recording_is_refused(source, sentence):
     with pytest.raises(distviz.DistvizError) as refusal:
         distviz.simulate(source)

@@ -24,8 +24,14 @@ def write(store, key, value, src="n0"):
 
 
 def random_request(rng):
-    return {"type": rng.choice(["read", "read", "write", "cas"]), "key": rng.randrange(3), "value": rng.randrange(4),
-            "from": rng.randrange(4), "to": rng.randrange(4), "create_if_not_exists": rng.random() < 0.3}
+    return {
+        "type": rng.choice(["read", "read", "write", "cas"]),
+        "key": rng.randrange(3),
+        "value": rng.randrange(4),
+        "from": rng.randrange(4),
+        "to": rng.randrange(4),
+        "create_if_not_exists": rng.random() < 0.3,
+    }
 
 
 def reference(state, body):

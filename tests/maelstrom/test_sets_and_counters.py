@@ -18,20 +18,23 @@ FINAL = {"final": True}
 def random_set_history(rng):
     """Overlapping operations at distinct times. A read returns any elements, even future ones."""
     times = rng.sample(range(400), 24)
-    spans = sorted(sorted(times[index:index + 2]) for index in range(0, 24, 2))
+    spans = sorted(sorted(times[index : index + 2]) for index in range(0, 24, 2))
     share = rng.choice([0.1, 0.4, 0.4])
     adds = [index for index in range(12) if rng.random() < share]
     likely = rng.choice([0.5, 0.95])
     rows = []
     for index, span in enumerate(spans):
         outcome = {"outcome": rng.choice(["ok"] * 6 + ["fail", "info"])}
-        rows.append((index, "add", None, index, None, *span, outcome) if index in adds
-                    else (index, "read", None, None, [add for add in adds if rng.random() < likely], *span, outcome))
+        rows.append(
+            (index, "add", None, index, None, *span, outcome)
+            if index in adds
+            else (index, "read", None, None, [add for add in adds if rng.random() < likely], *span, outcome)
+        )
     return records(*rows)
 
 
 def fate(add, history):
-    """"lost", "never_read", or the stable latency."""
+    """ "lost", "never_read", or the stable latency."""
     reads = [read for read in history if read.f == "read" and read.outcome == "ok" and read.completed_ns > add.invoked_ns]
     present = [read for read in reads if add.value in read.result]
     known = min([read.completed_ns for read in present] + [add.completed_ns] * (add.outcome == "ok"), default=None)
@@ -48,8 +51,13 @@ def test_set_full_agrees_with_its_definition():
         fates = [fate(add, history) for add in history if add.f == "add"]
         latencies = sorted(value for value in fates if isinstance(value, int))
         checked = workload("g-set").check(history)
-        expected = {"lost": fates.count("lost"), "never_read": fates.count("never_read"), "stable": len(latencies),
-                    "stale": sum(map(bool, latencies)), "stable_latency_ms": quantiles(latencies)}
+        expected = {
+            "lost": fates.count("lost"),
+            "never_read": fates.count("never_read"),
+            "stable": len(latencies),
+            "stale": sum(map(bool, latencies)),
+            "stable_latency_ms": quantiles(latencies),
+        }
         assert {name: checked.figures[name] for name in expected} == expected, seed
         verdict = "no" if "lost" in fates else "yes" if latencies else "unknown"
         assert answers(checked) == {"set_full": verdict}
@@ -68,8 +76,9 @@ def test_stable_latency_ends_when_the_last_read_that_misses_the_element_begins()
 
 
 def test_every_final_read_must_be_complete_whichever_began_last():
-    history = records((0, "add", None, 0, None, 0, 1), (1, "read", None, None, [], 50, 55, FINAL),
-                      (2, "read", None, None, [0], 51, 55, FINAL))
+    history = records(
+        (0, "add", None, 0, None, 0, 1), (1, "read", None, None, [], 50, 55, FINAL), (2, "read", None, None, [0], 51, 55, FINAL)
+    )
     checked = workload("g-set").check(history)
     assert checked.figures["lost"] == 0
     assert complaint(checked) == "n0 acknowledged element 0, but the last read on n1 misses it. Missing elements: 1."

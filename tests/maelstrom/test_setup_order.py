@@ -40,11 +40,15 @@ def init_ok(node):
     return Send(node, "c0", {"type": "init_ok", "in_reply_to": 1})
 
 
-@pytest.mark.parametrize(("later", "expected"), [
-    ([Entry(50 * MS, 1, [init_ok("n1")])], [("hello", 50)]),
-    ([Entry(20 * MS, 1, [Send("n1", "lin-tso", {"type": "ts", "msg_id": 1})])], [("hello", 20), ("ts_ok", 20)]),
-    ([], [("hello", 5000)]),
-], ids=["after init_ok", "once the node sends a request", "after half of the timeout"])
+@pytest.mark.parametrize(
+    ("later", "expected"),
+    [
+        ([Entry(50 * MS, 1, [init_ok("n1")])], [("hello", 50)]),
+        ([Entry(20 * MS, 1, [Send("n1", "lin-tso", {"type": "ts", "msg_id": 1})])], [("hello", 20), ("ts_ok", 20)]),
+        ([], [("hello", 5000)]),
+    ],
+    ids=["after init_ok", "once the node sends a request", "after half of the timeout"],
+)
 def test_messages_from_peers_do_not_race_with_init(later, expected):
     script = Script(later)
     config = Config(workload="echo", nodes=("n0", "n1"), rate_per_s=0)

@@ -19,8 +19,20 @@ WEAK = ("read-committed", "read-uncommitted")
 
 
 def transactions(*completed, overlapping=True):
-    return records(*((index, "txn", None, [[f, key, None if f == "r" else value] for f, key, value in txn], txn,
-                      2 * index, 99 if overlapping else 2 * index + 1) for index, txn in enumerate(completed)))
+    return records(
+        *(
+            (
+                index,
+                "txn",
+                None,
+                [[f, key, None if f == "r" else value] for f, key, value in txn],
+                txn,
+                2 * index,
+                99 if overlapping else 2 * index + 1,
+            )
+            for index, txn in enumerate(completed)
+        )
+    )
 
 
 def test_keys_are_exponentially_distributed_and_written_with_unique_values():
@@ -49,8 +61,10 @@ def test_a_totally_available_store_is_read_committed_but_not_serializable():
     assert answers(workload("txn-rw-register", consistency_models=("serializable",)).check(history[:500])) == {"serializable": "no"}
 
 
-@pytest.mark.parametrize(("name", "bug", "expected"), [("txn-rw-register", "aborts but applies", ["no", "yes"]),
-                                                       ("txn-list-append", "appends twice", ["no", "no"])])
+@pytest.mark.parametrize(
+    ("name", "bug", "expected"),
+    [("txn-rw-register", "aborts but applies", ["no", "yes"]), ("txn-list-append", "appends twice", ["no", "no"])],
+)
 def test_the_weak_levels(name, bug, expected):
     load = workload(name, consistency_models=WEAK)
     assert answers(load.check(drive(load, Database(bug), 300))) == dict(zip(WEAK, expected, strict=True))
@@ -105,4 +119,5 @@ def test_the_sentence_names_the_anomaly_and_the_nodes():
     history = transactions([["append", 1, 1]], [["r", 1, None]], overlapping=False)
     assert complaint(workload("txn-list-append").check(history)) == (
         "Anomaly G-single-item-realtime: One of these transactions missed a write that had been committed before it began. "
-        'Operations: T0@n0 [["append", 1, 1]]; T1@n1 [["r", 1, null]].')
+        'Operations: T0@n0 [["append", 1, 1]]; T1@n1 [["r", 1, null]].'
+    )

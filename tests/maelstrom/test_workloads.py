@@ -44,8 +44,29 @@ BUGS = [
     ("txn-list-append", "aborts but applies", "G1a"),
     ("txn-rw-register", "asynchronous", "lost-update"),
 ]
-ODD = [None, True, False, 0, -1, 1.0, 2.5, "1", "", "{x}" * 2000, 10**40, -10**400, [], {}, [[]], [1, "1", 1.0, None, [1], {"1": 1}],
-       {"9": None}, {"k" * 5000: [[0, {"a": "b" * 5000}]]}, {"9": [[10**30, 1], [-5, 1.0]]}, [["r", 9]], list(range(-3, 3000))]
+ODD = [
+    None,
+    True,
+    False,
+    0,
+    -1,
+    1.0,
+    2.5,
+    "1",
+    "",
+    "{x}" * 2000,
+    10**40,
+    -(10**400),
+    [],
+    {},
+    [[]],
+    [1, "1", 1.0, None, [1], {"1": 1}],
+    {"9": None},
+    {"k" * 5000: [[0, {"a": "b" * 5000}]]},
+    {"9": [[10**30, 1], [-5, 1.0]]},
+    [["r", 9]],
+    list(range(-3, 3000)),
+]
 
 
 @pytest.mark.parametrize("name", WORKLOADS)
@@ -115,16 +136,31 @@ def test_ids_are_compared_as_json():
     assert workload("unique-ids").check(records(*rows)).verdicts[0].conflict == (5, 9)
 
 
-@pytest.mark.parametrize(("name", "bug"), [("lin-kv", None), ("lin-kv", "unreplicated"), ("kafka", None), ("kafka", "skips"),
-                                           ("txn-list-append", None), ("txn-rw-register", None), ("txn-rw-register", "asynchronous")])
+@pytest.mark.parametrize(
+    ("name", "bug"),
+    [
+        ("lin-kv", None),
+        ("lin-kv", "unreplicated"),
+        ("kafka", None),
+        ("kafka", "skips"),
+        ("txn-list-append", None),
+        ("txn-rw-register", None),
+        ("txn-rw-register", "asynchronous"),
+    ],
+)
 def test_the_exported_history_gets_the_same_verdict(name, bug):
     load = workload(name)
     history = drive(load, MODELS[name](bug), 300, timeouts=0.03)
     exported = entries.history(list(edn.values("".join(edn_lines(map(asdict, history))))))
     expected = answers(load.check(history))
     expected.pop("at_most_once", None)  # for the general checker, it includes reading a record again after `assign`
-    found = (judge(exported, ["linearizable"]) if name == "lin-kv" else delivery.judge(exported) if name == "kafka"
-             else transactions.judge(exported).verdicts)
+    found = (
+        judge(exported, ["linearizable"])
+        if name == "lin-kv"
+        else delivery.judge(exported)
+        if name == "kafka"
+        else transactions.judge(exported).verdicts
+    )
     assert {verdict.model: verdict.verdict for verdict in found if verdict.model in expected} == expected
 
 

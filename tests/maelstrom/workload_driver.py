@@ -72,9 +72,24 @@ def _phase(load, handle, history, count, rng, timeouts, now, final, pause_ms):
 
 def records(*rows):
     """A history from rows of (client number, f, key, value, result, invoked ms, completed ms) and optionally a dict of further fields."""
-    return [Record(**{"id": index, "client": f"c{row[0]}", "node": f"n{row[0]}", "f": row[1], "key": row[2], "value": row[3],
-                      "result": row[4], "invoked_ns": row[5] * MS, "completed_ns": row[6] * MS, "outcome": "ok", **(row[7:] or [{}])[0]})
-            for index, row in enumerate(rows)]
+    return [
+        Record(
+            **{
+                "id": index,
+                "client": f"c{row[0]}",
+                "node": f"n{row[0]}",
+                "f": row[1],
+                "key": row[2],
+                "value": row[3],
+                "result": row[4],
+                "invoked_ns": row[5] * MS,
+                "completed_ns": row[6] * MS,
+                "outcome": "ok",
+                **(row[7:] or [{}])[0],
+            }
+        )
+        for index, row in enumerate(rows)
+    ]
 
 
 def sentence(template, values):

@@ -117,5 +117,15 @@ class Database(Model):
         return {"code": 30} if self.bug == "aborts but applies" and tick % 10 == 0 else {"txn": completed}
 
 
-MODELS = {"echo": Echo, "unique-ids": Ids, "broadcast": Set, "g-set": Set, "g-counter": Counter, "pn-counter": Counter, "lin-kv": Registers,
-          "kafka": Log, "txn-list-append": Database, "txn-rw-register": Database}
+MODELS = {
+    "echo": Echo,
+    "unique-ids": Ids,
+    "broadcast": Set,
+    "g-set": Set,
+    "g-counter": Counter,
+    "pn-counter": Counter,
+    "lin-kv": Registers,
+    "kafka": Log,
+    "txn-list-append": Database,
+    "txn-rw-register": Database,
+}

@@ -40,8 +40,16 @@ class State(NamedTuple):
 
 
 def new_state(config, seed: int) -> State:
-    state = State(np.zeros(1, CELLS), np.zeros(1, RULES), np.zeros(AHEAD, np.int64), np.zeros((2, AHEAD)), np.zeros(8), np.zeros(4),
-                  np.zeros((4, 1)), np.zeros((2, 0), np.int64))
+    state = State(
+        np.zeros(1, CELLS),
+        np.zeros(1, RULES),
+        np.zeros(AHEAD, np.int64),
+        np.zeros((2, AHEAD)),
+        np.zeros(8),
+        np.zeros(4),
+        np.zeros((4, 1)),
+        np.zeros((2, 0), np.int64),
+    )
     state.cells["factor"] = 1.0
     state.rules["arrivals_key"], state.rules["service_key"] = key(seed, "arrivals"), key(seed, "service")
     laws.write_laws(state, config)
@@ -65,6 +73,7 @@ def tripled(k):
 
 def called(function, name):
     """What a kernel calls as `s.scaled(owner, k)`."""
+
     def call(s, owner, k):
         return function(k) + 100 * owner
 

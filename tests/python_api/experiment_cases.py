@@ -6,26 +6,43 @@ from pathlib import Path
 import distviz
 from tests.own_folder import example
 
-RING = example("add-a-system.md").replace("        planted_bugs=", '''\
+RING = (
+    example("add-a-system.md").replace(
+        "        planted_bugs=",
+        """\
         metrics=lambda world: [("lap_ms", "Lap <b>time</b>", lap_ms(world), "ms")],
-        experiment_metrics=("lap_ms",), planted_bugs=''') + '''
+        experiment_metrics=("lap_ms",), planted_bugs=""",
+    )
+    + """
 
 def lap_ms(world):
     members = world.of(Member)
     return len(members) / (1 / members[0].options.work_ms)  # fails for 0
-'''
+"""
+)
 """The manual's token ring with a metric."""
 
 STRATEGIES = {"strategy.name": ["round_robin", "least_connections"]}
 CASES = {
-    "grid with pilots": dict(scenario="calm", axes=STRATEGIES | {"arrivals.rate_per_s": [100, 170, 260]}, seeds=4, duration_s=20,
-                             objective="p99 <= 900 ms"),
-    "grid of objects with a crash": dict(scenario="one-slow-server", seeds=3, first_seed=7, duration_s=10,
-                                         actions=[(2, "crash", "server-1")],
-                                         axes={"strategy": [{"name": "random"}, {"name": "power_of_two", "choices": 3}]}),
+    "grid with pilots": dict(
+        scenario="calm", axes=STRATEGIES | {"arrivals.rate_per_s": [100, 170, 260]}, seeds=4, duration_s=20, objective="p99 <= 900 ms"
+    ),
+    "grid of objects with a crash": dict(
+        scenario="one-slow-server",
+        seeds=3,
+        first_seed=7,
+        duration_s=10,
+        actions=[(2, "crash", "server-1")],
+        axes={"strategy": [{"name": "random"}, {"name": "power_of_two", "choices": 3}]},
+    ),
     "sizing": dict(scenario="calm", axes=STRATEGIES, sizing={"low": 10, "high": 30, "below_ms": 760, "lost": 1}, seeds=15, duration_s=15),
-    "highest load": dict(scenario="calm", sizing={"servers": "arrivals.rate_per_s", "low": 100, "high": 220, "below_ms": 900}, seeds=5,
-                         duration_s=10, warm_up_s=1),
+    "highest load": dict(
+        scenario="calm",
+        sizing={"servers": "arrivals.rate_per_s", "low": 100, "high": 220, "below_ms": 900},
+        seeds=5,
+        duration_s=10,
+        warm_up_s=1,
+    ),
     "metrics": dict(scenario="mapreduce-slow-disk", axes={"backups.on": [False, True]}, seeds=3),
     "custom system": dict(scenario="token_ring", axes={"faulty": ["none", "makes_a_new_token"], "nodes": [3, 5]}, seeds=2, duration_s=2),
     "resampled log": dict(axes=STRATEGIES, seeds=6),

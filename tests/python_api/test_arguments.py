@@ -10,13 +10,20 @@ pytestmark = pytest.mark.proof
 SHORT = {"system": "paxos", "duration_s": 0.1}
 RUNNING = (distviz.simulate, distviz.compare, distviz.hunt, distviz.experiment)
 CASES = [
-    *((function, "paxos-duel", name, value) for function in RUNNING
-      for name, value in (("progress", True), ("progress", lambda done: done), ("actions", None))),
-    (distviz.hunt, "paxos-duel", "stop_at_first", "no"), (distviz.hunt, "paxos-duel", "model", np.array([1, 2])),
-    (distviz.load_scenario, "calm", "preset", 1), (distviz.check, [], "models", None),
-    (distviz.read_log, "a.log", "strategy", 1), (distviz.read_log, "a.log", "mapping", []),
+    *(
+        (function, "paxos-duel", name, value)
+        for function in RUNNING
+        for name, value in (("progress", True), ("progress", lambda done: done), ("actions", None))
+    ),
+    (distviz.hunt, "paxos-duel", "stop_at_first", "no"),
+    (distviz.hunt, "paxos-duel", "model", np.array([1, 2])),
+    (distviz.load_scenario, "calm", "preset", 1),
+    (distviz.check, [], "models", None),
+    (distviz.read_log, "a.log", "strategy", 1),
+    (distviz.read_log, "a.log", "mapping", []),
     (distviz.read_proxy_config, "nginx.conf", "upstream", 1),
-    (distviz.read_compose, "compose.yaml", "rate_per_s", "100"), (distviz.read_compose, "compose.yaml", "rate_per_s", True),
+    (distviz.read_compose, "compose.yaml", "rate_per_s", "100"),
+    (distviz.read_compose, "compose.yaml", "rate_per_s", True),
 ]
 
 

@@ -79,8 +79,9 @@ def test_a_sizing_finds_the_server_count_of_erlang_c():
 
     assert slower_than_380_ms(13) > 0.07 and slower_than_380_ms(14) < 0.04
     options = {"strategy.name": "least_work_left", "client_delay": NO_DELAY, "server_delay": NO_DELAY}  # equivalent to one shared queue
-    found = distviz.experiment("calm", options=options, duration_s=300, jobs=1,
-                               sizing={"low": 8, "high": 24, "percentile": 0.95, "below_ms": 380})
+    found = distviz.experiment(
+        "calm", options=options, duration_s=300, jobs=1, sizing={"low": 8, "high": 24, "percentile": 0.95, "below_ms": 380}
+    )
     assert found.sizes["servers"] == [14] and " is 14." in found.verdict
     assert found.cells[found.sizes["cell"][0]]["servers"] == 14
 
@@ -94,7 +95,7 @@ def test_estimates_and_differences_equal_a_recount_of_the_replications(grid):
         assert grid.cells[cell]["mean_ms"] == pytest.approx(fmean(latencies(cell)))
         assert grid.cells[cell]["mean_ms_half"] == pytest.approx(T_975[3] * stdev(latencies(cell)) / sqrt(4))
     paired = [b - a for a, b in zip(latencies(1), latencies(4), strict=True)]
-    row, = (row for row in grid.differences if (row["arrivals.rate_per_s"], row["metric"]) == (170, "mean_ms"))
+    (row,) = (row for row in grid.differences if (row["arrivals.rate_per_s"], row["metric"]) == (170, "mean_ms"))
     assert (row["a"], row["b"], row["significant"]) == ("round_robin", "least_connections", True)
     assert (row["difference"], row["half"]) == pytest.approx((fmean(paired), T_975[3] * stdev(paired) / sqrt(4)))
     ranked = [row for row in grid.ranking if (row["arrivals.rate_per_s"], row["metric"]) == (170, "mean_ms")]
@@ -103,7 +104,7 @@ def test_estimates_and_differences_equal_a_recount_of_the_replications(grid):
 
 def test_the_ranking_separates_pooled_percentiles_from_the_means_that_are_compared(grid):
     best, other = (row for row in grid.ranking if (row["arrivals.rate_per_s"], row["metric"]) == (170, "p99_ms"))
-    paired, = (row for row in grid.differences if (row["arrivals.rate_per_s"], row["metric"]) == (170, "p99_ms"))
+    (paired,) = (row for row in grid.differences if (row["arrivals.rate_per_s"], row["metric"]) == (170, "p99_ms"))
     assert abs(paired["difference"]) == pytest.approx(other["seed_mean"] - best["seed_mean"])
     assert best["estimate"] == grid.cells[best["cell"]]["p99_ms"] != pytest.approx(best["seed_mean"])
     assert "requests of all seeds together" in repr(grid)
@@ -131,9 +132,16 @@ def test_each_seed_resamples_a_log_unless_an_option_forbids_it(tmp_path):
     assert varied.summary["recording"]["rows"] == 1500 and "least_conn" in json.dumps(varied.summary["changes"])
 
 
-@pytest.mark.parametrize(("key", "given"), [
-    ("architecture-retry-storm", {"axes": {"parts.0.arrivals.rate_per_s": [10, 20]}}), ("edge-qos-2-forgot", {}),
-    ("federated-first-rounds", {"duration_s": 1}), ("mapreduce-lost-output", {}), ("calm", {})])
+@pytest.mark.parametrize(
+    ("key", "given"),
+    [
+        ("architecture-retry-storm", {"axes": {"parts.0.arrivals.rate_per_s": [10, 20]}}),
+        ("edge-qos-2-forgot", {}),
+        ("federated-first-rounds", {"duration_s": 1}),
+        ("mapreduce-lost-output", {}),
+        ("calm", {}),
+    ],
+)
 def test_every_system_with_experiments_has_results_and_a_chart(key, given):
     found = distviz.experiment(key, seeds=2, jobs=1, **given)
     assert len(found.cells) > 1 and len(found.replications) == 2 * len(found.cells) and found.verdict in repr(found)
@@ -148,8 +156,13 @@ def test_an_axis_keeps_the_options_that_the_new_alternative_also_has():
 
 
 def test_axis_values_may_come_from_numpy_or_a_range():
-    found = distviz.experiment("calm", {"servers.0.count": range(20, 22), "arrivals.rate_per_s": np.linspace(10, 20, 2)},
-                               seeds=np.int64(2), duration_s=2, warm_up_s=0)
+    found = distviz.experiment(
+        "calm",
+        {"servers.0.count": range(20, 22), "arrivals.rate_per_s": np.linspace(10, 20, 2)},
+        seeds=np.int64(2),
+        duration_s=2,
+        warm_up_s=0,
+    )
     assert found.cells["servers.0.count"] == [20, 20, 21, 21] and found.cells["arrivals.rate_per_s"] == [10, 20, 10, 20]
 
 
@@ -184,20 +197,29 @@ def test_it_saves_by_suffix_and_the_json_reproduces_it(grid, tmp_path):
     assert "Paired differences" in (tmp_path / "a.html").read_text() and (tmp_path / "a.svg").read_text() == grid.chart()
 
 
-@pytest.mark.parametrize(("given", "message"), [
-    ({"axes": {"arrivals.rate_per_sec": [1, 2]}}, "is not an option of this scenario. Did you mean arrivals.rate_per_s?"),
-    ({"axes": {"arivals.rate_per_s": [1, 2]}}, "Did you mean arrivals.rate_per_s?"),
-    ({"axes": {"arrivals.rate_per_s": [1, -2]}}, 'axes["arrivals.rate_per_s"][1] must be'),
-    ({"axes": {"strategy.name": ["random", "least_conections"]}}, "least_connections"),
-    ({"axes": {"arrivals.rate_per_s": [1, 1]}}, 'axes["arrivals.rate_per_s"][1] duplicates'),
-    ({"axes": {"arrivals.rate_per_s": []}}, 'axes["arrivals.rate_per_s"] must'),
-    ({"axes": {"strategy.name": "random"}}, 'axes["strategy.name"] must be a list of values, not str.'),
-    ({"axes": [1, 2]}, "axes must map"), ({"axes": {}}, "at least one axis"), ({"seeds": 1}, "seeds must be"),
-    ({"warm_up_s": 1e6}, "warm_up_s must be shorter"), ({"sizing": {"low": 2}}, "sizing.below_ms is missing"),
-    ({"sizing": True}, "sizing must be a mapping"), ({"jobs": 0}, "jobs must be"), ({"token": "secret"}, "token is only used with server"),
-    ({"scenario": "architecture-retry-storm", "axes": None}, "no default axes"),
-    ({"scenario": "paxos-duel", "axes": None}, "define experiment metrics"),
-    ({"scenario": "mapreduce-slow-disk", "axes": None, "sizing": {"below_ms": 1}}, "sizing does not apply")])
+@pytest.mark.parametrize(
+    ("given", "message"),
+    [
+        ({"axes": {"arrivals.rate_per_sec": [1, 2]}}, "is not an option of this scenario. Did you mean arrivals.rate_per_s?"),
+        ({"axes": {"arivals.rate_per_s": [1, 2]}}, "Did you mean arrivals.rate_per_s?"),
+        ({"axes": {"arrivals.rate_per_s": [1, -2]}}, 'axes["arrivals.rate_per_s"][1] must be'),
+        ({"axes": {"strategy.name": ["random", "least_conections"]}}, "least_connections"),
+        ({"axes": {"arrivals.rate_per_s": [1, 1]}}, 'axes["arrivals.rate_per_s"][1] duplicates'),
+        ({"axes": {"arrivals.rate_per_s": []}}, 'axes["arrivals.rate_per_s"] must'),
+        ({"axes": {"strategy.name": "random"}}, 'axes["strategy.name"] must be a list of values, not str.'),
+        ({"axes": [1, 2]}, "axes must map"),
+        ({"axes": {}}, "at least one axis"),
+        ({"seeds": 1}, "seeds must be"),
+        ({"warm_up_s": 1e6}, "warm_up_s must be shorter"),
+        ({"sizing": {"low": 2}}, "sizing.below_ms is missing"),
+        ({"sizing": True}, "sizing must be a mapping"),
+        ({"jobs": 0}, "jobs must be"),
+        ({"token": "secret"}, "token is only used with server"),
+        ({"scenario": "architecture-retry-storm", "axes": None}, "no default axes"),
+        ({"scenario": "paxos-duel", "axes": None}, "define experiment metrics"),
+        ({"scenario": "mapreduce-slow-disk", "axes": None, "sizing": {"below_ms": 1}}, "sizing does not apply"),
+    ],
+)
 def test_bad_input_gets_one_sentence(given, message):
     with pytest.raises(distviz.DistvizError) as raised:
         distviz.experiment(**{"scenario": "calm", "axes": STRATEGIES} | given)
@@ -205,8 +227,11 @@ def test_bad_input_gets_one_sentence(given, message):
 
 
 def test_bad_arguments_of_a_result_get_one_sentence(grid, tmp_path):
-    for call, message in ((lambda: grid.chart("p42"), "metric must be one of: p99_ms"), (lambda: grid.run(6), "from 0 to 5"),
-                          (lambda: grid.save(tmp_path / "a.png"), r"must end in \.csv")):
+    for call, message in (
+        (lambda: grid.chart("p42"), "metric must be one of: p99_ms"),
+        (lambda: grid.run(6), "from 0 to 5"),
+        (lambda: grid.save(tmp_path / "a.png"), r"must end in \.csv"),
+    ):
         with pytest.raises(distviz.DistvizError, match=message):
             call()
 

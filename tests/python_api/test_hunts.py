@@ -99,8 +99,16 @@ def test_parallel_shrinking_equals_sequential_shrinking_whichever_attempt_finish
             return {"actions": actions, "breach": {"at_ns": len(actions)}} if reproduced else None
 
         monkeypatch.setattr(minimization, "attempt", lambda _document, _seed, actions, *_rest, attempt=attempt: attempt(actions))
-        expected = began = {"seed": seed, "property": "", "actions": schedule, "size": 0, "place": 0, "shorter": False, "tried": 0,
-                            "state": "began"}
+        expected = began = {
+            "seed": seed,
+            "property": "",
+            "actions": schedule,
+            "size": 0,
+            "place": 0,
+            "shorter": False,
+            "tried": 0,
+            "state": "began",
+        }
         while expected["state"] not in minimization.OVER:
             expected = minimization.step(None, expected)
         workers = ShuffledWorkers(most, rng)
@@ -120,14 +128,18 @@ def test_the_failing_seed_replays_and_its_schedule_is_minimal(found):
     def violates(kept):
         return invariant in [violation.invariant for violation in distviz.simulate(document | {"actions": kept}).violations]
 
-    assert violates(actions) and not any(violates(actions[:place] + actions[place + 1:]) for place in range(len(actions)))
+    assert violates(actions) and not any(violates(actions[:place] + actions[place + 1 :]) for place in range(len(actions)))
 
 
 def test_a_correct_protocol_passes():
     result = distviz.hunt("paxos-duel", seeds=10, jobs=1)
     result.assert_ok()
     assert (result.verdict, result.failing_seed, result.minimal_run, len(result.schedule)) == (
-        "No invariant violated in 10 seeds.", None, None, 0)
+        "No invariant violated in 10 seeds.",
+        None,
+        None,
+        0,
+    )
     assert {row["seeds"] for row in result.table if row["kind"] == "invariant"} == {0}
     with pytest.raises(TypeError, match=r"use \.ok"):
         bool(result)
@@ -139,9 +151,16 @@ def test_a_consistency_model_is_hunted():
     assert distviz.check(result.minimal_run).holds("linearizable") is False
 
 
-@pytest.mark.parametrize(("scenario", "arguments", "message"), [
-    ("calm", {}, "no invariants"), ("paxos-duel", {"seeds": 0}, "seeds must be"), ("paxos-duel", {"jobs": 0}, "jobs must be"),
-    ("paxos-duel", {"model": "causul"}, "Did you mean causal"), ("paxos-duel", {"server": "x", "stop_at_first": True}, "all seeds")])
+@pytest.mark.parametrize(
+    ("scenario", "arguments", "message"),
+    [
+        ("calm", {}, "no invariants"),
+        ("paxos-duel", {"seeds": 0}, "seeds must be"),
+        ("paxos-duel", {"jobs": 0}, "jobs must be"),
+        ("paxos-duel", {"model": "causul"}, "Did you mean causal"),
+        ("paxos-duel", {"server": "x", "stop_at_first": True}, "all seeds"),
+    ],
+)
 def test_bad_arguments_get_one_sentence(scenario, arguments, message):
     with pytest.raises(distviz.DistvizError, match=message):
         distviz.hunt(scenario, **arguments)
@@ -184,8 +203,9 @@ def test_check_system_reports_a_folders_refused_scenario(tmp_path):
 def test_a_failure_in_a_users_suite_prints_the_seed_and_the_schedule(tmp_path, found):
     (tmp_path / "test_mine.py").write_text(example("add-a-system.md") + USERS_TEST)
     environment = {"PATH": os.environ["PATH"], "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    output = subprocess.run([sys.executable, "-m", "pytest", "-q"], cwd=tmp_path, env=environment, capture_output=True, text=True,
-                            check=False).stdout
+    output = subprocess.run(
+        [sys.executable, "-m", "pytest", "-q"], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False
+    ).stdout
     assert "2 failed, 1 passed" in output and "one_at_a_time violated" in output and "python_api/hunts.py" not in output
     assert f"Failing seed {found.failing_seed}, with all its faults: {found.violation}" in output and "Minimal fault schedule (" in output
     assert all(re.search(rf"E +{row['at_s']:.9f} s  {row['kind']}", output) for row in found.schedule)

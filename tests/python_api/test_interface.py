@@ -57,8 +57,9 @@ def python(tmp_path):
         (tmp_path / name).write_text(text)
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("DJANGO_", "DISTVIZ_", "OPENBLAS_"))}
     environment = kept | {"PYTHONPATH": str(ROOT), "MYPYPATH": str(ROOT)}
-    return lambda *arguments: subprocess.run([sys.executable, *arguments], cwd=tmp_path, env=environment, capture_output=True, text=True,
-                                             check=False)
+    return lambda *arguments: subprocess.run(
+        [sys.executable, *arguments], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False
+    )
 
 
 def test_importing_and_using_it_changes_nothing_in_the_process(python):
@@ -86,8 +87,11 @@ def test_the_reference_names_every_function_argument_and_attribute():
         if inspect.isfunction(value):
             names |= set(inspect.signature(value).parameters)
         else:
-            names |= {name for name, member in vars(value).items() if not name.startswith("_")
-                      and (inspect.isfunction(member) or isinstance(member, property | cached_property))}
+            names |= {
+                name
+                for name, member in vars(value).items()
+                if not name.startswith("_") and (inspect.isfunction(member) or isinstance(member, property | cached_property))
+            }
     internal = {"document", "recordings", "journal"}  # of Scenario
     assert names - internal - set(re.findall(r"\w+", " ".join(re.findall(r"`([^`]+)`", text)))) == set()
 
@@ -98,9 +102,12 @@ def test_the_guide_shows_a_real_failure():
 
 
 def test_the_guides_examples_run(python, tmp_path):
-    (tmp_path / "access.log").write_text("".join(
-        f'10.0.0.1 - - [17/May/2015:10:05:{number // 2:02} +0000] "GET / HTTP/1.1" 200 10 "-" "-" 0.0{number % 7 + 1}0\n'
-        for number in range(120)))
+    (tmp_path / "access.log").write_text(
+        "".join(
+            f'10.0.0.1 - - [17/May/2015:10:05:{number // 2:02} +0000] "GET / HTTP/1.1" 200 10 "-" "-" 0.0{number % 7 + 1}0\n'
+            for number in range(120)
+        )
+    )
     examples = [block for block in blocks(page("guides/python.md"), "python") if "server=" not in block and "load_systems" not in block]
     done = python("-c", "\n".join(examples))
     assert len(examples) >= 5 and (done.returncode, done.stderr) == (0, "")

@@ -36,11 +36,15 @@ def digest_elsewhere(key: str) -> str:
     return done.stdout.decode().strip()
 
 
-@pytest.mark.parametrize(("source", "name", "key"), [
-    (RING, "cast", "token_ring"),
-    (RING.replace("def cast(", "def MyRing("), "MyRing", "my_ring"),
-    (with_key("ring_2"), "cast", "ring_2"),
-], ids=["title", "function", "explicit"])
+@pytest.mark.parametrize(
+    ("source", "name", "key"),
+    [
+        (RING, "cast", "token_ring"),
+        (RING.replace("def cast(", "def MyRing("), "MyRing", "my_ring"),
+        (with_key("ring_2"), "cast", "ring_2"),
+    ],
+    ids=["title", "function", "explicit"],
+)
 def test_key_of_a_system_in_a_cell(cell, source, name, key):
     assert system_key(getattr(cell(source), name)) == system_key(key) == key
     assert distviz.simulate(key, BUGGY).violations[0].invariant == "one_at_a_time"
@@ -81,7 +85,7 @@ def test_errors_in_a_cell_are_explained(cell):
     with pytest.raises(NodeError, match="contains a list"):
         distviz.simulate(cell(RING.replace("        self.working = False\n\n", "        self.working, self.queue = False, []\n\n", 1)).cast)
     with pytest.raises(distviz.DistvizError, match="must return a mapping"):
-        distviz.simulate(cell(RING.replace('Member for n', 'Token for n')).cast)
+        distviz.simulate(cell(RING.replace("Member for n", "Token for n")).cast)
     with pytest.raises(ValueError, match="cannot be defined in a notebook cell"):
         cell(example("add-a-strategy.md"))
 

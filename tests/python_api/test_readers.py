@@ -14,9 +14,14 @@ from tests.test_tidy import ROOT
 
 pytestmark = pytest.mark.proof
 
-STALE_READ = [{"type": "invoke", "process": 0, "f": "write", "value": 1}, {"type": "ok", "process": 0, "f": "write", "value": 1},
-              {"type": "invoke", "process": 0, "f": "write", "value": 2}, {"type": "ok", "process": 0, "f": "write", "value": 2},
-              {"type": "invoke", "process": 1, "f": "read", "value": None}, {"type": "ok", "process": 1, "f": "read", "value": 1}]
+STALE_READ = [
+    {"type": "invoke", "process": 0, "f": "write", "value": 1},
+    {"type": "ok", "process": 0, "f": "write", "value": 1},
+    {"type": "invoke", "process": 0, "f": "write", "value": 2},
+    {"type": "ok", "process": 0, "f": "write", "value": 2},
+    {"type": "invoke", "process": 1, "f": "read", "value": None},
+    {"type": "ok", "process": 1, "f": "read", "value": 1},
+]
 MAPPING = {"format": "csv", "time": "time", "demand": "work", "demand_factor": 1}
 
 
@@ -36,14 +41,30 @@ def test_a_log_and_its_proxy_configuration_replay_as_in_the_command(files):
     assert config.summary["servers"] == 2 and any("proxy_read_timeout" in directive for directive in config.directives["directive"])
     run = distviz.simulate(distviz.load_scenario(log, {"strategy.name": "least_conn"}, servers="+1"))
     assert json.loads(json.dumps(run.summary)) == command_json(
-        "simulate", "--recording", "requests.csv", "--mapping", json.dumps(MAPPING), "--proxy-config", "nginx.conf", "--workers", "2",
-        "--set", "strategy.name=least_conn", "--servers", "+1")
+        "simulate",
+        "--recording",
+        "requests.csv",
+        "--mapping",
+        json.dumps(MAPPING),
+        "--proxy-config",
+        "nginx.conf",
+        "--workers",
+        "2",
+        "--set",
+        "strategy.name=least_conn",
+        "--servers",
+        "+1",
+    )
     assert [lane.summary["sent"] for lane in distviz.compare(log, ["random", "round_robin"]).runs.values()] == [40, 40]
 
 
-@pytest.mark.parametrize(("read", "name", "arguments", "flags"), [
-    (distviz.read_traces, "traces.json", {"sampling_rate": 0.5, "cores": {"shop": 3}}, ["--sampling-rate", "0.5", "--cores", "shop=3"]),
-    (distviz.read_compose, "compose.yaml", {"rate_per_s": 7, "cores": 2}, ["--rate", "7", "--cores", "2"])])
+@pytest.mark.parametrize(
+    ("read", "name", "arguments", "flags"),
+    [
+        (distviz.read_traces, "traces.json", {"sampling_rate": 0.5, "cores": {"shop": 3}}, ["--sampling-rate", "0.5", "--cores", "shop=3"]),
+        (distviz.read_compose, "compose.yaml", {"rate_per_s": 7, "cores": 2}, ["--rate", "7", "--cores", "2"]),
+    ],
+)
 def test_an_architecture_is_imported_as_in_the_command(read, name, arguments, flags):
     call_command("import", name, "-o", "imported.json", *flags, stdout=StringIO())
     scenario = read(name, **arguments)
@@ -51,21 +72,24 @@ def test_an_architecture_is_imported_as_in_the_command(read, name, arguments, fl
     assert scenario.system == "architecture" and scenario.description
 
 
-@pytest.mark.parametrize(("call", "message"), [
-    (lambda: distviz.read_proxy_config("haproxy.cfg"), r"api, images.*Pass upstream=NAME\."),
-    (lambda: distviz.read_log("nginx.conf"), "looks like a proxy configuration, not a request log"),
-    (lambda: distviz.read_log("requests.csv", servers=2.5), "servers must be a positive integer"),
-    (lambda: distviz.read_log("requests.csv", proxy_config="nginx.conf"), r"the result of read_proxy_config\(\)"),
-    (lambda: distviz.read_log(b"time,work"), "path must be the path of a file"),
-    (lambda: distviz.read_traces("compose.yaml"), r"looks like a Compose file\. Read it with read_compose"),
-    (lambda: distviz.read_compose("traces.json"), "Read it with read_traces"),
-    (lambda: distviz.read_compose(__file__), "neither a Compose file nor"),
-    (lambda: distviz.read_traces(ROOT / "LICENSE"), r"not JSON\. Use traces"),
-    (lambda: distviz.check(STALE_READ, "linearisable"), r"Did you mean linearizable\?"),
-    (lambda: distviz.check([{"f": "read"}]), "Line 1"),
-    (lambda: distviz.check([1, 2]), "history must be a Run, a path, or a list"),
-    (lambda: distviz.check(distviz.simulate("scenario.json")), "no client history"),
-])
+@pytest.mark.parametrize(
+    ("call", "message"),
+    [
+        (lambda: distviz.read_proxy_config("haproxy.cfg"), r"api, images.*Pass upstream=NAME\."),
+        (lambda: distviz.read_log("nginx.conf"), "looks like a proxy configuration, not a request log"),
+        (lambda: distviz.read_log("requests.csv", servers=2.5), "servers must be a positive integer"),
+        (lambda: distviz.read_log("requests.csv", proxy_config="nginx.conf"), r"the result of read_proxy_config\(\)"),
+        (lambda: distviz.read_log(b"time,work"), "path must be the path of a file"),
+        (lambda: distviz.read_traces("compose.yaml"), r"looks like a Compose file\. Read it with read_compose"),
+        (lambda: distviz.read_compose("traces.json"), "Read it with read_traces"),
+        (lambda: distviz.read_compose(__file__), "neither a Compose file nor"),
+        (lambda: distviz.read_traces(ROOT / "LICENSE"), r"not JSON\. Use traces"),
+        (lambda: distviz.check(STALE_READ, "linearisable"), r"Did you mean linearizable\?"),
+        (lambda: distviz.check([{"f": "read"}]), "Line 1"),
+        (lambda: distviz.check([1, 2]), "history must be a Run, a path, or a list"),
+        (lambda: distviz.check(distviz.simulate("scenario.json")), "no client history"),
+    ],
+)
 def test_bad_input_gets_one_sentence(call, message):
     with pytest.raises(distviz.DistvizError, match=message):
         call()

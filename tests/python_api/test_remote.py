@@ -87,8 +87,11 @@ def test_a_server_gives_the_local_results(name, there, owner, ring, tmp_path):
 
 def test_a_log_is_uploaded_once_and_stays_private(there, owner, tmp_path, monkeypatch):
     log, posted, request = queued_log(tmp_path, seed=2), [], remote.Client.request
-    monkeypatch.setattr(remote.Client, "request", lambda client, method, path, *more, **named: (
-        posted.append(path), request(client, method, path, *more, **named))[1])
+    monkeypatch.setattr(
+        remote.Client,
+        "request",
+        lambda client, method, path, *more, **named: (posted.append(path), request(client, method, path, *more, **named))[1],
+    )
     for _ in range(2):
         distviz.experiment(log, STRATEGIES, seeds=2, **there)
     assert log.recording.fitted.work_error and posted.count("/api/runs/import/") == 1 and owner.json("/api/runs/")["results"] == []
@@ -98,16 +101,20 @@ def test_a_log_is_uploaded_once_and_stays_private(there, owner, tmp_path, monkey
 def test_a_log_that_the_server_has_with_another_fit_is_refused(there, tmp_path):
     scenario = distviz.load_scenario(queued_log(tmp_path, seed=3))
     distviz.experiment(scenario, STRATEGIES, seeds=2, **there)
-    (key, recording), = scenario.recordings.items()
+    ((key, recording),) = scenario.recordings.items()
     refitted = replace(recording, fitted=recording.fitted.model_copy(update={"work_error": 0.5}))
     with pytest.raises(distviz.DistvizError, match="another estimate of its servers"):
         distviz.experiment(replace(scenario, inputs=replace(scenario.inputs, recordings={key: refitted})), STRATEGIES, seeds=2, **there)
 
 
-@pytest.mark.parametrize(("given", "violated"), [
-    (dict(scenario="paxos-duel", options={"faulty": "accepts_below_promise"}, seeds=60, first_seed=5), True),
-    (dict(scenario="paxos-duel", seeds=10, model="linearizable"), False),
-    (dict(scenario="token_ring", options={"faulty": "makes_a_new_token", "duration_s": 2}, seeds=10), True)])
+@pytest.mark.parametrize(
+    ("given", "violated"),
+    [
+        (dict(scenario="paxos-duel", options={"faulty": "accepts_below_promise"}, seeds=60, first_seed=5), True),
+        (dict(scenario="paxos-duel", seeds=10, model="linearizable"), False),
+        (dict(scenario="token_ring", options={"faulty": "makes_a_new_token", "duration_s": 2}, seeds=10), True),
+    ],
+)
 def test_a_server_gives_the_local_hunt(given, violated, there, ring):
     local, served = distviz.hunt(**given, jobs=1), distviz.hunt(**given, **there)
     assert (served.summary, repr(served)) == (local.summary, repr(local)) and served.ok is not violated
@@ -130,8 +137,13 @@ def test_a_limit_of_the_server_is_reported(server):
         distviz.experiment("calm", {"arrivals.rate_per_s": range(1, 31)}, seeds=1000, server=server.url)
 
 
-@pytest.mark.parametrize(("call", "kind"), [(lambda **more: distviz.experiment(**LONG, **more), "experiments"),
-                                            (lambda **more: distviz.hunt("paxos-duel", seeds=50_000, **more), "hunts")])
+@pytest.mark.parametrize(
+    ("call", "kind"),
+    [
+        (lambda **more: distviz.experiment(**LONG, **more), "experiments"),
+        (lambda **more: distviz.hunt("paxos-duel", seeds=50_000, **more), "hunts"),
+    ],
+)
 def test_ctrl_c_cancels_the_job(call, kind, there, owner):
     def interrupt(done, _total):
         if done:

@@ -17,14 +17,23 @@ pytestmark = pytest.mark.proof
 
 TOKEN = "distviz_" + "5ec7e7" * 10
 SYSTEM = (200, {"key": "paxos"})
-JOB = {"id": "0" * 32, "state": "queued", "engine_version": ENGINE_VERSION, "config": {}, "done": 0, "seeds": 3, "unattended": False,
-       "error": None}
+JOB = {
+    "id": "0" * 32,
+    "state": "queued",
+    "engine_version": ENGINE_VERSION,
+    "config": {},
+    "done": 0,
+    "seeds": 3,
+    "unattended": False,
+    "error": None,
+}
 
 
 @pytest.fixture
 def scripted():
     """Starts a server that gives the responses (status, body, headers) in order. It has `url`, and the requests in `seen`."""
     with ExitStack() as stack:
+
         def start(*responses):
             class Handler(BaseHTTPRequestHandler):
                 def respond(self):
@@ -75,15 +84,21 @@ def test_an_unreachable_server():
         assert error_of(url) == f"The server {url} cannot be reached."
 
 
-@pytest.mark.parametrize(("responses", "message"), [
-    ([(200, "<html>Welcome</html>")], "is not a distviz server"), ([(404, "<html>Not found</html>")], "is not a distviz server"),
-    ([SYSTEM, (429, "slow down", {"Retry-After": "17"})], "try again in 17 s."),
-    ([SYSTEM, (429, {"error": "You have reached the limit.", "field": "hunt"})], "refused the request: You have reached the limit."),
-    ([SYSTEM, (413, "<html>nginx</html>")], "responded with 413"), ([(502, "")], "responded with 502 Bad Gateway."),
-    ([(401, {"error": f"Bad\n{TOKEN}", "field": ""})], "rejected the token: Bad [token]"),
-    ([SYSTEM, (201, JOB | {"state": "budget", "error": "Limit reached: 5 events."})], "did not finish: Limit reached: 5 events."),
-    ([SYSTEM, (201, JOB | {"state": "done"}), (200, JOB | {"state": "done"})], "upgrade it."),
-    ([SYSTEM, (201, JOB), *[(404, {"error": "Not found.", "field": ""})] * 2], "was deleted from the server")])
+@pytest.mark.parametrize(
+    ("responses", "message"),
+    [
+        ([(200, "<html>Welcome</html>")], "is not a distviz server"),
+        ([(404, "<html>Not found</html>")], "is not a distviz server"),
+        ([SYSTEM, (429, "slow down", {"Retry-After": "17"})], "try again in 17 s."),
+        ([SYSTEM, (429, {"error": "You have reached the limit.", "field": "hunt"})], "refused the request: You have reached the limit."),
+        ([SYSTEM, (413, "<html>nginx</html>")], "responded with 413"),
+        ([(502, "")], "responded with 502 Bad Gateway."),
+        ([(401, {"error": f"Bad\n{TOKEN}", "field": ""})], "rejected the token: Bad [token]"),
+        ([SYSTEM, (201, JOB | {"state": "budget", "error": "Limit reached: 5 events."})], "did not finish: Limit reached: 5 events."),
+        ([SYSTEM, (201, JOB | {"state": "done"}), (200, JOB | {"state": "done"})], "upgrade it."),
+        ([SYSTEM, (201, JOB), *[(404, {"error": "Not found.", "field": ""})] * 2], "was deleted from the server"),
+    ],
+)
 def test_a_failure_gets_one_sentence(scripted, responses, message):
     assert message in error_of(scripted(*responses).url)
 

@@ -68,8 +68,10 @@ def test_a_violation_fails_the_assertion_and_is_explained():
     assert chain["at_s"] == sorted(chain["at_s"]) and first.message in chain[-1]["event"] and "server-0 crashes." in chain["event"]
 
 
-@pytest.mark.parametrize(("key", "slo", "ok"), [("calm", None, True), ("calm", "p99 <= 5 s", True), ("calm", "p99 <= 1 ms", False),
-                                                ("one-slow-server", None, False)])
+@pytest.mark.parametrize(
+    ("key", "slo", "ok"),
+    [("calm", None, True), ("calm", "p99 <= 5 s", True), ("calm", "p99 <= 1 ms", False), ("one-slow-server", None, False)],
+)
 def test_ok_covers_load_and_slo(key, slo, ok):
     assert distviz.simulate(key, objective=slo).ok is ok
 
@@ -85,8 +87,13 @@ def test_a_scenario_may_be_a_key_a_file_a_document_or_a_scenario(tmp_path):
 
 def test_an_exported_run_keeps_its_seed_and_actions_unless_overridden():
     crash = {"at_ns": 10**9, "kind": "crash", "target": "server-1"}
-    exported = {"format": "distviz-run/1", "engine_version": "6", "scenario": distviz.load_scenario("calm", SHORT).to_dict(), "seed": 9,
-                "journal": [crash]}
+    exported = {
+        "format": "distviz-run/1",
+        "engine_version": "6",
+        "scenario": distviz.load_scenario("calm", SHORT).to_dict(),
+        "seed": 9,
+        "journal": [crash],
+    }
     assert distviz.simulate(exported).digest == distviz.simulate("calm", SHORT, seed=9, actions=[crash]).digest
     assert distviz.simulate(exported, seed=2).seed == distviz.simulate(exported, {"seed": 2}).seed == 2
 
@@ -102,30 +109,33 @@ def test_progress_reaches_the_total():
     assert seen == sorted(seen) and seen[-1] == (10**10, 10**10)
 
 
-@pytest.mark.parametrize(("call", "message"), [
-    (lambda: distviz.simulate("paxos-dual"), "Did you mean paxos-duel"),
-    (lambda: distviz.simulate("calm", {"arivals.rate_per_s": 5}), "Did you mean arrivals"),
-    (lambda: distviz.simulate("calm", {"servers.9.count": 5}), "^options: 9 must be a number"),
-    (lambda: distviz.simulate("calm", ["a"]), "options must map dotted paths"),
-    (lambda: distviz.simulate("calm", {"duration_s": object()}), "duration_s contains a value of type object"),
-    (lambda: distviz.simulate("calm", {"duration_s": float("nan")}), "NaN|duration_s"),
-    (lambda: distviz.simulate("calm", seed=-1), "seed must be"),
-    (lambda: distviz.simulate("calm", actions=(1, "crash", "server-0")), "actions must be a list of"),
-    (lambda: distviz.simulate("calm", actions=[(1, "crash", "server-99")]), "target must be a node that exists"),
-    (lambda: distviz.simulate(7), "scenario must be a key"),
-    (lambda: distviz.simulate("calm", SHORT).messages, "has no table messages. Its tables are: metrics, series, requests"),
-    (lambda: distviz.simulate("calm", SHORT).metric("latency_ms.p9"), r"Did you mean latency_ms\.p9"),
-    (lambda: distviz.simulate("calm", SHORT).explain(), "No invariant was violated"),
-    (lambda: distviz.simulate("calm", SHORT).save("run.json"), r"must end in \.html"),
-    (lambda: distviz.compare("calm", ["random", "random"]), "at least two different lanes"),
-    (lambda: distviz.compare("calm", ["random", "round_robbin"]), "^Lane round_robbin: .*Did you mean round_robin"),
-    (lambda: distviz.compare("calm", {"a": {}, "b": {"seed": 5}}), "all lanes share one seed"),
-    (lambda: distviz.compare("paxos-duel", "random"), "options by label"),
-    (lambda: distviz.simulate("raft-first-election", actions=[(1, "crsh", "server-1")]), r"^actions\.0\.kind"),
-    (lambda: distviz.simulate("raft-first-election", actions=[(1000, "crash", "server-1")]), "is at 1000 s, but the run lasts"),
-    (lambda: distviz.load_systems(__file__), "Pass the folder that holds it"),
-    (lambda: distviz.list_scenarios("rafts"), "Did you mean raft"),
-])
+@pytest.mark.parametrize(
+    ("call", "message"),
+    [
+        (lambda: distviz.simulate("paxos-dual"), "Did you mean paxos-duel"),
+        (lambda: distviz.simulate("calm", {"arivals.rate_per_s": 5}), "Did you mean arrivals"),
+        (lambda: distviz.simulate("calm", {"servers.9.count": 5}), "^options: 9 must be a number"),
+        (lambda: distviz.simulate("calm", ["a"]), "options must map dotted paths"),
+        (lambda: distviz.simulate("calm", {"duration_s": object()}), "duration_s contains a value of type object"),
+        (lambda: distviz.simulate("calm", {"duration_s": float("nan")}), "NaN|duration_s"),
+        (lambda: distviz.simulate("calm", seed=-1), "seed must be"),
+        (lambda: distviz.simulate("calm", actions=(1, "crash", "server-0")), "actions must be a list of"),
+        (lambda: distviz.simulate("calm", actions=[(1, "crash", "server-99")]), "target must be a node that exists"),
+        (lambda: distviz.simulate(7), "scenario must be a key"),
+        (lambda: distviz.simulate("calm", SHORT).messages, "has no table messages. Its tables are: metrics, series, requests"),
+        (lambda: distviz.simulate("calm", SHORT).metric("latency_ms.p9"), r"Did you mean latency_ms\.p9"),
+        (lambda: distviz.simulate("calm", SHORT).explain(), "No invariant was violated"),
+        (lambda: distviz.simulate("calm", SHORT).save("run.json"), r"must end in \.html"),
+        (lambda: distviz.compare("calm", ["random", "random"]), "at least two different lanes"),
+        (lambda: distviz.compare("calm", ["random", "round_robbin"]), "^Lane round_robbin: .*Did you mean round_robin"),
+        (lambda: distviz.compare("calm", {"a": {}, "b": {"seed": 5}}), "all lanes share one seed"),
+        (lambda: distviz.compare("paxos-duel", "random"), "options by label"),
+        (lambda: distviz.simulate("raft-first-election", actions=[(1, "crsh", "server-1")]), r"^actions\.0\.kind"),
+        (lambda: distviz.simulate("raft-first-election", actions=[(1000, "crash", "server-1")]), "is at 1000 s, but the run lasts"),
+        (lambda: distviz.load_systems(__file__), "Pass the folder that holds it"),
+        (lambda: distviz.list_scenarios("rafts"), "Did you mean raft"),
+    ],
+)
 def test_bad_arguments_get_one_sentence(call, message):
     with pytest.raises(distviz.DistvizError, match=message):
         call()
@@ -138,8 +148,10 @@ def test_lanes_share_their_traffic_and_equal_single_runs():
     assert comparison["least_conn"].digest == distviz.simulate("one-slow-server", {"strategy.name": "least_conn"}, seed=4).digest
     p99 = dict(zip(comparison.table["lane"], comparison.table["latency_ms.p99"], strict=True))
     assert p99["round_robin"] is None and p99["least_conn"] < p99["peak_ewma"]
-    assert comparison.verdict == (f"Load not sustained: round_robin. Lowest p99 latency: least_conn, with {p99['least_conn']:.0f} ms "
-                                  f"against {p99['peak_ewma']:.0f} ms for peak_ewma.")
+    assert comparison.verdict == (
+        f"Load not sustained: round_robin. Lowest p99 latency: least_conn, with {p99['least_conn']:.0f} ms "
+        f"against {p99['peak_ewma']:.0f} ms for peak_ewma."
+    )
 
 
 def test_a_comparison_defaults_to_the_suggested_lanes_and_names_a_violating_one():

@@ -62,8 +62,13 @@ def test_file_equals_the_servers_export(monkeypatch):
 
 
 def test_user_process_and_folders_are_untouched(tmp_path):
-    theirs = {"DJANGO_SETTINGS_MODULE": "their.settings", "DATABASE_URL": "mysql://nowhere", "DISTVIZ_VAR": str(tmp_path / "data"),
-               "TMPDIR": str(tmp_path), "PYTHONPATH": os.getcwd()}
+    theirs = {
+        "DJANGO_SETTINGS_MODULE": "their.settings",
+        "DATABASE_URL": "mysql://nowhere",
+        "DISTVIZ_VAR": str(tmp_path / "data"),
+        "TMPDIR": str(tmp_path),
+        "PYTHONPATH": os.getcwd(),
+    }
     done = subprocess.run([sys.executable, "-c", ALONE], env=os.environ | theirs, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.stderr == ""
     assert json.loads(done.stdout) == ["<!doctype html>", False, False, True]
@@ -97,8 +102,9 @@ def test_comparison_has_its_labels_and_moment():
     lanes = [distviz.load_scenario("calm", SHORT | {"strategy.name": name}) for name in ("random", "round_robin")]
     page = stage.stage_html(lanes, ["a", "b"], at_ns=1_500_000_000)
     runs = english(page)["page_data"]["runs"]
-    assert [(run["lane_title"], run["digest"]) for run in runs] == [(label, distviz.simulate(lane).digest)
-                                                                    for label, lane in zip("ab", lanes, strict=True)]
+    assert [(run["lane_title"], run["digest"]) for run in runs] == [
+        (label, distviz.simulate(lane).digest) for label, lane in zip("ab", lanes, strict=True)
+    ]
     assert content_of(page)["at_ns"] == 1_500_000_000
     for wrong, message in (([], "1 to 4"), (lanes * 3, "1 to 4"), ([lanes[0], distviz.load_scenario("calm")], "same system and duration")):
         with pytest.raises(distviz.DistvizError, match=message):
@@ -123,11 +129,14 @@ def test_frame_holds_exactly_the_page():
     assert "allow-same-origin" not in tags[-1][1]["sandbox"]
 
 
-@pytest.mark.parametrize(("limit", "value", "message"), [
-    ("MAX_INLINE_EVENTS", {"traffic": 100}, "events, and the limit is 100."),
-    ("MAX_INLINE_BYTES", 100_000, "MB, and the limit is 0.1 MB."),
-    ("MAX_TRACE_BYTES", 1000, "too long for the stage"),
-])
+@pytest.mark.parametrize(
+    ("limit", "value", "message"),
+    [
+        ("MAX_INLINE_EVENTS", {"traffic": 100}, "events, and the limit is 100."),
+        ("MAX_INLINE_BYTES", 100_000, "MB, and the limit is 0.1 MB."),
+        ("MAX_TRACE_BYTES", 1000, "too long for the stage"),
+    ],
+)
 def test_message_replaces_a_stage_past_a_limit(monkeypatch, limit, value, message):
     monkeypatch.setattr(stage, limit, value)
     output = distviz.simulate("calm", SHORT)._repr_html_()

@@ -18,7 +18,12 @@ def test_unknown_values_and_large_integers_survive():
     frame = table.to_pandas()
     assert int(frame.at_ns[0]) == LARGE and frame.at_ns.isna().tolist() == [False, True] and frame.value[0] == [1]
     assert table.to_polars().to_dict(as_series=False) == {
-        "at_ns": [LARGE, None], "share": [1.0, 0.5], "value": ["[1]", '"x"'], "name": [ROWS[0]["name"], None], "extra": [None, True]}
+        "at_ns": [LARGE, None],
+        "share": [1.0, 0.5],
+        "value": ["[1]", '"x"'],
+        "name": [ROWS[0]["name"], None],
+        "extra": [None, True],
+    }
 
 
 def test_blocks_with_different_columns_stay_aligned():

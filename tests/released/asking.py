@@ -8,9 +8,17 @@ from urllib.parse import parse_qs, urlencode, urlsplit
 
 from django.urls import resolve
 
-PAGES = {"runs": "/runs/{}/", "comparisons": "/compare/{}/", "hunts": "/hunts/{}/", "experiments": "/experiments/{}/",
-         "recordings": "/recordings/{}/", "scenarios": "/scenarios/{}/", "systems": "/systems/{}/",
-         "challenges": "/challenges/{}/", "assignments": "/assignments/{}/"}
+PAGES = {
+    "runs": "/runs/{}/",
+    "comparisons": "/compare/{}/",
+    "hunts": "/hunts/{}/",
+    "experiments": "/experiments/{}/",
+    "recordings": "/recordings/{}/",
+    "scenarios": "/scenarios/{}/",
+    "systems": "/systems/{}/",
+    "challenges": "/challenges/{}/",
+    "assignments": "/assignments/{}/",
+}
 LINK = re.compile(r'href="(/[^"#]*)"')
 LEFT_OUT = re.compile(r"^/(static|admin|accounts|jsi18n)/")
 """Links that do not depend on stored data."""
@@ -47,8 +55,11 @@ def operations(openapi: dict, known: dict[str, list[str]]) -> Iterator[tuple[str
     asked = {"event": "0", "scenario": "one-slow-server"}
     for path, methods in openapi["paths"].items():
         if "get" in methods:
-            needed = [parameter["name"]
-                      for parameter in methods["get"].get("parameters", ()) if parameter["in"] == "query" and parameter.get("required")]
+            needed = [
+                parameter["name"]
+                for parameter in methods["get"].get("parameters", ())
+                if parameter["in"] == "query" and parameter.get("required")
+            ]
             query = {name: asked[name] for name in needed} | ({"confirm": "true"} if path.endswith(("file.html", "report.html")) else {})
             for identifier in known.get(path.split("/")[2], ()) if "{" in path else [""]:
                 yield path, re.sub(r"\{\w+\}", identifier, path.replace("{number}", "0")) + ("?" + urlencode(query) if query else "")
@@ -87,5 +98,8 @@ def commands() -> dict[str, dict[str, str]]:
 
 
 def _arguments(command) -> dict[str, str]:
-    return {word: str(1 if action.nargs is None else action.nargs)
-            for action in command.create_parser("manage.py", "it")._actions for word in action.option_strings or [action.dest]}
+    return {
+        word: str(1 if action.nargs is None else action.nargs)
+        for action in command.create_parser("manage.py", "it")._actions
+        for word in action.option_strings or [action.dest]
+    }

@@ -20,8 +20,11 @@ def differences(before, now, path: str = "", verbatim: bool = False) -> list[str
     if before == now and type(before) is type(now):
         return []
     if isinstance(before, dict) and isinstance(now, dict):
-        return [found for name, value in before.items()
-                for found in differences(value, now.get(name, MISSING), f"{path}.{name}".lstrip("."), verbatim or name in VERBATIM)]
+        return [
+            found
+            for name, value in before.items()
+            for found in differences(value, now.get(name, MISSING), f"{path}.{name}".lstrip("."), verbatim or name in VERBATIM)
+        ]
     if isinstance(before, list) and isinstance(now, list):
         return _list_differences(before, now, path, verbatim)
     if not verbatim and _is_text(before, path):
@@ -37,8 +40,9 @@ def _is_text(value, path: str) -> bool:
 
 def _list_differences(before: list, now: list, path: str, verbatim: bool) -> list[str]:
     if len(before) == len(now):
-        return [found for place, pair in enumerate(zip(before, now, strict=True))
-                for found in differences(*pair, f"{path}.{place}", verbatim)]
+        return [
+            found for place, pair in enumerate(zip(before, now, strict=True)) for found in differences(*pair, f"{path}.{place}", verbatim)
+        ]
     if verbatim or not before or not now:
         return [path]
     if all(_is_text(item, path) for item in before + now):

@@ -71,8 +71,10 @@ def _described(client: Client, run: dict) -> dict:
 def _visitor_work(visitor: Client) -> dict:
     send = partial(post, visitor)
     recording = upload(visitor, "/api/recordings/", "log.csv", inputs.FILES["log.csv"])["key"]
-    diagrams = {name.partition(".")[0]: upload(visitor, "/api/recordings/architecture/", name, inputs.FILES[name])
-                for name in ("compose.yaml", "traces.json")}
+    diagrams = {
+        name.partition(".")[0]: upload(visitor, "/api/recordings/architecture/", name, inputs.FILES[name])
+        for name in ("compose.yaml", "traces.json")
+    }
     own = send("/api/scenarios/", {"document": inputs.TRAFFIC})["key"]
     replayed = inputs.TRAFFIC["config"] | {"arrivals": {"law": "recorded", "recording": recording}}
     documents = inputs.SYSTEMS | {"recording": inputs.TRAFFIC | {"config": replayed}}
@@ -85,7 +87,8 @@ def _visitor_work(visitor: Client) -> dict:
     comparison = send("/api/comparisons/", {"scenario": own, "lanes": lanes})["id"]
     branch = send(f"/api/comparisons/{comparison}/branch/", {"at_ns": 900_000_000, "action": CRASH})["id"]
     return {
-        "recording": recording, "scenarios": {"own": own} | {name: diagram["key"] for name, diagram in diagrams.items()},
+        "recording": recording,
+        "scenarios": {"own": own} | {name: diagram["key"] for name, diagram in diagrams.items()},
         "comparisons": {"comparison": comparison, "branch": branch},
         "hunt": send("/api/hunts/", {"document": inputs.PAXOS, "seeds": 10, "config": {"faulty": "accepts_below_promise"}})["id"],
         "experiments": {name: send("/api/experiments/", body)["id"] for name, body in inputs.EXPERIMENTS.items()},
@@ -110,10 +113,15 @@ def _classroom(teacher: Client, student: Client) -> dict:
 
 def _student_runs(student: Client) -> dict:
     """A run that shares the trace of the visitor's, and one of each extension."""
-    documents = {"shared-trace": inputs.PAXOS, "token_ring": inputs.scenario("token_ring", 0.51),
-                 "my-protocol": inputs.scenario("my_protocol", 0.51)}
-    documents |= {name: inputs.TRAFFIC | {"config": inputs.TRAFFIC["config"] | {"strategy": {"name": name}}}
-                  for name in ("shortest_expected_delay", "my_strategy")}
+    documents = {
+        "shared-trace": inputs.PAXOS,
+        "token_ring": inputs.scenario("token_ring", 0.51),
+        "my-protocol": inputs.scenario("my_protocol", 0.51),
+    }
+    documents |= {
+        name: inputs.TRAFFIC | {"config": inputs.TRAFFIC["config"] | {"strategy": {"name": name}}}
+        for name in ("shortest_expected_delay", "my_strategy")
+    }
     return {name: _described(student, post(student, "/api/runs/", {"document": document})) for name, document in documents.items()}
 
 

@@ -15,9 +15,11 @@ from tests.released.exports import address_of
 from tests.released.help_texts import help_text, listed_commands
 from tests.released.release import VISITOR
 
-RUN_EXPORTS = {"recording": "requests.csv requests.json series.csv series.json",
-               "paxos": "messages.csv messages.json series.csv shiviz.log chrome-trace.json",
-               "replicated_store": "history.edn history.json verdicts.json"}
+RUN_EXPORTS = {
+    "recording": "requests.csv requests.json series.csv series.json",
+    "paxos": "messages.csv messages.json series.csv shiviz.log chrome-trace.json",
+    "replicated_store": "history.edn history.json verdicts.json",
+}
 EXPERIMENT_EXPORTS = "results.csv results.parquet replications.csv replications.parquet notebook.py"
 
 
@@ -25,19 +27,28 @@ def write(folder: Path, kept: dict, clients: dict[str, Client]) -> None:
     visitor, teacher = clients[VISITOR], clients["teacher"]
     files = {f"{name}.run.json": download(visitor, f"/api/runs/{run['id']}/document.json") for name, run in kept["runs"].items()}
     files |= {f"{name}.scenario.json": download(visitor, f"/api/scenarios/{key}/") for name, key in kept["scenarios"].items()}
-    files |= {f"{name}.experiment.json": download(visitor, f"/api/experiments/{id}/results.json")
-              for name, id in kept["experiments"].items()}
-    files |= {f"{kept['challenge']}.challenge.json": download(teacher, f"/api/challenges/{kept['challenge']}/document.json"),
-              "openapi.json": download(visitor, "/api/schema/"), "home.playback": _playback()}
+    files |= {
+        f"{name}.experiment.json": download(visitor, f"/api/experiments/{id}/results.json") for name, id in kept["experiments"].items()
+    }
+    files |= {
+        f"{kept['challenge']}.challenge.json": download(teacher, f"/api/challenges/{kept['challenge']}/document.json"),
+        "openapi.json": download(visitor, "/api/schema/"),
+        "home.playback": _playback(),
+    }
     files |= {f"inputs/{name}": content for name, content in inputs.FILES.items()}
-    files |= {f"help/{command}.txt": help_text(command).encode()
-              for command in ("distviz", "record-demonstration", *listed_commands(help_text("distviz")))}
+    files |= {
+        f"help/{command}.txt": help_text(command).encode()
+        for command in ("distviz", "record-demonstration", *listed_commands(help_text("distviz")))
+    }
     for name in _export_names(kept):
         owner, address = address_of(name, kept, kept["runs"])
         files[f"exports/{name}"] = download(clients[owner], address)
-    documents = {"runs": kept["runs"], "responses": _responses(kept, clients),
-                 "segments": {run["id"]: _segment_hash(visitor, run["id"]) for run in kept["runs"].values()},
-                 "exports/history.verdicts": upload(visitor, "/api/judge/", "history.edn", inputs.FILES["history.edn"])}
+    documents = {
+        "runs": kept["runs"],
+        "responses": _responses(kept, clients),
+        "segments": {run["id"]: _segment_hash(visitor, run["id"]) for run in kept["runs"].values()},
+        "exports/history.verdicts": upload(visitor, "/api/judge/", "history.edn", inputs.FILES["history.edn"]),
+    }
     files |= {f"{name}.json": json.dumps(document).encode() for name, document in documents.items()}
     for name, content in files.items():
         (folder / name).parent.mkdir(exist_ok=True)
@@ -45,17 +56,24 @@ def write(folder: Path, kept: dict, clients: dict[str, Client]) -> None:
 
 
 def _export_names(kept: dict) -> list[str]:
-    return [*(f"{run}.{suffix}" for run, suffixes in RUN_EXPORTS.items() for suffix in suffixes.split()),
-            *(f"{name}.{suffix}" for name in kept["experiments"] for suffix in EXPERIMENT_EXPORTS.split()),
-            *(f"{name}.run.json" for name in kept["runs_of_student"]), "hunt.json", "assignment.csv"]
+    return [
+        *(f"{run}.{suffix}" for run, suffixes in RUN_EXPORTS.items() for suffix in suffixes.split()),
+        *(f"{name}.{suffix}" for name in kept["experiments"] for suffix in EXPERIMENT_EXPORTS.split()),
+        *(f"{name}.run.json" for name in kept["runs_of_student"]),
+        "hunt.json",
+        "assignment.csv",
+    ]
 
 
 def _responses(kept: dict, clients: dict[str, Client]) -> dict:
     assignment = f"/api/assignments/{kept['assignment']}/"
     addresses = {
-        VISITOR: [*(f"/api/runs/{run['id']}/" for run in kept["runs"].values()), f"/api/recordings/{kept['recording']}/",
-                  *(f"/api/comparisons/{id}/" for id in kept["comparisons"].values()),
-                  *(f"/api/experiments/{id}/cells/0/" for id in kept["experiments"].values())],
+        VISITOR: [
+            *(f"/api/runs/{run['id']}/" for run in kept["runs"].values()),
+            f"/api/recordings/{kept['recording']}/",
+            *(f"/api/comparisons/{id}/" for id in kept["comparisons"].values()),
+            *(f"/api/experiments/{id}/cells/0/" for id in kept["experiments"].values()),
+        ],
         "teacher": [assignment, f"/api/challenges/{kept['challenge']}/"],
         "student": [assignment, *(f"/api/runs/{kept['runs_of_student'][name]['id']}/" for name in ("hand-in", "shared-trace"))],
     }

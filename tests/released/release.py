@@ -20,8 +20,16 @@ RELEASES = ["dea996b", "fccde2f"]
 VISITOR = "visitor"
 """The owner of what the browser session of `kept.json` made. All other owners are named after their account."""
 
-TABLES = {"runs": "runs_run", "comparisons": "runs_comparison", "hunts": "runs_hunt", "experiments": "runs_experiment",
-          "recordings": "runs_recording", "scenarios": "runs_scenario", "challenges": "runs_challenge", "assignments": "runs_assignment"}
+TABLES = {
+    "runs": "runs_run",
+    "comparisons": "runs_comparison",
+    "hunts": "runs_hunt",
+    "experiments": "runs_experiment",
+    "recordings": "runs_recording",
+    "scenarios": "runs_scenario",
+    "challenges": "runs_challenge",
+    "assignments": "runs_assignment",
+}
 """By the name of their collection in the REST API."""
 
 UNFINISHED_DIGESTS = {"fccde2f": ["c8ff2fc1", "1d0cff70", "5e59b0cd"]}
@@ -75,8 +83,11 @@ class Release:
 
     def finished_runs(self, owner: str, extensions: bool = False) -> dict[str, dict]:
         """The finished runs of built-in systems and strategies, or else those of extensions."""
-        return {id: row for id, row in self.owned(owner, "runs").items()
-                if row["state"] == "done" and ("+" in row.get("engine_version", "")) == extensions}
+        return {
+            id: row
+            for id, row in self.owned(owner, "runs").items()
+            if row["state"] == "done" and ("+" in row.get("engine_version", "")) == extensions
+        }
 
     def segments(self, run: dict) -> list[bytes]:
         """The stored payloads of a run (its row), including those that it shares with other runs."""
@@ -151,10 +162,14 @@ def _reset_deadlines(release: Release) -> None:
     """Make the copy independent of today's date: sessions and tokens are valid, assignments are open, leases have expired."""
     now = datetime.now(UTC).replace(tzinfo=None, microsecond=0)
     future, past = str(now + timedelta(days=14)), str(now - timedelta(days=1))
-    deadlines = [("django_session", "expire_date", future), ("accounts_token", "expiry", future), ("runs_assignment", "due", future),
-                 ("runs_run", "lease_until", past)]
+    deadlines = [
+        ("django_session", "expire_date", future),
+        ("accounts_token", "expiry", future),
+        ("runs_assignment", "due", future),
+        ("runs_run", "lease_until", past),
+    ]
     with closing(sqlite3.connect(release.database)) as connection, connection:
-        tables = {name for name, in connection.execute("SELECT name FROM sqlite_master")}
+        tables = {name for (name,) in connection.execute("SELECT name FROM sqlite_master")}
         for table, column, moment in deadlines:
             if table in tables:
                 connection.execute(f"UPDATE {table} SET {column} = ? WHERE {column} IS NOT NULL", [moment])

@@ -34,8 +34,11 @@ def offered(checkout: Path) -> dict[str, Parameters]:
         parts = file.relative_to(checkout).with_suffix("").parts
         if INTERNAL.isdisjoint(parts) or parts[1] in ("importers", "scenarios"):
             module = ".".join(parts).removesuffix(".__init__")
-            found |= {f"{module}:{name}": parameters for name, parameters in _defined(ast.parse(file.read_bytes()).body)
-                      if not (file.stem == "__init__" and file.with_name(f"{name}.py").exists())}  # importing that module rebinds the name
+            found |= {
+                f"{module}:{name}": parameters
+                for name, parameters in _defined(ast.parse(file.read_bytes()).body)
+                if not (file.stem == "__init__" and file.with_name(f"{name}.py").exists())
+            }  # importing that module rebinds the name
     return found
 
 
@@ -57,13 +60,15 @@ def incompatibility(name: str, before: Parameters) -> str | None:
 def changed_call(before: list[str], now: inspect.Signature) -> str | None:
     """Compare the positions of the parameters, and try the longest and the shortest call."""
     names = [word.removesuffix("=") for word in before]
-    positional = names[:names.index("*")] if "*" in names else names
+    positional = names[: names.index("*")] if "*" in names else names
     current = [name for name, parameter in now.parameters.items() if parameter.kind <= Parameter.POSITIONAL_OR_KEYWORD]
-    if current[:len(positional)] != positional:
+    if current[: len(positional)] != positional:
         return f"its positional parameters were {positional} and are {current}"
     try:
-        now.bind(*positional, **dict.fromkeys(names[len(positional) + 1:]))
-        now.bind(*(name for name in positional if name in before), **{name: None for name in names[len(positional) + 1:] if name in before})
+        now.bind(*positional, **dict.fromkeys(names[len(positional) + 1 :]))
+        now.bind(
+            *(name for name in positional if name in before), **{name: None for name in names[len(positional) + 1 :] if name in before}
+        )
     except TypeError as error:
         return str(error)
     return None
@@ -99,8 +104,11 @@ def _fields(node: ast.ClassDef) -> Parameters:
     bases = list(map(ast.unparse, node.bases))
     if bases != ["NamedTuple"] and (bases or not any(ast.unparse(line).startswith("dataclass") for line in node.decorator_list)):
         return None
-    return [ast.unparse(field.target) + "=" * (field.value is not None) for field in node.body
-            if isinstance(field, ast.AnnAssign) and "init=False" not in ast.unparse(field) and "ClassVar" not in ast.unparse(field)]
+    return [
+        ast.unparse(field.target) + "=" * (field.value is not None)
+        for field in node.body
+        if isinstance(field, ast.AnnAssign) and "init=False" not in ast.unparse(field) and "ClassVar" not in ast.unparse(field)
+    ]
 
 
 def main(checkout: Path, folder: Path) -> None:

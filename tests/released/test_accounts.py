@@ -25,8 +25,10 @@ def test_an_account_signs_in_with_its_password(server, name):
 
 
 def test_signed_in_sessions_stay_valid(server):
-    sessions = {row["session_key"]: SessionStore().decode(row["session_data"]).get("_auth_user_id")
-                for row in server.release.rows("SELECT * FROM django_session")}
+    sessions = {
+        row["session_key"]: SessionStore().decode(row["session_data"]).get("_auth_user_id")
+        for row in server.release.rows("SELECT * FROM django_session")
+    }
     signed_in = {key: user for key, user in sessions.items() if user}
     assert signed_in
     for key, user in signed_in.items():
@@ -51,4 +53,5 @@ def test_runs_keep_their_visibility(server):
     examples = {run["visibility"]: id for id, run in runs.items()}
     assert {"public", "private"} <= examples.keys()
     assert {kind: stranger.get(f"/api/runs/{id}/").status_code for kind, id in examples.items()} == {
-        kind: 404 if kind == "private" else 200 for kind in examples}
+        kind: 404 if kind == "private" else 200 for kind in examples
+    }

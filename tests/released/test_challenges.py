@@ -22,7 +22,8 @@ def test_teacher_sees_all_submissions_and_student_only_their_own(server):
     assert sorted(row["met"] for row in stored) == [0, 1]
     shown = hand_ins(server, "teacher")
     assert [[UUID(submission["run"]), *(submission[name] for name in FACTS)] for submission in shown] == [
-        [UUID(row["run_id"]), *(row[name] for name in FACTS)] for row in stored]
+        [UUID(row["run_id"]), *(row[name] for name in FACTS)] for row in stored
+    ]
     assert [bool(submission["missing"]) for submission in shown] == [not row["met"] for row in stored]
     assert [server.finished(submission["run"], "teacher")["digest"] for submission in shown] == [row["digest"] for row in stored]
     assert [hand_in["run"] for hand_in in hand_ins(server, "student")] == [server.release.kept["runs_of_student"]["hand-in"]["id"]]

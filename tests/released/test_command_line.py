@@ -13,7 +13,10 @@ from tests.released.help_texts import help_text, listed_commands, lost_arguments
 from tests.released.release import HERE
 
 LINES = [
-    "hunt store-sequential --seeds 20 --model linearizable", "judge history.edn", "prepare", "reconcile --every 2",
+    "hunt store-sequential --seeds 20 --model linearizable",
+    "judge history.edn",
+    "prepare",
+    "reconcile --every 2",
     "simulate --recording access.log.gz --set strategy.name=least_connections",
     "simulate one-slow-server --seed 7 --set strategy.name=peak_ewma --json",
 ]
@@ -50,8 +53,10 @@ def exit_code(*words: str) -> int:
 
 
 @copies(since="fccde2f")
-@pytest.mark.parametrize(("file", "model", "expected"), [
-    ("history.edn", "sequential", 0), ("history.edn", "linearizable", 1), ("compose.yaml", "linearizable", 2)])
+@pytest.mark.parametrize(
+    ("file", "model", "expected"),
+    [("history.edn", "sequential", 0), ("history.edn", "linearizable", 1), ("compose.yaml", "linearizable", 2)],
+)
 def test_judge_keeps_its_exit_codes(release, file, model, expected):
     assert exit_code("judge", str(release.folder / "inputs" / file), "--model", model) == expected
 

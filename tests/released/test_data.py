@@ -33,8 +33,10 @@ def objects(release, owner: str) -> dict[str, list[str]]:
 
 def cheapest_runs(release) -> list[str]:
     """The visitor's load balancer run and Paxos run with the fewest events."""
-    runs = release.rows("SELECT id, json_extract(document, '$.system') AS system FROM runs_run WHERE system IN ('load_balancer', 'paxos') "
-                        "ORDER BY json_extract(summary, '$.events') DESC, id")
+    runs = release.rows(
+        "SELECT id, json_extract(document, '$.system') AS system FROM runs_run WHERE system IN ('load_balancer', 'paxos') "
+        "ORDER BY json_extract(summary, '$.events') DESC, id"
+    )
     ids = {id.replace("-", ""): id for id in release.finished_runs(VISITOR)}
     return list({run["system"]: ids[run["id"]] for run in runs if run["id"] in ids}.values())
 
@@ -87,7 +89,8 @@ def test_every_object_is_listed_for_its_owner(server):
 @copies()
 def test_every_run_keeps_its_digest(server):
     assert {name: server.finished(run["id"])["digest"] for name, run in server.release.runs.items()} == {
-        name: run["digest"] for name, run in server.release.runs.items()}
+        name: run["digest"] for name, run in server.release.runs.items()
+    }
 
 
 @copies(since="fccde2f", quick=[])

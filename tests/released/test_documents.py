@@ -83,6 +83,7 @@ def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
 @copies(since="fccde2f", quick=[])
 def test_released_uploads_yield_same_requests_and_components(server):
     """Estimates from an upload may improve, so they are not compared. Redis was imported as a database, and is now a cache."""
+
     def send(address: str, file) -> dict:
         return upload(server.client("student"), address, file.name, file.read_bytes())
 
@@ -93,7 +94,7 @@ def test_released_uploads_yield_same_requests_and_components(server):
     inputs = server.release.folder / "inputs"
     for name, file in (("compose", "compose.yaml"), ("traces", "traces.json")):
         assert components(send("/api/recordings/architecture/", inputs / file)) == components(server.release.document(f"{name}.scenario"))
-    log, = inputs.glob("*log*")
+    (log,) = inputs.glob("*log*")
     stored, read = server.release.owned(VISITOR, "recordings")[server.release.kept["recording"]], send("/api/recordings/", log)
     assert (read["rows"], read["refused_total"]) == (stored["rows"], stored["refused_total"])
 
@@ -124,8 +125,12 @@ def playback_fields(content: bytes) -> set[str]:
     for lane in document["lanes"]:
         found |= {f"lane.{name}" for name in lane} | {f"summary.{name}" for name in lane["summary"]}
         for payload in lane["segments"][:2]:
-            found |= {f"{table}.{column}" for table, columns in codec.unpack(payload)["tables"].items() if isinstance(columns, dict)
-                      for column in columns}
+            found |= {
+                f"{table}.{column}"
+                for table, columns in codec.unpack(payload)["tables"].items()
+                if isinstance(columns, dict)
+                for column in columns
+            }
     return found
 
 

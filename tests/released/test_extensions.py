@@ -42,9 +42,13 @@ def check_stored_run(server, name: str) -> None:
 
 
 @copies(since="fccde2f")
-@pytest.mark.parametrize("names", [
-    pytest.param(["token_ring"], id="protocol"),
-    pytest.param(["my-protocol", "shortest_expected_delay", "my_strategy"], id="others", marks=pytest.mark.proof)])
+@pytest.mark.parametrize(
+    "names",
+    [
+        pytest.param(["token_ring"], id="protocol"),
+        pytest.param(["my-protocol", "shortest_expected_delay", "my_strategy"], id="others", marks=pytest.mark.proof),
+    ],
+)
 def test_stored_runs_of_extensions_open_and_are_reproduced(server, tmp_path, names):
     files = [file for file in files_of(server.release) if len(names) > 1 or file.stem in names]  # loading a strategy is slow
     with extensions(files, tmp_path / "systems"):
@@ -87,7 +91,8 @@ def test_extensions_of_the_first_release_run_inside_the_package(tmp_path):
         overlay(tmp_path / file.stem, Path(place, file.name), source)
         own = {"system": "load_balancer", "config": {"strategy": {"name": file.stem}}} if "@strategy(" in source else {"system": file.stem}
         scenario = {"format": "distviz-scenario/1", "duration_s": 3, **own}
-        done = subprocess.run([sys.executable, "-c", TRIAL, json.dumps(scenario)], cwd=tmp_path / file.stem,
-                              capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            [sys.executable, "-c", TRIAL, json.dumps(scenario)], cwd=tmp_path / file.stem, capture_output=True, text=True, check=False
+        )
         assert done.returncode == 0, done.stderr
         assert re.fullmatch("[0-9a-f]{64}", json.loads(done.stdout)["digest"])

@@ -52,9 +52,13 @@ def test_breaking_api_changes_are_found(openapi):
     del now["components"]["schemas"]["RunShape"]["properties"]["digest"]
     now["components"]["schemas"]["NewRun"]["required"] = ["seed"]
     found = lost(openapi, now)
-    assert {"PATCH /api/hunts/{id}/", "POST /api/judge/", "POST /api/runs/ takes application/json seed: it is required",
-            "GET /api/runs/{id}/ answers 200 application/json digest",
-            "GET /api/runs/ answers 200 application/json results [] digest"} <= set(found)
+    assert {
+        "PATCH /api/hunts/{id}/",
+        "POST /api/judge/",
+        "POST /api/runs/ takes application/json seed: it is required",
+        "GET /api/runs/{id}/ answers 200 application/json digest",
+        "GET /api/runs/ answers 200 application/json results [] digest",
+    } <= set(found)
 
 
 def test_released_imports_still_work():

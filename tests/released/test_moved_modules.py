@@ -45,8 +45,10 @@ def test_importers_keep_their_released_names():
     call = Call("db", "query", share=1, times=2, at_once=2, network_ns=[])
     assert (call.concurrency, replace(call, at_once=3).at_once, Wait([], at_once=4).concurrency) == (2, 3, 4)
     assert Together(((call,),)).branches == ((call,),)
-    spans = [{"traceId": "a1", "id": f"b{n}", "name": "get", "timestamp": 10**15, "duration": 5, "localEndpoint": {"serviceName": "web"}}
-             for n in range(2)]
+    spans = [
+        {"traceId": "a1", "id": f"b{n}", "name": "get", "timestamp": 10**15, "duration": 5, "localEndpoint": {"serviceName": "web"}}
+        for n in range(2)
+    ]
     assert read_traces(io.BytesIO(json.dumps(spans).encode()), spans_at_most=2)
     with pytest.raises(Mistake, match="spans"):
         read_traces(io.BytesIO(json.dumps(spans).encode()), spans_at_most=1)

@@ -17,11 +17,19 @@ def test_released_calls_still_work(name):
     assert {path: reason for path, parameters in signatures.items() if (reason := incompatibility(path, parameters))} == {}
 
 
-@pytest.mark.parametrize(("now", "is_compatible"), [
-    (lambda read, replay=False, *, name="": None, True), (lambda read=None, replay=False, refit=False, **more: None, True),
-    (lambda read, refit=False, *, name="": None, False), (lambda read, refit=False, replay=False, *, name="": None, False),
-    (lambda read, replay, *, name="": None, False), (lambda read, replay=False: None, False),
-    (lambda read, replay=False, *, name="", who: None, False), (lambda read, *, replay=False, name="": None, False)])
+@pytest.mark.parametrize(
+    ("now", "is_compatible"),
+    [
+        (lambda read, replay=False, *, name="": None, True),
+        (lambda read=None, replay=False, refit=False, **more: None, True),
+        (lambda read, refit=False, *, name="": None, False),
+        (lambda read, refit=False, replay=False, *, name="": None, False),
+        (lambda read, replay, *, name="": None, False),
+        (lambda read, replay=False: None, False),
+        (lambda read, replay=False, *, name="", who: None, False),
+        (lambda read, *, replay=False, name="": None, False),
+    ],
+)
 def test_incompatible_signatures_are_found(now, is_compatible):
     assert (changed_call(["read", "replay=", "*", "name="], inspect.signature(now)) is None) == is_compatible
 

@@ -54,7 +54,8 @@ def test_stored_results_are_translated(release):
 def test_stage_translates_all_stored_trace_messages(release):
     browser = {entry.msgid: entry.msgstr for entry in polib.pofile(str(CATALOGUES / "djangojs.po"))}
     rows = release.rows(
-        "SELECT json_extract(document, '$.system') AS system, payload FROM runs_segment JOIN runs_run ON runs_run.id = run_id")
+        "SELECT json_extract(document, '$.system') AS system, payload FROM runs_segment JOIN runs_run ON runs_run.id = run_id"
+    )
     stored = {(row["system"], text) for row in rows for text in templates(msgpack.unpackb(zlib.decompress(row["payload"])))}
     stored = {(system, text) for system, text in stored if text not in own_texts(release)}
     with translation.override("zh-hans"):
@@ -64,7 +65,8 @@ def test_stage_translates_all_stored_trace_messages(release):
 
 @copies(since="fccde2f", quick=["fccde2f"], large=False)
 def test_beats_copied_from_a_release_are_dropped_where_the_setup_differs(release):
-    documents = [json.loads(row["document"])
-                 for row in release.rows("SELECT document FROM runs_scenario WHERE key = 'raft-first-election'")]
+    documents = [
+        json.loads(row["document"]) for row in release.rows("SELECT document FROM runs_scenario WHERE key = 'raft-first-election'")
+    ]
     assert documents[0]["beats"] != library.builtin()["raft-first-election"].document()["beats"]
     assert parse(documents[0]).beats and not parse(documents[0] | {"seed": 77}).beats

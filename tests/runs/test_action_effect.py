@@ -21,8 +21,10 @@ def executed(run):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("document", "action", "measure"), [
-    (DOCUMENT, CRASH, "failed"), (PROTOCOL | {"duration_s": 5}, {"kind": "crash", "target": "acceptor-1"}, "messages.sent")])
+@pytest.mark.parametrize(
+    ("document", "action", "measure"),
+    [(DOCUMENT, CRASH, "failed"), (PROTOCOL | {"duration_s": 5}, {"kind": "crash", "target": "acceptor-1"}, "messages.sent")],
+)
 def test_branch_reports_action_effect(who, document, action, measure):
     parent = executed(service.create_run(document, who))
     branch = executed(service.branch(parent, document["duration_s"] * S // 2, action, who))
@@ -31,8 +33,9 @@ def test_branch_reports_action_effect(who, document, action, measure):
     assert shown["change"]["from_ns"] == branch.branch_at_ns and row["before"] != row["after"]
     assert "change" not in shown["summary"] and service.run_json(parent, who)["change"] is None
     with translation.override("zh-hans"):
-        assert row["title"] != next(entry["title"]
-                                    for entry in service.run_json(branch, who)["change"]["measures"] if entry["key"] == measure)
+        assert row["title"] != next(
+            entry["title"] for entry in service.run_json(branch, who)["change"]["measures"] if entry["key"] == measure
+        )
 
 
 @pytest.mark.proof

@@ -26,25 +26,49 @@ REFUSED = {
     "parallel calls": ("architecture", fan_out(8, 16), 10, "config.parts.0"),
     "repeated calls": ("architecture", chain(6, lambda following: [call(following, times=1000)]), 10, "config.parts.0"),
     "keys in caches": ("architecture", {"parts": CACHES}, 10, "config.parts.0.things"),
-    "clients that never wait": ("architecture", {"parts": [clients(arrivals={"law": "closed", "think_ms": 0}), component("app")]}, 1,
-                                "config.parts.0.arrivals.think_ms"),
+    "clients that never wait": (
+        "architecture",
+        {"parts": [clients(arrivals={"law": "closed", "think_ms": 0}), component("app")]},
+        1,
+        "config.parts.0.arrivals.think_ms",
+    ),
     "devices": ("edge", {"devices": {"count": 100_000, "nodes": 200}, "sites": {"count": 50}}, 600, "config.devices.count"),
-    "readings in one segment": ("edge", {"devices": {"count": 20_000}, "readings": {"every_s": 0.001, "at_most": 150},
-                                         "mqtt": {"keep_alive_s": 0}}, 3600, "config.devices.count"),
+    "readings in one segment": (
+        "edge",
+        {"devices": {"count": 20_000}, "readings": {"every_s": 0.001, "at_most": 150}, "mqtt": {"keep_alive_s": 0}},
+        3600,
+        "config.devices.count",
+    ),
     "training": ("federated_learning", {"clients": 200, "rounds": 140, "training": {"batch": 1, "epochs": 50}}, MONTH_S, "config.rounds"),
-    "rings": ("load_balancer", {"strategy": {"name": "ring_hash", "minimum_ring": 2**23}, "balancers": {"count": 64}}, 1,
-              "config.strategy.minimum_ring"),
+    "rings": (
+        "load_balancer",
+        {"strategy": {"name": "ring_hash", "minimum_ring": 2**23}, "balancers": {"count": 64}},
+        1,
+        "config.strategy.minimum_ring",
+    ),
     "backlog": ("load_balancer", {"arrivals": {"law": "poisson", "rate_per_s": 1e6}}, 60, "config.arrivals"),
-    "records": ("map_reduce", {"splits": 100_000, "workers": 1000, "input": {"name": "drawn", "records": 100_000}}, 3600,
-                "config.input.records"),
-    "partitions": ("replicated_log", {"topics": {"count": 100, "partitions": 1000}, "brokers": {"count": 200}}, 1,
-                   "config.topics.partitions"),
+    "records": (
+        "map_reduce",
+        {"splits": 100_000, "workers": 1000, "input": {"name": "drawn", "records": 100_000}},
+        3600,
+        "config.input.records",
+    ),
+    "partitions": (
+        "replicated_log",
+        {"topics": {"count": 100, "partitions": 1000}, "brokers": {"count": 200}},
+        1,
+        "config.topics.partitions",
+    ),
     "records without a pause": ("replicated_log", {"producers": {"between": NO_DELAY}}, 1, "config.producers.between"),
     "files": ("sharded_files", {"files": 10_000_000}, 1, "config.files"),
     "blocks": ("sharded_files", {"size": {"law": "constant", "mb": 1e6}, "design": {"name": "hdfs", "block_mb": 0.01}}, 1, "config.files"),
     "nodes": ("sharded_files", {"racks": 1000, "nodes_per_rack": 1000}, 1, "config"),
-    "transactions without delay": ("two_phase_commit", {"network": {"delay": NO_DELAY}, "clients": {"law": "closed", "think_ms": 0}}, 1,
-                                   "config.clients.think_ms"),
+    "transactions without delay": (
+        "two_phase_commit",
+        {"network": {"delay": NO_DELAY}, "clients": {"law": "closed", "think_ms": 0}},
+        1,
+        "config.clients.think_ms",
+    ),
     "a month of Raft": ("raft", {}, MONTH_S, "duration_s"),
     "a month of Multi-Paxos": ("multi_paxos", {}, MONTH_S, "duration_s"),
     "a month of operations": ("replicated_store", {}, MONTH_S, "duration_s"),
@@ -137,12 +161,22 @@ def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system):
 
 def test_challenge_admission_uses_solution_options(db, who):
     challenge = {
-        "format": "distviz-challenge/1", "title": "Train longer", "goals": [{"kind": "promise", "broken": True}],
-        "scenario": {"system": "federated_learning", "duration_s": 86400,
-                     "config": {"clients": 200, "rounds": 1, "training": {"batch": 1, "epochs": 1}}},
-        "rules": {"options": [{"path": "rounds", "title": "Rounds", "least": 1, "most": 500},
-                              {"path": "training.epochs", "title": "Epochs", "least": 1, "most": 50}]},
-        "solution": {"options": {"rounds": 140, "training.epochs": 50}}}
+        "format": "distviz-challenge/1",
+        "title": "Train longer",
+        "goals": [{"kind": "promise", "broken": True}],
+        "scenario": {
+            "system": "federated_learning",
+            "duration_s": 86400,
+            "config": {"clients": 200, "rounds": 1, "training": {"batch": 1, "epochs": 1}},
+        },
+        "rules": {
+            "options": [
+                {"path": "rounds", "title": "Rounds", "least": 1, "most": 500},
+                {"path": "training.epochs", "title": "Epochs", "least": 1, "most": 50},
+            ]
+        },
+        "solution": {"options": {"rounds": 140, "training.epochs": 50}},
+    }
     with pytest.raises(Mistake) as refusal:
         service.save_challenge(challenge, who)
     assert refusal.value.status == 413

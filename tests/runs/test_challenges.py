@@ -30,7 +30,7 @@ def here(monkeypatch):
 
 @pytest.fixture
 def challenge():
-    """"In doubt": one crash of the coordinator at the right moment."""
+    """ "In doubt": one crash of the coordinator at the right moment."""
     document = repository.challenges()["commit-in-doubt"]
     return Challenge.objects.create(key="commit-in-doubt", document=document.document(), builtin=True, visibility="public")
 
@@ -102,7 +102,7 @@ def test_best_submission_counts_despite_later_failure(challenge, assignment, who
     service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
     solved = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
-    student, = service.students(assignment, other)
+    (student,) = service.students(assignment, other)
     assert student.best == {challenge.pk: solved} and solved.tries == 2
 
 
@@ -178,6 +178,6 @@ def test_options_changed_by_run_become_challenge_options(who):
     draft = service.draft(run, who)
     assert [option["title"] for option in draft["options"]] == ["Strategy"]
     made = service.challenge_of(run, who, {"title": "Mine"}, [draft["goals"][0]["value"]], [], 0)
-    option, = service.challenge_json(made, who)["options"]
+    (option,) = service.challenge_json(made, who)["options"]
     assert option["path"] == "strategy.name" and option["value"] == "round_robin"
     assert {"value": "least_connections", "title": "Least connections"} in option["choices"]

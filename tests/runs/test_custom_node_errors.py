@@ -12,7 +12,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import search
 from tests.own_folder import opened
 
-WITH_LIST = '''\
+WITH_LIST = """\
 from typing import Any, Literal, NamedTuple
 
 from simulator.engine.actor import Node
@@ -125,14 +125,19 @@ def handed_on(world: Any) -> bool:
         properties=(tokens_rise, handed_on), twins={"no_fencing": N_("The storage accepts any token.")})
 def cast(config: Config) -> dict[str, type[Node]]:
     return {"lock-0": LockServer, "storage-0": Storage} | {f"client-{n}": Client for n in range(config.clients)}
-'''
-FIXED = (WITH_LIST.replace("self.waiting = []", "self.waiting = ()").replace("self.waiting.append(src)", "self.waiting += (src,)")
-         .replace("self.holder = self.waiting.pop(0)", "self.holder, self.waiting = self.waiting[0], self.waiting[1:]"))
+"""
+FIXED = (
+    WITH_LIST.replace("self.waiting = []", "self.waiting = ()")
+    .replace("self.waiting.append(src)", "self.waiting += (src,)")
+    .replace("self.holder = self.waiting.pop(0)", "self.holder, self.waiting = self.waiting[0], self.waiting[1:]")
+)
 SCENARIO = {"format": "distviz-scenario/1", "system": "lease_lock", "title": "Lock", "duration_s": 10}
 MISTAKES = {
     "list": (WITH_LIST, r"^LockServer\.waiting contains a list: use a tuple, and replace it instead of mutating it\.$"),
-    "name": (FIXED.replace("self.highest", "self.seen").replace('durable = ("highest",)', ""),
-             r"^lease_lock\.py, line \d+: Storage\.seen is reserved by the engine: choose another name\..* self\.seen = 0$"),
+    "name": (
+        FIXED.replace("self.highest", "self.seen").replace('durable = ("highest",)', ""),
+        r"^lease_lock\.py, line \d+: Storage\.seen is reserved by the engine: choose another name\..* self\.seen = 0$",
+    ),
 }
 
 

@@ -32,7 +32,7 @@ def own(tmp_path):
 
 
 def test_documented_protocol_runs_unchanged(own):
-    document, = folder.current().scenarios.values()
+    (document,) = folder.current().scenarios.values()
     assert (document.told("en")["title"], own.said()) == ("Token ring", [])
     assert play.simulate(document)["reached"]["full_round"]
 
@@ -69,18 +69,24 @@ def test_module_reloads_when_imported_sibling_changes(own):
     assert parse(SCENARIO).options.nodes == 6 and folder.engine_of(SCENARIO) != code
 
 
-@pytest.mark.parametrize(("old", "new", "said"), [
-    ("def begin(self) -> None:", "def begin(self) -> None", "line 30: SyntaxError: expected ':'. Source line: def begin(self) -> None"),
-    ("engine.words", "engine.wrods", "line 9: ModuleNotFoundError: No module named 'simulator.engine.wrods'."),
-    ("quantity(5,", "quantity(1,", "line 16: config.nodes must be an integer from 2 to 50. Source line: nodes: int = quantity(1, "),
-    ("range(config.nodes)", "range(config.members)", "line 76: AttributeError: 'Config' object has no attribute 'members'."),
-    ('{f"member-{n}": Member for', '{f"member-{n}": "member" for',
-     "The decorated function must return a mapping from node names to classes"),
-    ("class Token(", "raise SystemExit(3)\n\n\nclass Token(", "line 21: SystemExit: 3."),
-])
+@pytest.mark.parametrize(
+    ("old", "new", "said"),
+    [
+        ("def begin(self) -> None:", "def begin(self) -> None", "line 30: SyntaxError: expected ':'. Source line: def begin(self) -> None"),
+        ("engine.words", "engine.wrods", "line 9: ModuleNotFoundError: No module named 'simulator.engine.wrods'."),
+        ("quantity(5,", "quantity(1,", "line 16: config.nodes must be an integer from 2 to 50. Source line: nodes: int = quantity(1, "),
+        ("range(config.nodes)", "range(config.members)", "line 76: AttributeError: 'Config' object has no attribute 'members'."),
+        (
+            '{f"member-{n}": Member for',
+            '{f"member-{n}": "member" for',
+            "The decorated function must return a mapping from node names to classes",
+        ),
+        ("class Token(", "raise SystemExit(3)\n\n\nclass Token(", "line 21: SystemExit: 3."),
+    ],
+)
 def test_load_error_is_reported_with_line_number(own, old, new, said):
     own.save("token_ring.py", RING.replace(old, new, 1))
-    told, = own.said()
+    (told,) = own.said()
     assert told.startswith("token_ring.py, line ") and said in told
     with pytest.raises(Mistake, match=r"token_ring\.py, line"):
         folder.check_loadable(SCENARIO)
@@ -94,13 +100,17 @@ def test_import_infinite_loop_is_stopped_with_its_line(own, monkeypatch):
     assert "token_ring.py, line 1: Stopped after 5 s. Check for an infinite loop. Source line: while True: pass" in own.said()
 
 
-@pytest.mark.parametrize(("name", "said"), [
-    ("raft.py", "raft conflicts with a built-in name"), ("token.py", "token is already the name of a Python module"),
-    ("my-ring.py", "A module name must start with a letter"),
-])
+@pytest.mark.parametrize(
+    ("name", "said"),
+    [
+        ("raft.py", "raft conflicts with a built-in name"),
+        ("token.py", "token is already the name of a Python module"),
+        ("my-ring.py", "A module name must start with a letter"),
+    ],
+)
 def test_bad_module_name_is_reported(own, name, said):
     own.save(name, RING)
-    told, = own.said()
+    (told,) = own.said()
     assert told.startswith(f"{name}, line 1: {said}")
     assert registered()["raft"].title == "Raft"
 

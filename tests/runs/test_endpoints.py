@@ -23,8 +23,13 @@ LOG = "time,work,path\n" + "".join(f"{number / 10},{number % 7 + 1},{PATHS[numbe
 @pytest.fixture
 def recording(who: Who) -> Recording:
     """Ninety requests for three endpoints in turn."""
-    return service.store_recording(io.BytesIO(LOG.encode()), "log.csv", {
-        "format": "csv", "time": "time", "demand": "work", "demand_factor": 0.02, "path": "path"}, "A log", who)
+    return service.store_recording(
+        io.BytesIO(LOG.encode()),
+        "log.csv",
+        {"format": "csv", "time": "time", "demand": "work", "demand_factor": 0.02, "path": "path"},
+        "A log",
+        who,
+    )
 
 
 def ended(run: Run) -> Run:

@@ -59,8 +59,7 @@ def test_branch_of_old_engine_run_is_recomputed_and_flagged(quick, run, who):
     again = executed(service.branch(branch, 6 * S, CRASH, who))
     assert payloads(branch) == payloads(executed(service.create_run(DOCUMENT, who, journal=branch.journal)))
     assert payloads(parent) == [b"of an older engine"] * 100
-    assert service.run_json(branch, who)["older"] == {
-        "engine_version": OLD, "digest": None, "same": None, "measures": []}
+    assert service.run_json(branch, who)["older"] == {"engine_version": OLD, "digest": None, "same": None, "measures": []}
     assert again.first_segment == 60 and service.run_json(again, who)["older"] is None
 
 
@@ -120,18 +119,31 @@ def test_stored_old_engine_run_can_be_recomputed(exported, who):
 
 
 @pytest.mark.quick_rows("summary2")
-@pytest.mark.parametrize("summary", [
-    {"latency_ms": 5}, {"operations": {"ok": "<b>many</b>"}, "metrics": [7, {"key": 1}, {"key": "x", "title": {}, "unit": ""}]},
-    {"breaches": None}, None])
+@pytest.mark.parametrize(
+    "summary",
+    [
+        {"latency_ms": 5},
+        {"operations": {"ok": "<b>many</b>"}, "metrics": [7, {"key": 1}, {"key": "x", "title": {}, "unit": ""}]},
+        {"breaches": None},
+        None,
+    ],
+)
 def test_malformed_summary_is_ignored(exported, who, summary):
     again = executed(service.import_document(exported[1] | {"summary": summary}, who))
     assert [row["before"] for row in service.run_json(again, who)["older"]["measures"] if row["before"] is not None] == []
 
 
 @pytest.mark.quick_rows("change1-engine_version", "change3-digest")
-@pytest.mark.parametrize(("change", "field"), [
-    ({"engine_version": str(int(ENGINE_VERSION) + 1)}, "engine_version"), ({"engine_version": None}, "engine_version"),
-    ({"engine_version": "٣"}, "engine_version"), ({"digest": "abc"}, "digest"), ({"summary": []}, "summary")])
+@pytest.mark.parametrize(
+    ("change", "field"),
+    [
+        ({"engine_version": str(int(ENGINE_VERSION) + 1)}, "engine_version"),
+        ({"engine_version": None}, "engine_version"),
+        ({"engine_version": "٣"}, "engine_version"),
+        ({"digest": "abc"}, "digest"),
+        ({"summary": []}, "summary"),
+    ],
+)
 def test_invalid_engine_version_digest_or_summary_is_rejected(exported, who, change, field):
     with pytest.raises(Mistake) as wrong:
         service.import_document(exported[1] | change, who)

@@ -70,13 +70,26 @@ def test_fit_is_optional_and_no_part_of_the_key():
     assert (plain.fitted, exported_fit(plain), fitted.fitted.work_error, fitted.key) == (None, {}, 0.1, plain.key)
 
 
-@pytest.mark.parametrize(("fit", "field"), [
-    ([], ""), ({"work_error": 1e9}, ".work_error"), ({"work_error": -1}, ".work_error"), ({"unsure": float("nan")}, ".unsure"),
-    ({"strategy": "a" * 500}, ".strategy"), ({"verdict": "\ud800"}, ".verdict"), ({"named": "yes"}, ".named"),
-    ({"servers_from": "me"}, ".servers_from"), ({"groups": [{}]}, ".groups.0.count"), ({"groups": [{"count": 600}] * 2}, ".groups"),
-    ({"groups": [{"count": 1, "speed": 0}]}, ".groups.0.speed"), ({"groups": [{"count": 1, "workers": 0}]}, ".groups.0.workers"),
-    ({"explanations": [{"differs": "workers", "work": -1}]}, ".explanations.0.work"),
-    ({"explanations": [{"differs": "workers", "work": 1}] * 100}, ".explanations")], ids=lambda value: ascii(value)[:40])
+@pytest.mark.parametrize(
+    ("fit", "field"),
+    [
+        ([], ""),
+        ({"work_error": 1e9}, ".work_error"),
+        ({"work_error": -1}, ".work_error"),
+        ({"unsure": float("nan")}, ".unsure"),
+        ({"strategy": "a" * 500}, ".strategy"),
+        ({"verdict": "\ud800"}, ".verdict"),
+        ({"named": "yes"}, ".named"),
+        ({"servers_from": "me"}, ".servers_from"),
+        ({"groups": [{}]}, ".groups.0.count"),
+        ({"groups": [{"count": 600}] * 2}, ".groups"),
+        ({"groups": [{"count": 1, "speed": 0}]}, ".groups.0.speed"),
+        ({"groups": [{"count": 1, "workers": 0}]}, ".groups.0.workers"),
+        ({"explanations": [{"differs": "workers", "work": -1}]}, ".explanations.0.work"),
+        ({"explanations": [{"differs": "workers", "work": 1}] * 100}, ".explanations"),
+    ],
+    ids=lambda value: ascii(value)[:40],
+)
 def test_invalid_fit_is_refused(fit, field):
     with pytest.raises(Mistake) as refused:
         recording_from(COLUMNS | {"fitted": fit}, "log")

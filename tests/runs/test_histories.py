@@ -19,9 +19,13 @@ from simulator.runs.histories.uploads import Hints, histories
 TOLD = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n"
 EDN = "{:type :invoke, :process 0, :f :write, :value 1}\n{:type :ok, :process 0, :f :write, :value 1}\n"
 STORE = {
-    "store/latest.txt": "no history", "store/etcd/20260102T030405/history.edn": EDN, "store/etcd/20260102T030405/history.txt": TOLD,
-    "store/etcd/20260102T030405/n1/etcd.log": "starting", "store/etcd/20260102T030405/independent/3/history.edn": EDN,
-    "store/etcd/20260102T040000/jepsen.log": f"INFO\tjepsen.core: Running test\nINFO\t{TOLD}", "__MACOSX/store/history.edn": "no text",
+    "store/latest.txt": "no history",
+    "store/etcd/20260102T030405/history.edn": EDN,
+    "store/etcd/20260102T030405/history.txt": TOLD,
+    "store/etcd/20260102T030405/n1/etcd.log": "starting",
+    "store/etcd/20260102T030405/independent/3/history.edn": EDN,
+    "store/etcd/20260102T040000/jepsen.log": f"INFO\tjepsen.core: Running test\nINFO\t{TOLD}",
+    "__MACOSX/store/history.edn": "no text",
 }
 TESTS = ["store/etcd/20260102T030405", "store/etcd/20260102T040000"]
 
@@ -46,12 +50,14 @@ def tarred(members, mode="w:gz"):
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252"])
 def test_a_text_is_read_in_any_usual_encoding(encoding):
-    found, = texts((TOLD + "0\t:invoke\t:write\t\"café\"\n").encode(encoding))
+    (found,) = texts((TOLD + '0\t:invoke\t:write\t"café"\n').encode(encoding))
     assert found.text.lstrip("\ufeff").endswith('"café"\n')
 
 
-@pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, lzma.compress, lambda text: zipped({"mine.txt": text}),
-                                  lambda text: tarred({"mine.txt": text.decode()})])
+@pytest.mark.parametrize(
+    "pack",
+    [gzip.compress, bz2.compress, lzma.compress, lambda text: zipped({"mine.txt": text}), lambda text: tarred({"mine.txt": text.decode()})],
+)
 def test_compressed_file_is_read(pack):
     assert texts(pack(TOLD.encode())) == [Text("", TOLD)]
 
@@ -76,22 +82,35 @@ def test_judge_checks_store_directory_and_skips_symlinks(tmp_path):
 NONE = "No history found. A Jepsen store directory should contain history.edn, history.txt or jepsen.log."
 
 
-@pytest.mark.parametrize(("content", "said"), [
-    (zipped({"picture.png": "x"}), NONE),
-    (tarred({"store/a/results.bin": "x"}), NONE),
-    (gzip.compress(TOLD.encode())[:-9], "This archive is corrupt or password-protected."),
-    (zipped({"history.txt": TOLD})[:-30], "This archive is corrupt or password-protected."),
-    (b"\x89PNG\r\n\x1a\n\x00\xff\xfe\x00", "This is not a text file. Use a history file such as history.edn, history.txt or jepsen.log."),
-], ids=["no history", "no text in it", "cut off", "damaged", "a picture"])
+@pytest.mark.parametrize(
+    ("content", "said"),
+    [
+        (zipped({"picture.png": "x"}), NONE),
+        (tarred({"store/a/results.bin": "x"}), NONE),
+        (gzip.compress(TOLD.encode())[:-9], "This archive is corrupt or password-protected."),
+        (zipped({"history.txt": TOLD})[:-30], "This archive is corrupt or password-protected."),
+        (
+            b"\x89PNG\r\n\x1a\n\x00\xff\xfe\x00",
+            "This is not a text file. Use a history file such as history.edn, history.txt or jepsen.log.",
+        ),
+    ],
+    ids=["no history", "no text in it", "cut off", "damaged", "a picture"],
+)
 def test_file_without_history_is_rejected_with_reason(content, said):
     with pytest.raises(Mistake) as caught:
         texts(content)
     assert str(caught.value) == said
 
 
-@pytest.mark.parametrize("pack", [gzip.compress, lambda text: zipped({"history.edn": text}),
-                                  lambda text: tarred({"history.edn": text.decode()}),
-                                  lambda text: tarred({"log": text.decode() * 20, "history.edn": ""})])
+@pytest.mark.parametrize(
+    "pack",
+    [
+        gzip.compress,
+        lambda text: zipped({"history.edn": text}),
+        lambda text: tarred({"history.edn": text.decode()}),
+        lambda text: tarred({"log": text.decode() * 20, "history.edn": ""}),
+    ],
+)
 def test_decompression_bomb_is_rejected_early(pack, monkeypatch):
     read = []
     limited = files._limited
@@ -126,12 +145,15 @@ def test_unique_initial_register_value_is_inferred_and_reported(tmp_path):
     assert judged(tmp_path, BEGINS_AT_0, "--initial", "5")[0] == 1 and judged(tmp_path, BEGINS_AT_0, "--initial", "0")[0] == 0
 
 
-@pytest.mark.parametrize("text", [
-    "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 2\n",  # a read after a write cannot return the initial value
-    "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read 3\n",  # two different initial values
-    "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read nil\n",  # null also counts as a value
-    "0 :invoke :read nil\n1 :invoke :write 3\n1 :fail :write 3\n0 :ok :read 3\n",  # a failed write was read
-])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 2\n",  # a read after a write cannot return the initial value
+        "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read 3\n",  # two different initial values
+        "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read nil\n",  # null also counts as a value
+        "0 :invoke :read nil\n1 :invoke :write 3\n1 :fail :write 3\n0 :ok :read 3\n",  # a failed write was read
+    ],
+)
 def test_initial_value_is_not_inferred_to_hide_violation(tmp_path, text):
     code, lines = judged(tmp_path, text)
     assert code == 1 and not lines[1].startswith("initial value:")
@@ -139,7 +161,7 @@ def test_initial_value_is_not_inferred_to_hide_violation(tmp_path, text):
 
 def test_null_read_is_ignored_if_register_was_never_null():
     text = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n"
-    first, = histories([Text("", text)], Hints(initial=(0,)))
+    (first,) = histories([Text("", text)], Hints(initial=(0,)))
     assert [operation.f for operation in first.history.operations] == ["write", "nop"]
 
 
@@ -160,7 +182,7 @@ def test_null_counter_read_is_ignored(tmp_path):
 
 def test_native_json_operation_may_be_incomplete():
     row = {"id": 0, "client": "a", "f": "write", "value": 1, "invoked_ns": 0, "completed_ns": None, "outcome": "info"}
-    found, = histories([Text("", json.dumps(row))])
+    (found,) = histories([Text("", json.dumps(row))])
     assert found.history.operations[0].outcome == "info"
 
 

@@ -15,11 +15,17 @@ from tests.importers.traces.written import Piece, jaeger, numbered, otlp, zipkin
 pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
 
 SPANS = numbered(*(Piece("shop", "GET /", 100_000 * at, 100_000 * at + 900, "server") for at in range(30)))
-FILES = {"compose.yaml": "services:\n  web: {image: a, depends_on: [db], env_file: a}\n  db: {image: mysql, cpus: 4}\n",
-         "more.yaml": "services:\n  web: {scale: 3}\n", "shop.yaml": yaml.safe_dump_all(SHOP), "otlp.json": otlp(SPANS),
-         "jaeger.json": jaeger(SPANS), "zipkin.json": zipkin(SPANS), "nginx.conf": "upstream a { server b; }",
-         "requests.csv": "time,duration_ms\n1700000000,5\n1700000001,6\n1700000002,7\n",
-         **{f"k8s/{at}.yml": yaml.safe_dump(made) for at, made in enumerate(SHOP)}}
+FILES = {
+    "compose.yaml": "services:\n  web: {image: a, depends_on: [db], env_file: a}\n  db: {image: mysql, cpus: 4}\n",
+    "more.yaml": "services:\n  web: {scale: 3}\n",
+    "shop.yaml": yaml.safe_dump_all(SHOP),
+    "otlp.json": otlp(SPANS),
+    "jaeger.json": jaeger(SPANS),
+    "zipkin.json": zipkin(SPANS),
+    "nginx.conf": "upstream a { server b; }",
+    "requests.csv": "time,duration_ms\n1700000000,5\n1700000001,6\n1700000002,7\n",
+    **{f"k8s/{at}.yml": yaml.safe_dump(made) for at, made in enumerate(SHOP)},
+}
 
 
 @pytest.fixture(autouse=True)
@@ -85,14 +91,24 @@ def test_the_sampling_rate_scales_the_load_of_traces():
     assert sampled == pytest.approx(10 * whole)
 
 
-@pytest.mark.parametrize(("line", "message"), [
-    *((f"simulate --recording {name}", f"distviz import {name}")
-      for name in ("otlp.json", "jaeger.json", "zipkin.json", "shop.yaml", "k8s")),
-    ("import requests.csv", "simulate --recording requests.csv"), ("import nginx.conf", "--proxy-config nginx.conf"),
-    ("import missing.yaml", "missing.yaml: No such file"), ("import compose.yaml shop.yaml", "must all be"),
-    ("import compose.yaml --cores shop=2", "--cores: .*no component called shop"), ("import compose.yaml --cores 0", "--cores: "),
-    ("import compose.yaml --rate nan", "--rate: "), ("import compose.yaml --sampling-rate 0.1", "only to traces"),
-    ("import otlp.json --rate 5", "--sampling-rate")])
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        *(
+            (f"simulate --recording {name}", f"distviz import {name}")
+            for name in ("otlp.json", "jaeger.json", "zipkin.json", "shop.yaml", "k8s")
+        ),
+        ("import requests.csv", "simulate --recording requests.csv"),
+        ("import nginx.conf", "--proxy-config nginx.conf"),
+        ("import missing.yaml", "missing.yaml: No such file"),
+        ("import compose.yaml shop.yaml", "must all be"),
+        ("import compose.yaml --cores shop=2", "--cores: .*no component called shop"),
+        ("import compose.yaml --cores 0", "--cores: "),
+        ("import compose.yaml --rate nan", "--rate: "),
+        ("import compose.yaml --sampling-rate 0.1", "only to traces"),
+        ("import otlp.json --rate 5", "--sampling-rate"),
+    ],
+)
 def test_an_error_names_the_right_way(line, message):
     with pytest.raises(CommandError, match=message):
         command(line)

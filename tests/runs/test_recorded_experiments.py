@@ -17,8 +17,9 @@ WANTED = {"axes": [{"path": "servers.0.count", "values": [2]}], "seeds": 2}
 
 @pytest.fixture
 def recording(who) -> Recording:
-    return service.store_recording(io.BytesIO(LOG.encode()), "log.csv", {
-        "format": "csv", "time": "time", "demand": "work", "demand_factor": 0.005}, "A log", who)
+    return service.store_recording(
+        io.BytesIO(LOG.encode()), "log.csv", {"format": "csv", "time": "time", "demand": "work", "demand_factor": 0.005}, "A log", who
+    )
 
 
 def computed(recording: Recording, who: Who, steps: list, **changes: object) -> Experiment:

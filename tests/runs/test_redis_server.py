@@ -27,9 +27,14 @@ def installed(tmp_path, monkeypatch):
     return install
 
 
-@pytest.mark.parametrize(("versions", "program", "release"), [
-    ({"valkey": VALKEY_8, "redis": REDIS_7}, "valkey-server", "Valkey 8.1"), ({"redis": REDIS_7}, "redis-server", "Redis 7.0"),
-    ({"valkey": "not a server", "redis": REDIS_7}, "redis-server", "Redis 7.0")])
+@pytest.mark.parametrize(
+    ("versions", "program", "release"),
+    [
+        ({"valkey": VALKEY_8, "redis": REDIS_7}, "valkey-server", "Valkey 8.1"),
+        ({"redis": REDIS_7}, "redis-server", "Redis 7.0"),
+        ({"valkey": "not a server", "redis": REDIS_7}, "redis-server", "Redis 7.0"),
+    ],
+)
 def test_an_installed_server_is_preferred(installed, tmp_path, versions, program, release):
     installed(**versions)
     assert redis_server.find() == (str(tmp_path / program), release)
@@ -44,8 +49,10 @@ def test_the_embedded_server_is_the_fallback(installed, versions, monkeypatch):
         redis_server.find()
 
 
-@pytest.mark.parametrize(("writer", "reader", "kept"), [
-    (None, "Valkey 9.1", True), (None, "Redis 7.0", False), ("Redis 7.0", "Redis 7.0", True), ("Redis 8.2", "Valkey 9.1", False)])
+@pytest.mark.parametrize(
+    ("writer", "reader", "kept"),
+    [(None, "Valkey 9.1", True), (None, "Redis 7.0", False), ("Redis 7.0", "Redis 7.0", True), ("Redis 8.2", "Valkey 9.1", False)],
+)
 def test_an_append_only_file_is_kept_only_for_the_server_that_wrote_it(tmp_path, writer, reader, kept):
     if writer:
         redis_server.claim(tmp_path, redis_server.Server("", writer))

@@ -126,7 +126,8 @@ def test_results_are_intact_after_kills_and_restarts(own, postgres, expected, nu
         assert_whole(visitor, run, digests[seed])
     assert (hunted["state"], hunted["done"], measured["state"], measured["done"]) == ("done", SEEDS, "done", measured["total"])
     assert {name: hunted[name] for name in ("violations", "properties", "reached", "events")} == {
-        name: searched[name] for name in ("violations", "properties", "reached", "events")}
+        name: searched[name] for name in ("violations", "properties", "reached", "events")
+    }
     stored = "SELECT facts, records, tail, warm_ns FROM runs_experimentcell WHERE experiment_id = %s ORDER BY number"
     rows = postgres.rows(stored, UUID(work.experiment))
     assert len(rows) == len(cells) == 6

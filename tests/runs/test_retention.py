@@ -81,8 +81,11 @@ def test_full_storage_quota_blocks_new_work(run, who, other, settings):
     Run.objects.update(trace_bytes=2**20 - 1, state="done")
     assert service.create_run(DOCUMENT, who, 8)
     Run.objects.filter(pk=run.pk).update(trace_bytes=2**20)
-    wishes = (lambda: service.create_run(DOCUMENT, who), lambda: service.branch(run, 1, CRASH, who),
-              lambda: service.store_recording(BytesIO(b""), "", None, "", who))
+    wishes = (
+        lambda: service.create_run(DOCUMENT, who),
+        lambda: service.branch(run, 1, CRASH, who),
+        lambda: service.store_recording(BytesIO(b""), "", None, "", who),
+    )
     for ask in wishes:
         with pytest.raises(Mistake, match="storage quota of 1 MB") as slip:
             ask()

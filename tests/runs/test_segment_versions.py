@@ -68,9 +68,20 @@ def test_segment_without_edits_is_encoded_as_version_1():
     changes = [{"at_ns": 1, "node": "a", "field": "x", "value": [1], "event": 0}]
     payload = codec.pack(Segment(3, 0, 9, {"nodes": []}, {"changes": changes, "samples": samples, "meta": {"seen": 1}}))
     assert codec.version(payload) == 1
-    assert payload == zlib.compress(msgpack.packb({
-        "v": 1, "number": 3, "from_ns": 0, "until_ns": 9, "keyframe": {"nodes": []}, "meta": {"seen": 1},
-        "tables": {"changes": changes, "samples": {"t_ns": {"t": "f8", "b": samples["t_ns"].tobytes()}}}}), 1)
+    assert payload == zlib.compress(
+        msgpack.packb(
+            {
+                "v": 1,
+                "number": 3,
+                "from_ns": 0,
+                "until_ns": 9,
+                "keyframe": {"nodes": []},
+                "meta": {"seen": 1},
+                "tables": {"changes": changes, "samples": {"t_ns": {"t": "f8", "b": samples["t_ns"].tobytes()}}},
+            }
+        ),
+        1,
+    )
 
 
 def test_oversized_version_1_conversion_is_rejected(monkeypatch):

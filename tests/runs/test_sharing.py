@@ -80,9 +80,17 @@ def test_identical_run_reuses_stored_trace(run, other, queued):
     assert Segment.objects.count() == WHOLE
 
 
-@pytest.mark.parametrize("change", [
-    {"warm_up_s": 0.01}, {"duration_s": 0.03}, {"config": DOCUMENT["config"] | {"servers": [{"count": 5}]}},
-    {"actions": [{"at_ns": MS, **CRASH}]}, {"objective": {"percentile": 0.9, "below_ms": 100}}], ids=lambda change: next(iter(change)))
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"warm_up_s": 0.01},
+        {"duration_s": 0.03},
+        {"config": DOCUMENT["config"] | {"servers": [{"count": 5}]}},
+        {"actions": [{"at_ns": MS, **CRASH}]},
+        {"objective": {"percentile": 0.9, "below_ms": 100}},
+    ],
+    ids=lambda change: next(iter(change)),
+)
 def test_changed_inputs_are_recomputed(run, who, queued, change):
     work(queued)
     assert service.create_run(DOCUMENT | change, who).state == "queued"
@@ -161,7 +169,7 @@ def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, ord
     runs = [run, service.create_run(DOCUMENT, other), service.create_run(DOCUMENT, who)]
     for place, number in enumerate(order):
         service.delete(runs[number], Who(None, runs[number].session_key, True))
-        assert_whole(*(runs[left] for left in order[place + 1:]))
+        assert_whole(*(runs[left] for left in order[place + 1 :]))
         assert Segment.objects.count() == (WHOLE if place < 2 else 0)
     assert not Loan.objects.exists()
 
@@ -177,8 +185,13 @@ def test_account_deletion_keeps_shared_traces(member, other, queued):
 
 
 def test_shared_trace_does_not_bypass_smaller_budget(staff, who, other, queued, monkeypatch):
-    monkeypatch.setitem(BUDGETS, "visitor", BUDGETS["visitor"].__class__(**{
-        name: getattr(BUDGETS["visitor"], name) for name in BUDGETS["visitor"].__slots__} | {"events": 10_500}))
+    monkeypatch.setitem(
+        BUDGETS,
+        "visitor",
+        BUDGETS["visitor"].__class__(
+            **{name: getattr(BUDGETS["visitor"], name) for name in BUDGETS["visitor"].__slots__} | {"events": 10_500}
+        ),
+    )
     whole = service.create_run(DOCUMENT, staff)
     waiting = []
     after(monkeypatch, 15, lambda: waiting.append(service.create_run(DOCUMENT, who)))

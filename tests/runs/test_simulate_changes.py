@@ -19,8 +19,9 @@ def configuration(*parameters: str) -> str:
     return UPSTREAM % "".join(f"server 10.0.0.{number}:80 {text};\n" for number, text in enumerate(parameters, 1))
 
 
-def access_log(speeds: list[float], rate: float, least: bool = False, named: bool = True, turns: tuple[int, ...] = (),
-               download_s: float = 0.0) -> tuple[str, list[float]]:
+def access_log(
+    speeds: list[float], rate: float, least: bool = False, named: bool = True, turns: tuple[int, ...] = (), download_s: float = 0.0
+) -> tuple[str, list[float]]:
     """A minute of servers with two workers each, and the latencies in ms. Every seventh client takes `download_s` on average."""
     rng, now, rows = random.Random(1), 0.0, []
     free, ends = [[0.0, 0.0] for _ in speeds], [[] for _ in speeds]
@@ -33,8 +34,12 @@ def access_log(speeds: list[float], rate: float, least: bool = False, named: boo
         ends[server].append(end)
         download = download_s * rng.expovariate(1) if download_s and len(rows) % 7 == 0 else 0.0
         rows.append((end + download, round(end + download - now, 3), server, end - now))
-    lines = (f'10.1.1.1 - - [01/Mar/2026:10:{int(end) // 60:02}:{int(end) % 60:02} +0000] "GET / HTTP/1.1" 200 1 "-" "-" rt={took:.3f}'
-             + f' ua="10.0.0.{server + 1}:80" urt={stay:.3f}' * named + "\n" for end, took, server, stay in sorted(rows))
+    lines = (
+        f'10.1.1.1 - - [01/Mar/2026:10:{int(end) // 60:02}:{int(end) % 60:02} +0000] "GET / HTTP/1.1" 200 1 "-" "-" rt={took:.3f}'
+        + f' ua="10.0.0.{server + 1}:80" urt={stay:.3f}' * named
+        + "\n"
+        for end, took, server, stay in sorted(rows)
+    )
     return "".join(lines), sorted(1000 * row[1] for row in rows)
 
 
@@ -52,26 +57,46 @@ def simulate(arguments: str) -> str:
     return output.getvalue()
 
 
-@pytest.mark.parametrize(("servers", "active", "lines"), [
-    ("+2", 6, ["+ server 192.0.2.6:8080 weight=2;", "+ server 192.0.2.7:8080 weight=2;"]), ("4", 4, []),
-    ("-1", 3, ["- server 10.0.0.4:80 ;"]), ("2", 2, ["- server 10.0.0.3:80 weight=2;", "- server 10.0.0.4:80 ;"])])
+@pytest.mark.parametrize(
+    ("servers", "active", "lines"),
+    [
+        ("+2", 6, ["+ server 192.0.2.6:8080 weight=2;", "+ server 192.0.2.7:8080 weight=2;"]),
+        ("4", 4, []),
+        ("-1", 3, ["- server 10.0.0.4:80 ;"]),
+        ("2", 2, ["- server 10.0.0.3:80 weight=2;", "- server 10.0.0.4:80 ;"]),
+    ],
+)
 def test_servers_resizes_the_whole_pool_and_leaves_the_backup(servers, active, lines):
     result = json.loads(simulate(f"--proxy-config mixed.conf --set duration_s=15 --servers {servers} --json"))
     assert sum(server["ok"] > 0 for server in result["servers"]) == active
     assert [line for line in result["changes"]["text"].splitlines() if not line.startswith("#")] == lines
 
 
-@pytest.mark.parametrize(("arguments", "message"), [
-    ("--proxy-config mixed.conf --servers -4", "leaves no server"), ("--proxy-config mixed.conf --servers many", r"5, \+2 or -1"),
-    ("raft-first-election --servers 3", "load balancer")])
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ("--proxy-config mixed.conf --servers -4", "leaves no server"),
+        ("--proxy-config mixed.conf --servers many", r"5, \+2 or -1"),
+        ("raft-first-election --servers 3", "load balancer"),
+    ],
+)
 def test_an_impossible_number_of_servers_is_refused(arguments, message):
     with pytest.raises(CommandError, match=message):
         simulate(arguments)
 
 
-@pytest.mark.parametrize(("directive", "name"), [
-    ("least_conn", "weighted_least_connections"), ("random two least_conn;", "power_of_two"), ("balance leastconn", "haproxy_leastconn"),
-    ("random(2)", "haproxy_random"), ("LEAST_REQUEST", "least_request"), ("random", "random"), ("round_robin", "round_robin")])
+@pytest.mark.parametrize(
+    ("directive", "name"),
+    [
+        ("least_conn", "weighted_least_connections"),
+        ("random two least_conn;", "power_of_two"),
+        ("balance leastconn", "haproxy_leastconn"),
+        ("random(2)", "haproxy_random"),
+        ("LEAST_REQUEST", "least_request"),
+        ("random", "random"),
+        ("round_robin", "round_robin"),
+    ],
+)
 def test_a_strategy_can_be_named_by_its_directive(directive, name):
     assert read_inputs(Options(preset="nginx", pairs=[f"strategy.name={directive}"])).document.options.strategy.name == name
 

@@ -31,14 +31,24 @@ backend images
     server a 10.0.0.2:80
     server b 10.0.0.3:80
 """
-SCENARIO = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 2,
-            "config": {"arrivals": {"law": "poisson", "rate_per_s": 20}, "servers": [{"count": 2, "slots": 3}]},
-            "actions": [{"at_ns": 10**9, "kind": "crash", "target": "server-1"}]}
+SCENARIO = {
+    "format": "distviz-scenario/1",
+    "system": "load_balancer",
+    "duration_s": 2,
+    "config": {"arrivals": {"law": "poisson", "rate_per_s": 20}, "servers": [{"count": 2, "slots": 3}]},
+    "actions": [{"at_ns": 10**9, "kind": "crash", "target": "server-1"}],
+}
 REQUESTS = "time,work\n" + "".join(f"{number / 10},0.01\n" for number in range(40))
 MAPPING = json.dumps({"format": "csv", "time": "time", "demand": "work", "demand_factor": 1})
-FILES = {"nginx.conf": NGINX, "haproxy.cfg": HAPROXY, "scenario.json": json.dumps(SCENARIO), "requests.csv": REQUESTS,
-         "compose.yaml": "services: {web: {image: shop}}\n", "traces.json": otlp(numbered(Piece("shop", "GET /", 0, 900, "server"))),
-         "envoy.yaml": "static_resources:\n  clusters:\n  - name: shop\n    lb_policy: RANDOM\n"}
+FILES = {
+    "nginx.conf": NGINX,
+    "haproxy.cfg": HAPROXY,
+    "scenario.json": json.dumps(SCENARIO),
+    "requests.csv": REQUESTS,
+    "compose.yaml": "services: {web: {image: shop}}\n",
+    "traces.json": otlp(numbered(Piece("shop", "GET /", 0, 900, "server"))),
+    "envoy.yaml": "static_resources:\n  clusters:\n  - name: shop\n    lb_policy: RANDOM\n",
+}
 
 
 @pytest.fixture(autouse=True)
@@ -127,11 +137,19 @@ def test_a_log_that_the_scenario_does_not_replay_is_a_warning_with_a_remedy_that
 @pytest.mark.proof
 def test_warnings_directly_follow_the_verdicts(files):
     (files / "requests.csv").write_text(REQUESTS + "noon,0.01\n")
-    arguments = ("--recording", "requests.csv", "--mapping", MAPPING, "--set", "strategy.name=round_robin",
-                 "--set", 'servers=[{"count": 1, "weight": 3}, {"count": 1, "weight": 1}]')
+    arguments = (
+        "--recording",
+        "requests.csv",
+        "--mapping",
+        MAPPING,
+        "--set",
+        "strategy.name=round_robin",
+        "--set",
+        'servers=[{"count": 1, "weight": 3}, {"count": 1, "weight": 1}]',
+    )
     lines, warnings = simulate(*arguments).splitlines(), json.loads(simulate(*arguments, "--json"))["warnings"]
     assert [line.partition(":")[0] for line in lines[:2]] == ["stability", "service"]
-    assert lines[2:2 + len(warnings)] == [f"warning: {warning}" for warning in warnings]
+    assert lines[2 : 2 + len(warnings)] == [f"warning: {warning}" for warning in warnings]
     assert "Line 42" in warnings[0] and "weight" in warnings[-1]
 
 
@@ -156,19 +174,30 @@ def test_todays_setup_can_be_given_without_a_configuration(files):
 
 
 @pytest.mark.quick_rows("conf-as-log", "traces-as-log", "upstream-alone")
-@pytest.mark.parametrize(("arguments", "message"), [
-    pytest.param("--recording nginx.conf", "--proxy-config nginx.conf", id="conf-as-log"),
-    pytest.param("--recording traces.json", "a trace export.*distviz import traces.json", id="traces-as-log"),
-    pytest.param("--upstream api", "Add --proxy-config", id="upstream-alone"),
-    ("--recording envoy.yaml", "--proxy-config envoy.yaml"), ("--recording compose.yaml", "a Compose file.*distviz import compose.yaml"),
-    ("--recording scenario.json", "simulate scenario.json"), ("haproxy.cfg", "--proxy-config haproxy.cfg"),
-    ("traces.json", "a trace export, not a scenario"), ("requests.csv", "--recording requests.csv"),
-    ("--proxy-config requests.csv", "--recording requests.csv"), ("--proxy-config compose.yaml", "a Compose file"),
-    ("--proxy-config missing.conf", "missing.conf: No such file"), ("--preset caddy", "envoy, haproxy, nginx"),
-    ("raft-first-election --preset nginx", "load balancer"), ("raft-first-election --proxy-config nginx.conf", "load balancer"),
-    ("scenario.json --workers 2", "needs --recording"), ("--recording requests.csv --workers 0", "workers"),
-    ("--recording requests.csv --today-strategy fastest", "strategy"), ("- --proxy-config -", "standard input"),
-])
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        pytest.param("--recording nginx.conf", "--proxy-config nginx.conf", id="conf-as-log"),
+        pytest.param("--recording traces.json", "a trace export.*distviz import traces.json", id="traces-as-log"),
+        pytest.param("--upstream api", "Add --proxy-config", id="upstream-alone"),
+        ("--recording envoy.yaml", "--proxy-config envoy.yaml"),
+        ("--recording compose.yaml", "a Compose file.*distviz import compose.yaml"),
+        ("--recording scenario.json", "simulate scenario.json"),
+        ("haproxy.cfg", "--proxy-config haproxy.cfg"),
+        ("traces.json", "a trace export, not a scenario"),
+        ("requests.csv", "--recording requests.csv"),
+        ("--proxy-config requests.csv", "--recording requests.csv"),
+        ("--proxy-config compose.yaml", "a Compose file"),
+        ("--proxy-config missing.conf", "missing.conf: No such file"),
+        ("--preset caddy", "envoy, haproxy, nginx"),
+        ("raft-first-election --preset nginx", "load balancer"),
+        ("raft-first-election --proxy-config nginx.conf", "load balancer"),
+        ("scenario.json --workers 2", "needs --recording"),
+        ("--recording requests.csv --workers 0", "workers"),
+        ("--recording requests.csv --today-strategy fastest", "strategy"),
+        ("- --proxy-config -", "standard input"),
+    ],
+)
 def test_a_wrong_file_or_option_names_the_right_way(arguments, message):
     with pytest.raises(CommandError, match=message):
         simulate(*arguments.split())

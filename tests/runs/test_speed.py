@@ -30,8 +30,17 @@ def kept(monkeypatch):
 def took(seconds: float, replications: int, requests: int) -> None:
     """Create a finished experiment."""
     now = timezone.now()
-    Experiment.objects.create(document={}, plan={}, state=State.DONE, started=now - timedelta(seconds=seconds), finished=now,
-                              done=replications, requests=requests, engine_version=ENGINE_VERSION, budget_events=0)
+    Experiment.objects.create(
+        document={},
+        plan={},
+        state=State.DONE,
+        started=now - timedelta(seconds=seconds),
+        finished=now,
+        done=replications,
+        requests=requests,
+        engine_version=ENGINE_VERSION,
+        budget_events=0,
+    )
 
 
 def test_worker_measures_replication_and_request_cost(kept):

@@ -71,6 +71,7 @@ def test_killed_compiler_is_restarted_until_it_succeeds(monkeypatch):
 @pytest.mark.proof
 def test_first_runs_need_only_the_lean_kernel(monkeypatch):
     from simulator.systems.load_balancer.kernel import lean
+
     plain, asked = lean.is_plain, []
     monkeypatch.setattr(lean, "is_plain", lambda state: asked.append(plain(state)) or asked[-1])
     warm.begin()
@@ -79,6 +80,7 @@ def test_first_runs_need_only_the_lean_kernel(monkeypatch):
 
 def test_per_endpoint_replay_warms_up_a_lean_kernel(monkeypatch):
     from simulator.systems.load_balancer.kernel import lean
+
     settled, asked = lean.settled, []
     monkeypatch.setattr(lean, "settled", lambda state: asked.append(settled(state)) or asked[-1])
     warm.replay()

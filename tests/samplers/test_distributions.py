@@ -65,6 +65,7 @@ def of_option(option, draw, expected, cost=1):
 
 def repeated(make):
     """make() gives a function that returns the next draw."""
+
     def draw(count):
         following = make()
         return [following() for _ in range(count)]
@@ -300,8 +301,11 @@ ROWS = [
     Row("privacy noise", privacy_noise, fit.normal(1.5 * 2 / 10)),
     Row("Dirichlet, alpha 0.5", dirichlet_shares(0.5), fit.Distribution(lambda x: 1 - 2 / pi * np.arcsin(np.sqrt(x)), 0.5), cost=4),
     Row("Dirichlet, alpha 2", dirichlet_shares(2.0), fit.Distribution(lambda x: 1 - 3 * x**2 + 2 * x**3, 0.5), cost=4),
-    Row("shuffle of examples", lambda count: [ORDERS[tuple(order)] for order in arithmetic.shuffled(KEY, 4, count).tolist()],
-        fit.discrete([1] * 24)),
+    Row(
+        "shuffle of examples",
+        lambda count: [ORDERS[tuple(order)] for order in arithmetic.shuffled(KEY, 4, count).tolist()],
+        fit.discrete([1] * 24),
+    ),
     Row("shuffle of nodes", shuffled_nodes, fit.discrete([1] * 24)),
     Row("distinct choices", numbered(distinct_pair), fit.discrete([1] * 20), cost=3),
     Row("hash of a source", numbered(lambda k: hashing.hashed(KEY, k)), fit.uniform(0, hashing.POSITIONS)),
@@ -310,8 +314,12 @@ ROWS = [
     of_option(load.Poisson(rate_per_s=100.0), arrival_gaps, fit.exponential(10)),
     of_option(load.Deterministic(rate_per_s=100.0), arrival_gaps, fit.constant(10)),
     # Gaps of a modulated process depend on each other: only every fourth is taken.
-    of_option(load.Bursty(low_rate_per_s=25.0, high_rate_per_s=400.0, low_mean_s=0.02, high_mean_s=0.005),
-              lambda option, count: arrival_gaps(option, 4 * count)[::4], markov_modulated([0.025, 0.4], [20, 5]), cost=2),
+    of_option(
+        load.Bursty(low_rate_per_s=25.0, high_rate_per_s=400.0, low_mean_s=0.02, high_mean_s=0.005),
+        lambda option, count: arrival_gaps(option, 4 * count)[::4],
+        markov_modulated([0.025, 0.4], [20, 5]),
+        cost=2,
+    ),
     of_option(load.Curve(points=DAY, repeat_s=4.0), rescaled_gaps, fit.exponential(1)),
     of_option(load.Curve(points=DAY, repeat_s=4.0, shape="steps"), rescaled_gaps, fit.exponential(1)),
     of_option(load.Closed(think_ms=10.0), think_times, fit.exponential(10)),
@@ -335,17 +343,25 @@ ROWS = [
     Row("time between slow episodes", lambda count: episodes(count)[1], fit.exponential(150), cost=40),
     of_option(balancers.ZipfKeys(), cache_keys, fit.zipf(10_000, 0.99)),
     of_option(balancers.UniformKeys(), cache_keys, fit.zipf(10_000, 0)),
-    *(Row(f"sources, {count} with skew {skew}", column("source", {"sources": {"population": count, "skew": skew}}), fit.zipf(count, skew))
-      for count, skew in ((1000, 0), (20, 0.7), (1000, 1), (100_000, 1.001), (50, 5))),
+    *(
+        Row(f"sources, {count} with skew {skew}", column("source", {"sources": {"population": count, "skew": skew}}), fit.zipf(count, skew))
+        for count, skew in ((1000, 0), (20, 0.7), (1000, 1), (100_000, 1.001), (50, 5))
+    ),
     Row("keys of an architecture", numbered(lambda k: zipf(KEY, k, 1000, 0.8)), fit.zipf(1000, 0.8), cost=4),
     Row("classes", column("kind", {"classes": [{"share": 5}, {"share": 0}, {"share": 1}, {"share": 0.01}]}), fit.discrete([5, 0, 1, 0.01])),
     Row("random balancer", column("balancer", {"balancers": {"count": 5, "placement": "at_random"}}), fit.discrete([1] * 5)),
     Row("random strategy", column("server", {}), fit.discrete([1] * 4)),
     Row("attack: gaps", lambda count: np.diff(attack(count)["sent"]) / MS, fit.exponential(10)),
     Row("attack: sources", lambda count: attack(count)["source"] % (1 << 40), fit.discrete([1] * 7)),
-    *(Row(f"back-off before retry {retry}", lambda count, retry=retry: traffic.back_offs(count)[:, retry - 1],
-          fit.uniform(0, longest), cost=3)
-      for retry, longest in ((1, 25), (2, 75), (3, 100))),
+    *(
+        Row(
+            f"back-off before retry {retry}",
+            lambda count, retry=retry: traffic.back_offs(count)[:, retry - 1],
+            fit.uniform(0, longest),
+            cost=3,
+        )
+        for retry, longest in ((1, 25), (2, 75), (3, 100))
+    ),
 ]
 
 
@@ -366,10 +382,17 @@ def test_every_distribution_has_a_row():
     assert with_law(protocols.Option) == {type(row.option) for row in ROWS if row.option} | NOT_DRAWN
 
 
-@pytest.mark.parametrize("wrong", [
-    lambda x: np.minimum(x, 8.5), lambda x: x * 1.02, lambda x: np.where(x > 9, 0.5, x),
-    lambda x: np.maximum(x, 0.001), lambda x: np.round(x, 1),
-], ids=["capped", "scaled", "no tail", "no small values", "coarse"])
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        lambda x: np.minimum(x, 8.5),
+        lambda x: x * 1.02,
+        lambda x: np.where(x > 9, 0.5, x),
+        lambda x: np.maximum(x, 0.001),
+        lambda x: np.round(x, 1),
+    ],
+    ids=["capped", "scaled", "no tail", "no small values", "coarse"],
+)
 def test_the_check_catches_a_slightly_wrong_sampler(wrong):
     right = np.random.default_rng(1).exponential(size=200_000)
     assert fit.misfits(right, fit.exponential(1)) == [] and fit.misfits(wrong(right), fit.exponential(1))

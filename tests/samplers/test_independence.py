@@ -47,14 +47,19 @@ def test_the_first_draws_of_consecutive_seeds_are_independent(count):
     skews, drifts = zip(*(setup.clock(seed, "a") for seed in seeds), strict=True)
     starts = {node: [setup.stagger(seed, node) for seed in seeds] for node in "ab"}
     assert dependent_pairs(starts | {"skew": skews, "drift": drifts}) == {}
-    assert fit.dependence(starts["a"][:len(seeds) // 2], starts["a"][len(seeds) // 2:]) == []
+    assert fit.dependence(starts["a"][: len(seeds) // 2], starts["a"][len(seeds) // 2 :]) == []
     assert abs(np.corrcoef(starts["a"][1:], starts["a"][:-1])[0, 1]) < fit.SIGMAS / len(seeds) ** 0.5
 
 
 @pytest.mark.parametrize("count", COUNTS)
 def test_all_draws_for_a_request_are_independent(count):
-    options = {"client_delay": DELAY, "server_delay": DELAY, "classes": [{}, {}, {}], "sources": {"population": 1000, "skew": 1},
-               "balancers": {"count": 4, "placement": "at_random"}}
+    options = {
+        "client_delay": DELAY,
+        "server_delay": DELAY,
+        "classes": [{}, {}, {}],
+        "sources": {"population": 1000, "skew": 1},
+        "balancers": {"count": 4, "placement": "at_random"},
+    }
     rows, other = (traffic.attempts(options, count, seed) for seed in (1, 2))
     legs = [("sent", "at_balancer"), ("at_balancer", "at_server"), ("start", "depart"), ("depart", "back"), ("back", "done")]
     streams = {leg: traffic.between(rows, *leg) for leg in legs} | {name: rows[name] for name in ("kind", "source", "balancer", "server")}
@@ -95,8 +100,13 @@ def test_balancers_and_attacks_draw_independently(count):
 
 
 def test_servers_stop_independently():
-    run = traffic.started({"arrivals": {"law": "poisson", "rate_per_s": 0.001},
-                           "servers": [{"count": 2, "stops": {"every_s": 0.1, "length": {"law": "exponential"}}}]}, 100)
+    run = traffic.started(
+        {
+            "arrivals": {"law": "poisson", "rate_per_s": 0.001},
+            "servers": [{"count": 2, "stops": {"every_s": 0.1, "length": {"law": "exponential"}}}],
+        },
+        100,
+    )
     run.advance(run.cut.duration_ns)
     changes = run.tables()["changes"]
     lengths = [np.diff([row["at_ns"] for row in changes if row["server"] == server]) for server in range(2)]

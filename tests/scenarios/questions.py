@@ -20,14 +20,23 @@ def service(name: str, mean_ms: float, *steps: dict, **more) -> dict:
 
 
 def scenario(parts: list[dict], links: list[dict] = (), config: dict | None = None, **more) -> dict:
-    return {"format": "distviz-scenario/1", "system": "architecture", "title": "Checkout", "duration_s": 30,
-            "config": {"parts": parts, "links": list(links), **(config or {})}, **more}
+    return {
+        "format": "distviz-scenario/1",
+        "system": "architecture",
+        "title": "Checkout",
+        "duration_s": 30,
+        "config": {"parts": parts, "links": list(links), **(config or {})},
+        **more,
+    }
 
 
 def single(rate: float, link: dict | None = None, options: dict | None = None, **more) -> dict:
     """One service with 10 ms of work per request, and by default no timeout."""
-    return scenario([users(rate), service("api", 10, **(options or {}))],
-                    [{"source": "users", "target": "api", "timeout_ms": None, **(link or {})}], **more)
+    return scenario(
+        [users(rate), service("api", 10, **(options or {}))],
+        [{"source": "users", "target": "api", "timeout_ms": None, **(link or {})}],
+        **more,
+    )
 
 
 def storm(rate: float = 70) -> dict:
@@ -38,11 +47,13 @@ def storm(rate: float = 70) -> dict:
 def shop() -> dict:
     """Two services behind a balancer, with a look-aside cache that crashes. Without it the database needs 400 x 12 ms = 4.8 cores."""
     call = {"do": "call", "part": "db", "endpoint": "read", "cache": "cache"}
-    parts = [users(400, patience_ms=1000, asks=[{"part": "balancer"}]),
-             {"kind": "balancer", "name": "balancer", "routes": [{"target": "a"}, {"target": "b"}]},
-             *(service(name, 4, call, instances=2, cores=2, threads=32, backlog=100) for name in "ab"),
-             {"kind": "cache", "name": "cache", "hit_share": 0.9},
-             {"kind": "store", "name": "db", "cores": 1, "read": exponential(12), "write": exponential(12), "price": 0.1}]
+    parts = [
+        users(400, patience_ms=1000, asks=[{"part": "balancer"}]),
+        {"kind": "balancer", "name": "balancer", "routes": [{"target": "a"}, {"target": "b"}]},
+        *(service(name, 4, call, instances=2, cores=2, threads=32, backlog=100) for name in "ab"),
+        {"kind": "cache", "name": "cache", "hit_share": 0.9},
+        {"kind": "store", "name": "db", "cores": 1, "read": exponential(12), "write": exponential(12), "price": 0.1},
+    ]
     return scenario(parts, actions=[{"at_ns": 10 * S, "kind": "crash", "target": "cache-0"}])
 
 

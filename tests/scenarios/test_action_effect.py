@@ -12,10 +12,21 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.builtin import builtin, systems
 
-TRAFFIC = parse({
-    "format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 30, "seed": 4, "warm_up_s": 5,
-    "config": {"arrivals": {"law": "poisson", "rate_per_s": 100}, "service": {"law": "exponential", "mean_ms": 20},
-               "servers": [{"count": 4}], "strategy": {"name": "round_robin"}}})
+TRAFFIC = parse(
+    {
+        "format": "distviz-scenario/1",
+        "system": "load_balancer",
+        "duration_s": 30,
+        "seed": 4,
+        "warm_up_s": 5,
+        "config": {
+            "arrivals": {"law": "poisson", "rate_per_s": 100},
+            "service": {"law": "exponential", "mean_ms": 20},
+            "servers": [{"count": 4}],
+            "strategy": {"name": "round_robin"},
+        },
+    }
+)
 PROTOCOL = parse({"format": "distviz-scenario/1", "system": "multi_paxos", "duration_s": 10, "seed": 4, "config": {}})
 
 
@@ -78,13 +89,17 @@ def future(waiting=5, failing=0, **more) -> Aftermath:
     return Aftermath({}, *looks)
 
 
-@pytest.mark.parametrize(("after", "said"), [
-    (future(), (False, None)),
-    (future(waits={10: 9}), (False, None)),
-    (future(waits=dict.fromkeys(range(10, 20), 50)), (True, 21 * S)),
-    (future(fails={0: 3, 7: 1}), (True, 9 * S)),
-    (future(waits=dict.fromkeys(range(10, SAMPLES), 50)), (True, None)),
-    (future(fails={SAMPLES - 1: 1}), (True, None))])
+@pytest.mark.parametrize(
+    ("after", "said"),
+    [
+        (future(), (False, None)),
+        (future(waits={10: 9}), (False, None)),
+        (future(waits=dict.fromkeys(range(10, 20), 50)), (True, 21 * S)),
+        (future(fails={0: 3, 7: 1}), (True, 9 * S)),
+        (future(waits=dict.fromkeys(range(10, SAMPLES), 50)), (True, None)),
+        (future(fails={SAMPLES - 1: 1}), (True, None)),
+    ],
+)
 def test_recovery_is_when_backlog_and_failures_return_to_baseline(after, said):
     assert _recovery(future(), after, S) == said
 

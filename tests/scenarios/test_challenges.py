@@ -28,12 +28,18 @@ OK = {"key": "x", "result": None, "outcome": "ok"}
 WRITE = OK | {"id": 0, "client": "a", "f": "write", "value": 1, "invoked_ns": 0, "completed_ns": 1}
 STALE = OK | {"id": 1, "client": "b", "f": "read", "value": None, "invoked_ns": 2, "completed_ns": 3}
 PROTOCOL_SUMMARY = {
-    "breaches": [{"property": "reads_are_never_stale", "at_ns": 2 * S}], "reached": {"elected": S, "split_vote": None},
+    "breaches": [{"property": "reads_are_never_stale", "at_ns": 2 * S}],
+    "reached": {"elected": S, "split_vote": None},
     "operations": {"ok": 98, "fail": 1, "info": 1, "open": 0},
-    "metrics": [{"key": "elections", "title": "Elections", "value": 3, "unit": ""}]}
+    "metrics": [{"key": "elections", "title": "Elections", "value": 3, "unit": ""}],
+}
 TRAFFIC_SUMMARY = {
-    "ok": 990, "failed": 10, "latency_ms": {"p99": 180.0}, "servers": [{}] * 4,
-    "objective": {"met": True, "template": "SLO met.", "values": {}}}
+    "ok": 990,
+    "failed": 10,
+    "latency_ms": {"p99": 180.0},
+    "servers": [{}] * 4,
+    "objective": {"met": True, "template": "SLO met.", "values": {}},
+}
 
 
 def shown(scenario: dict, summary: dict, history: tuple = (), **more) -> Evidence:
@@ -51,28 +57,34 @@ def goal(kind: str, **facts):
     return TypeAdapter(Goal).validate_python({"kind": kind, **facts})
 
 
-@pytest.mark.parametrize(("kind", "met", "missed", "says"), [
-    ("promise", {"property": "reads_are_never_stale"}, {"property": "log_matching"}, "Holds: Log matching"),
-    ("promise", {}, {"broken": False}, "Violated at 2.00 s: Linearizable reads"),
-    ("event", {"property": "elected"}, {"property": "split_vote"}, "Did not happen: A split vote"),
-    ("event", {"property": "split_vote", "happens": False}, {"property": "elected", "happens": False}, "Happened at 1.00 s"),
-    ("gauge", {"gauge": "leaders", "at_least": 2}, {"gauge": "leaders", "at_least": 3}, "Leaders: peaked at 2 at 3.00 s"),
-    ("gauge", {"gauge": "leaders", "at_most": 2}, {"gauge": "leaders", "at_most": 1}, "Leaders: peaked at 2 at 3.00 s"),
-    ("consistency", {"model": "linearizable"}, {"model": "linearizable", "broken": False}, "Linearizable: violated"),
-    ("measure", {"measure": "metrics.elections", "at_most": 3}, {"measure": "metrics.elections", "at_least": 4}, "Elections: 3"),
-    ("failures", {"at_most": 0.02}, {"at_most": 0.01}, "Unsuccessful requests: 2 %"),
-])
+@pytest.mark.parametrize(
+    ("kind", "met", "missed", "says"),
+    [
+        ("promise", {"property": "reads_are_never_stale"}, {"property": "log_matching"}, "Holds: Log matching"),
+        ("promise", {}, {"broken": False}, "Violated at 2.00 s: Linearizable reads"),
+        ("event", {"property": "elected"}, {"property": "split_vote"}, "Did not happen: A split vote"),
+        ("event", {"property": "split_vote", "happens": False}, {"property": "elected", "happens": False}, "Happened at 1.00 s"),
+        ("gauge", {"gauge": "leaders", "at_least": 2}, {"gauge": "leaders", "at_least": 3}, "Leaders: peaked at 2 at 3.00 s"),
+        ("gauge", {"gauge": "leaders", "at_most": 2}, {"gauge": "leaders", "at_most": 1}, "Leaders: peaked at 2 at 3.00 s"),
+        ("consistency", {"model": "linearizable"}, {"model": "linearizable", "broken": False}, "Linearizable: violated"),
+        ("measure", {"measure": "metrics.elections", "at_most": 3}, {"measure": "metrics.elections", "at_least": 4}, "Elections: 3"),
+        ("failures", {"at_most": 0.02}, {"at_most": 0.01}, "Unsuccessful requests: 2 %"),
+    ],
+)
 def test_protocol_goal_passes_or_fails_with_reason(kind, met, missed, says):
     verdict = check_goal(goal(kind, **missed), RUN)
     assert check_goal(goal(kind, **met), RUN).met and describe_goal(goal(kind, **met), RUN.document.facts)
     assert not verdict.met and says in verdict.sentence, verdict.sentence
 
 
-@pytest.mark.parametrize(("kind", "met", "missed", "says"), [
-    ("measure", {"measure": "latency_ms.p99", "at_most": 200}, {"measure": "latency_ms.p99", "at_most": 150}, "p99: 180 ms"),
-    ("failures", {"at_most": 0.01}, {"at_most": 0.001}, "Unsuccessful requests: 1 %"),
-    ("servers", {"at_most": 4}, {"at_most": 3}, "Servers: 4"),
-])
+@pytest.mark.parametrize(
+    ("kind", "met", "missed", "says"),
+    [
+        ("measure", {"measure": "latency_ms.p99", "at_most": 200}, {"measure": "latency_ms.p99", "at_most": 150}, "p99: 180 ms"),
+        ("failures", {"at_most": 0.01}, {"at_most": 0.001}, "Unsuccessful requests: 1 %"),
+        ("servers", {"at_most": 4}, {"at_most": 3}, "Servers: 4"),
+    ],
+)
 def test_load_balancer_goal_passes_or_fails_with_reason(kind, met, missed, says):
     verdict = check_goal(goal(kind, **missed), LOAD)
     assert check_goal(goal(kind, **met), LOAD).met and describe_goal(goal(kind, **met), LOAD.document.facts)
@@ -164,19 +176,22 @@ def test_failing_solution_or_trivial_goals_are_rejected():
         validate_solution(parse(document | {"goals": [{"kind": "promise", "broken": False}]}))
 
 
-@pytest.mark.parametrize(("change", "field"), [
-    ({"goals": [{"kind": "promise", "property": "nonsense"}]}, "goals.0.property"),
-    ({"goals": [{"kind": "gauge", "gauge": "leaders"}]}, "goals.0"),
-    ({"goals": [{"kind": "bug"}]}, "goals.0"),
-    ({"goals": [{"kind": "servers", "at_most": 3}]}, "goals.0"),
-    ({"goals": [{"kind": "luck"}]}, "goals.0.kind"),
-    ({"goals": []}, "goals"),
-    ({"rules": {"actions": ["explode"]}}, "rules.actions.0"),
-    ({"rules": {"options": [{"path": "nowhere", "title": "x", "least": 1, "most": 2}]}}, "rules.options.0.path"),
-    ({"solution": {"journal": [{"at_ns": 0, "kind": "crash", "target": "server-99"}]}}, "solution.journal.0.target"),
-    ({"scenario": "no-such-scenario"}, "scenario"),
-    ({"scenario": {"system": "raft", "config": {"servers": -1}}}, "scenario.config.servers"),
-])
+@pytest.mark.parametrize(
+    ("change", "field"),
+    [
+        ({"goals": [{"kind": "promise", "property": "nonsense"}]}, "goals.0.property"),
+        ({"goals": [{"kind": "gauge", "gauge": "leaders"}]}, "goals.0"),
+        ({"goals": [{"kind": "bug"}]}, "goals.0"),
+        ({"goals": [{"kind": "servers", "at_most": 3}]}, "goals.0"),
+        ({"goals": [{"kind": "luck"}]}, "goals.0.kind"),
+        ({"goals": []}, "goals"),
+        ({"rules": {"actions": ["explode"]}}, "rules.actions.0"),
+        ({"rules": {"options": [{"path": "nowhere", "title": "x", "least": 1, "most": 2}]}}, "rules.options.0.path"),
+        ({"solution": {"journal": [{"at_ns": 0, "kind": "crash", "target": "server-99"}]}}, "solution.journal.0.target"),
+        ({"scenario": "no-such-scenario"}, "scenario"),
+        ({"scenario": {"system": "raft", "config": {"servers": -1}}}, "scenario.config.servers"),
+    ],
+)
 def test_validation_error_names_the_field(change, field):
     with pytest.raises(Mistake) as slip:
         parse({**challenges()["raft-two-leaders"].document(), **change})

@@ -14,8 +14,14 @@ def bounded_options(system: str) -> set[tuple[str, str, float]]:
     """(group, option, bound) of every inclusive bound, read from the flat list of the schema's definitions."""
     root = schema(system)
     groups = [group for group in (root, *root["$defs"].values()) if "recording" not in group.get("properties", {})]
-    return {(group["title"], name, member[bound]) for group in groups for name, option in group.get("properties", {}).items()
-            for member in option.get("anyOf", [option]) for bound in ("minimum", "maximum") if bound in member}
+    return {
+        (group["title"], name, member[bound])
+        for group in groups
+        for name, option in group.get("properties", {}).items()
+        for member in option.get("anyOf", [option])
+        for bound in ("minimum", "maximum")
+        if bound in member
+    }
 
 
 def test_all_built_in_systems_are_covered():

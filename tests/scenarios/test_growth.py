@@ -11,10 +11,24 @@ from simulator.scenarios import play
 from simulator.scenarios.document import parse
 
 LONG_LOG = {"snapshot_after": 1_000_000, "think_ms": 5.0, "write_share": 1.0}
-RUNS = {"raft": (4, {}), "raft, without snapshots": (2, LONG_LOG), "multi_paxos": (5, {}), "two_phase_commit": (1, {}),
-        "replicated_store": (3, {}), "sharded_files": (60, {}),
-        "map_reduce": (60, {"jobs": 1000, "split_mb": 1, "pause": {"law": "constant", "delay_ms": 500},
-                            "map_work": {"law": "constant", "delay_ms": 100}, "reduce_work": {"law": "constant", "delay_ms": 50}})}
+RUNS = {
+    "raft": (4, {}),
+    "raft, without snapshots": (2, LONG_LOG),
+    "multi_paxos": (5, {}),
+    "two_phase_commit": (1, {}),
+    "replicated_store": (3, {}),
+    "sharded_files": (60, {}),
+    "map_reduce": (
+        60,
+        {
+            "jobs": 1000,
+            "split_mb": 1,
+            "pause": {"law": "constant", "delay_ms": 500},
+            "map_work": {"law": "constant", "delay_ms": 100},
+            "reduce_work": {"law": "constant", "delay_ms": 50},
+        },
+    ),
+}
 MORE = 1.1
 
 
@@ -55,6 +69,6 @@ def test_field_deltas_do_not_grow_and_match_next_keyframe(name):
             fields = now[row["node"]]
             now[row["node"]] = {**fields, row["field"]: row["value"] if "value" in row else edited(fields[row["field"]], row["edit"])}
         bytes_told.append((len(json.dumps([changes, segment.tables["disk"]])), len(changes)))
-    halves = bytes_told[:len(bytes_told) // 2], bytes_told[len(bytes_told) // 2:]
+    halves = bytes_told[: len(bytes_told) // 2], bytes_told[len(bytes_told) // 2 :]
     first, second = (sum(size for size, _count in half) / sum(count for _size, count in half) for half in halves)
     assert second <= MORE * first, f"{first:.0f} bytes for a change, then {second:.0f}"

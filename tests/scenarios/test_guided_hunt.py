@@ -45,15 +45,18 @@ def test_the_new_options_are_absent_from_a_scenario_that_does_not_set_them():
     assert set(paxos(strategy="auto", vary=[]).config["nemesis"]) == {"rate_per_s", "faults", "mean_duration_ms", "until_share", "spare"}
 
 
-@pytest.mark.parametrize(("own", "overrides", "pairs", "vary", "more_faults"), [
-    ({}, {}, [], ["rate", "duration"], True),
-    ({"rate_per_s": 3}, {}, [], ["duration"], False),
-    ({"mean_duration_ms": 70}, {}, [], ["rate"], True),
-    ({}, {"rate_per_s": 2.5, "mean_duration_ms": 500, "faults": DEFAULT_FAULTS}, [], [], False),
-    ({}, {}, ["config.nemesis.mean_duration_ms=500"], ["rate"], True),
-    ({}, {}, [f"nemesis={json.dumps({'faults': DEFAULT_FAULTS})}"], ["rate", "duration"], False),
-    ({}, {"vary": []}, [], [], True),
-])
+@pytest.mark.parametrize(
+    ("own", "overrides", "pairs", "vary", "more_faults"),
+    [
+        ({}, {}, [], ["rate", "duration"], True),
+        ({"rate_per_s": 3}, {}, [], ["duration"], False),
+        ({"mean_duration_ms": 70}, {}, [], ["rate"], True),
+        ({}, {"rate_per_s": 2.5, "mean_duration_ms": 500, "faults": DEFAULT_FAULTS}, [], [], False),
+        ({}, {}, ["config.nemesis.mean_duration_ms=500"], ["rate"], True),
+        ({}, {}, [f"nemesis={json.dumps({'faults': DEFAULT_FAULTS})}"], ["rate", "duration"], False),
+        ({}, {"vary": []}, [], [], True),
+    ],
+)
 def test_only_what_nobody_has_set_is_varied(own, overrides, pairs, vary, more_faults):
     document = hunted(paxos(**own), {"nemesis": overrides}, pairs)
     nemesis = document.config["nemesis"]
@@ -84,10 +87,19 @@ def test_chunks_of_seeds_are_independent():
     assert whole["violations"] and whole == merged(search(document, reversed(seeds[1::2])), search(document, seeds[::2]))
 
 
-@pytest.mark.parametrize(("key", "bug"), [
-    ("paxos-duel", "promise_is_not_persisted"), ("multi-paxos-steady", "ignores_accepted"), ("raft-first-election", "counts_itself_twice"),
-    ("mapreduce-word-count", "takes_both_attempts"), ("record-append", "lease_is_not_waited_out"), ("log-late-write", "late_writes_taken"),
-    ("edge-bug-to-find", "forgets_when_sent"), ("commit-crash-before-prepare", "forgets_too_early")])
+@pytest.mark.parametrize(
+    ("key", "bug"),
+    [
+        ("paxos-duel", "promise_is_not_persisted"),
+        ("multi-paxos-steady", "ignores_accepted"),
+        ("raft-first-election", "counts_itself_twice"),
+        ("mapreduce-word-count", "takes_both_attempts"),
+        ("record-append", "lease_is_not_waited_out"),
+        ("log-late-write", "late_writes_taken"),
+        ("edge-bug-to-find", "forgets_when_sent"),
+        ("commit-crash-before-prepare", "forgets_too_early"),
+    ],
+)
 def test_the_failing_seed_replays_with_a_trace_and_without_the_nemesis(key, bug):
     document = with_bug(key, bug)
     seed, tally = next((seed, tally) for seed in range(1, 200) if (tally := search(document, [seed]))["violations"])
@@ -114,8 +126,9 @@ def test_a_lost_promise_shrinks_to_a_few_actions_with_a_restart():
     assert play.simulate(parse(minimization.scheduled(document, shrinking).document()))["breaches"][0]["property"] == found["property"]
 
 
-@pytest.mark.parametrize(("key", "bug", "seeds"), [
-    ("paxos-duel", "promise_is_not_persisted", 300), ("record-append", "lease_is_not_waited_out", 80)])
+@pytest.mark.parametrize(
+    ("key", "bug", "seeds"), [("paxos-duel", "promise_is_not_persisted", 300), ("record-append", "lease_is_not_waited_out", 80)]
+)
 def test_guided_finds_a_rare_bug_at_least_three_times_as_often(key, bug, seeds):
     guided, uniform = (search(with_bug(key, bug, overrides), range(1, seeds + 1))["violations"] for overrides in (None, UNIFORM))
     assert guided >= 3 * max(uniform, 1)
@@ -141,8 +154,10 @@ def test_each_planted_bug_is_found(name):
     assert any(search(hunted(case.scenario(case.bug, seed)), [seed])["violations"] for seed in range(1, 401))
 
 
-@pytest.mark.parametrize(("setup", "seed"), [
-    ("late_writes_taken", 758003), ("late_writes_taken", 758009), ("late_writes_taken", 758014), ("sequences_forgotten", 759005)])
+@pytest.mark.parametrize(
+    ("setup", "seed"),
+    [("late_writes_taken", 758003), ("late_writes_taken", 758009), ("late_writes_taken", 758014), ("sequences_forgotten", 759005)],
+)
 def test_a_deposed_partition_leader_raises_no_alarm(setup, seed):
     """In these seeds it appends a late transactional write, or its high watermark is ahead of the new leader's."""
     assert search(hunted(setups()[f"replicated_log-{setup}"].scenario("none", seed)), [seed])["properties"] == {}

@@ -8,7 +8,11 @@ from simulator.scenarios.experiments.plan import documents, planned
 from simulator.scenarios.mistake import Mistake
 
 DOCUMENT = {
-    "format": "distviz-scenario/1", "system": "load_balancer", "title": "Crashes", "duration_s": 100, "config": {"servers": [{"count": 4}]},
+    "format": "distviz-scenario/1",
+    "system": "load_balancer",
+    "title": "Crashes",
+    "duration_s": 100,
+    "config": {"servers": [{"count": 4}]},
     "actions": [{"at_ns": second * 10**9, "kind": kind, "target": "server-3"} for second, kind in enumerate(["crash", "restart"] * 5)],
 }
 

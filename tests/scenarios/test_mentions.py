@@ -13,22 +13,37 @@ def linked(text, tags=()):
     return [(part, key) for part, key in pieces(text, tags) if key]
 
 
-@pytest.mark.parametrize(("text", "expected"), [
-    ("A quorum, then another quorum.", [("quorum", "quorum")]),
-    ("Two Network Partitions.", [("Network Partitions", "network-partition")]),
-    ("Multi-Paxos and Paxos Commit", [("Multi-Paxos", "multi-paxos"), ("Paxos Commit", "paxos-commit")]),
-    ("two phase commit (2PC)", [("two phase commit", "two-phase-commit")]),
-    ("2 s 时发生网络分区，Raft选出新领导者。", [("网络分区", "network-partition"), ("Raft", "raft")]),
-    ("改用一致性哈希", [("一致性哈希", "consistent-hashing")]),
-])
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("A quorum, then another quorum.", [("quorum", "quorum")]),
+        ("Two Network Partitions.", [("Network Partitions", "network-partition")]),
+        ("Multi-Paxos and Paxos Commit", [("Multi-Paxos", "multi-paxos"), ("Paxos Commit", "paxos-commit")]),
+        ("two phase commit (2PC)", [("two phase commit", "two-phase-commit")]),
+        ("2 s 时发生网络分区，Raft选出新领导者。", [("网络分区", "network-partition"), ("Raft", "raft")]),
+        ("改用一致性哈希", [("一致性哈希", "consistent-hashing")]),
+    ],
+)
 def test_the_first_and_longest_mention_is_found(text, expected):
     assert linked(text) == expected
 
 
-@pytest.mark.parametrize("text", [
-    "a draft of the rafting plan", "a cap on capacity", "dos and don'ts", "etcd and NGINX", "Requests are queueing for security checks.",
-    "raft-0, my-raft, /raft/ and raft.json", "复制这个链接，请求在排队", "the session timeout",
-    "a timeout and a snapshot of the cache", "", "İ ſaga"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "a draft of the rafting plan",
+        "a cap on capacity",
+        "dos and don'ts",
+        "etcd and NGINX",
+        "Requests are queueing for security checks.",
+        "raft-0, my-raft, /raft/ and raft.json",
+        "复制这个链接，请求在排队",
+        "the session timeout",
+        "a timeout and a snapshot of the cache",
+        "",
+        "İ ſaga",
+    ],
+)
 def test_ordinary_words_and_names_are_not_terms(text):
     assert linked(text) == []
 

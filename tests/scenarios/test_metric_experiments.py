@@ -26,9 +26,16 @@ STUDIED = [key for key, system in registered().items() if system.experiment_metr
 
 def cell(*values, better=-1, unit="s", broken=()) -> dict:
     """A cell whose seeds have these values; broken: {seed: time of the invariant violation}."""
-    records = [{"seed": seed, "events": 1, "breaches": ["once"] if seed in broken else [], "worst_ns": dict(broken).get(seed),
-                "metrics": [{"key": "job_s", "title": "Time", "unit": unit, "better": better, "value": value}]}
-               for seed, value in enumerate(values, 1)]
+    records = [
+        {
+            "seed": seed,
+            "events": 1,
+            "breaches": ["once"] if seed in broken else [],
+            "worst_ns": dict(broken).get(seed),
+            "metrics": [{"key": "job_s", "title": "Time", "unit": unit, "better": better, "value": value}],
+        }
+        for seed, value in enumerate(values, 1)
+    ]
     return {"records": records, "facts": metric_replication.facts(parse(JOB), records)}
 
 
@@ -62,16 +69,21 @@ def test_replication_records_invariant_violations_and_time():
     document = builtin()["mapreduce-two-attempts"]
     faulty = parse(document.document() | {"beats": None, "config": document.config | {"faulty": "output_is_not_renamed"}})
     breaches, record = simulate(faulty, 2)["breaches"], metric_replication.record(faulty, 2)
-    assert breaches and record["breaches"] == sorted(breach["property"]
-                                                     for breach in breaches) and record["worst_ns"] == breaches[0]["at_ns"]
+    assert (
+        breaches and record["breaches"] == sorted(breach["property"] for breach in breaches) and record["worst_ns"] == breaches[0]["at_ns"]
+    )
 
 
 def test_non_numeric_metrics_are_none_and_floats_are_rounded(monkeypatch):
     told = [("a", "A", float("nan"), ""), ("b", "B", "text", ""), ("c", "C", True, "yes"), ("d", "D", 0.1 + 0.2, "")]
     changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, experiment_metrics=("d", "absent", "c", "b", "a"))
     monkeypatch.setitem(system._systems, "map_reduce", changed)
-    assert list(metric_replication.values(metric_replication.record(parse(JOB), 1)).items()) == [("d", 0.3), ("c", 1.0), ("b", None),
-                                                                                                 ("a", None)]
+    assert list(metric_replication.values(metric_replication.record(parse(JOB), 1)).items()) == [
+        ("d", 0.3),
+        ("c", 1.0),
+        ("b", None),
+        ("a", None),
+    ]
 
 
 # One cell
@@ -84,12 +96,15 @@ def test_t_interval_uses_only_seeds_with_a_value():
     assert cell(None, None)["facts"]["metrics"][0]["estimate"] is None
 
 
-@pytest.mark.parametrize(("made", "worst"), [
-    (lambda: cell(1.0, 9.0, 5.0), {"seed": 2, "at_ns": None}),
-    (lambda: cell(5.0, 9.0, 1.0, better=1), {"seed": 3, "at_ns": None}),
-    (lambda: cell(1.0, 9.0, None), {"seed": 3, "at_ns": None}),
-    (lambda: cell(1.0, None, 5.0, broken={1: 70, 3: 40}), {"seed": 3, "at_ns": 40}),
-])
+@pytest.mark.parametrize(
+    ("made", "worst"),
+    [
+        (lambda: cell(1.0, 9.0, 5.0), {"seed": 2, "at_ns": None}),
+        (lambda: cell(5.0, 9.0, 1.0, better=1), {"seed": 3, "at_ns": None}),
+        (lambda: cell(1.0, 9.0, None), {"seed": 3, "at_ns": None}),
+        (lambda: cell(1.0, None, 5.0, broken={1: 70, 3: 40}), {"seed": 3, "at_ns": 40}),
+    ],
+)
 def test_worst_seed_is_earliest_violation_then_missing_then_worst_value(made, worst):
     assert made()["facts"]["worst"] == worst
 
@@ -106,11 +121,14 @@ def test_paired_seeds_separate_overlapping_intervals():
     assert sentence == "Time: best with Sort (105 s); significantly worse with Word count (107 s) and Search (110 s)."
 
 
-@pytest.mark.parametrize(("better", "sentence"), [
-    (1, "Time: best with Search (93.1 %) and Sort (93 %); significantly worse with Word count (11 %)."),
-    (0, "Time: highest with Search (93.1 %) and Sort (93 %); significantly lower with Word count (11 %)."),
-    (-1, "Time: best with Word count (11 %); significantly worse with Sort (93 %) and Search (93.1 %)."),
-])
+@pytest.mark.parametrize(
+    ("better", "sentence"),
+    [
+        (1, "Time: best with Search (93.1 %) and Sort (93 %); significantly worse with Word count (11 %)."),
+        (0, "Time: highest with Search (93.1 %) and Sort (93 %); significantly lower with Word count (11 %)."),
+        (-1, "Time: best with Word count (11 %); significantly worse with Sort (93 %) and Search (93.1 %)."),
+    ],
+)
 def test_ranking_follows_metric_direction(better, sentence):
     rows = [(0.1, 0.12, 0.1, 0.12), (0.92, 0.94, 0.92, 0.94), (0.942, 0.92, 0.942, 0.92)]
     assert answered([cell(*row, better=better, unit="share") for row in rows], JOBS)[1] == sentence
@@ -123,15 +141,18 @@ def test_noise_alone_yields_no_winner():
 
 def test_bad_mean_with_high_variance_is_not_ranked_best():
     assert answered([around(900, 2000), around(100), around(200)], JOBS)[1] == (
-        "Time: best with Sort (105 s); significantly worse with Search (205 s). Too uncertain to rank: Word count (905 s).")
+        "Time: best with Sort (105 s); significantly worse with Search (205 s). Too uncertain to rank: Word count (905 s)."
+    )
 
 
 def test_tied_metric_suggests_significant_ones_and_empty_metric_is_omitted():
     cells = [around(100) for _job in JOBS["values"]]
     for copies, cell in enumerate(cells):
         for record in cell["records"]:
-            record["metrics"] += [{"key": key, "title": key.title(), "unit": "", "better": 0, "value": value}
-                                  for key, value in (("again", None), ("copies", copies))]
+            record["metrics"] += [
+                {"key": key, "title": key.title(), "unit": "", "better": 0, "value": value}
+                for key, value in (("again", None), ("copies", copies))
+            ]
         cell["facts"] = metric_replication.facts(parse(JOB), cell["records"])
     found, sentence = answered(cells, JOBS)
     assert found["measures"] == ["job_s", "copies"] and sentence.endswith("3 configurations. Metrics with significant differences: Copies.")
@@ -141,7 +162,8 @@ def test_cell_with_missing_values_is_not_ranked():
     sometimes = cell(1.0, None, 1.0, 1.0)
     assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
         "Time: best with Sort (105 s); significantly worse with Search (205 s). "
-        "Not ranked because some seeds produced no value: Word count.")
+        "Not ranked because some seeds produced no value: Word count."
+    )
     assert answered([sometimes, around(100), sometimes], JOBS)[1] == "Time: only Sort (105 s) produced a value for every seed."
     assert answered([sometimes] * 3, JOBS)[1] == "Time: no configuration produced a value for every seed."
 
@@ -150,8 +172,10 @@ def test_points_with_the_same_ranking_are_grouped():
     means = [(100, 100, 100), (100, 50, 200), (110, 60, 300)]
     found, sentence = answered([around(mean) for row in means for mean in row], SLOW, JOBS)
     assert found["compared"] == 1 and [point["cells"] for point in found["points"]] == [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
-    assert sentence == ("Time (with Slow workers = 0): no significant difference between the 3 configurations. "
-                        "Time (with Slow workers = 1 and 2): best with Sort; significantly worse with Word count and Search.")
+    assert sentence == (
+        "Time (with Slow workers = 0): no significant difference between the 3 configurations. "
+        "Time (with Slow workers = 1 and 2): best with Sort; significantly worse with Word count and Search."
+    )
     assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("Time at all 3 points: best with Sort;")
 
 
@@ -167,9 +191,13 @@ def test_single_cell_reports_its_mean():
 # Planning
 
 
-@pytest.mark.parametrize(("wanted", "field"), [
-    ({"kind": "sizing", "sizing": {"servers": "workers", "below_ms": 100}}, "kind"), ({"axes": [JOBS], "warm_up_s": 5}, "warm_up_s"),
-])
+@pytest.mark.parametrize(
+    ("wanted", "field"),
+    [
+        ({"kind": "sizing", "sizing": {"servers": "workers", "below_ms": 100}}, "kind"),
+        ({"axes": [JOBS], "warm_up_s": 5}, "warm_up_s"),
+    ],
+)
 def test_sizing_and_a_warm_up_are_refused(wanted, field):
     with pytest.raises(Mistake) as refused:
         planned(parse(JOB), wanted)

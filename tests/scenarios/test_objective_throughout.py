@@ -74,6 +74,7 @@ def _without(found, *names):
 def test_sizing_accounts_for_rejections_as_well_as_latency():
     """With a queue limit of 1, enough servers for the latency limit are too few for an error rate of 0.1 %."""
     sizing = {"low": 2, "high": 32, "percentile": 0.5, "below_ms": 5000}
-    (strict,), (lax,) = (sized(scenario(SHORT_QUEUES, 200), seeds=5, warm_up_s=10, sizing={**sizing, "failure_share": share})[1]
-                         for share in (0.001, 0.2))
+    (strict,), (lax,) = (
+        sized(scenario(SHORT_QUEUES, 200), seeds=5, warm_up_s=10, sizing={**sizing, "failure_share": share})[1] for share in (0.001, 0.2)
+    )
     assert lax["servers"] < strict["servers"] <= 32

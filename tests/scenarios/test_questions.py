@@ -52,7 +52,10 @@ def test_slower_doubles_pauses_as_well_as_work(kind):
 def test_down_compares_one_instance_with_all():
     found = answer(single(120, options={"instances": 3}), "down", "api")
     assert [(case["title"], case["meets_slo"], case["errors"]) for case in found["cases"]] == [
-        ("Now", True, 0), ("One down", True, 0), ("All down", False, 1)]
+        ("Now", True, 0),
+        ("One down", True, 0),
+        ("All down", False, 1),
+    ]
     assert found["sentence"] == "If api is down, 100 % of requests fail."
 
 
@@ -75,8 +78,13 @@ def test_read_replicas_are_offered_for_reads_only():
 
 
 def test_the_concurrency_limit_of_a_function_is_that_of_erlang_b():
-    function = {"kind": "function", "name": "resize", "limit": 2, "start": {"law": "deterministic", "mean_ms": 1},
-                "steps": [{"do": "pause", "time": exponential(100)}]}
+    function = {
+        "kind": "function",
+        "name": "resize",
+        "limit": 2,
+        "start": {"law": "deterministic", "mean_ms": 1},
+        "steps": [{"do": "pause", "time": exponential(100)}],
+    }
     found = answer(scenario([users(50), function], objective={"failure_share": 0.013}), "size", "resize")
     assert found["result"]["value"] == next(limit for limit in range(1, 30) if erlang_b(limit, 5) <= 0.013)
 
@@ -130,8 +138,11 @@ def test_an_autoscaled_service_gets_the_number_as_its_minimum():
 
 
 def test_an_autoscaled_service_is_measured_after_it_has_scaled_out():
-    raw = single(500, options={"autoscaling": {"min_instances": 1, "max_instances": 12, "target_utilisation": 0.8}, "price": 1},
-                 objective={"below_ms": 1000})
+    raw = single(
+        500,
+        options={"autoscaling": {"min_instances": 1, "max_instances": 12, "target_utilisation": 0.8}, "price": 1},
+        objective={"below_ms": 1000},
+    )
     found = answer(raw, "capacity")
     assert found["result"]["value"] == pytest.approx(1150, rel=0.06)
     assert found["cases"][0]["cost_per_h"] == pytest.approx(7)  # 5 cores / 0.8
@@ -177,16 +188,19 @@ def test_an_answer_says_when_the_guesses_do_not_matter():
     assert sentence == "The answer does not depend on the guessed values (the cores of api)."
 
 
-@pytest.mark.parametrize(("actions", "kept"), [
-    (["crash a-0", "crash a-1", "restart a-0"], ["crash a-1"]),
-    (["pause a-0", "crash a-0", "restart_wiped a-0", "flush "], []),
-    (["cut a-0->b-0", "isolate c-0", "heal ", "cut b-0->a-0"], ["cut b-0->a-0"]),
-    (["cut a-0->b-0", "mend a-0->b-0"], []),
-    (["isolate a-0", "mend a-0->b-0"], ["isolate a-0", "mend a-0->b-0"]),
-    (["zone_fails ", "restart a-0"], ["zone_fails ", "restart a-0"]),
-    (["zone_fails ", "restart a-0", "zone_returns "], []),
-    (["crash a-0", "zone_fails ", "restart a-0"], ["zone_fails ", "restart a-0"]),
-])
+@pytest.mark.parametrize(
+    ("actions", "kept"),
+    [
+        (["crash a-0", "crash a-1", "restart a-0"], ["crash a-1"]),
+        (["pause a-0", "crash a-0", "restart_wiped a-0", "flush "], []),
+        (["cut a-0->b-0", "isolate c-0", "heal ", "cut b-0->a-0"], ["cut b-0->a-0"]),
+        (["cut a-0->b-0", "mend a-0->b-0"], []),
+        (["isolate a-0", "mend a-0->b-0"], ["isolate a-0", "mend a-0->b-0"]),
+        (["zone_fails ", "restart a-0"], ["zone_fails ", "restart a-0"]),
+        (["zone_fails ", "restart a-0", "zone_returns "], []),
+        (["crash a-0", "zone_fails ", "restart a-0"], ["zone_fails ", "restart a-0"]),
+    ],
+)
 def test_only_faults_that_are_still_in_force_are_kept(actions, kept):
     found = in_force(Action(at_ns + 1, *text.split(" "), {}) for at_ns, text in enumerate(actions))
     assert [f"{action.kind} {action.target}" for action in found] == kept and not any(action.at_ns for action in found)

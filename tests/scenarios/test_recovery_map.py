@@ -45,7 +45,7 @@ def test_without_retries_the_backlog_drains_as_in_the_fluid_model(load):
 
 
 def test_a_backlog_that_outlasts_the_horizon_is_not_called_metastable():
-    cell, = row(single(70, {"timeout_ms": 500}), 90, [100], slowdown=4)  # the fluid model: 650 s
+    (cell,) = row(single(70, {"timeout_ms": 500}), 90, [100], slowdown=4)  # the fluid model: 650 s
     assert cell["state"] == "slow"
 
 
@@ -70,14 +70,14 @@ def test_each_mitigation_ends_the_storm(mitigation):
 
 def test_a_bounded_queue_with_collapsed_goodput_has_not_recovered():
     raw = single(70, {"timeout_ms": 500, "tries": 3}, {"threads": 1, "backlog": 150})
-    cell, = row(raw, 70, [5])
+    (cell,) = row(raw, 70, [5])
     assert cell["state"] == "never" and max(queued for _at_s, queued in cell["queue"]) <= 151
 
 
 def test_a_deadline_that_keeps_the_queue_finite_does_not_hide_the_failure():
     raw = storm()
     raw["config"]["parts"][0]["patience_ms"] = 3000
-    cell, = row(raw, 70, [5])
+    (cell,) = row(raw, 70, [5])
     assert cell["state"] == "never" and max(queued for _at_s, queued in cell["queue"]) < 1000
 
 

@@ -39,10 +39,19 @@ def a_day(seed: int = 1, count: int = 20_000, hours: int = 24) -> Recording:
 
 
 def document(made: Recording, duration_s: float = 120, servers: int = 15, **how):
-    return parse({
-        "format": "distviz-scenario/1", "system": "load_balancer", "duration_s": duration_s,
-        "config": {"arrivals": {"law": "recorded", "recording": made.key, **how}, "service": {"law": "recorded"},
-                   "servers": [{"count": servers}], "strategy": {"name": "power_of_two"}}})
+    return parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": "load_balancer",
+            "duration_s": duration_s,
+            "config": {
+                "arrivals": {"law": "recorded", "recording": made.key, **how},
+                "service": {"law": "recorded"},
+                "servers": [{"count": servers}],
+                "strategy": {"name": "power_of_two"},
+            },
+        }
+    )
 
 
 def test_recording_is_unchanged_by_default():
@@ -114,8 +123,18 @@ def test_recording_repeats_until_run_ends():
 
 
 @settings(max_examples=60, deadline=None, derandomize=True)
-@given(st.lists(st.integers(0, 10**13), min_size=1, max_size=60), st.fixed_dictionaries({}, optional={
-    "part": st.sampled_from(["all", "peak_hour"]), "growth": st.floats(0.01, 4), "repeated": st.booleans(), "resampled": st.booleans()}))
+@given(
+    st.lists(st.integers(0, 10**13), min_size=1, max_size=60),
+    st.fixed_dictionaries(
+        {},
+        optional={
+            "part": st.sampled_from(["all", "peak_hour"]),
+            "growth": st.floats(0.01, 4),
+            "repeated": st.booleans(),
+            "resampled": st.booleans(),
+        },
+    ),
+)
 def test_any_transform_keeps_arrivals_sorted_and_demands_valid(times, how):
     made = recording(times)
     found = taken(made, how, 3, 3 * made.span_ns + min(S, 10 * made.span_ns + 10))
@@ -200,8 +219,9 @@ def test_sizing_meets_slo_on_held_out_days():
                 break
         sizes.append(servers)
         asked = [document(day, servers=servers) for day in fresh]
-        missed.append(sum(record(scenario, 1, 0, {day.key: day}, 450)[0]["within"] < 0.985
-                          for scenario, day in zip(asked, fresh, strict=True)))
+        missed.append(
+            sum(record(scenario, 1, 0, {day.key: day}, 450)[0]["within"] < 0.985 for scenario, day in zip(asked, fresh, strict=True))
+        )
     print("servers:", sizes, "days of twenty on which the limit was missed:", missed)
     # 16 servers are enough for these held-out days, but a sizing allows for days with 10 % more load (DIFFERING): 17.6, so 18. It uses one
     # recorded day and 30 samples of it, which moves the result by one server either way.

@@ -32,12 +32,15 @@ def test_the_total_follows_an_axis_that_varies_another_group():
     assert pool_size(pool({"count": 2}, {"count": 3}), plan, [1], 4) == {"group": 2, "total": 9, "today": 5}
 
 
-@pytest.mark.parametrize(("servers", "probed", "undecided", "text"), [
-    (4, 3, False, "4 is enough; 3 is not."),
-    (4, 3, True, "4 is enough; the result for 3 is inconclusive."),
-    (None, 9, False, "Even the maximum of 9 is not enough."),
-    (None, 9, True, "No tested value was shown to meet the SLO; the result for 9 is inconclusive."),
-])
+@pytest.mark.parametrize(
+    ("servers", "probed", "undecided", "text"),
+    [
+        (4, 3, False, "4 is enough; 3 is not."),
+        (4, 3, True, "4 is enough; the result for 3 is inconclusive."),
+        (None, 9, False, "Even the maximum of 9 is not enough."),
+        (None, 9, True, "No tested value was shown to meet the SLO; the result for 9 is inconclusive."),
+    ],
+)
 def test_an_inconclusive_count_is_not_called_insufficient(servers, probed, undecided, text):
     size = {"at": [], "servers": servers, "over": True, "probes": [{"servers": probed, "holds": False, "undecided": undecided}]}
     assert sizing.said(PLAN, size) == text

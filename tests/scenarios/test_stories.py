@@ -92,18 +92,24 @@ def asking(**wish):
     return LATER | {"turn": {"label": "Do it", **wish}}
 
 
-@pytest.mark.parametrize(("beats", "field", "right"), [
-    ([], "beats", "1 to 5"), ([BEAT] * 6, "beats", "1 to 5"), ([BEAT | {"text": ""}], "beats.0.text", "1 to 400"),
-    ([BEAT | {"title": {"en": "Now"}}], "beats.0.title.zh-hans", "missing"),
-                                                       ([BEAT, BEAT], "beats.1.at_ns", "later than the previous beat"),
-    ([BEAT | {"at_ns": 60 * 10**9}], "beats.0.at_ns", "within the run"),
-    ([asking(view="results"), LATER | {"at_ns": 3 * 10**9}], "beats.0.turn", "last"),
-    ([asking()], "beats.0.turn", "exactly one of"), ([asking(view="results", action={"kind": "crash"})], "beats.0.turn", "exactly one of"),
-    ([asking(action={"kind": "crash", "target": "server-10"})], "beats.0.turn.action.target", "server-9"),
-    ([asking(action={"kind": "explode"})], "beats.0.turn.action.kind", "crash, restart"),
-    ([asking(compare=LANES)], "beats.0.turn.compare.1.config.strategy.name", "round_robin"),
-    ([asking(view="history")], "beats.0.turn.view", "results"),
-])
+@pytest.mark.parametrize(
+    ("beats", "field", "right"),
+    [
+        ([], "beats", "1 to 5"),
+        ([BEAT] * 6, "beats", "1 to 5"),
+        ([BEAT | {"text": ""}], "beats.0.text", "1 to 400"),
+        ([BEAT | {"title": {"en": "Now"}}], "beats.0.title.zh-hans", "missing"),
+        ([BEAT, BEAT], "beats.1.at_ns", "later than the previous beat"),
+        ([BEAT | {"at_ns": 60 * 10**9}], "beats.0.at_ns", "within the run"),
+        ([asking(view="results"), LATER | {"at_ns": 3 * 10**9}], "beats.0.turn", "last"),
+        ([asking()], "beats.0.turn", "exactly one of"),
+        ([asking(view="results", action={"kind": "crash"})], "beats.0.turn", "exactly one of"),
+        ([asking(action={"kind": "crash", "target": "server-10"})], "beats.0.turn.action.target", "server-9"),
+        ([asking(action={"kind": "explode"})], "beats.0.turn.action.kind", "crash, restart"),
+        ([asking(compare=LANES)], "beats.0.turn.compare.1.config.strategy.name", "round_robin"),
+        ([asking(view="history")], "beats.0.turn.view", "results"),
+    ],
+)
 def test_beat_error_names_the_field(beats, field, right):
     with pytest.raises(Mistake) as failure:
         parse(builtin()["one-slow-server"].document() | {"beats": beats})

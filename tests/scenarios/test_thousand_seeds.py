@@ -24,8 +24,11 @@ QUICK = {"architecture", "edge", "map_reduce", "paxos", "sharded_files", "two_ph
 @cache
 def correct(system: str) -> list[str]:
     """The scenarios of a system that have no planted bug, those with the fewest events first."""
-    documents = {key: scenario
-                 for key, scenario in builtin().items() if scenario.system == system and scenario.config.get("faulty", "none") == "none"}
+    documents = {
+        key: scenario
+        for key, scenario in builtin().items()
+        if scenario.system == system and scenario.config.get("faulty", "none") == "none"
+    }
     return sorted(documents, key=lambda key: (expected_events(documents[key]), key))
 
 

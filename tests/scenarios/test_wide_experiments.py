@@ -13,8 +13,15 @@ from simulator.scenarios.experiments.plan import all_pairs, planned
 from tests.scenarios.experiments import grid
 from tests.scenarios.test_metric_experiments import JOB, around
 
-POOL = parse({"format": "distviz-scenario/1", "system": "load_balancer", "title": "Pool", "duration_s": 2,
-              "config": {"arrivals": {"law": "poisson", "rate_per_s": 100}, "service": {"law": "exponential", "mean_ms": 5}}})
+POOL = parse(
+    {
+        "format": "distviz-scenario/1",
+        "system": "load_balancer",
+        "title": "Pool",
+        "duration_s": 2,
+        "config": {"arrivals": {"law": "poisson", "rate_per_s": 100}, "service": {"law": "exponential", "mean_ms": 5}},
+    }
+)
 
 
 def test_untested_hypotheses_count_as_if_their_p_were_one():
@@ -23,9 +30,17 @@ def test_untested_hypotheses_count_as_if_their_p_were_one():
     assert holm(ps, untested=500) == holm(ps + [1.0] * 500)[:40] != holm(ps)
 
 
-@pytest.mark.parametrize(("sizes", "of_metrics", "every"), [
-    ([141], False, True), ([142], False, False), ([20, 50], False, True), ([50, 20], False, False),
-    ([63], True, True), ([64], True, False)])
+@pytest.mark.parametrize(
+    ("sizes", "of_metrics", "every"),
+    [
+        ([141], False, True),
+        ([142], False, False),
+        ([20, 50], False, True),
+        ([50, 20], False, False),
+        ([63], True, True),
+        ([64], True, False),
+    ],
+)
 def test_pair_limit_applies_to_whole_grid(sizes, of_metrics, every):
     assert pairs.compares_all(sizes, 0, (METRICS if of_metrics else LATENCY).max_pairs) == every
 

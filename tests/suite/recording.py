@@ -35,8 +35,11 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def updated(old: Table, measured: Table) -> Table:
     """The table with new measurements. A proof keeps its slot unless its cost has changed by more than half."""
-    kept = {group: cost._replace(slot=old[group].slot) for group, cost in measured.items()
-            if group in old and abs(cost.seconds - old[group].seconds) <= old[group].seconds / 2}
+    kept = {
+        group: cost._replace(slot=old[group].slot)
+        for group, cost in measured.items()
+        if group in old and abs(cost.seconds - old[group].seconds) <= old[group].seconds / 2
+    }
     unmeasured = {group: cost for group, cost in old.items() if group not in measured}
     return rotation.placed(unmeasured | kept, {group: cost for group, cost in measured.items() if group not in kept})
 
@@ -80,8 +83,9 @@ class Recorder:
             self.collected[Group(*group)] = cases
         for group, values in output.get("samples", ()):
             mine, theirs = self.meter.samples[Group(*group)], Sample(*values)
-            self.meter.samples[Group(*group)] = Sample(mine.cases + theirs.cases, mine.setup_s + theirs.setup_s,
-                                                       mine.seconds + theirs.seconds, mine.failed or theirs.failed)
+            self.meter.samples[Group(*group)] = Sample(
+                mine.cases + theirs.cases, mine.setup_s + theirs.setup_s, mine.seconds + theirs.seconds, mine.failed or theirs.failed
+            )
 
     def pytest_sessionfinish(self, session: pytest.Session) -> None:
         """A worker sends its samples; the controller writes the table."""
@@ -112,8 +116,11 @@ class Recorder:
         terminalreporter.line(f"largest subject ({subject}): {subject_s:.0f} of {table.SUBJECT_BUDGET_S}")
 
     def _measured(self) -> Table:
-        return {group: Cost(self.collected[group], sample.total_s(self.collected[group]))
-                for group, sample in self.meter.samples.items() if sample.cases and not sample.failed and self.collected[group]}
+        return {
+            group: Cost(self.collected[group], sample.total_s(self.collected[group]))
+            for group, sample in self.meter.samples.items()
+            if sample.cases and not sample.failed and self.collected[group]
+        }
 
 
 def _collects_everything(config: pytest.Config) -> bool:

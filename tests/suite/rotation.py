@@ -17,6 +17,7 @@ ALLOWANCE_S = 0.85
 
 def share_of_commit(root: Path) -> int:
     """The number of commits up to HEAD, modulo SHARES. A shallow clone cannot count them and uses the hash; without git it is 0."""
+
     def git(*arguments: str) -> str:
         return subprocess.run(["git", *arguments], cwd=root, capture_output=True, text=True, check=True).stdout.strip()
 
@@ -50,8 +51,10 @@ def placed(table: Table, new: Table) -> Table:
     totals = share_totals(table)
     for group, cost in sorted(new.items(), key=lambda row: (-row[1].seconds / row[1].cases, row[0])):
         if group.tier == PROOF:
-            loads = {slot: [total + _in_share(cost._replace(slot=slot), share) for share, total in enumerate(totals)]
-                     for slot in range(period_of(cost))}
+            loads = {
+                slot: [total + _in_share(cost._replace(slot=slot), share) for share, total in enumerate(totals)]
+                for slot in range(period_of(cost))
+            }
             slot, totals = min(loads.items(), key=lambda choice: sum(total * total for total in choice[1]))
             result[group] = cost._replace(slot=slot)
     return result

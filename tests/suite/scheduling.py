@@ -24,6 +24,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     product come just before: they take longest, and another worker runs the browser files meanwhile. Otherwise expensive files come first,
     so that no worker ends up as a straggler.
     """
+
     def marked(item: pytest.Item, name: str) -> bool:
         return item.get_closest_marker(name) is not None
 

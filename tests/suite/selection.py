@@ -80,8 +80,17 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         keep(config, items, {item for group, cases in groups.items() if matches(group, wanted) for item in cases})
     if config.option.share is not None:
         costs = table.estimated(table.read(config.rootpath), config.stash[COLLECTED])
-        keep(config, items, {cases[position] for group, cases in groups.items() if group.tier == PROOF
-                             for position in rotation.due(costs[group], config.option.share) if position < len(cases)})
+        keep(
+            config,
+            items,
+            {
+                cases[position]
+                for group, cases in groups.items()
+                if group.tier == PROOF
+                for position in rotation.due(costs[group], config.option.share)
+                if position < len(cases)
+            },
+        )
 
 
 def keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.Item]) -> None:

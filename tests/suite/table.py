@@ -43,8 +43,10 @@ Table = dict[Group, Cost]
 def read(root: Path) -> Table:
     """Read the committed table."""
     with (root / FILE).open(encoding="utf-8", newline="") as lines:
-        return {Group(row["tier"], row["test"], row["subject"]): Cost(int(row["cases"]), float(row["cpu_s"]), int(row["slot"] or 0))
-                for row in csv.DictReader(lines, delimiter="\t")}
+        return {
+            Group(row["tier"], row["test"], row["subject"]): Cost(int(row["cases"]), float(row["cpu_s"]), int(row["slot"] or 0))
+            for row in csv.DictReader(lines, delimiter="\t")
+        }
 
 
 def write(root: Path, table: Table) -> None:

@@ -32,8 +32,11 @@ def test_the_proofs_of_every_subject_fit_their_budget(costs):
 
 
 def test_forty_commits_run_every_case(costs):
-    missed = [group for group, cost in costs.items()
-              if {case for share in range(rotation.SHARES) for case in rotation.due(cost, share)} != set(range(cost.cases))]
+    missed = [
+        group
+        for group, cost in costs.items()
+        if {case for share in range(rotation.SHARES) for case in rotation.due(cost, share)} != set(range(cost.cases))
+    ]
     assert missed == []
 
 

@@ -77,8 +77,11 @@ def test_recorded_costs_include_child_processes_and_skip_failures(run, tmp_path)
     assert "Not recorded, because it failed: tests/test_small.py::test_seeds" in run("--record-costs=all")
     costs = {(group.tier, group.test.rpartition("::")[2], group.subject): cost for group, cost in table.read(tmp_path).items()}
     assert {group: cost.cases for group, cost in costs.items()} == {
-        (QUICK, "tests/test_small.py", ""): 1, (PROOF, "test_rows", "project"): 2, (PROOF, "test_seeds", "paxos"): 40,
-        (PROOF, "test_a_child_works", "project"): 1}
+        (QUICK, "tests/test_small.py", ""): 1,
+        (PROOF, "test_rows", "project"): 2,
+        (PROOF, "test_seeds", "paxos"): 40,
+        (PROOF, "test_a_child_works", "project"): 1,
+    }
     assert 100 > costs[PROOF, "test_a_child_works", "project"].seconds > costs[PROOF, "test_rows", "project"].seconds
     assert {name.partition("[")[0] for name in ran(run("--record-costs=changed"))} == {"test_seeds"}
 

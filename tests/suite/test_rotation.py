@@ -52,10 +52,17 @@ def test_share_advances_per_commit(tmp_path, monkeypatch):
     assert rotation.share_of_commit(tmp_path / "shallow") == int(git("rev-parse", "HEAD"), 16) % 40
 
 
-@pytest.mark.parametrize(("file", "parameters", "subject"), [
-    ("tests/systems/raft/test_stories.py", ["paxos"], "raft"), ("tests/systems/test_truth_raft.py", [], "raft"),
-    ("tests/scenarios/test_thousand_seeds.py", ["edge"], "edge"), ("tests/web/test_html_file.py", ["en", "paxos-duel"], "paxos"),
-    ("tests/web/accounts/test_sign_in.py", ["en"], "web"), ("tests/test_deploy.py", [], "project")])
+@pytest.mark.parametrize(
+    ("file", "parameters", "subject"),
+    [
+        ("tests/systems/raft/test_stories.py", ["paxos"], "raft"),
+        ("tests/systems/test_truth_raft.py", [], "raft"),
+        ("tests/scenarios/test_thousand_seeds.py", ["edge"], "edge"),
+        ("tests/web/test_html_file.py", ["en", "paxos-duel"], "paxos"),
+        ("tests/web/accounts/test_sign_in.py", ["en"], "web"),
+        ("tests/test_deploy.py", [], "project"),
+    ],
+)
 def test_case_subject_is_its_system_or_else_its_folder(file, parameters, subject):
     assert subject_of(file, parameters) == subject
 

@@ -52,11 +52,19 @@ class Setup:
 
 def custom(system: str, config: Config | Callable[[int], Config], duration_s: float, actions: Iterable[tuple[Any, ...]] = ()) -> Scenario:
     """A scenario from a config, which may depend on the seed. Actions are (ms, kind, target) or (ms, kind, target, params)."""
-    scheduled = [{"at_ns": round(at * MS), "kind": kind, "target": target, "params": dict(*params)}
-                 for at, kind, target, *params in actions]
-    return lambda faulty, seed: parse({
-        "format": "distviz-scenario/1", "system": system, "duration_s": duration_s, "seed": seed, "actions": scheduled,
-        "config": (config(seed) if callable(config) else config) | {"faulty": faulty}})
+    scheduled = [
+        {"at_ns": round(at * MS), "kind": kind, "target": target, "params": dict(*params)} for at, kind, target, *params in actions
+    ]
+    return lambda faulty, seed: parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": system,
+            "duration_s": duration_s,
+            "seed": seed,
+            "actions": scheduled,
+            "config": (config(seed) if callable(config) else config) | {"faulty": faulty},
+        }
+    )
 
 
 def from_library(key: str, config: Config) -> Scenario:
@@ -73,32 +81,49 @@ def _architecture() -> Iterator[Setup]:
     def setup(bug: str, invariant: str, config: Config, seeds: int = 1, duration_s: float = 30, actions: Any = ()) -> Setup:
         return Setup("architecture", bug, invariant, custom("architecture", config, duration_s, actions), range(1, seeds + 1))
 
-    for bug, invariant in {"fresh_timeouts": "no_late_work", "undoes_once": "all_or_nothing", "forgets_what_it_did": "once",
-                           "keeps_what_was_written": "reads_own_writes"}.items():
+    for bug, invariant in {
+        "fresh_timeouts": "no_late_work",
+        "undoes_once": "all_or_nothing",
+        "forgets_what_it_did": "once",
+        "keeps_what_was_written": "reads_own_writes",
+    }.items():
         yield setup(bug, invariant, diagrams.shop(nemesis=diagrams.ROUGH), seeds=200)
     yield setup("marks_before_it_sends", "published", test_outbox.orders("outbox", nemesis=diagrams.ROUGH), seeds=20)
     yield setup("believes_all", "nothing_false", diagrams.shop(threats=test_threats.DEFENDED, nemesis=diagrams.ROUGH), duration_s=20)
     for bug, invariant in test_threats.OF_GATEWAYS.items():
         yield setup(bug, invariant, test_threats.behind_a_gateway("none"))
-    yield setup("saves_up_growth", "starts_in_bounds", test_invariants.RESTING, duration_s=32,
-                actions=[(30_000, "rate", "", {"factor": 1000 / 3}), (31_000, "rate", "", {"factor": 1000})])
+    yield setup(
+        "saves_up_growth",
+        "starts_in_bounds",
+        test_invariants.RESTING,
+        duration_s=32,
+        actions=[(30_000, "rate", "", {"factor": 1000 / 3}), (31_000, "rate", "", {"factor": 1000})],
+    )
     for bug, (invariant, more) in test_invariants.OF_FUNCTIONS.items():
-        yield setup(bug, invariant, test_invariants.two_functions(more),
-                    actions=[(10_000, "crash", "queue-0"), (11_000, "restart", "queue-0")])
+        yield setup(
+            bug, invariant, test_invariants.two_functions(more), actions=[(10_000, "crash", "queue-0"), (11_000, "restart", "queue-0")]
+        )
 
 
 def _edge() -> Iterator[Setup]:
     for bug, invariant in {
-        "forgets_packet_ids": "exactly_once", "forgets_when_sent": "at_least_once", "drops_silently": "queues_balance",
-        "control_needs_uplink": "control_is_local", "vectors_are_summed": "no_change_is_lost", "silence_is_health": "waves_wait",
+        "forgets_packet_ids": "exactly_once",
+        "forgets_when_sent": "at_least_once",
+        "drops_silently": "queues_balance",
+        "control_needs_uplink": "control_is_local",
+        "vectors_are_summed": "no_change_is_lost",
+        "silence_is_health": "waves_wait",
     }.items():
         yield Setup("edge", bug, invariant, custom("edge", edge.rough(), 12, [(3000, "roll_out", "cloud-0")]), range(1, 31))
 
 
 def _federated_learning() -> Iterator[Setup]:
     for bug, invariant in {
-        "unweighted_mean": "average_is_weighted", "stale_answers_count": "no_stale_answer", "budget_is_not_stored": "privacy_is_counted",
-        "test_data_in_training": "held_out_data_is_unseen", "answers_outlive_a_crash": "nobody_counts_twice",
+        "unweighted_mean": "average_is_weighted",
+        "stale_answers_count": "no_stale_answer",
+        "budget_is_not_stored": "privacy_is_counted",
+        "test_data_in_training": "held_out_data_is_unseen",
+        "answers_outlive_a_crash": "nobody_counts_twice",
         "masks_of_dropouts_stay": "average_is_weighted",
     }.items():
         scenario = custom("federated_learning", learning.SMALL | learning.NEEDS.get(bug, {}), 6)
@@ -107,8 +132,10 @@ def _federated_learning() -> Iterator[Setup]:
 
 def _map_reduce() -> Iterator[Setup]:
     for bug, invariant in {
-        "map_output_survives": "lost_output_is_made_again", "output_is_not_renamed": "each_part_once",
-        "takes_both_attempts": "one_piece_of_each_map", "averages_averages": "output_as_in_sequence",
+        "map_output_survives": "lost_output_is_made_again",
+        "output_is_not_renamed": "each_part_once",
+        "takes_both_attempts": "one_piece_of_each_map",
+        "averages_averages": "output_as_in_sequence",
         "hash_differs_by_worker": "output_as_in_sequence",
     }.items():
         scenario = from_library("mapreduce-word-count", {"job": "mean"} if bug == "averages_averages" else {})
@@ -119,11 +146,20 @@ def _multi_paxos() -> Iterator[Setup]:
     usual = {"network": multi_paxos.NEAR, "nemesis": multi_paxos.NEMESIS, **multi_paxos.QUICK}
     special = {
         "promise_is_not_persisted": {"nemesis": paxos.CRASHES, "network": paxos.NETWORK, "heartbeat_ms": 60, "election_minimum_ms": 60},
-        "reads_without_asking": {"nemesis": {"rate_per_s": 4, "mean_duration_ms": 400, "faults": ["partition", "isolate", "pause"]},
-                                 "keys": 1, "clients": 4, "think_ms": 10}}
+        "reads_without_asking": {
+            "nemesis": {"rate_per_s": 4, "mean_duration_ms": 400, "faults": ["partition", "isolate", "pause"]},
+            "keys": 1,
+            "clients": 4,
+            "think_ms": 10,
+        },
+    }
     for bug, invariant in {
-        "promise_is_not_persisted": "promise_kept", "ignores_accepted": "one_command_a_slot", "skips_gaps": "no_gaps",
-        "quorum_is_not_a_majority": "one_command_a_slot", "duplicates_are_executed": "once_only", "reads_without_asking": "fresh_answers",
+        "promise_is_not_persisted": "promise_kept",
+        "ignores_accepted": "one_command_a_slot",
+        "skips_gaps": "no_gaps",
+        "quorum_is_not_a_majority": "one_command_a_slot",
+        "duplicates_are_executed": "once_only",
+        "reads_without_asking": "fresh_answers",
     }.items():
         yield Setup("multi_paxos", bug, invariant, custom("multi_paxos", usual | special.get(bug, {}), 2))
 
@@ -133,10 +169,15 @@ def _paxos() -> Iterator[Setup]:
     lossy = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 20}, "loss": 0.2}
     special = {
         "promise_is_not_persisted": {"nemesis": paxos.CRASHES, "network": lossy | {"loss": 0.05}, "retry_ms": 100, "backoff_ms": 100},
-        "adopts_any_value": {"proposers": 4, "clients": 4, "acceptors": 5, "network": lossy}}
+        "adopts_any_value": {"proposers": 4, "clients": 4, "acceptors": 5, "network": lossy},
+    }
     for bug, invariant in {
-        "promise_is_not_persisted": "promise_kept", "accepts_below_promise": "promise_kept", "ignores_accepted": "agreement",
-        "adopts_any_value": "agreement", "quorum_is_not_a_majority": "agreement", "counts_across_ballots": "learning",
+        "promise_is_not_persisted": "promise_kept",
+        "accepts_below_promise": "promise_kept",
+        "ignores_accepted": "agreement",
+        "adopts_any_value": "agreement",
+        "quorum_is_not_a_majority": "agreement",
+        "counts_across_ballots": "learning",
     }.items():
         yield Setup("paxos", bug, invariant, custom("paxos", usual | special.get(bug, {}), 3))
 
@@ -145,9 +186,14 @@ def _raft() -> Iterator[Setup]:
     rare = "commits_entries_of_old_terms"
     yield Setup("raft", rare, "leader_completeness", from_library("raft-figure-8-broken", {}))
     for bug, invariant in {
-        "vote_is_not_persisted": "election_safety", "votes_for_shorter_logs": "leader_completeness",
-        "counts_itself_twice": "election_safety", rare: "leader_completeness", "takes_entries_without_checking": "log_matching",
-        "reads_without_asking": "reads_are_never_stale", "lease_is_too_long": "reads_are_never_stale", "forgets_sessions": "effects_once",
+        "vote_is_not_persisted": "election_safety",
+        "votes_for_shorter_logs": "leader_completeness",
+        "counts_itself_twice": "election_safety",
+        rare: "leader_completeness",
+        "takes_entries_without_checking": "log_matching",
+        "reads_without_asking": "reads_are_never_stale",
+        "lease_is_too_long": "reads_are_never_stale",
+        "forgets_sessions": "effects_once",
         "changes_two_servers_at_once": "leader_completeness",
     }.items():
         yield Setup("raft", bug, invariant, custom("raft", raft.TWINS[bug], 10), variant="nemesis" if bug == rare else "")
@@ -155,10 +201,14 @@ def _raft() -> Iterator[Setup]:
 
 def _replicated_log() -> Iterator[Setup]:
     invariants = {
-        "acknowledges_before_the_isr": "acknowledged_records_stay", "isr_used_before_it_is_stored": "committed_records_are_kept",
-        "sequences_forgotten": "stored_once", "cuts_to_its_high_watermark": "committed_records_are_kept",
-        "late_writes_taken": "transactions_end", "hands_partitions_over_early": "partition_has_one_owner",
-        "commits_before_the_work": "nothing_passed_over"}
+        "acknowledges_before_the_isr": "acknowledged_records_stay",
+        "isr_used_before_it_is_stored": "committed_records_are_kept",
+        "sequences_forgotten": "stored_once",
+        "cuts_to_its_high_watermark": "committed_records_are_kept",
+        "late_writes_taken": "transactions_end",
+        "hands_partitions_over_early": "partition_has_one_owner",
+        "commits_before_the_work": "nothing_passed_over",
+    }
     for bug, invariant in invariants.items():
         yield Setup("replicated_log", bug, invariant, custom("replicated_log", logs.changed(logs.RESTLESS, logs.TWINS[bug]), 6))
     for bug, config in groups.EXPOSING.items():
@@ -180,8 +230,12 @@ def _replicated_store() -> Iterator[Setup]:
 
 
 def _sharded_files() -> Iterator[Setup]:
-    for bug, invariant in {"lease_is_not_waited_out": "one_primary", "version_is_not_raised": "no_stale_replica",
-                           "counts_without_an_answer": "no_stale_replica", "acknowledges_before_it_stores": "no_stale_replica"}.items():
+    for bug, invariant in {
+        "lease_is_not_waited_out": "one_primary",
+        "version_is_not_raised": "no_stale_replica",
+        "counts_without_an_answer": "no_stale_replica",
+        "acknowledges_before_it_stores": "no_stale_replica",
+    }.items():
         yield Setup("sharded_files", bug, invariant, custom("sharded_files", test_gfs.rough, 0.4), range(100))
     for bug in ("forgets_before_it_has_arrived", "goes_on_behind_the_fence", "acknowledges_before_the_replicas"):
         scenario = custom("sharded_files", test_hashed.rough, 0.5, test_hashed.CHANGES)
@@ -193,7 +247,8 @@ def _sharded_files() -> Iterator[Setup]:
         ("rack_rule_forgotten", "rack_rule", {}, {"nodes_per_rack": 3}, []),
         ("generation_stamp_not_bumped", "reads_are_whole", {}, {}, []),
         ("missing_fence", "one_log", {"standby": True}, {"nemesis": partitions}, [(100, "failover", "name_node-1")]),
-        ("copies_corrupt_replicas", "damage_does_not_spread", {}, {"mix": {"read": 1}}, damage)]
+        ("copies_corrupt_replicas", "damage_does_not_spread", {}, {"mix": {"read": 1}}, damage),
+    ]
     for bug, invariant, design, more, actions in hdfs:
         config = {**short_runs.RESTLESS, "nemesis": short_runs.nemesis(), **more, "design": short_runs.RESTLESS_DESIGN | design}
         yield Setup("sharded_files", bug, invariant, custom("sharded_files", config, 0.5, actions), range(1, 151))
@@ -203,8 +258,12 @@ def _two_phase_commit() -> Iterator[Setup]:
     config = {**commit.RESTLESS, "nemesis": commit.nemesis(commit.EVERYTHING), "participants": 3}
     special = {"decision_is_not_forced": {"crashes": {"some_told": 0.5, "restart_after_ms": 5}}}
     for bug, invariant in {
-        "vote_is_not_forced": "promises_are_kept", "decision_is_not_forced": "atomicity", "decides_when_in_doubt": "atomicity",
-        "presumes_wrongly": "atomicity", "forgets_too_early": "atomicity", "majority_is_enough": "all_voted_yes",
+        "vote_is_not_forced": "promises_are_kept",
+        "decision_is_not_forced": "atomicity",
+        "decides_when_in_doubt": "atomicity",
+        "presumes_wrongly": "atomicity",
+        "forgets_too_early": "atomicity",
+        "majority_is_enough": "all_voted_yes",
         "recovers_without_locks": "locks_are_exclusive",
     }.items():
         yield Setup("two_phase_commit", bug, invariant, custom("two_phase_commit", config | special.get(bug, {}), commit.SHORT_S))
@@ -213,8 +272,19 @@ def _two_phase_commit() -> Iterator[Setup]:
 @cache
 def setups() -> dict[str, Setup]:
     """All setups by name. A new built-in system adds its own here."""
-    of_systems = (_architecture, _edge, _federated_learning, _map_reduce, _multi_paxos, _paxos, _raft, _replicated_log, _replicated_store,
-                  _sharded_files, _two_phase_commit)
+    of_systems = (
+        _architecture,
+        _edge,
+        _federated_learning,
+        _map_reduce,
+        _multi_paxos,
+        _paxos,
+        _raft,
+        _replicated_log,
+        _replicated_store,
+        _sharded_files,
+        _two_phase_commit,
+    )
     found = [setup for of_system in of_systems for setup in of_system()]
     by_name = {setup.name: setup for setup in found}
     assert len(by_name) == len(found), "two setups of one bug need different variants"

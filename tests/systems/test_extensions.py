@@ -16,8 +16,12 @@ from tests.test_tidy import long_functions, undocumented, untidy_lines, unused_i
 
 ROOT = Path(__file__).resolve().parents[2]
 MANUAL = [ROOT / "README.md", *sorted(ROOT.glob("docs/**/*.md"))]
-EXAMPLES = [text for page in MANUAL for text in re.findall(r"```python\n(.*?)```", page.read_text(encoding="utf-8"), re.DOTALL)
-            if text.startswith('"""') and re.search(r"^@(actors|strategy)\(", text, re.MULTILINE)]
+EXAMPLES = [
+    text
+    for page in MANUAL
+    for text in re.findall(r"```python\n(.*?)```", page.read_text(encoding="utf-8"), re.DOTALL)
+    if text.startswith('"""') and re.search(r"^@(actors|strategy)\(", text, re.MULTILINE)
+]
 SYSTEMS, STRATEGIES = "simulator/systems", "simulator/parts/balancing/strategies"
 MANAGE = """
 import io, json, sys
@@ -37,8 +41,9 @@ print(json.dumps([said(line) for line in sys.argv[1:]]))
 
 def ran(folder: Path, *command: str) -> str:
     """Run Python in the copy and return its stdout. It must succeed."""
-    done = subprocess.run([sys.executable, *command], cwd=folder, capture_output=True, text=True, check=False,
-                          env=os.environ | {"PYTHONPATH": str(folder)})
+    done = subprocess.run(
+        [sys.executable, *command], cwd=folder, capture_output=True, text=True, check=False, env=os.environ | {"PYTHONPATH": str(folder)}
+    )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 
@@ -112,10 +117,17 @@ def test_custom_code_passes_lint(copy):
         assert ast.get_docstring(ast.parse(source))
 
 
-@pytest.mark.parametrize(("command", "name", "word"), [
-    ("new-system", "raft", "already"), ("new-system", "two-phase-commit", "already"),
-    ("new-system", "two words", "is not a valid module name"), ("new-system", "class", "Python keyword"),
-    ("new-strategy", "round-robin", "already"), ("new-strategy", "1st", "is not a valid module name")])
+@pytest.mark.parametrize(
+    ("command", "name", "word"),
+    [
+        ("new-system", "raft", "already"),
+        ("new-system", "two-phase-commit", "already"),
+        ("new-system", "two words", "is not a valid module name"),
+        ("new-system", "class", "Python keyword"),
+        ("new-strategy", "round-robin", "already"),
+        ("new-strategy", "1st", "is not a valid module name"),
+    ],
+)
 def test_invalid_name_is_rejected_with_one_line_error(command, name, word):
     with pytest.raises(CommandError, match=rf"^[^\n]*{word}[^\n]*\.$"):
         call_command(command, name)

@@ -25,8 +25,11 @@ class Setup:
 
 IDLE_CLIENTS = Setup({"think_ms": None})
 IN_DOUBT = Setup({"coordinators": 1, "participants": 3}, ((20, "crash_at", "coordinator-0", {"point": "all_voted_yes"}),), 200)
-THREE_REPLICAS = {"topics": {"replication_factor": 3, "partitions": 1, "placement": "0,1,2"},
-                  "producers": {"between": None}, "consumers": {"count": 0}}
+THREE_REPLICAS = {
+    "topics": {"replication_factor": 3, "partitions": 1, "placement": "0,1,2"},
+    "producers": {"between": None},
+    "consumers": {"count": 0},
+}
 TWO_REPLICAS = THREE_REPLICAS | {"topics": {"replication_factor": 2, "partitions": 1, "placement": "0,1"}}
 SETUPS = {
     ("edge", "mend_uplink"): Setup(before=((50, "cut_uplink", "site-0"),)),
@@ -36,7 +39,8 @@ SETUPS = {
     ("paxos", "propose"): Setup({"clients": 1}, target="proposer-1"),
     ("replicated_log", "elect_preferred"): Setup(THREE_REPLICAS, ((1000, "shut_down", "broker-0"), (2000, "restart", "broker-0")), 9000),
     ("replicated_log", "elect_unclean"): Setup(
-        TWO_REPLICAS, ((1000, "shut_down", "broker-1"), (2000, "shut_down", "broker-0"), (3000, "restart", "broker-1")), 9000),
+        TWO_REPLICAS, ((1000, "shut_down", "broker-1"), (2000, "shut_down", "broker-0"), (3000, "restart", "broker-1")), 9000
+    ),
     **{("sharded_files", kind): IDLE_CLIENTS for kind in ("create", "write", "append", "read", "delete")},
     ("sharded_files", "recommission"): Setup(before=((50, "decommission", "data_node-0"),)),
     ("sharded_files", "leave_safe_mode"): Setup(before=((40, "crash", "name_node-0"), (50, "restart", "name_node-0"))),
@@ -98,6 +102,7 @@ def test_every_setup_belongs_to_an_action():
 @pytest.mark.parametrize("key", ACTORS)
 def test_an_action_that_does_nothing_is_caught(key, monkeypatch):
     """Checked for every system: if its runs differed from the placebo for another reason, any action would pass."""
+
     def ignored(cluster, spec):
         return (lambda *_, **__: None) if spec.kind == kind else doing(cluster, spec)
 

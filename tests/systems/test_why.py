@@ -11,17 +11,31 @@ from tests.systems.planted_bugs import setups
 from tests.systems.witnesses import stored
 
 TOLD = {key: facts for key, facts in registered().items() if facts.kernel == "actors"}
-SLOW = {"raft-lease_is_too_long", "raft-changes_two_servers_at_once", "replicated_log-commits_before_the_work",
-        "replicated_log-acknowledges_before_the_isr", "replicated_log-isr_used_before_it_is_stored", "replicated_log-sequences_forgotten",
-        "map_reduce-takes_both_attempts", "map_reduce-output_is_not_renamed"}
+SLOW = {
+    "raft-lease_is_too_long",
+    "raft-changes_two_servers_at_once",
+    "replicated_log-commits_before_the_work",
+    "replicated_log-acknowledges_before_the_isr",
+    "replicated_log-isr_used_before_it_is_stored",
+    "replicated_log-sequences_forgotten",
+    "map_reduce-takes_both_attempts",
+    "map_reduce-output_is_not_renamed",
+}
 """These bugs appear only late in a run, so their cases are marked `proof`."""
-EXPLAINED = [pytest.param(setup.system, setup, id=setup.name, marks=[pytest.mark.proof] * (setup.name in SLOW))
-             for setup in setups().values() if not setup.variant and not TOLD[setup.system].compiled]
+EXPLAINED = [
+    pytest.param(setup.system, setup, id=setup.name, marks=[pytest.mark.proof] * (setup.name in SLOW))
+    for setup in setups().values()
+    if not setup.variant and not TOLD[setup.system].compiled
+]
 
 
 @pytest.mark.quick_rows(
-    "edge-vectors_are_summed", "paxos-accepts_below_promise", "paxos-quorum_is_not_a_majority",
-    "replicated_store-lets_go_before_the_decision", "replicated_store-reads_before_the_decision")
+    "edge-vectors_are_summed",
+    "paxos-accepts_below_promise",
+    "paxos-quorum_is_not_a_majority",
+    "replicated_store-lets_go_before_the_decision",
+    "replicated_store-reads_before_the_decision",
+)
 @pytest.mark.parametrize(("system", "setup"), EXPLAINED)
 def test_causal_chain_contains_event_where_bug_took_effect(system, setup):
     twin, seed = setup.bug, stored()[setup.name]["seed"]
@@ -55,10 +69,12 @@ def test_figure_8_violation_is_explained_by_write_replication_and_commit():
     causality = Causality(story, asked.facts.times, asked.facts.story)
     reasons = causality.explain(story.breaches[0]["event"], asked.facts.properties)
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
-    steps = ["server-0 appends x = 2 from client-0 to its log as entry 2 in term 2.",
-             "server-2 appends entry 2 from server-0: x = 2.",
-             "server-0 commits up to entry 2: the acknowledgement from server-2 completes a majority.",
-             "server-4 wins the election for term 5 with the vote from server-2."]
+    steps = [
+        "server-0 appends x = 2 from client-0 to its log as entry 2 in term 2.",
+        "server-2 appends entry 2 from server-0: x = 2.",
+        "server-0 commits up to entry 2: the acknowledgement from server-2 completes a majority.",
+        "server-4 wins the election for term 5 with the vote from server-2.",
+    ]
     assert [step for step in told if step in steps] == steps
 
 
@@ -70,4 +86,7 @@ def test_duplicate_payment_is_explained_by_its_call_chain():
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
     assert told[-1] == "The side effect payment happened twice for request 202."
     assert [line.split(" ", 1)[1] for line in told[:-1] if " calls " in line or " retries " in line] == [
-        "calls checkout on frontend-1.", "calls place on orders-0.", "retries charge on payment-0 (attempt 2)."]
+        "calls checkout on frontend-1.",
+        "calls place on orders-0.",
+        "retries charge on payment-0 (attempt 2).",
+    ]

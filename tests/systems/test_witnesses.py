@@ -13,8 +13,9 @@ from tests.systems import witnesses
 from tests.systems.planted_bugs import setups
 from tests.systems.witnesses import history_verdict, replay, stored
 
-every_witness = pytest.mark.parametrize(("system", "setup"),
-                                        [pytest.param(setup.system, setup, id=name) for name, setup in setups().items()])
+every_witness = pytest.mark.parametrize(
+    ("system", "setup"), [pytest.param(setup.system, setup, id=name) for name, setup in setups().items()]
+)
 SAMPLE = setups()["paxos-ignores_accepted"]
 
 

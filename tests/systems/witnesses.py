@@ -70,12 +70,14 @@ def search(setup: Setup) -> int:
         if setup.invariant in run.violated:
             return _cheapest(setup, seed, run.events)
         others.update(run.violated)
-    raise NotFound(f"{setup.name}: no seed from {setup.seeds[0]} to {setup.seeds[-1]} violates {setup.invariant}"
-                   f" (violated instead: {', '.join(others) or 'nothing'}).")
+    raise NotFound(
+        f"{setup.name}: no seed from {setup.seeds[0]} to {setup.seeds[-1]} violates {setup.invariant}"
+        f" (violated instead: {', '.join(others) or 'nothing'})."
+    )
 
 
 def _cheapest(setup: Setup, best: int, events: int) -> int:
-    for seed in setup.seeds[setup.seeds.index(best) + 1:][:FURTHER_SEEDS]:
+    for seed in setup.seeds[setup.seeds.index(best) + 1 :][:FURTHER_SEEDS]:
         if events <= CHEAP_EVENTS or setup.in_history:  # a history is checked at the end, so all seeds cost about the same
             break
         run = replay(setup, seed, events)

@@ -21,8 +21,15 @@ class Result(NamedTuple):
 
 
 def start(words, stdout, stderr, python=(), **environment) -> subprocess.Popen:
-    return subprocess.Popen([sys.executable, *python, "-m", "distviz", *map(str, words)], cwd=ROOT, stdin=subprocess.DEVNULL, stdout=stdout,
-                            stderr=stderr, env=os.environ | ENVIRONMENT | environment, start_new_session=True)
+    return subprocess.Popen(
+        [sys.executable, *python, "-m", "distviz", *map(str, words)],
+        cwd=ROOT,
+        stdin=subprocess.DEVNULL,
+        stdout=stdout,
+        stderr=stderr,
+        env=os.environ | ENVIRONMENT | environment,
+        start_new_session=True,
+    )
 
 
 def run(*words, terminal: bool = False, python=(), **environment) -> Result:

@@ -11,8 +11,19 @@ from tests.terminal.screens import as_json, flat, piped, row, shown, suggested, 
 
 pytestmark = pytest.mark.proof
 SHORT = ("--set", "duration_s=20")
-EXPERIMENT = ("experiment", "calm", *SHORT, "--vary", "servers=16,20", "--vary", "strategy=random,least_connections", "--seeds", "3",
-              "--jobs", "1")
+EXPERIMENT = (
+    "experiment",
+    "calm",
+    *SHORT,
+    "--vary",
+    "servers=16,20",
+    "--vary",
+    "strategy=random,least_connections",
+    "--seeds",
+    "3",
+    "--jobs",
+    "1",
+)
 
 
 def test_each_lane_is_the_run_that_simulate_gives():
@@ -28,16 +39,23 @@ def test_each_lane_is_the_run_that_simulate_gives():
     assert max(len(line) for line in shown(*words, columns=60).splitlines() if "distviz " not in line) <= 60
 
 
-@pytest.mark.parametrize(("words", "alone"), [
-    (["calm", *SHORT, "--vary", "servers=15,+2"], [["--servers", "15"], ["--servers", "22"]]),
-    (["calm", *SHORT, "random"], [[], ["--set", "strategy.name=random"]]),
-    (["--preset", "nginx", *SHORT, "least_conn", "current"], [["--set", "strategy.name=least_conn"], []]),
-    (["paxos-duel", "ignores_accepted", 'acceptors=5,nemesis.faults=["cut","crash"]'],
-     [["--set", "faulty=ignores_accepted"], ["--set", "acceptors=5", "--set", 'nemesis.faults=["cut","crash"]']])])
+@pytest.mark.parametrize(
+    ("words", "alone"),
+    [
+        (["calm", *SHORT, "--vary", "servers=15,+2"], [["--servers", "15"], ["--servers", "22"]]),
+        (["calm", *SHORT, "random"], [[], ["--set", "strategy.name=random"]]),
+        (["--preset", "nginx", *SHORT, "least_conn", "current"], [["--set", "strategy.name=least_conn"], []]),
+        (
+            ["paxos-duel", "ignores_accepted", 'acceptors=5,nemesis.faults=["cut","crash"]'],
+            [["--set", "faulty=ignores_accepted"], ["--set", "acceptors=5", "--set", 'nemesis.faults=["cut","crash"]']],
+        ),
+    ],
+)
 def test_ways_to_name_lanes(words, alone):
-    base = words[:1] if words[0] == "paxos-duel" else words[:words.index("duration_s=20") + 1]
+    base = words[:1] if words[0] == "paxos-duel" else words[: words.index("duration_s=20") + 1]
     assert [lane["summary"]["digest"] for lane in as_json("compare", *words)["lanes"]] == [
-        as_json("simulate", *base, *more)["digest"] for more in alone]
+        as_json("simulate", *base, *more)["digest"] for more in alone
+    ]
 
 
 def test_a_lane_without_progress_is_not_called_good():
@@ -69,16 +87,25 @@ def test_compare_suggests_an_experiment_that_runs():
     assert [(found["value"]["name"], found["value"].get("choices")) for found in axis["values"]] == [("random", None), ("power_of_two", 3)]
 
 
-@pytest.mark.parametrize(("words", "sentence"), [
-    (["compare", "calm", "random", "random"], "named twice"), (["compare", "calm", "--vary", "timeout_ms=1,2,3,4,5"], "at most 4 lanes"),
-    (["compare", "calm", "--vary", "timeout_ms"], "--vary expects KEY=A,B"), (["compare", "calm", "timeout_ms=1,2"], "use --vary"),
-    (["compare", "commit-one-transaction", "current"], "Name another lane"), (["compare"], "Specify a scenario"),
-    (["compare", "calm", "randm", "first"], r"Did you mean random\?"), (["experiment", "paxos-duel"], "has no experiments"),
-    (["experiment", "calm", "--vary", "timeout_ms=5,-1"], "--vary timeout_ms=-1 must be"),
-    (["experiment", "calm", "--vary", "arrivals.rate=1,2"], "Did you mean arrivals.rate_per_s"),
-    (["experiment", "calm", "--vary", "strategy=randm,first"], r"Did you mean random\?"),
-    (["experiment", "calm", "--vary", "duration_s=1,2"], "Use --set"), (["experiment", "calm", "--seeds", "1"], "--seeds must be"),
-    (["experiment", "calm", "--output", "results.txt"], "must end in")])
+@pytest.mark.parametrize(
+    ("words", "sentence"),
+    [
+        (["compare", "calm", "random", "random"], "named twice"),
+        (["compare", "calm", "--vary", "timeout_ms=1,2,3,4,5"], "at most 4 lanes"),
+        (["compare", "calm", "--vary", "timeout_ms"], "--vary expects KEY=A,B"),
+        (["compare", "calm", "timeout_ms=1,2"], "use --vary"),
+        (["compare", "commit-one-transaction", "current"], "Name another lane"),
+        (["compare"], "Specify a scenario"),
+        (["compare", "calm", "randm", "first"], r"Did you mean random\?"),
+        (["experiment", "paxos-duel"], "has no experiments"),
+        (["experiment", "calm", "--vary", "timeout_ms=5,-1"], "--vary timeout_ms=-1 must be"),
+        (["experiment", "calm", "--vary", "arrivals.rate=1,2"], "Did you mean arrivals.rate_per_s"),
+        (["experiment", "calm", "--vary", "strategy=randm,first"], r"Did you mean random\?"),
+        (["experiment", "calm", "--vary", "duration_s=1,2"], "Use --set"),
+        (["experiment", "calm", "--seeds", "1"], "--seeds must be"),
+        (["experiment", "calm", "--output", "results.txt"], "must end in"),
+    ],
+)
 def test_wrong_input_gets_one_sentence(words, sentence):
     with pytest.raises(CommandError, match=sentence):
         piped(*words)

@@ -38,10 +38,27 @@ def test_ctrl_c_during_an_import_exits_quietly(module, reaction):
 
 
 def test_python_takes_the_axes_and_files_of_the_terminal(tmp_path):
-    summary = as_json("experiment", "calm", "--vary", "servers=4,20", "--vary", "strategy=random,least_conn", "--seeds", "2", "--jobs", "1",
-                      "--set", "duration_s=8", "--warm-up", "2", "--output", str(tmp_path / "terminal.csv"))
-    found = distviz.experiment("calm", {"servers": [4, 20], "strategy": ["random", "least_conn"]}, options={"duration_s": 8}, seeds=2,
-                               warm_up_s=2, jobs=1)
+    summary = as_json(
+        "experiment",
+        "calm",
+        "--vary",
+        "servers=4,20",
+        "--vary",
+        "strategy=random,least_conn",
+        "--seeds",
+        "2",
+        "--jobs",
+        "1",
+        "--set",
+        "duration_s=8",
+        "--warm-up",
+        "2",
+        "--output",
+        str(tmp_path / "terminal.csv"),
+    )
+    found = distviz.experiment(
+        "calm", {"servers": [4, 20], "strategy": ["random", "least_conn"]}, options={"duration_s": 8}, seeds=2, warm_up_s=2, jobs=1
+    )
     found.save(tmp_path / "python.csv")
     assert found.summary == summary and found.cells["servers.0.count"] == [4, 4, 20, 20]
     assert (tmp_path / "python.csv").read_bytes() == (tmp_path / "terminal.csv").read_bytes()
@@ -84,8 +101,17 @@ def test_a_python_file_in_place_of_its_folder_or_a_scenario_is_explained(tmp_pat
         assert str(raised.value).endswith(f"--systems {tmp_path}")
 
 
-@pytest.mark.parametrize(("one", "many"), [("strategy", "strategies"), ("system", "systems"), ("scenario", "scenarios"), ("bug", "bugs"),
-                                           ("invariant", "invariants"), ("option", "options")])
+@pytest.mark.parametrize(
+    ("one", "many"),
+    [
+        ("strategy", "strategies"),
+        ("system", "systems"),
+        ("scenario", "scenarios"),
+        ("bug", "bugs"),
+        ("invariant", "invariants"),
+        ("option", "options"),
+    ],
+)
 def test_list_takes_the_singular(one, many):
     words = ["raft"] * (one in ("bug", "invariant", "option"))
     assert as_json("list", one, *words) == as_json("list", many, *words)

@@ -14,9 +14,12 @@ WRITES = [(0, "write", 1, 1), (0, "write", 2, 2)]
 
 
 def history(folder, operations, name="history.edn"):
-    (folder / name).write_text("".join(
-        f"{{:process {client}, :type :invoke, :f :{f}, :value {given}}}\n{{:process {client}, :type :ok, :f :{f}, :value {result}}}\n"
-        for client, f, given, result in operations))
+    (folder / name).write_text(
+        "".join(
+            f"{{:process {client}, :type :invoke, :f :{f}, :value {given}}}\n{{:process {client}, :type :ok, :f :{f}, :value {result}}}\n"
+            for client, f, given, result in operations
+        )
+    )
     return folder / name
 
 
@@ -57,10 +60,17 @@ def test_the_output_of_a_hunt_does_not_depend_on_jobs(monkeypatch):
     assert piped(*HUNT, "--jobs", "1") == piped(*HUNT, "--jobs", "2") == released.getvalue()
 
 
-@pytest.mark.parametrize(("words", "sentence"), [
-    (["--jobs", "0"], "--jobs must be from 1"), (["--token", "x"], "Add --server"), (["--server", "nowhere"], "--server must be a URL"),
-    (["--server", "nowhere", "--stop-at-first"], "--stop-at-first cannot be combined"),
-    (["--server", "nowhere", "--jobs", "2"], "cannot be combined"), (["--output", "no/such/folder.json"], "does not exist")])
+@pytest.mark.parametrize(
+    ("words", "sentence"),
+    [
+        (["--jobs", "0"], "--jobs must be from 1"),
+        (["--token", "x"], "Add --server"),
+        (["--server", "nowhere"], "--server must be a URL"),
+        (["--server", "nowhere", "--stop-at-first"], "--stop-at-first cannot be combined"),
+        (["--server", "nowhere", "--jobs", "2"], "cannot be combined"),
+        (["--output", "no/such/folder.json"], "does not exist"),
+    ],
+)
 def test_wrong_options_of_a_hunt_get_one_sentence(words, sentence):
     with pytest.raises(CommandError, match=sentence):
         piped(*HUNT, *words)

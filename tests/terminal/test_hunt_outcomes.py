@@ -26,9 +26,14 @@ def systems(tmp_path):
         yield folder
 
 
-@pytest.mark.parametrize(("source", "model", "reason"), [
-    (RING, "linearizable", "the history is empty, or undecided for linearizable"),
-    (RING.replace("(one_at_a_time, full_round)", "(full_round,)"), None, "this setup has no invariants")], ids=["history", "invariants"])
+@pytest.mark.parametrize(
+    ("source", "model", "reason"),
+    [
+        (RING, "linearizable", "the history is empty, or undecided for linearizable"),
+        (RING.replace("(one_at_a_time, full_round)", "(full_round,)"), None, "this setup has no invariants"),
+    ],
+    ids=["history", "invariants"],
+)
 def test_a_hunt_that_checked_nothing_does_not_pass(systems, source, model, reason):
     systems.save("token_ring.py", source)
     result = distviz.hunt("token-ring", seeds=2, model=model, jobs=1)
@@ -68,8 +73,9 @@ def test_a_fault_rate_of_zero_is_kept(systems):
 
 def test_each_violation_is_shown_with_its_own_run(systems):
     timed = RING.replace('at the same time."), first', 'at {now}."), now=world.now_ns, first')
-    systems.save("token_ring.py", timed.replace(
-        '"""After a crash, every member waits for the token."""', "self.on_token(Token(), self.id)"))
+    systems.save(
+        "token_ring.py", timed.replace('"""After a crash, every member waits for the token."""', "self.on_token(Token(), self.id)")
+    )
     hunts = (distviz.hunt("token-ring", first_seed=seed, seeds=1, jobs=1) for seed in range(1, 40))
     found = next(one for one in hunts if one.minimal_violation and one.minimal_violation.message != one.violation.message)
     whole, minimal = found.failing_run.violations[0], found.minimal_run.violations[0]
@@ -79,19 +85,30 @@ def test_each_violation_is_shown_with_its_own_run(systems):
     assert f"Violation with only this schedule: {minimal.message}" in flat(shown(*words))
 
 
-@pytest.mark.parametrize(("limit", "key", "sentence"), [
-    ((minimization, "TRIES_AT_MOST", 2), "shrinking incomplete", "Shrinking stopped at its limit of 2 attempts, so this schedule may not"),
-    ((verdict, "LONG_SCHEDULE", 0), "long schedule", "This schedule is long, although no single action can be removed.")],
-    ids=["exhausted", "long"])
+@pytest.mark.parametrize(
+    ("limit", "key", "sentence"),
+    [
+        (
+            (minimization, "TRIES_AT_MOST", 2),
+            "shrinking incomplete",
+            "Shrinking stopped at its limit of 2 attempts, so this schedule may not",
+        ),
+        ((verdict, "LONG_SCHEDULE", 0), "long schedule", "This schedule is long, although no single action can be removed."),
+    ],
+    ids=["exhausted", "long"],
+)
 def test_a_schedule_that_is_long_or_not_minimal_comes_with_advice(monkeypatch, limit, key, sentence):
     words = ("hunt", "two_phase_commit", "--set", "duration_s=1", "--set", "faulty=forgets_too_early", "--jobs", 1, "--stop-at-first")
     assert "For a shorter one" not in piped(*words)
     monkeypatch.setattr(*limit)
     found = distviz.hunt("two_phase_commit", {"duration_s": 1, "faulty": "forgets_too_early"}, stop_at_first=True, jobs=1)
     assert f"\n{key}: {sentence}" in piped(*words)
-    for text, remedy in ((piped(*words), "without --stop-at-first"), (flat(shown(*words)), "without --stop-at-first"),
-                         (repr(found), "without stop_at_first"),
-                         (piped(*words[:-1], "--first-seed", found.failing_seed, "--seeds", 1), "over more seeds")):
+    for text, remedy in (
+        (piped(*words), "without --stop-at-first"),
+        (flat(shown(*words)), "without --stop-at-first"),
+        (repr(found), "without stop_at_first"),
+        (piped(*words[:-1], "--first-seed", found.failing_seed, "--seeds", 1), "over more seeds"),
+    ):
         assert sentence in text and f"For a shorter one, hunt {remedy}:" in text
 
 

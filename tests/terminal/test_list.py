@@ -46,9 +46,17 @@ def test_set_takes_every_listed_option_with_its_value(key):
     assert len(options) > 20 and changed.options == builtin()[key].options
 
 
-@pytest.mark.parametrize(("words", "sentence"), [
-    (["sytems"], r"Did you mean systems\?"), (["electon"], r"Did you mean election\?"), (["options", "rafft"], r"Did you mean raft\?"),
-    (["options"], "Name a system"), (["bugs", "calm"], "has no planted bugs"), (["--set", "a=1"], "only to `list options`")])
+@pytest.mark.parametrize(
+    ("words", "sentence"),
+    [
+        (["sytems"], r"Did you mean systems\?"),
+        (["electon"], r"Did you mean election\?"),
+        (["options", "rafft"], r"Did you mean raft\?"),
+        (["options"], "Name a system"),
+        (["bugs", "calm"], "has no planted bugs"),
+        (["--set", "a=1"], "only to `list options`"),
+    ],
+)
 def test_wrong_input_gets_one_sentence(words, sentence):
     with pytest.raises(CommandError, match=sentence):
         piped("list", *words)

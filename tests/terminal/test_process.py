@@ -23,9 +23,15 @@ def test_a_pipe_needs_no_rich_and_list_needs_no_system():
     assert "paxos-duel" in listed.out and not re.search(r" (numpy|pydantic|simulator\.systems\.\w+)\n", listed.err)
 
 
-@pytest.mark.parametrize(("words", "terminal"), [
-    (["--seed", "3", "paxos-duel", "--set", "faulty=accepts_below_promise", "--set=duration_s=2"], True),
-    (["simulator/scenarios/builtin/paxos/paxos-bug.json"], False), (["paxos", "--json"], False)], ids=["terminal", "file", "json"])
+@pytest.mark.parametrize(
+    ("words", "terminal"),
+    [
+        (["--seed", "3", "paxos-duel", "--set", "faulty=accepts_below_promise", "--set=duration_s=2"], True),
+        (["simulator/scenarios/builtin/paxos/paxos-bug.json"], False),
+        (["paxos", "--json"], False),
+    ],
+    ids=["terminal", "file", "json"],
+)
 def test_simulate_without_django_prints_what_the_management_command_prints(words, terminal):
     direct = run("simulate", *words, terminal=terminal, python=["-X", "importtime"])
     managed = run("simulate", *words, "--verbosity", "1", terminal=terminal)
@@ -69,9 +75,16 @@ def test_a_closed_pipe_gives_no_traceback():
     assert process.communicate()[1] == b"" and process.returncode == 141
 
 
-@pytest.mark.parametrize("words", [
-    ("simulate", "paxos-duel"), ("hunt", "paxos-bug", "--seeds", "40", "--jobs", "1"), ("compare", "paxos-duel"),
-    ("experiment", "mapreduce-word-count", "--vary", "network.loss=0,0.01", "--seeds", "2", "--jobs", "1")], ids=lambda words: words[0])
+@pytest.mark.parametrize(
+    "words",
+    [
+        ("simulate", "paxos-duel"),
+        ("hunt", "paxos-bug", "--seeds", "40", "--jobs", "1"),
+        ("compare", "paxos-duel"),
+        ("experiment", "mapreduce-word-count", "--vary", "network.loss=0,0.01", "--seeds", "2", "--jobs", "1"),
+    ],
+    ids=lambda words: words[0],
+)
 def test_open_gives_the_browser_a_file_and_leaves_the_output_alone(tmp_path, words):
     browser = tmp_path / "browser"
     browser.write_text(f"#!{sys.executable}\nimport sys\nopen({str(tmp_path / 'opened')!r}, 'w').write(sys.argv[1])\n")

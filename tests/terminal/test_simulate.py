@@ -16,8 +16,20 @@ from tests.terminal.screens import as_json, figure, flat, piped, raw, row, shown
 
 pytestmark = pytest.mark.proof
 LOG = Path(__file__).parent.parent / "validation/recorded/b-nginx-today.log.xz"
-SCENARIOS = ("calm", "architecture-shop-checkout", "edge-everyday", "federated-first-rounds", "mapreduce-word-count", "multi-paxos-steady",
-             "paxos-bug", "raft-first-election", "log-first-records", "store-cut-consistent", "resize-modulo", "commit-one-transaction")
+SCENARIOS = (
+    "calm",
+    "architecture-shop-checkout",
+    "edge-everyday",
+    "federated-first-rounds",
+    "mapreduce-word-count",
+    "multi-paxos-steady",
+    "paxos-bug",
+    "raft-first-election",
+    "log-first-records",
+    "store-cut-consistent",
+    "resize-modulo",
+    "commit-one-transaction",
+)
 NGINX = """http {
 upstream app {
     server 10.0.0.1:80;
@@ -72,7 +84,8 @@ def test_an_overload_has_no_latencies():
     servers, text = as_json("simulate", "one-slow-server")["servers"], shown("simulate", "one-slow-server")
     assert flat(text).startswith("✗ Load not sustained") and "No percentiles" in text and "p99" not in text
     assert [value(cell) for cell in row(text, "server-9")] == pytest.approx(
-        [servers[9][name] for name in ("sent", "ok", "failed", "utilisation", "mean_queue", "max_queue")], rel=0.005)
+        [servers[9][name] for name in ("sent", "ok", "failed", "utilisation", "mean_queue", "max_queue")], rel=0.005
+    )
 
 
 def test_everything_about_a_log_and_a_configuration_is_shown(tmp_path):
@@ -81,10 +94,17 @@ def test_everything_about_a_log_and_a_configuration_is_shown(tmp_path):
     words = ("simulate", "--recording", tmp_path / "access.log", "--proxy-config", tmp_path / "nginx.conf", "--servers", "6")
     summary, text = as_json(*words), shown(*words, columns=300)
     prediction = summary["prediction"]
-    sentences = [*summary["warnings"], prediction["sentence"], *prediction["notes"], summary["validation"]["sentence"],
-                 summary["recording"]["work"], summary["recording"]["calibration"]["sentence"], *summary["changes"]["text"].splitlines(),
-                 *(one[name] for one in summary["proxy_config"]["directives"] for name in ("directive", "note")),
-                 *(line.partition(": ")[2][1:] for line in piped(*words).splitlines() if line.startswith(("setup:", "hint:")))]
+    sentences = [
+        *summary["warnings"],
+        prediction["sentence"],
+        *prediction["notes"],
+        summary["validation"]["sentence"],
+        summary["recording"]["work"],
+        summary["recording"]["calibration"]["sentence"],
+        *summary["changes"]["text"].splitlines(),
+        *(one[name] for one in summary["proxy_config"]["directives"] for name in ("directive", "note")),
+        *(line.partition(": ")[2][1:] for line in piped(*words).splitlines() if line.startswith(("setup:", "hint:"))),
+    ]
     assert len(sentences) > 20 and [one for one in sentences if flat(one) not in flat(text)] == []
     assert value(row(text.split("█ Prediction")[1], "p99")[0]) == pytest.approx(prediction["p99_ms"]["value"], rel=0.005)
     assert figure(text, "Rejected rows") == "1"

@@ -10,12 +10,15 @@ from tests.own_folder import example
 from tests.terminal.processes import run, start
 
 pytestmark = pytest.mark.proof
-RING = example("add-a-system.md") + """
+RING = (
+    example("add-a-system.md")
+    + """
 import resource
 from simulator.runs.custom_systems import stalls
 stalls.WARN_AFTER_S = 0.4
 resource.setrlimit(resource.RLIMIT_CPU, (30, 30))  # without a warning the test fails instead of hanging
 """
+)
 PASS_ON = '        ring = self.roster["member"]\n'
 LOOP = "while self.cluster.seed == 3: pass"
 ONLY_SPAWNED = "\nfrom simulator.python_api import forked_workers\nforked_workers._is_only_thread = lambda: False\n"
@@ -40,8 +43,9 @@ def interrupted(folder, source: str, *words) -> tuple[str, str]:
     return warning.decode(), rest.decode()
 
 
-@pytest.mark.parametrize("words", [("simulate", "--seed", 3), ("hunt", "--jobs", 2, "--set", "nemesis.rate_per_s=0")],
-                         ids=["simulate", "hunt"])
+@pytest.mark.parametrize(
+    "words", [("simulate", "--seed", 3), ("hunt", "--jobs", 2, "--set", "nemesis.rate_per_s=0")], ids=["simulate", "hunt"]
+)
 def test_an_infinite_loop_is_located(tmp_path, words):
     source = with_line(LOOP)
     warning, rest = interrupted(tmp_path, source, *words)
@@ -63,14 +67,17 @@ def test_a_timer_without_delay_is_told_from_a_loop(tmp_path):
 
 def test_a_busy_run_gets_no_warning_and_ctrl_c_names_its_handler(tmp_path):
     """The handlers together take longer than the warning's limit, but each returns."""
-    (tmp_path / "token_ring.py").write_text(with_line("work()") + """
+    (tmp_path / "token_ring.py").write_text(
+        with_line("work()")
+        + """
 import signal, time
 began_s = time.process_time()
 def work():
     sum(range(500_000))
     if time.process_time() > began_s + 1:
         signal.raise_signal(signal.SIGINT)
-""")
+"""
+    )
     result = run("simulate", "token-ring", "--systems", tmp_path, "--set", "duration_s=600")
     assert result.code == 130 and result.err.startswith("Interrupted.\nIt was running Member.on_work_timeout on member-")
     assert result.err.endswith("signal.raise_signal(signal.SIGINT)\n")

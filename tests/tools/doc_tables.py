@@ -138,9 +138,13 @@ def invariants(key: str) -> str:
 
 def planted_bugs(key: str) -> str:
     witnesses = json.loads((ROOT / "tests/systems/witnesses.json").read_bytes())
-    return table("`faulty`, bug, violates", [
-        [code(bug), sentence, code(*filter(None, [witnesses.get(f"{key}-{bug}", {}).get("invariant")]))]
-        for bug, sentence in registered()[key].planted_bugs.items()])
+    return table(
+        "`faulty`, bug, violates",
+        [
+            [code(bug), sentence, code(*filter(None, [witnesses.get(f"{key}-{bug}", {}).get("invariant")]))]
+            for bug, sentence in registered()[key].planted_bugs.items()
+        ],
+    )
 
 
 def actions(key: str) -> str:
@@ -149,10 +153,19 @@ def actions(key: str) -> str:
     system = registered()["paxos" if key == "shared" else key]
     specs = [spec for spec in system.actions if system.kernel != "actors" or (spec.kind in shared) == (key == "shared")]
     roles = {"": "Whole system", "node": "Any node", "link": "Link", "message": "Message", **system.roles}
-    return table("kind, action, target, parameters", [
-        [code(spec.kind), spec.title, " or ".join(roles.get(role, role) for role in spec.role.split("|")),
-         code(*(param.name for param in spec.params))]
-        for spec in specs if spec.kind not in system.refuses])
+    return table(
+        "kind, action, target, parameters",
+        [
+            [
+                code(spec.kind),
+                spec.title,
+                " or ".join(roles.get(role, role) for role in spec.role.split("|")),
+                code(*(param.name for param in spec.params)),
+            ]
+            for spec in specs
+            if spec.kind not in system.refuses
+        ],
+    )
 
 
 def scenarios(key: str) -> str:
@@ -161,9 +174,13 @@ def scenarios(key: str) -> str:
 
 
 def strategies(_argument: str) -> str:
-    return table("`strategy.name`, family, algorithm, source", [
-        [code(name), strategy.family, f"**{strategy.title}.** {strategy.description}", strategy.source]
-        for name, strategy in balancing.strategies().items()])
+    return table(
+        "`strategy.name`, family, algorithm, source",
+        [
+            [code(name), strategy.family, f"**{strategy.title}.** {strategy.description}", strategy.source]
+            for name, strategy in balancing.strategies().items()
+        ],
+    )
 
 
 def left_out(key: str) -> str:
@@ -173,12 +190,22 @@ def left_out(key: str) -> str:
 
 def glossary(_argument: str) -> str:
     entries = sorted(concepts().values(), key=lambda concept: concept.terms.en[0].lower())
-    return table("term, Chinese, definition, first scenario", [
-        [f"**{concept.terms.en[0]}**", concept.terms.zh_hans[0], concept.definition.en, code(concept.start)] for concept in entries])
+    return table(
+        "term, Chinese, definition, first scenario",
+        [[f"**{concept.terms.en[0]}**", concept.terms.zh_hans[0], concept.definition.en, code(concept.start)] for concept in entries],
+    )
 
 
-TABLES = {"options": options, "invariants": invariants, "planted-bugs": planted_bugs, "actions": actions, "scenarios": scenarios,
-          "strategies": strategies, "left-out": left_out, "glossary": glossary}
+TABLES = {
+    "options": options,
+    "invariants": invariants,
+    "planted-bugs": planted_bugs,
+    "actions": actions,
+    "scenarios": scenarios,
+    "strategies": strategies,
+    "left-out": left_out,
+    "glossary": glossary,
+}
 
 
 def generated(page: str) -> str:

@@ -113,9 +113,20 @@ def writes_in_order(world):
 
 def define():
     """Register the system under the key "lease_lock"."""
-    @actors(key="lease_lock", title="Lease lock", summary="A lock with leases and fencing tokens.", config=Config,
-            roles={"lock": "Lock", "storage": "Storage", "client": "Client"}, sources=(), modelled=(), left_out=(),
-            messages=(Acquire, Granted, Write, Written, Release), timers=("lease", "retry", "work"), properties=(writes_in_order,),
-            planted_bugs={"no_fencing": "Storage accepts any token.", "token_is_not_persisted": "Tokens start again after a crash."})
+
+    @actors(
+        key="lease_lock",
+        title="Lease lock",
+        summary="A lock with leases and fencing tokens.",
+        config=Config,
+        roles={"lock": "Lock", "storage": "Storage", "client": "Client"},
+        sources=(),
+        modelled=(),
+        left_out=(),
+        messages=(Acquire, Granted, Write, Written, Release),
+        timers=("lease", "retry", "work"),
+        properties=(writes_in_order,),
+        planted_bugs={"no_fencing": "Storage accepts any token.", "token_is_not_persisted": "Tokens start again after a crash."},
+    )
     def cast(_config):
         return {"lock-0": Lock, "storage-0": Storage, **{f"client-{n}": Client for n in range(3)}}

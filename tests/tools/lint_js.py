@@ -24,8 +24,13 @@ def exempt_files() -> list[Path]:
 
 
 def checked_files() -> list[Path]:
-    found = {file for folder in SOURCE_FOLDERS for pattern in ("*.js", "*.mjs") for file in (ROOT / folder).rglob(pattern)
-             if "node_modules" not in file.parts}
+    found = {
+        file
+        for folder in SOURCE_FOLDERS
+        for pattern in ("*.js", "*.mjs")
+        for file in (ROOT / folder).rglob(pattern)
+        if "node_modules" not in file.parts
+    }
     return sorted(file for file in found - set(exempt_files()) if not file.is_relative_to(ROOT / SETTINGS["vendored"]))
 
 
@@ -34,15 +39,18 @@ def lint(files: list[Path]) -> list[str]:
     rules = ["--rules-tags=recommended", *(f"--rules-{kind}={','.join(SETTINGS[kind])}" for kind in ("include", "exclude"))]
     with tempfile.TemporaryDirectory() as cache:
         environment = {**os.environ, "DENO_DIR": cache, "DENO_NO_UPDATE_CHECK": "1", "NO_COLOR": "1"}
-        done = subprocess.run([find_deno_bin(), "lint", "--no-config", "--json", *rules, *files],
-                              env=environment, capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            [find_deno_bin(), "lint", "--no-config", "--json", *rules, *files], env=environment, capture_output=True, text=True, check=False
+        )
     if not done.stdout:
         raise RuntimeError(f"deno lint failed: {done.stderr}")
     report = json.loads(done.stdout)
     allowed = {("no-undef", f"{name} is not defined") for name in SETTINGS["globals"]}
     findings = [
         f"{_relative(diagnostic['filename'])}:{diagnostic['range']['start']['line']}: {diagnostic['message']} ({diagnostic['code']})"
-                for diagnostic in report["diagnostics"] if (diagnostic["code"], diagnostic["message"]) not in allowed]
+        for diagnostic in report["diagnostics"]
+        if (diagnostic["code"], diagnostic["message"]) not in allowed
+    ]
     return sorted(findings + [f"{_relative(error['file_path'])}: {error['message']}" for error in report["errors"]])
 
 

@@ -57,8 +57,19 @@ def write(lock: str, upgrade: list[str]) -> None:
     with tempfile.TemporaryDirectory() as folder:
         draft = Path(folder) / "lock.txt"
         draft.write_bytes((ROOT / lock).read_bytes())
-        uv("compile", "-", "--universal", "--python-version", "{}.{}".format(*install.FLOOR), "--no-header", "--no-annotate",
-           "--output-file", draft, *options, text="\n".join(map(str, declared(lock))))
+        uv(
+            "compile",
+            "-",
+            "--universal",
+            "--python-version",
+            "{}.{}".format(*install.FLOOR),
+            "--no-header",
+            "--no-annotate",
+            "--output-file",
+            draft,
+            *options,
+            text="\n".join(map(str, declared(lock))),
+        )
         resolved = draft.read_text(encoding="utf-8")
     header = f"# {PURPOSES[lock]}\n# Written by `make lock` from pyproject.toml: do not edit.\n"
     (ROOT / lock).write_text(header + resolved, encoding="utf-8")

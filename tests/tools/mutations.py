@@ -46,7 +46,7 @@ def fails(copy: Path, *arguments: str) -> bool:
 
 
 def outcome(copy: Path, mutation: Mutation, test: str) -> str:
-    """"caught", "survived", or "outdated" if the line has changed since."""
+    """ "caught", "survived", or "outdated" if the line has changed since."""
     original = ROOT / mutation.file
     source = mutated(original.read_text(encoding="utf-8"), mutation) if original.is_file() else None
     if source is None:

@@ -17,12 +17,18 @@ NOT_NEEDED = ("schemathesis", "ruff", "mypy", "deno", "uv")
 
 SCENARIOS = ("one-slow-server", "architecture-three-layers", "raft-first-election", "federated-first-rounds", "edge-uplink-hour")
 SELECTION = (
-    "tests/runs/test_broker.py", "tests/web/test_backpressure.py",  # private names of kombu, Daphne, Twisted and Autobahn
+    "tests/runs/test_broker.py",
+    "tests/web/test_backpressure.py",  # private names of kombu, Daphne, Twisted and Autobahn
     "tests/web/test_live.py::test_a_socket_gets_every_segment_of_a_run_as_it_is_computed",  # all processes together
     "tests/runs/jobs/test_service.py::test_out_of_memory_run_reports_error_and_keeps_segments",
-    "tests/web/test_socket.py", "tests/web/test_api.py", "tests/web/test_operators.py",
-    "tests/web/test_static_files.py", "tests/web/accounts/test_organisation.py", "tests/web/accounts/test_tokens.py",
-    "tests/scenarios/test_documents.py", "tests/parts/test_jit.py",
+    "tests/web/test_socket.py",
+    "tests/web/test_api.py",
+    "tests/web/test_operators.py",
+    "tests/web/test_static_files.py",
+    "tests/web/accounts/test_organisation.py",
+    "tests/web/accounts/test_tokens.py",
+    "tests/scenarios/test_documents.py",
+    "tests/parts/test_jit.py",
     "tests/released/test_documents.py::test_scenarios_and_diagrams_are_served_and_imported_unchanged",
     *(f"tests/scenarios/test_library.py::test_the_digest_is_frozen[{key}]" for key in SCENARIOS),
 )
@@ -33,11 +39,19 @@ def environment(end: str) -> Path:
     folder = ROOT / "var" / "ranges" / end
     python = folder / "venv" / "bin" / "python"
     subprocess.run([sys.executable, "-m", "venv", "--clear", "--without-pip", folder / "venv"], check=True)
-    resolved = uv("compile", "pyproject.toml", *WHEELS, "--python", python, "--resolution", RESOLUTIONS[end],
-                  "--no-header", "--no-annotate")
+    resolved = uv(
+        "compile", "pyproject.toml", *WHEELS, "--python", python, "--resolution", RESOLUTIONS[end], "--no-header", "--no-annotate"
+    )
     tools = {requirement.name for requirement in declared(TESTS)} - set(NOT_NEEDED)
-    uv("install", "--requirements", "-", *WHEELS, "--python", python,
-       text="\n".join([resolved, *(str(pin) for pin in pins(TESTS) if pin.name in tools)]))
+    uv(
+        "install",
+        "--requirements",
+        "-",
+        *WHEELS,
+        "--python",
+        python,
+        text="\n".join([resolved, *(str(pin) for pin in pins(TESTS) if pin.name in tools)]),
+    )
     locked = {f"{pin.name}{pin.specifier}" for pin in pins(RUNTIME)}
     others = " ".join(line for line in resolved.split() if line not in locked)
     print(f"The {end} versions that differ from {RUNTIME}: {others or 'none'}", flush=True)

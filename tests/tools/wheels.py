@@ -4,7 +4,8 @@ from distviz.install import CEILING, FLOOR, WHEELS
 from tests.tools.lock import RUNTIME, TESTS, uv
 
 PLATFORMS = [
-    ("x86_64-manylinux_2_28", ""), ("aarch64-manylinux_2_28", ""),
+    ("x86_64-manylinux_2_28", ""),
+    ("aarch64-manylinux_2_28", ""),
     *((f"{machine}-apple-darwin", macos) for machine in ("aarch64", "x86_64") for macos in ("13.0", "14.0", "15.0")),
 ]
 """uv's name of each platform, and the version of macOS."""
@@ -16,8 +17,17 @@ def main() -> None:
     """Print a line for each platform; exit at the first that lacks a wheel."""
     for platform, macos in PLATFORMS:
         for python in PYTHONS:
-            uv("compile", RUNTIME, TESTS, *WHEELS, "--python-platform", platform, "--python-version", python,
-               **({"MACOSX_DEPLOYMENT_TARGET": macos} if macos else {}))
+            uv(
+                "compile",
+                RUNTIME,
+                TESTS,
+                *WHEELS,
+                "--python-platform",
+                platform,
+                "--python-version",
+                python,
+                **({"MACOSX_DEPLOYMENT_TARGET": macos} if macos else {}),
+            )
         print(f"{platform} {macos}".strip() + f": wheels for Python {', '.join(PYTHONS)}", flush=True)
 
 

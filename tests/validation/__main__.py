@@ -19,8 +19,14 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m tests.validation", description=__doc__)
     parser.add_argument("cases", nargs="*", metavar="CASE", help="measure only these again; * matches anything (default: all)")
     parser.add_argument("--recorded", action="store_true", help="use the stored measurements and run no real program")
-    parser.add_argument("--parallel", type=int, default=min(CASES_PER_CORE * (os.cpu_count() or 1), MAX_PARALLEL),
-                        choices=range(1, MAX_PARALLEL + 1), metavar="N", help="cases measured at the same time (default: %(default)s)")
+    parser.add_argument(
+        "--parallel",
+        type=int,
+        default=min(CASES_PER_CORE * (os.cpu_count() or 1), MAX_PARALLEL),
+        choices=range(1, MAX_PARALLEL + 1),
+        metavar="N",
+        help="cases measured at the same time (default: %(default)s)",
+    )
     parser.add_argument("--raw", type=Path, metavar="DIR", help="also keep each case's configuration, requests, log and figures there")
     arguments = parser.parse_args()
     if not arguments.recorded:

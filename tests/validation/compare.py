@@ -23,8 +23,17 @@ REPLAY_TOLERANCE = 0.10
 PREDICTION_TOLERANCE = 0.15
 TRUST_TOLERANCE = 0.25
 
-MAPPING = {"format": "csv", "header": True, "delimiter": ",", "time": "arrival_s", "time_unit": "s", "demand": "work_s",
-           "demand_factor": 1, "path": "path", "client": "client"}
+MAPPING = {
+    "format": "csv",
+    "header": True,
+    "delimiter": ",",
+    "time": "arrival_s",
+    "time_unit": "s",
+    "demand": "work_s",
+    "demand_factor": 1,
+    "path": "path",
+    "client": "client",
+}
 
 Measurements = Mapping[str, store.Measurement]
 
@@ -121,38 +130,59 @@ def replay(setup: Setup, measurements: Measurements, seeds: int = SEEDS, pairs: 
         return Figure(tuple(run[f"{name}_ms"] for run in runs), median(summary["latency_ms"][name] or 0 for summary in summaries))
 
     failed = Figure(tuple(run["failed"] for run in runs), median(summary["sent"] - summary["ok"] for summary in summaries))
-    answered_by = tuple(Figure(tuple(run["answered_by"][i] for run in runs), median(summary["servers"][i]["ok"] for summary in summaries))
-                        for i in range(len(setup.servers)))
+    answered_by = tuple(
+        Figure(tuple(run["answered_by"][i] for run in runs), median(summary["servers"][i]["ok"] for summary in summaries))
+        for i in range(len(setup.servers))
+    )
     return Replay(setup, latency("p50"), latency("p99"), failed, answered_by)
 
 
 def replay_inputs(setup: Setup, measurements: Measurements, pairs: Sequence[str] = ()) -> Inputs:
     """`simulate SCENARIO --proxy-config FILE --recording REQUESTS`. The scenario says nothing about the load balancer."""
     scenario = {
-        "format": FORMAT, "system": "load_balancer", "duration_s": setup.seconds + DRAIN_S,
-        "config": {"arrivals": {"law": "recorded", "recording": "0" * 16}, "service": {"law": "recorded"},
-                   **_delays(setup, measurements),
-                   "servers": [{"count": 1, "speed": server.speed, "slots": server.workers} for server in setup.servers]},
-        "actions": [{"at_ns": round(at_s * 1e9), "kind": kind, "target": f"server-{server}"} for at_s, kind, server in setup.faults]}
+        "format": FORMAT,
+        "system": "load_balancer",
+        "duration_s": setup.seconds + DRAIN_S,
+        "config": {
+            "arrivals": {"law": "recorded", "recording": "0" * 16},
+            "service": {"law": "recorded"},
+            **_delays(setup, measurements),
+            "servers": [{"count": 1, "speed": server.speed, "slots": server.workers} for server in setup.servers],
+        },
+        "actions": [{"at_ns": round(at_s * 1e9), "kind": kind, "target": f"server-{server}"} for at_s, kind, server in setup.faults],
+    }
     with tempfile.TemporaryDirectory() as folder:
-        return read_inputs(Options(
-            scenario=_file(folder, "scenario.json", json.dumps(scenario).encode()), proxy_config=_config(folder, setup, measurements),
-            recording=_file(folder, "requests.csv", setup.requests_csv().encode()), mapping=json.dumps(MAPPING), pairs=pairs))
+        return read_inputs(
+            Options(
+                scenario=_file(folder, "scenario.json", json.dumps(scenario).encode()),
+                proxy_config=_config(folder, setup, measurements),
+                recording=_file(folder, "requests.csv", setup.requests_csv().encode()),
+                mapping=json.dumps(MAPPING),
+                pairs=pairs,
+            )
+        )
 
 
 def forecasts(family: Family, measurements: Measurements) -> Iterator[Forecast]:
     """`simulate --proxy-config FILE --recording LOG --workers N` for today's setup, then with each change."""
     with tempfile.TemporaryDirectory() as folder:
-        today = read_inputs(Options(proxy_config=_config(folder, family.today, measurements), workers=family.today.servers[0].workers,
-                                    recording=_file(folder, "access.log", store.access_log(family.today.name))))
+        today = read_inputs(
+            Options(
+                proxy_config=_config(folder, family.today, measurements),
+                workers=family.today.servers[0].workers,
+                recording=_file(folder, "access.log", store.access_log(family.today.name)),
+            )
+        )
     for setup in family.setups:
         runs = _measurement(setup, measurements)["runs"]
         prediction = predict(_changed(family.today, setup, today.document, measurements), today.recordings)
         if prediction is None:
             raise AssertionError(f"{setup.name}: the simulator made no prediction from the log")
         result = prediction.document()
-        p50, p99 = (Figure(tuple(run[name] for run in runs), result[name]["value"], (result[name]["low"], result[name]["high"]))
-                    for name in ("p50_ms", "p99_ms"))
+        p50, p99 = (
+            Figure(tuple(run[name] for run in runs), result[name]["value"], (result[name]["low"], result[name]["high"]))
+            for name in ("p50_ms", "p99_ms")
+        )
         yield Forecast(setup, setup is not family.today, p50, p99, result["trusted"])
 
 

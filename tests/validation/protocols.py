@@ -13,13 +13,24 @@ CRASH_NS = 3_050_000_000
 ELECTED = ("becomes leader", "is the leader")
 """The note of a new leader, as it is shown and as traces record it."""
 RAFT = {
-    "format": FORMAT, "system": "raft", "duration_s": 12,
-    "config": {"servers": 3, "clients": 0, "election_timeout_min_ms": 1000, "election_timeout_max_ms": 2000, "heartbeat_ms": 100,
-               "pre_vote": False, "check_quorum": True},
+    "format": FORMAT,
+    "system": "raft",
+    "duration_s": 12,
+    "config": {
+        "servers": 3,
+        "clients": 0,
+        "election_timeout_min_ms": 1000,
+        "election_timeout_max_ms": 2000,
+        "heartbeat_ms": 100,
+        "pre_vote": False,
+        "check_quorum": True,
+    },
     "actions": [{"at_ns": 100_000_000, "kind": "stand", "target": "server-0"}, {"at_ns": CRASH_NS, "kind": "crash", "target": "server-0"}],
 }
-CLOUD_AWAY = [{"at_ns": 5_000_000_000, "kind": "crash", "target": "cloud-0"},
-              {"at_ns": 50_000_000_000, "kind": "restart", "target": "cloud-0"}]
+CLOUD_AWAY = [
+    {"at_ns": 5_000_000_000, "kind": "crash", "target": "cloud-0"},
+    {"at_ns": 50_000_000_000, "kind": "restart", "target": "cloud-0"},
+]
 
 
 def failover(real_ms: Sequence[float], seeds: int = FAILOVER_SEEDS) -> dict[str, Figure]:
@@ -40,7 +51,12 @@ def backlog(delivered: dict[str, int]) -> dict[str, Figure]:
 
 
 def _at_cloud(qos: int, actions: list[dict[str, object]]) -> int:
-    config = {"devices": {"count": 1}, "sites": {"count": 1}, "readings": {"every_s": 0.02, "at_most": 1750, "qos": 1},
-              "mqtt": {"version": "v3_1_1"}, "cloud": {"readings": True, "qos": qos}}
+    config = {
+        "devices": {"count": 1},
+        "sites": {"count": 1},
+        "readings": {"every_s": 0.02, "at_most": 1750, "qos": 1},
+        "mqtt": {"version": "v3_1_1"},
+        "cloud": {"readings": True, "qos": qos},
+    }
     summary = play.simulate(parse({"format": FORMAT, "system": "edge", "duration_s": 100, "config": config, "actions": actions}))
     return next(metric["value"] for metric in summary["metrics"] if metric["key"] == "at_cloud")

@@ -136,8 +136,10 @@ http {{
 
 
 def _haproxy(setup: Setup, port: int) -> str:
-    servers = [f"server s{i} {HOST}:{port + 1 + i} check weight {server.weight} {server.options}".rstrip()
-               for i, server in enumerate(setup.servers)]
+    servers = [
+        f"server s{i} {HOST}:{port + 1 + i} check weight {server.weight} {server.options}".rstrip()
+        for i, server in enumerate(setup.servers)
+    ]
     return f"""global
     log stdout format raw local0
     maxconn 1000

@@ -30,9 +30,12 @@ def main() -> int:
                 matches.append(forecast.matches)
         else:
             replay = compare.replay(SETUPS[name], measurements, arguments.seeds, arguments.pairs)
-            print(f"{'ok  ' if replay.matches else 'MISS'} {name}: p50 {_text(replay.p50)}; p99 {_text(replay.p99)}; failed "
-                  f"{_text(replay.failed)}; by server", *(f"{figure.real:.0f}/{figure.simulated:.0f}" for figure in replay.answered_by),
-                  flush=True)
+            print(
+                f"{'ok  ' if replay.matches else 'MISS'} {name}: p50 {_text(replay.p50)}; p99 {_text(replay.p99)}; failed "
+                f"{_text(replay.failed)}; by server",
+                *(f"{figure.real:.0f}/{figure.simulated:.0f}" for figure in replay.answered_by),
+                flush=True,
+            )
             matches.append(replay.matches)
     print(f"{sum(matches)} of {len(matches)} match. Real figures come first.")
     return 0 if all(matches) else 1

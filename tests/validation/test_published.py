@@ -34,8 +34,12 @@ def test_the_headline_counts_the_rows():
     results = [cells[2].partition(" (")[0] for cells in ROWS[1:5]]
     covered = sum("**(" not in cells[2] + cells[3] for cells in PREDICTED)
     trust = [cells[4] for cells in CASES.values() if cells not in REPLAYED]
-    assert results == [f"{matching(REPLAYED)} of {len(REPLAYED)}", f"{matching(PREDICTED)} of {len(PREDICTED)}",
-                       f"{covered} of {len(PREDICTED)}", f"{trust.count('**yes**')} of {len(trust) - trust.count('no')}"]
+    assert results == [
+        f"{matching(REPLAYED)} of {len(REPLAYED)}",
+        f"{matching(PREDICTED)} of {len(PREDICTED)}",
+        f"{covered} of {len(PREDICTED)}",
+        f"{trust.count('**yes**')} of {len(trust) - trust.count('no')}",
+    ]
 
 
 @pytest.mark.parametrize("proxy", ["nginx", "haproxy"])
@@ -44,8 +48,9 @@ def test_the_product_shows_what_the_page_says(proxy):
     replayed, predicted = ([cells for cells in rows if SETUPS[cells[0]].proxy == proxy] for rows in (REPLAYED, PREDICTED))
     assert (shown.cases, shown.within) == (len(replayed), matching(replayed))
     assert (shown.predictions, shown.predictions_within) == (len(predicted), matching(predicted))
-    assert shown.errors == pytest.approx({"p50": median(error(cells[3]) for cells in replayed),
-                                          "p99": median(error(cells[4]) for cells in replayed)}, abs=0.006)  # the page has whole percents
+    assert shown.errors == pytest.approx(
+        {"p50": median(error(cells[3]) for cells in replayed), "p99": median(error(cells[4]) for cells in replayed)}, abs=0.006
+    )  # the page has whole percents
     assert f"{shown.product} {shown.version}" in PAGE
     assert f"in {shown.within} of {shown.cases} setups" in shown.sentence
 

@@ -18,20 +18,24 @@ def test_one_seed_matches_the_real_proxy(name):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", ["a1-nginx-least", "a3-haproxy-two", "a4-haproxy", "a5-nginx", "n5-haproxy-timeout-queue",
-                                  "n6-haproxy-static-rr"])
+@pytest.mark.parametrize(
+    "name", ["a1-nginx-least", "a3-haproxy-two", "a4-haproxy", "a5-nginx", "n5-haproxy-timeout-queue", "n6-haproxy-static-rr"]
+)
 def test_the_published_row_is_current(name):
     row = report.replay_row(compare.replay(SETUPS[name], MEASUREMENTS))
     assert row in report.PAGE.read_text(encoding="utf-8").splitlines(), "Results have changed. Run: make validate RECORDED=1"
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("name", "wrong_option"), [
-    ("a3-nginx-rr", "strategy.name=round_robin"),
-    ("a4-haproxy-redispatch", "retries.target=same"),
-    ("a5-haproxy-tcpcheck", "health.connect_only=false"),
-    ("a6-haproxy-maxconn-rr", "queue.on=false"),
-])
+@pytest.mark.parametrize(
+    ("name", "wrong_option"),
+    [
+        ("a3-nginx-rr", "strategy.name=round_robin"),
+        ("a4-haproxy-redispatch", "retries.target=same"),
+        ("a5-haproxy-tcpcheck", "health.connect_only=false"),
+        ("a6-haproxy-maxconn-rr", "queue.on=false"),
+    ],
+)
 def test_a_planted_wrong_option_is_a_miss(name, wrong_option):
     assert compare.replay(SETUPS[name], MEASUREMENTS, seeds=5).matches
     wrong = compare.replay(SETUPS[name], MEASUREMENTS, seeds=5, pairs=[wrong_option])
@@ -69,16 +73,30 @@ def test_a_changed_case_must_be_measured_again():
         compare.replay(replace(SETUPS["a2-nginx-rr"], balance="least_conn"), MEASUREMENTS)
 
 
-@pytest.mark.parametrize(("runs", "simulated", "matches"), [
-    ((100,), 109, True), ((100,), 111, False), ((100,), 89, False), ((70, 100, 130), 125, True), ((70, 100, 130), 131, False),
-    ((0,), 0, True), ((0,), 1, False)])
+@pytest.mark.parametrize(
+    ("runs", "simulated", "matches"),
+    [
+        ((100,), 109, True),
+        ((100,), 111, False),
+        ((100,), 89, False),
+        ((70, 100, 130), 125, True),
+        ((70, 100, 130), 131, False),
+        ((0,), 0, True),
+        ((0,), 1, False),
+    ],
+)
 def test_a_figure_matches_within_ten_percent_or_the_real_spread(runs, simulated, matches):
     assert Figure(runs, simulated).matches == matches
 
 
-@pytest.mark.parametrize(("p99", "expected"), [
-    (Figure((100,), 114, (90, 130)), (True, True, False)), (Figure((100,), 120, (105, 130)), (False, False, False)),
-    (Figure((100,), 74, (50, 110)), (False, True, True))])
+@pytest.mark.parametrize(
+    ("p99", "expected"),
+    [
+        (Figure((100,), 114, (90, 130)), (True, True, False)),
+        (Figure((100,), 120, (105, 130)), (False, False, False)),
+        (Figure((100,), 74, (50, 110)), (False, True, True)),
+    ],
+)
 def test_the_worse_figure_decides_about_a_prediction(p99, expected):
     forecast = Forecast(SETUPS["b-nginx-least"], True, Figure((50,), 50, (45, 55)), p99, trusted=True)
     assert (forecast.matches, forecast.covered, forecast.wrongly_trusted) == expected

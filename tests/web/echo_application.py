@@ -67,8 +67,15 @@ async def sent_so_far(receive, send) -> None:
     await answer(send, str(sent[0]).encode())
 
 
-ADDRESSES = {"/api/recordings/": count, "/first": first, "/fail": fail, "/half": fail_half_way, "/flood": flood, "/large": large,
-             "/sent": sent_so_far}
+ADDRESSES = {
+    "/api/recordings/": count,
+    "/first": first,
+    "/fail": fail,
+    "/half": fail_half_way,
+    "/flood": flood,
+    "/large": large,
+    "/sent": sent_so_far,
+}
 
 
 async def whole(scope, receive, send) -> None:

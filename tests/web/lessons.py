@@ -2,8 +2,18 @@
 
 import uuid
 
-SHOWN = {"runs": [str(uuid.uuid4())], "comparison": None, "t_ns": 4.21e9, "said_ms": 1000.5, "playing": True, "speed": 2,
-         "stretches": [], "tab": "topology", "selection": {"node": "n2"}, "why": None}
+SHOWN = {
+    "runs": [str(uuid.uuid4())],
+    "comparison": None,
+    "t_ns": 4.21e9,
+    "said_ms": 1000.5,
+    "playing": True,
+    "speed": 2,
+    "stretches": [],
+    "tab": "topology",
+    "selection": {"node": "n2"},
+    "why": None,
+}
 
 
 class Teacher:
@@ -15,8 +25,16 @@ class Teacher:
     async def show(self, take: bool = False, again: bool = False, **changed) -> dict:
         """Send the stage's state with the given changes and return the server's reply. `again`: nothing changed but the clock."""
         self.number += not again
-        await self.browser.say(do="lead", lesson=self.lesson, key=self.key, window=self.window, take=take, number=self.number,
-                               shown=SHOWN | changed, tag="lead")
+        await self.browser.say(
+            do="lead",
+            lesson=self.lesson,
+            key=self.key,
+            window=self.window,
+            take=take,
+            number=self.number,
+            shown=SHOWN | changed,
+            tag="lead",
+        )
         while (told := await self.browser.hear())["is"] not in ("led", "error"):
             pass
         if told["is"] == "led":

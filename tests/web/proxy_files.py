@@ -25,12 +25,15 @@ http {{
 }}
 """
 
-TWO_UPSTREAMS = NGINX.replace("    server {", """    upstream search {
+TWO_UPSTREAMS = NGINX.replace(
+    "    server {",
+    """    upstream search {
         least_conn;
         server 10.0.1.1:80;
         server 10.0.1.2:80;
     }
-    server {""").replace("listen 8080;", "listen 8080;\n        location /search { proxy_pass http://search; }")
+    server {""",
+).replace("listen 8080;", "listen 8080;\n        location /search { proxy_pass http://search; }")
 
 NGINX_DUMP = f"""nginx: the configuration file /etc/nginx/nginx.conf syntax is ok
 nginx: configuration file /etc/nginx/nginx.conf test is successful

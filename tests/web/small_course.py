@@ -13,11 +13,13 @@ from simulator.scenarios.course import library
 CHAPTERS = {
     "balancing": (["load-balancing", "tail-latency"], "slow-server"),
     "agreement": (["paxos", "raft"], "raft-two-leaders"),
-    "copies": (["quorum"], "store-quorums")}
+    "copies": (["quorum"], "store-quorums"),
+}
 PAGES = {
     "balancing": {"load-balancing": ["calm", "one-slow-server"], "tail-latency": ["one-slow-server"], "maglev": ["calm"]},
     "agreement": {"paxos": ["paxos-duel"], "raft": ["raft-isolated-leader", "calm"]},
-    "copies": {"quorum": ["store-sequential"]}}
+    "copies": {"quorum": ["store-sequential"]},
+}
 """The scenarios of each page. `maglev` is optional. The right answer is always "yes"."""
 
 
@@ -26,11 +28,22 @@ def _both(text: str) -> dict[str, str]:
 
 
 def _page(scenarios: list[str]) -> dict:
-    question = {"scenario": scenarios[0], "from_ns": 0, "pause_ns": 1, "until_ns": 2, "answer": "yes",
-                "choices": [{"key": key, "label": _both(key)} for key in ("no", "yes")],
-                **{name: _both(name) for name in ("caption", "ask", "context", "explanation")}}
-    return {"question": question, "scenarios": scenarios, "challenge": "zone-loss", "related": ["paxos", "raft"],
-            "reading": [{"title": "A paper", "authors": "An author", "year": 2000}]}
+    question = {
+        "scenario": scenarios[0],
+        "from_ns": 0,
+        "pause_ns": 1,
+        "until_ns": 2,
+        "answer": "yes",
+        "choices": [{"key": key, "label": _both(key)} for key in ("no", "yes")],
+        **{name: _both(name) for name in ("caption", "ask", "context", "explanation")},
+    }
+    return {
+        "question": question,
+        "scenarios": scenarios,
+        "challenge": "zone-loss",
+        "related": ["paxos", "raft"],
+        "reading": [{"title": "A paper", "authors": "An author", "year": 2000}],
+    }
 
 
 def _forget() -> None:
@@ -40,8 +53,10 @@ def _forget() -> None:
 
 @pytest.fixture
 def small_course(tmp_path, monkeypatch):
-    chapters = {key: {"title": _both(key.title()), "goal": _both("A goal."), "concepts": concepts, "challenge": challenge}
-                for key, (concepts, challenge) in CHAPTERS.items()}
+    chapters = {
+        key: {"title": _both(key.title()), "goal": _both("A goal."), "concepts": concepts, "challenge": challenge}
+        for key, (concepts, challenge) in CHAPTERS.items()
+    }
     (tmp_path / "chapters.json").write_text(json.dumps(chapters))
     for chapter, pages in PAGES.items():
         (tmp_path / chapter).mkdir()
@@ -63,7 +78,8 @@ def course_of(title: str, is_default: bool = False, **chapters: list[str]) -> Co
 def attempt(who: Who, key: str, met: bool = True) -> None:
     """Store a checked attempt at a built-in challenge."""
     challenge, _new = Challenge.objects.get_or_create(
-        key=key, defaults={"document": challenges()[key].document(), "builtin": True, "visibility": "public"})
+        key=key, defaults={"document": challenges()[key].document(), "builtin": True, "visibility": "public"}
+    )
     Try.objects.create(challenge=challenge, met=met, **who.marks())
 
 

@@ -83,9 +83,20 @@ def test_each_version_records_author_and_can_be_reverted(boss, visitor):
     assert shown(visitor) == USUAL
 
 
-@pytest.mark.parametrize("wrong", [
-    "", "{", "3", "{}", "[" * 100_000, json.dumps(choice()), json.dumps(choice("calm", "calm")), json.dumps(choice(*"1234567")),
-    json.dumps({**choice("calm"), "more": 1})])
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        "",
+        "{",
+        "3",
+        "{}",
+        "[" * 100_000,
+        json.dumps(choice()),
+        json.dumps(choice("calm", "calm")),
+        json.dumps(choice(*"1234567")),
+        json.dumps({**choice("calm"), "more": 1}),
+    ],
+)
 def test_invalid_choice_shows_one_error_and_is_not_saved(boss, visitor, wrong):
     answer = boss.post(URL, {"choice": wrong}, follow=True)
     assert len(list(answer.context["messages"])) == 1 and not Version.objects.exists()

@@ -41,9 +41,12 @@ class Words(HTMLParser):
 def things(boss):
     """{model name: an object with a title in both languages}."""
     who, document = Who(boss.user), {**DOCUMENT, "title": BOTH}
-    return {"scenario": service.save_scenario(document, who, "k1"), "run": service.create_run(document, who),
-            "hunt": service.create_hunt({**PROTOCOL, "title": BOTH}, who, 10),
-            "comparison": service.create_comparison(document, [{"title": BOTH, "config": {}}, {"title": BOTH, "config": {}}], who)}
+    return {
+        "scenario": service.save_scenario(document, who, "k1"),
+        "run": service.create_run(document, who),
+        "hunt": service.create_hunt({**PROTOCOL, "title": BOTH}, who, 10),
+        "comparison": service.create_comparison(document, [{"title": BOTH, "config": {}}, {"title": BOTH, "config": {}}], who),
+    }
 
 
 @pytest.mark.proof

@@ -14,8 +14,16 @@ from tests.importers.traces.written import FORMATS, Piece, numbered, otlp
 pytestmark = pytest.mark.django_db
 
 ARCHITECTURE = "/api/recordings/architecture/"
-PIECES = numbered(Piece("shop", "GET /orders", 0, 900, "server", children=[
-    Piece("shop", "ask stock", 100, 500, "client", children=[Piece("stock", "ask", 200, 400, "server")])]))
+PIECES = numbered(
+    Piece(
+        "shop",
+        "GET /orders",
+        0,
+        900,
+        "server",
+        children=[Piece("shop", "ask stock", 100, 500, "client", children=[Piece("stock", "ask", 200, 400, "server")])],
+    )
+)
 
 
 def upload(client, content, name, url=ARCHITECTURE, **more):
@@ -25,9 +33,16 @@ def upload(client, content, name, url=ARCHITECTURE, **more):
     return client.post(url, {"file": file, **more})
 
 
-@pytest.mark.parametrize(("content", "name"), [
-    *[(write(PIECES), "orders.json") for write in FORMATS], (gzip.compress(otlp(PIECES).encode(), mtime=0), "orders.jsonl.gz"),
-    (SHOP, "docker-compose.yml"), (SHOP, "copied.txt")], ids=lambda value: str(value[:20]))
+@pytest.mark.parametrize(
+    ("content", "name"),
+    [
+        *[(write(PIECES), "orders.json") for write in FORMATS],
+        (gzip.compress(otlp(PIECES).encode(), mtime=0), "orders.jsonl.gz"),
+        (SHOP, "docker-compose.yml"),
+        (SHOP, "copied.txt"),
+    ],
+    ids=lambda value: str(value[:20]),
+)
 def test_architecture_upload_creates_private_scenario(visitor, content, name):
     assert upload(visitor, content, name, "/api/recordings/preview/").json()["send_to"] == ARCHITECTURE
     refused = upload(visitor, content, name, "/api/recordings/")
@@ -56,11 +71,18 @@ def test_import_warnings_are_in_both_languages(visitor):
     assert "more.yml" in text["zh-hans"] and "The file" not in text["zh-hans"]
 
 
-@pytest.mark.parametrize(("content", "name", "said"), [
-    (b"", "traces.json", "empty"), ("time,work\n0,1\n", "log.csv", "not JSON"), ("[]", "traces.json", "contains no spans"),
-    (otlp(PIECES)[:300], "traces.json", "truncated"), ("services:\n\tweb: 1\n", "compose.yml", "Line 2 is indented with a tab"),
-    ("services: {db: {image: postgres}}", "compose.yml", "no service that can handle requests"),
-    ("apiVersion: v1\nkind: Pod\n", "pod.yaml", "Kubernetes")])
+@pytest.mark.parametrize(
+    ("content", "name", "said"),
+    [
+        (b"", "traces.json", "empty"),
+        ("time,work\n0,1\n", "log.csv", "not JSON"),
+        ("[]", "traces.json", "contains no spans"),
+        (otlp(PIECES)[:300], "traces.json", "truncated"),
+        ("services:\n\tweb: 1\n", "compose.yml", "Line 2 is indented with a tab"),
+        ("services: {db: {image: postgres}}", "compose.yml", "no service that can handle requests"),
+        ("apiVersion: v1\nkind: Pod\n", "pod.yaml", "Kubernetes"),
+    ],
+)
 def test_invalid_file_gets_one_line_error(visitor, content, name, said):
     answer = upload(visitor, content, name)
     assert answer.status_code == 400 and answer.json()["field"] == "file"
@@ -73,9 +95,16 @@ def test_visitor_cannot_upload_in_deployed_mode(client, settings):
     assert upload(client, SHOP, "compose.yml").status_code == 403
 
 
-@pytest.mark.parametrize("log", [
-    '{"ts": 1, "traceID": "a", "spanID": "b", "duration": 0.1}', '{"traceId": "a", "spanId": "b", "timestamp": 3, "path": "/services:"}',
-    "GET /services: 200", "time,services\n1,2", ""])
+@pytest.mark.parametrize(
+    "log",
+    [
+        '{"ts": 1, "traceID": "a", "spanID": "b", "duration": 0.1}',
+        '{"traceId": "a", "spanId": "b", "timestamp": 3, "path": "/services:"}',
+        "GET /services: 200",
+        "time,services\n1,2",
+        "",
+    ],
+)
 def test_log_is_not_detected_as_architecture(log):
     file = io.BytesIO(log.encode())
     assert kind_of_file(file, "log.json") is None and file.tell() == 0

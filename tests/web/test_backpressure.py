@@ -25,8 +25,9 @@ SERVERS = {
 def server(request):
     """(port, process) of a server."""
     port = free_port()
-    process = subprocess.Popen([sys.executable, "-m", *SERVERS[request.param], "--port", str(port), APPLICATION], cwd=ROOT,
-                               stderr=subprocess.DEVNULL)
+    process = subprocess.Popen(
+        [sys.executable, "-m", *SERVERS[request.param], "--port", str(port), APPLICATION], cwd=ROOT, stderr=subprocess.DEVNULL
+    )
     try:
         wait_for_server(port, process)
         yield port, process

@@ -25,9 +25,21 @@ def addresses(*files) -> set[str]:
     return {static(file.relative_to(ROOT).as_posix()) for file in loaded(*files)}
 
 
-@pytest.mark.parametrize("path", [
-    "/", "/runs/", "/hunts/", "/experiments/", "/judge/", "/recordings/", "/systems/raft/", "/scenarios/{}/",
-    "/compare/new/?scenario={}", "/experiments/new/?scenario={}"])
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/",
+        "/runs/",
+        "/hunts/",
+        "/experiments/",
+        "/judge/",
+        "/recordings/",
+        "/systems/raft/",
+        "/scenarios/{}/",
+        "/compare/new/?scenario={}",
+        "/experiments/new/?scenario={}",
+    ],
+)
 def test_page_preloads_its_modules(visitor, scenario_of, path):
     answer = visitor.get(path.format(scenario_of(who_of(visitor)).key))
     name = re.search(r'data-page="(\w+)"', answer.content.decode())[1]
@@ -36,8 +48,10 @@ def test_page_preloads_its_modules(visitor, scenario_of, path):
     assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name], *thumbnail, *editor)
 
 
-@pytest.mark.parametrize(("path", "parts"), [
-    ("/scenarios/{}/", ["thumbnail", "editor"]), ("/compare/new/?scenario={}", ["editor"]), ("/experiments/new/?scenario={}", ["editor"])])
+@pytest.mark.parametrize(
+    ("path", "parts"),
+    [("/scenarios/{}/", ["thumbnail", "editor"]), ("/compare/new/?scenario={}", ["editor"]), ("/experiments/new/?scenario={}", ["editor"])],
+)
 @pytest.mark.parametrize(("system", "available"), [("architecture", "editor"), ("edge", "thumbnail")])
 @pytest.mark.proof
 def test_form_references_only_its_systems_assets(visitor, scenario_of, path, parts, system, available):
@@ -48,9 +62,14 @@ def test_form_references_only_its_systems_assets(visitor, scenario_of, path, par
     assert set(re.findall(r"distviz/systems/(\w+)/", page)) <= {system}
 
 
-@pytest.mark.parametrize(("scenario", "page", "own"), [
-    ("raft-first-election", "stage/stage_actors.js", ["systems/raft/raft.js"]), ("one-slow-server", "systems/load_balancer/stage.js", []),
-    ("hdfs-lost-rack", "stage/stage_actors.js", ["systems/sharded_files/sharded_files.js"])])
+@pytest.mark.parametrize(
+    ("scenario", "page", "own"),
+    [
+        ("raft-first-election", "stage/stage_actors.js", ["systems/raft/raft.js"]),
+        ("one-slow-server", "systems/load_balancer/stage.js", []),
+        ("hdfs-lost-rack", "stage/stage_actors.js", ["systems/sharded_files/sharded_files.js"]),
+    ],
+)
 def test_stage_preloads_kernel_and_system_modules(visitor, run_of, scenario, page, own):
     run = run_of(who_of(visitor), 3, State.DONE, **builtin()[scenario].document())
     files = [MAIN, *(MAIN.parent / name for name in (page, *own))]
@@ -64,5 +83,4 @@ def test_duplicate_and_missing_modules_are_omitted():
 
 def test_page_modules_match_entry_point_dynamic_imports():
     by_kernel = {"stage/stage_actors.js", "systems/load_balancer/stage.js", "course/concept.js", "course/site_stage.js"}
-    assert set(PAGES.values()) | by_kernel == {
-        module.path.relative_to(MAIN.parent).as_posix() for module in opened(MAIN)}
+    assert set(PAGES.values()) | by_kernel == {module.path.relative_to(MAIN.parent).as_posix() for module in opened(MAIN)}

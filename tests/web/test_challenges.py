@@ -21,8 +21,10 @@ def challenge(monkeypatch):
     for module in ("leased_work", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
     documents = repository.challenges()
-    rows = {key: Challenge.objects.create(key=key, document=documents[key].document(), builtin=True, visibility="public")
-            for key in ("commit-in-doubt", "store-quorums", "commit-bug")}
+    rows = {
+        key: Challenge.objects.create(key=key, document=documents[key].document(), builtin=True, visibility="public")
+        for key in ("commit-in-doubt", "store-quorums", "commit-bug")
+    }
     return rows["commit-in-doubt"]
 
 
@@ -53,8 +55,9 @@ def test_every_page_opens_in_both_languages(visitor, language):
     visitor.cookies["django_language"] = language
     for path in ("challenges/", "challenges/?system=replicated_store", "challenges/store-quorums/", "challenges/new/", "assignments/new/"):
         assert visitor.get(f"/{path}").status_code == 200, path
-    assert ("法定人数" if language == "zh-hans"
-            else "Overlapping quorums: choose R and W") in visitor.get("/challenges/store-quorums/").content.decode()
+    assert ("法定人数" if language == "zh-hans" else "Overlapping quorums: choose R and W") in visitor.get(
+        "/challenges/store-quorums/"
+    ).content.decode()
 
 
 def test_challenge_starts_with_form_options(visitor):
@@ -83,7 +86,7 @@ def test_student_submission_appears_in_teachers_results(visitor, client_of):
     assert "1 student" in page and f"/runs/{run}/" in page
     assert teacher.get(f"/runs/{run}/").status_code == 200 and teacher.get(f"/api/runs/{run}/segments/0/").status_code == 200
     assert teacher.get(f"/runs/{Run.objects.get(pk=run).parent_id}/").status_code == 404
-    row, = csv.DictReader(io.StringIO(teacher.get(f"/api/assignments/{assignment.pk}/results.csv").content.decode("utf-8-sig")))
+    (row,) = csv.DictReader(io.StringIO(teacher.get(f"/api/assignments/{assignment.pk}/results.csv").content.decode("utf-8-sig")))
     assert row["name"] == '\'=HYPERLINK("x")' and (row["solved"], row["late"], row["faults"], row["tries"]) == ("yes", "no", "1", "1")
     assert row["run"].endswith(f"/runs/{run}/")
 
@@ -146,8 +149,15 @@ def test_challenge_exports_and_import_needs_passing_solution(visitor, boss):
 def test_challenge_is_authored_with_a_form(visitor):
     run = solved(visitor)
     draft = visitor.get(f"/challenges/new/?run={run}").context["draft"]
-    typed = {"title_en": "Mine", "title_zh": "我的", "hints_en": "one\ntwo", "faults": "1", "level": "2",
-             "action": ["crash"], "goal": draft["goals"][0]["value"]}
+    typed = {
+        "title_en": "Mine",
+        "title_zh": "我的",
+        "hints_en": "one\ntwo",
+        "faults": "1",
+        "level": "2",
+        "action": ["crash"],
+        "goal": draft["goals"][0]["value"],
+    }
     refused = visitor.post(f"/challenges/new/?run={run}", typed | {"hints_zh": "一"})
     assert refused.status_code == 400 and "the same number of lines" in refused.content.decode()
     assert 'value="Mine"' in refused.content.decode(), "what was typed stays"

@@ -15,8 +15,11 @@ from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import DOCUMENT, who_of
 
 pytestmark = pytest.mark.django_db
-ABLE = {"/compare/new/": lambda system: True, "/hunts/new/": lambda system: system != "load_balancer",
-        "/experiments/new/": lambda system: system in ("load_balancer", "architecture") or bool(registered()[system].studied)}
+ABLE = {
+    "/compare/new/": lambda system: True,
+    "/hunts/new/": lambda system: system != "load_balancer",
+    "/experiments/new/": lambda system: system in ("load_balancer", "architecture") or bool(registered()[system].studied),
+}
 GRID = {"axes": [{"path": "strategy", "values": [{"name": "random"}]}], "seeds": 2}
 
 
@@ -73,8 +76,16 @@ def made(visitor):
 @pytest.mark.parametrize("noun", ["hunts", "experiments"])
 def test_search_matches_title_in_either_language(visitor, made, noun):
     plain, both = made[noun]
-    searches = {"": {plain, both}, "servers TEN": {plain}, "nine": {both}, "九条": {both}, "hans": set(), "nine servers": set(), "%": set(),
-                "\0": {plain, both}}
+    searches = {
+        "": {plain, both},
+        "servers TEN": {plain},
+        "nine": {both},
+        "九条": {both},
+        "hans": set(),
+        "nine servers": set(),
+        "%": set(),
+        "\0": {plain, both},
+    }
     for words, found in searches.items():
         page = visitor.get(f"/{noun}/", {"q": words}).content.decode()
         assert {address for address in (plain, both) if address in page} == found, words

@@ -48,9 +48,11 @@ def exported(teacher) -> list[dict[str, str]]:
 
 def table(teacher) -> list[list[str]]:
     """The text of each cell of the page's only table, by row."""
-    html, = re.findall(r"<table.*?</table>", teacher.get(teacher.link).content.decode(), re.DOTALL)
-    return [[" ".join(re.sub("<[^>]+>", " ", cell).split()) for cell in re.findall(r"<t[hd][ >].*?</t[hd]>", row, re.DOTALL)]
-            for row in html.split("<tr>")[1:]]
+    (html,) = re.findall(r"<table.*?</table>", teacher.get(teacher.link).content.decode(), re.DOTALL)
+    return [
+        [" ".join(re.sub("<[^>]+>", " ", cell).split()) for cell in re.findall(r"<t[hd][ >].*?</t[hd]>", row, re.DOTALL)]
+        for row in html.split("<tr>")[1:]
+    ]
 
 
 def test_opening_the_link_informs_but_does_not_join(teacher, visitor):
@@ -62,7 +64,10 @@ def test_a_member_sees_the_assigned_chapters_until_they_leave(teacher, join):
     learner = join("Ada")
     chapters = service.outline(who_of(learner)).chapters
     assert [(chapter.key, chapter.assigned, chapter.due) for chapter in chapters] == [
-        ("balancing", True, date(2030, 3, 1)), ("agreement", False, None), ("copies", True, None)]
+        ("balancing", True, date(2030, 3, 1)),
+        ("agreement", False, None),
+        ("copies", True, None),
+    ]
     answer(learner, "quorum", "yes")
     learner.post(f"{teacher.link}leave/")
     assert service.outline(who_of(learner)) == service.builtin_outline()
@@ -97,7 +102,8 @@ def test_the_table_counts_answers_and_challenges(teacher, join, person, visitor)
         ["Learner", "Questions answered", "Right answers", "Challenges solved", "Balancing Due: March 1", "Copies"],
         ["ada", "1/3", "1", "0/2", "0/2", "1/1 1 right"],
         ["Grace Hopper s17", "2/3", "1", "1/2", "2/2 ✓ 1 right", "0/1"],
-        ["Whole class", "3/6", "2", "1/4", "1 complete 50% right", "0 complete 100% right"]]
+        ["Whole class", "3/6", "2", "1/4", "1 complete 50% right", "0 complete 100% right"],
+    ]
 
 
 @pytest.mark.parametrize(("hour", "overdue"), [(11, False), (12, True)])
@@ -127,8 +133,11 @@ def test_200_learners_match_a_recount_and_need_no_more_queries(teacher, join, pe
         who = Who(person(name)) if number % 10 == 0 else Who(session_key=f"browser-{number:032d}", open_mode=True)
         service.join_class(row, who, name)
         choices, met = [rng.choice(["yes", "no", None]) for _ in range(2)], rng.random() < 0.5
-        Answer.objects.bulk_create(Answer(concept=concept, choice=choice, **who.marks())
-                                   for concept, choice in zip(["load-balancing", "tail-latency"], choices, strict=True) if choice)
+        Answer.objects.bulk_create(
+            Answer(concept=concept, choice=choice, **who.marks())
+            for concept, choice in zip(["load-balancing", "tail-latency"], choices, strict=True)
+            if choice
+        )
         attempt(who, "slow-server", met)
         expected.append([name, *map(str, (2 - choices.count(None), choices.count("yes"), int(met)))])
     assert queries() == few
@@ -158,8 +167,13 @@ def test_nobody_but_the_teacher_sees_or_changes_the_class(teacher, join, visitor
     removal = {"learner": Membership.objects.get().pk}
     for other in (visitor, join("Classmate"), boss):
         assert "Secret Name" not in other.get(teacher.link).content.decode()
-        responses = [other.get(teacher.csv), other.get(f"{teacher.link}edit/"), other.post(f"{teacher.link}edit/", FORM),
-                     other.post(f"{teacher.link}remove/", removal), other.post(f"{teacher.link}delete/")]
+        responses = [
+            other.get(teacher.csv),
+            other.get(f"{teacher.link}edit/"),
+            other.post(f"{teacher.link}edit/", FORM),
+            other.post(f"{teacher.link}remove/", removal),
+            other.post(f"{teacher.link}delete/"),
+        ]
         assert [response.status_code for response in responses] == [403] * 5
     for page in ("", f"{CourseClass.objects.get().pk}/change/", f"{CourseClass.objects.get().pk}/delete/"):
         shown = boss.get(f"/admin/runs/courseclass/{page}").content.decode()
@@ -200,9 +214,15 @@ def test_editing_keeps_the_link_and_deleting_keeps_the_progress(teacher, join):
     assert (CourseClass.objects.count(), Membership.objects.count(), Answer.objects.count()) == (0, 0, 1)
 
 
-@pytest.mark.parametrize(("form", "message"), [
-    ({"title": "A"}, "at least one chapter"), (FORM | {"title": " "}, "required"), (FORM | {"due-copies": "2030-02-30"}, "valid date"),
-    (FORM | {"due-agreement": "2030-03-01"}, "Select this chapter")])
+@pytest.mark.parametrize(
+    ("form", "message"),
+    [
+        ({"title": "A"}, "at least one chapter"),
+        (FORM | {"title": " "}, "required"),
+        (FORM | {"due-copies": "2030-02-30"}, "valid date"),
+        (FORM | {"due-agreement": "2030-03-01"}, "Select this chapter"),
+    ],
+)
 def test_an_invalid_class_is_rejected_with_the_reason(visitor, form, message):
     response = visitor.post("/classes/new/", form)
     assert response.status_code == 400 and message in response.content.decode()

@@ -7,8 +7,13 @@ from simulator.runs.models import Comparison
 
 pytestmark = [pytest.mark.proof, pytest.mark.django_db]
 
-DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Test", "duration_s": 2, "config": {
-    "arrivals": {"law": "poisson", "rate_per_s": 20}, "servers": [{"count": 3}], "strategy": {"name": "round_robin"}}}
+DOCUMENT = {
+    "format": "distviz-scenario/1",
+    "system": "load_balancer",
+    "title": "Test",
+    "duration_s": 2,
+    "config": {"arrivals": {"law": "poisson", "rate_per_s": 20}, "servers": [{"count": 3}], "strategy": {"name": "round_robin"}},
+}
 LANES = [{"title": "Three"}, {"title": "Five", "config": {"servers": [{"count": 5}]}}]
 CRASH = {"at_ns": 10**9, "action": {"kind": "crash", "target": "server-2"}}
 
@@ -36,11 +41,17 @@ def test_new_lanes_keep_the_seed_the_actions_and_the_options_of_their_source(vis
     assert source["journal"] and all((run["seed"], run["journal"]) == (7, source["journal"]) for run in runs)
 
 
-@pytest.mark.parametrize(("lanes", "field"), [
-    ([{"lane": 0}], "lanes"), ([{"lane": 0}] * 5, "lanes"), ([{"lane": 0}, {"lane": 2}], "lanes.1.lane"),
-    ([{"lane": -1}, {"lane": 0}], "lanes.0.lane"), ([{"lane": 0}, {"lane": 0, "config": {"strategy": {"name": "best"}}}], "lanes.1.config"),
-    ([{"lane": 0}, {"lane": 0, "config": {"servers": [{"count": 1}]}}], "journal.0.target"),
-])
+@pytest.mark.parametrize(
+    ("lanes", "field"),
+    [
+        ([{"lane": 0}], "lanes"),
+        ([{"lane": 0}] * 5, "lanes"),
+        ([{"lane": 0}, {"lane": 2}], "lanes.1.lane"),
+        ([{"lane": -1}, {"lane": 0}], "lanes.0.lane"),
+        ([{"lane": 0}, {"lane": 0, "config": {"strategy": {"name": "best"}}}], "lanes.1.config"),
+        ([{"lane": 0}, {"lane": 0, "config": {"servers": [{"count": 1}]}}], "journal.0.target"),
+    ],
+)
 def test_invalid_lanes_are_rejected_and_nothing_is_stored(visitor, branch, lanes, field):
     response = post(visitor, f"{branch['id']}/lanes/", {"lanes": lanes})
     assert response.status_code == 400 and response.json()["field"].startswith(field)

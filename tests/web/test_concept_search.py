@@ -37,20 +37,33 @@ FIRST = {
     "autoscaler": ["autoscaling", "auto-scaling", "k8s"],
     "architecture-stolen-passwords": ["rate limit", "限流", "429"],
     "paxos-one-proposer": ["Paxos", "consensus", "共识"],
-    "hdfs-pipeline": ["HDFS"], "record-append": ["GFS"], "mapreduce-word-count": ["Hadoop", "MapReduce"],
+    "hdfs-pipeline": ["HDFS"],
+    "record-append": ["GFS"],
+    "mapreduce-word-count": ["Hadoop", "MapReduce"],
     "one-slow-server": ["load balancing", "负载均衡", "JSQ"],
-    "edge-where-tasks-run": ["edge"], "federated-first-rounds": ["federated learning"],
-    "raft-lease-and-clock": ["raft lease"], "log-group-joins": ["kafka rebalance"], "store-write-skew": ["serializability"],
+    "edge-where-tasks-run": ["edge"],
+    "federated-first-rounds": ["federated learning"],
+    "raft-lease-and-clock": ["raft lease"],
+    "log-group-joins": ["kafka rebalance"],
+    "store-write-skew": ["serializability"],
     "garbage-collection": ["hedged requests", "hedging", "对冲请求"],
     "architecture-hidden-outage": ["dead letter queue", "dead-letter queues", "DLQ", "死信队列"],
-    "store-pacelc": ["chain replication", "PACELC"], "store-cut-available": ["CRDTs", "gossip", "gossip protocol", "Merkle trees"],
+    "store-pacelc": ["chain replication", "PACELC"],
+    "store-cut-available": ["CRDTs", "gossip", "gossip protocol", "Merkle trees"],
     "layer-4-and-layer-7": ["session affinity", "sticky sessions", "Maglev", "connection pool"],
-    "architecture-zone": ["AZ", "容灾", "disaster recovery"], "architecture-social-post": ["降级"], "bounded-queues": ["503"],
+    "architecture-zone": ["AZ", "容灾", "disaster recovery"],
+    "architecture-social-post": ["降级"],
+    "bounded-queues": ["503"],
     "log-silent-follower": ["URP", "under-replicated partitions", "UnderReplicatedPartitions"],
-    "crash-at-the-peak": ["error budget", "宕机"], "mapreduce-crashing-record": ["poison pill"], "log-group-slow-handler": ["重复消费"],
-    "log-group-one-dies": ["consumer lag", "消息积压", "Kafka consumer lag"], "store-failover": ["主从延迟", "replication lag"],
-    "log-isolated-leader": ["消息丢失", "data loss", "kafka data loss"], "hdfs-fencing": ["distributed lock", "分布式锁"],
-    "raft-one-way": ["prevote", "pre-vote", "Raft PreVote"], "architecture-circuit-breaker": ["circuit breaker", "熔断"],
+    "crash-at-the-peak": ["error budget", "宕机"],
+    "mapreduce-crashing-record": ["poison pill"],
+    "log-group-slow-handler": ["重复消费"],
+    "log-group-one-dies": ["consumer lag", "消息积压", "Kafka consumer lag"],
+    "store-failover": ["主从延迟", "replication lag"],
+    "log-isolated-leader": ["消息丢失", "data loss", "kafka data loss"],
+    "hdfs-fencing": ["distributed lock", "分布式锁"],
+    "raft-one-way": ["prevote", "pre-vote", "Raft PreVote"],
+    "architecture-circuit-breaker": ["circuit breaker", "熔断"],
 }
 NOT_MODELLED = ["blockchain", "区块链", "erasure coding", "joint consensus", "Chord", "DHT", "NTP", "PBFT", "TrueTime", "Bloom filter"]
 
@@ -67,8 +80,9 @@ def searched(client, language: str, queries: list[str]) -> dict[str, list[str]]:
     script = f"""import {{ searcher }} from "{SEARCH.as_uri()}";
         const search = searcher({json.dumps(index["concepts"])}, {json.dumps(scenarios)});
         console.log(JSON.stringify({json.dumps(queries)}.map((query) => search(query).scenarios.map(({{ key }}) => key))));"""
-    done = subprocess.run([find_deno_bin(), "run", "--no-config", "--allow-read", "-"], input=script, capture_output=True, text=True,
-                          check=True)
+    done = subprocess.run(
+        [find_deno_bin(), "run", "--no-config", "--allow-read", "-"], input=script, capture_output=True, text=True, check=True
+    )
     return dict(zip(queries, json.loads(done.stdout), strict=True))
 
 
@@ -85,7 +99,7 @@ def test_a_term_finds_its_scenario_first(visitor, language):
     assert {query: found[query] for query in unknown if found[query]} == {}
     assert all(key.startswith("store-") for key in found["CAP"]), "CAP is not the beginning of capacity"
     kafka = [key for key, document in builtin.builtin().items() if document.system == "replicated_log"]
-    assert set(found["Kafka"][:len(kafka)]) == set(kafka)
+    assert set(found["Kafka"][: len(kafka)]) == set(kafka)
 
 
 @pytest.mark.django_db

@@ -13,8 +13,13 @@ from tests.web.small_course import course_of, small_course  # noqa: F401  (a fix
 pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("db", "small_course")]
 
 ADD = "/admin/runs/course/add/"
-TRIMMED = {"title": "Short", "chapter": ["copies", "balancing"], "concepts-copies": ["quorum"],
-           "concepts-balancing": ["maglev", "load-balancing"], "concepts-agreement": ["raft"]}
+TRIMMED = {
+    "title": "Short",
+    "chapter": ["copies", "balancing"],
+    "concepts-copies": ["quorum"],
+    "concepts-balancing": ["maglev", "load-balancing"],
+    "concepts-agreement": ["raft"],
+}
 
 
 def checked_boxes(response) -> dict[str, list[str]]:
@@ -56,10 +61,17 @@ def test_a_new_default_replaces_the_previous_one(boss):
     assert dict(Course.objects.values_list("title", "is_default")) == {"Before": False, "Short": True}
 
 
-@pytest.mark.parametrize(("change", "message"), [
-    ({"chapter": []}, "at least one chapter"), ({"concepts-copies": []}, "at least one concept in “Copies”"),
-    ({"chapter": ["copies", "copies"]}, "listed twice"), ({"chapter": ["nothing"]}, "“nothing” is unknown"),
-    ({"concepts-copies": ["raft"]}, "“raft” is unknown"), ({"title": ""}, "This field is required")])
+@pytest.mark.parametrize(
+    ("change", "message"),
+    [
+        ({"chapter": []}, "at least one chapter"),
+        ({"concepts-copies": []}, "at least one concept in “Copies”"),
+        ({"chapter": ["copies", "copies"]}, "listed twice"),
+        ({"chapter": ["nothing"]}, "“nothing” is unknown"),
+        ({"concepts-copies": ["raft"]}, "“raft” is unknown"),
+        ({"title": ""}, "This field is required"),
+    ],
+)
 def test_an_invalid_course_is_rejected_with_the_reason(boss, change, message):
     assert message in boss.post(ADD, TRIMMED | change).content.decode()
     assert not Course.objects.exists()
@@ -70,8 +82,15 @@ def test_a_rejected_form_keeps_the_teachers_order(boss):
 
 
 def test_chapters_and_concepts_of_another_version_are_left_out():
-    Course.objects.create(title="Old", is_default=True, chapters=[
-        {"key": "gone", "concepts": ["raft"]}, {"key": "agreement", "concepts": ["gone", "raft"]}, {"key": "copies", "concepts": ["gone"]}])
+    Course.objects.create(
+        title="Old",
+        is_default=True,
+        chapters=[
+            {"key": "gone", "concepts": ["raft"]},
+            {"key": "agreement", "concepts": ["gone", "raft"]},
+            {"key": "copies", "concepts": ["gone"]},
+        ],
+    )
     assert listed(Who()) == [("agreement", ("raft",))]
 
 

@@ -35,8 +35,14 @@ def test_every_exercise_page_has_all_its_parts(client, language):
     for key, exercise in exercises().items():
         html, page = client.get(f"/learn/{key}/", headers={"Accept-Language": language}).content.decode(), exercise.page
         texts = [*page.idea, page.task, page.question.explanation, *(choice.label for choice in page.question.choices)]
-        wanted = [*(in_language(text, language).replace("`", "") for text in texts), exercise.command("./starter.py"),
-                  exercise.bug_command(), files["starter.py"], kit_files("rust")["starter.rs"], files[f"bugs/{exercise.step.name}.py"]]
+        wanted = [
+            *(in_language(text, language).replace("`", "") for text in texts),
+            exercise.command("./starter.py"),
+            exercise.bug_command(),
+            files["starter.py"],
+            kit_files("rust")["starter.rs"],
+            files[f"bugs/{exercise.step.name}.py"],
+        ]
         assert [part for part in wanted if part not in text_of(html)] == [], key
         assert [concept for concept in page.concepts if f'href="/learn/{concept}/"' not in html] == []
 
@@ -44,7 +50,9 @@ def test_every_exercise_page_has_all_its_parts(client, language):
 def test_the_targets_of_efficient_broadcast_are_the_published_ones():
     page = exercise_content.page("build-broadcast-batched")
     assert [[limit for _measure, limit in check.targets] for check in page.checks[1:]] == [
-        ["< 30", "< 400 ms", "< 600 ms"], ["< 20", "< 1000 ms", "< 2000 ms"]]
+        ["< 30", "< 400 ms", "< 600 ms"],
+        ["< 20", "< 1000 ms", "< 2000 ms"],
+    ]
     assert "Gossip Glomers" in page.credit[0]
 
 
@@ -75,7 +83,7 @@ def test_a_class_completes_the_chapter_without_a_challenge(person, client_of):
         answer(learner, key, exercise.page.question.answer)
     assert "chapter complete" in learner.get(link).content.decode()
     assert '<td class="complete">11/11' in teacher.get(link).content.decode()
-    row, = csv.DictReader(io.StringIO(teacher.get(f"/api{link}progress.csv").content.decode("utf-8-sig")))
+    (row,) = csv.DictReader(io.StringIO(teacher.get(f"/api{link}progress.csv").content.decode("utf-8-sig")))
     assert (row[f"{CHAPTER}_right"], row["challenges"], row["solved"]) == ("11", "0", "0")
 
 
@@ -83,15 +91,16 @@ def test_a_stored_course_stays_as_it_is_until_its_teacher_adds_the_chapter(boss,
     course = course_of("Stored", is_default=True, security=["authentication"])
     answer(visitor, "authentication", content.page("authentication").question["answer"])
     attempt(who_of(visitor), "login-under-attack")
-    chapter, = service.outline(Who()).chapters
+    (chapter,) = service.outline(Who()).chapters
     done = service.progress(who_of(visitor))
     assert service.tally(chapter, done.answers, done.challenges).complete
     assert visitor.get("/learn/build-echo/").status_code == 200
     address = f"/admin/runs/course/{course.pk}/change/"
     form = checked_boxes(boss.get(address))
     assert (form["chapter"], form[f"concepts-{CHAPTER}"]) == (["security"], list(exercises()))
-    boss.post(address, form | {"title": "Stored", "site_default": "on", "chapter": ["security", CHAPTER],
-                               f"concepts-{CHAPTER}": ["build-kafka"]})
+    boss.post(
+        address, form | {"title": "Stored", "site_default": "on", "chapter": ["security", CHAPTER], f"concepts-{CHAPTER}": ["build-kafka"]}
+    )
     assert after_challenge("login-under-attack", service.outline(Who())) == Step("concept", "build-kafka")
     assert checked_boxes(boss.get(ADD))["chapter"][-1] == CHAPTER
 
@@ -103,9 +112,11 @@ def test_a_course_may_have_only_exercises(visitor):
 
 
 def test_a_listing_keeps_the_text_and_marks_the_lines_of_an_excerpt():
-    lines = listing('"""Two\nlines."""\nif x == "#":  # <b>\n    pass\n', "python", {"a": '# <b>\n    pass'})
+    lines = listing('"""Two\nlines."""\nif x == "#":  # <b>\n    pass\n', "python", {"a": "# <b>\n    pass"})
     assert [line.tokens for line in lines[1:3]] == [
-        (("comment", 'lines."""'),), (("keyword", "if"), ("", " x == "), ("string", '"#"'), ("", ":  "), ("comment", "# <b>"))]
+        (("comment", 'lines."""'),),
+        (("keyword", "if"), ("", " x == "), ("string", '"#"'), ("", ":  "), ("comment", "# <b>")),
+    ]
     assert [line.marks for line in lines] == [(), (), ("a",), ("a",)]
     assert difference("a\nb\n", "a\nc\n") == [(" ", "a"), ("-", "b"), ("+", "c")]
     assert inline_code("<i> `<b>`") == '&lt;i&gt; <code translate="no">&lt;b&gt;</code>'

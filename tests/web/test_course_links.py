@@ -36,8 +36,10 @@ def test_the_stage_gets_the_allowed_kinds_of_action(visitor):
 
 
 @small
-@pytest.mark.parametrize(("key", "url", "chapter"), [
-    ("store-quorums", "/learn/raft/", "Agreement"), ("raft-two-leaders", "/learn/", ""), ("commit-in-doubt", "/learn/", "")])
+@pytest.mark.parametrize(
+    ("key", "url", "chapter"),
+    [("store-quorums", "/learn/raft/", "Agreement"), ("raft-two-leaders", "/learn/", ""), ("commit-in-doubt", "/learn/", "")],
+)
 def test_a_challenge_leads_on_in_the_learners_course(visitor, key, url, chapter):
     course_of("Reversed", is_default=True, copies=["quorum"], agreement=["raft", "paxos"])
     assert challenge_data(visitor, key)["course"] == {"url": url, "chapter": chapter}
@@ -62,7 +64,8 @@ def test_the_editor_names_the_classes_that_a_change_affects(boss, person):
     assert "Assigned to: &lt;Spring&gt;. " in boss.get(f"/admin/runs/course/{course.pk}/change/").content.decode()
     assert warnings_of(boss, course, agreement=["paxos", "raft"], copies=["quorum"]) == []
     assert warnings_of(boss, course, agreement=["paxos", "raft"]) == [
-        "This changes the progress table of the class “<Spring>”: Copies. The learners' answers are kept."]
+        "This changes the progress table of the class “<Spring>”: Copies. The learners' answers are kept."
+    ]
     assert ["“Autumn”: Agreement" in text for text in warnings_of(boss, course, agreement=["raft"])] == [True]
     service.save_class(teacher, "Site", None, {"agreement": None})
     assert ["“Site”: Agreement" in text for text in warnings_of(boss, None, copies=["quorum"])] == [True]

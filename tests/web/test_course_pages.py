@@ -36,8 +36,13 @@ def test_every_concept_page_has_all_its_parts(client, language):
     for key, concept in concepts().items():
         response, page = client.get(f"/learn/{key}/", headers={"Accept-Language": language}), library.page(key)
         text = unescape(response.content.decode())
-        wanted = [in_language(concept.definition, language), page.reading[0].title, f"/challenges/{page.challenge}/",
-                  *(in_language(builtin()[name].title, language) for name in page.scenarios), *(f"/learn/{name}/" for name in page.related)]
+        wanted = [
+            in_language(concept.definition, language),
+            page.reading[0].title,
+            f"/challenges/{page.challenge}/",
+            *(in_language(builtin()[name].title, language) for name in page.scenarios),
+            *(f"/learn/{name}/" for name in page.related),
+        ]
         assert [part for part in wanted if part not in text] == [], key
         assert data_of(response)["question"]["ask"] == in_language(page.question.ask, language)
         assert f'href="/learn/{key}/"' in glossary

@@ -37,8 +37,9 @@ def test_the_first_answer_is_kept(client_of):
     assert client_of().get(PROGRESS).json() == NOTHING
 
 
-@pytest.mark.parametrize(("concept", "choice", "field"), [
-    ("nothing", "yes", "concept"), ("raft", "maybe", "choice"), ("raft", "", "choice")])
+@pytest.mark.parametrize(
+    ("concept", "choice", "field"), [("nothing", "yes", "concept"), ("raft", "maybe", "choice"), ("raft", "", "choice")]
+)
 def test_an_unknown_concept_or_choice_is_rejected(visitor, concept, choice, field):
     response = answer(visitor, concept, choice)
     assert (response.status_code, response.json()["field"]) == (400, field)

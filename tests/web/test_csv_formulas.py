@@ -19,9 +19,16 @@ def url(visitor, monkeypatch):
     """An experiment over the name of a request class."""
     monkeypatch.setattr(task_queue, "queue_experiment", lambda *arguments, **named: None)
     monkeypatch.setattr("simulator.runs.experiments.creation.announce", lambda *arguments: None)
-    made = visitor.post("/api/experiments/", {
-        "document": DOCUMENT | {"config": DOCUMENT["config"] | {"classes": [{"name": "a"}]}}, "seeds": 3, "duration_s": 4,
-        "axes": [{"path": "classes.0.name", "values": NAMES}]}, content_type="application/json")
+    made = visitor.post(
+        "/api/experiments/",
+        {
+            "document": DOCUMENT | {"config": DOCUMENT["config"] | {"classes": [{"name": "a"}]}},
+            "seeds": 3,
+            "duration_s": 4,
+            "axes": [{"path": "classes.0.name", "values": NAMES}],
+        },
+        content_type="application/json",
+    )
     assert made.status_code == 201, made.content
     return f"/api/experiments/{made.json()['id']}/"
 

@@ -38,7 +38,7 @@ def reader(own):
 
 def test_home_page_lists_custom_systems(reader, own):
     text = reader.get("/").content.decode()
-    assert "Custom systems" in text and str(own.path) in text and '>Token ring</button>' in text
+    assert "Custom systems" in text and str(own.path) in text and ">Token ring</button>" in text
     answer = reader.post("/scenarios/token-ring/")
     assert answer.status_code == 302 and answer["Location"].startswith("/runs/")
 

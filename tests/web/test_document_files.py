@@ -69,8 +69,10 @@ def test_a_long_recording_takes_little_more_memory_than_its_arrays(visitor, tmp_
 @pytest.mark.parametrize("indent", [None, 1])
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_any_indent_and_encoding_is_parsed(read, indent, encoding):
-    document = {"scenario": {"title": '{"arrival_ns": [1, 2, 3, 4, 5, 6]} ,"series":[{"a": 1}, {"a": 2}] 日志'},
-                "recordings": {"k": {"arrival_ns": list(range(50)), "demand_ns": None, "asked": [2**63] * 3, "endpoint": [1, -1, 1.5, 7]}}}
+    document = {
+        "scenario": {"title": '{"arrival_ns": [1, 2, 3, 4, 5, 6]} ,"series":[{"a": 1}, {"a": 2}] 日志'},
+        "recordings": {"k": {"arrival_ns": list(range(50)), "demand_ns": None, "asked": [2**63] * 3, "endpoint": [1, -1, 1.5, 7]}},
+    }
     assert read(json.dumps(document, indent=indent, ensure_ascii=False).encode(encoding)) == document
 
 

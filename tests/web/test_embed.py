@@ -36,7 +36,7 @@ def test_any_page_may_frame_a_shared_run_and_no_cookie_is_set(client, shared):
 
 def test_embed_is_anonymous_even_for_the_owner(visitor, shared):
     data = data_of(visitor.get(f"/embed/runs/{shared.pk}/"))
-    run, = data["runs"]
+    (run,) = data["runs"]
     assert not (run["mine"] or run["can_act"] or data["who"]["may_create"] or data["trial"])
 
 

@@ -50,7 +50,7 @@ def test_own_scenarios_are_listed_before_shared_ones(visitor, client_of, person,
 @pytest.mark.parametrize("title", ["2026", "true", "null", '"quoted"', "{x}", "{}", "[1]"])
 def test_json_like_title_is_shown_verbatim(visitor, scenario_of, title):
     scenario_of(who_of(visitor), title=title, text=title)
-    line, = visitor.get("/").context["home"]["own"][0]["lines"]
+    (line,) = visitor.get("/").context["home"]["own"][0]["lines"]
     assert (line.title, line.about) == (title, title)
 
 
@@ -96,8 +96,16 @@ def test_demo_without_server_opens_at_start(visitor):
     assert answer["Location"] == f"/compare/{Run.objects.first().comparison_id}/"
 
 
-@pytest.mark.parametrize("wrong", [{"server": "server-99"}, {"server": "server-1", "at_ns": "-1"}, {"at_ns": "9" * 5000}, {"at_ns": "²"},
-                                   {"server": "server-1", "at_ns": "9" * 19}])
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        {"server": "server-99"},
+        {"server": "server-1", "at_ns": "-1"},
+        {"at_ns": "9" * 5000},
+        {"at_ns": "²"},
+        {"server": "server-1", "at_ns": "9" * 19},
+    ],
+)
 def test_invalid_input_gets_400(visitor, wrong):
     load_builtin()
     answer = visitor.post("/demonstration/", wrong)

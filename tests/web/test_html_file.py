@@ -71,8 +71,8 @@ def segments_of(page: str, lane: int = 0) -> list[dict]:
     block, found = zlib.decompress(b64decode(BLOCK.findall(page)[1 + lane])), []
     while block:
         length = int.from_bytes(block[:4], "little")
-        found.append(msgpack.unpackb(block[4:4 + length]))
-        block = block[4 + length:]
+        found.append(msgpack.unpackb(block[4 : 4 + length]))
+        block = block[4 + length :]
     return found
 
 

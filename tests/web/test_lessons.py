@@ -21,6 +21,7 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("
 
 def class_of(*clients):
     """A decorator that opens a socket for each client and runs the function with their Browsers."""
+
     def decorate(story):
         @functools.wraps(story)
         async def whole():
@@ -236,10 +237,18 @@ def test_a_class_of_forty_reads_each_change_once(visitor, client_of, monkeypatch
         assert len(looks) <= 4  # the teacher's read, the read for the update, and periodic polls
 
 
-@pytest.mark.parametrize(("changed", "field"), [
-    ({"runs": []}, "shown.runs"), ({"runs": ["x"]}, "shown.runs.0"), ({"t_ns": -1}, "shown.t_ns"), ({"speed": "fast"}, "shown.speed"),
-    ({"selection": {"node": {"deep": 1}}}, "shown.selection"), ({"tab": 3}, "shown.tab"), ({"more": 1}, "shown.more"),
-])
+@pytest.mark.parametrize(
+    ("changed", "field"),
+    [
+        ({"runs": []}, "shown.runs"),
+        ({"runs": ["x"]}, "shown.runs.0"),
+        ({"t_ns": -1}, "shown.t_ns"),
+        ({"speed": "fast"}, "shown.speed"),
+        ({"selection": {"node": {"deep": 1}}}, "shown.selection"),
+        ({"tab": 3}, "shown.tab"),
+        ({"more": 1}, "shown.more"),
+    ],
+)
 def test_invalid_stage_state_is_rejected(visitor, changed, field):
     @class_of(visitor)
     async def story(leads):

@@ -53,8 +53,13 @@ def test_access_log_is_plain_without_json_logging(monkeypatch):
 @pytest.mark.proof
 def test_every_daphne_log_line_is_json(tmp_path):
     port, log = free_port(), tmp_path / "log"
-    environment = os.environ | {"DJANGO_SETTINGS_MODULE": "distviz.settings", "DISTVIZ_VAR": str(tmp_path), "DISTVIZ_OPEN": "1",
-                                "DISTVIZ_LOG_JSON": "1", "DATABASE_URL": ""}
+    environment = os.environ | {
+        "DJANGO_SETTINGS_MODULE": "distviz.settings",
+        "DISTVIZ_VAR": str(tmp_path),
+        "DISTVIZ_OPEN": "1",
+        "DISTVIZ_LOG_JSON": "1",
+        "DATABASE_URL": "",
+    }
     command = [sys.executable, "-m", "daphne", "--bind", "127.0.0.1", "--port", str(port), "distviz.asgi:application"]
     with log.open("w") as output, subprocess.Popen(command, cwd=ROOT, env=environment, stdout=output, stderr=output) as daphne:
         try:
@@ -64,6 +69,6 @@ def test_every_daphne_log_line_is_json(tmp_path):
         finally:
             daphne.terminate()
             daphne.wait(STOP_S)
-    access, = [line for line in map(json.loads, log.read_text().splitlines()) if line["logger"] == "daphne.access"]
+    (access,) = [line for line in map(json.loads, log.read_text().splitlines()) if line["logger"] == "daphne.access"]
     assert access["time"] and (access["level"], access["method"], access["status"]) == ("INFO", "GET", 200)
     assert access["path"].startswith("/healthz") and access["client"].startswith("127.0.0.1:")

@@ -34,18 +34,22 @@ def test_every_builtin_scenario_leads_on_to_a_challenge_or_through_its_system():
         assert step.key in challenges() if step.kind == "challenge" else sorted(seen) == sorted(systems[document.system]), start
 
 
-@pytest.mark.parametrize(("scenario", "concept", "expected"), [
-    ("calm", "", Step("scenario", "one-slow-server")),
-    ("one-slow-server", "", Step("challenge", "slow-server")),
-    ("paxos-duel", "", Step("scenario", "raft-isolated-leader")),
-    ("raft-isolated-leader", "", Step("challenge", "raft-two-leaders")),  # "calm" came earlier
-    ("raft-isolated-leader", "raft", Step("scenario", "calm", "raft")),
-    ("calm", "raft", Step("challenge", "raft-two-leaders")),
-    ("one-slow-server", "load-balancing", Step("concept", "tail-latency")),
-    ("calm", "maglev", Step("challenge", "zone-loss")),  # an optional concept
-    ("calm", "paxos", Step("scenario", "one-slow-server")),  # not on that page
-    ("first", "", Step("scenario", "second")),
-    ("second", "", Step("scenario", "first"))])
+@pytest.mark.parametrize(
+    ("scenario", "concept", "expected"),
+    [
+        ("calm", "", Step("scenario", "one-slow-server")),
+        ("one-slow-server", "", Step("challenge", "slow-server")),
+        ("paxos-duel", "", Step("scenario", "raft-isolated-leader")),
+        ("raft-isolated-leader", "", Step("challenge", "raft-two-leaders")),  # "calm" came earlier
+        ("raft-isolated-leader", "raft", Step("scenario", "calm", "raft")),
+        ("calm", "raft", Step("challenge", "raft-two-leaders")),
+        ("one-slow-server", "load-balancing", Step("concept", "tail-latency")),
+        ("calm", "maglev", Step("challenge", "zone-loss")),  # an optional concept
+        ("calm", "paxos", Step("scenario", "one-slow-server")),  # not on that page
+        ("first", "", Step("scenario", "second")),
+        ("second", "", Step("scenario", "first")),
+    ],
+)
 @pytest.mark.usefixtures("small_course")
 def test_the_order_of_the_steps(scenario, concept, expected):
     assert next_step(scenario, service.builtin_outline(), ["first", "second"], concept) == expected

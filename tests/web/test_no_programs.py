@@ -25,7 +25,7 @@ pytestmark = pytest.mark.proof
 
 GOOD = exported("lost_element")
 SCENARIO = GOOD["scenario"]
-(KEY, RECORDING), = GOOD["recordings"].items()
+((KEY, RECORDING),) = GOOD["recordings"].items()
 
 SERVER = """
 import importlib, json, pkgutil, sys
@@ -72,8 +72,12 @@ def with_header_key(extra: dict) -> dict:
 @pytest.mark.parametrize("name", ["bin", "command", "arguments"])
 def test_no_part_of_a_run_document_or_request_takes_a_program(name, visitor):
     extra = {name: "./node"}
-    documents = [GOOD | extra, GOOD | {"scenario": SCENARIO | extra}, GOOD | {"recordings": {KEY: RECORDING | extra}},
-                 GOOD | {"scenario": SCENARIO | {"config": SCENARIO["config"] | extra}}]
+    documents = [
+        GOOD | extra,
+        GOOD | {"scenario": SCENARIO | extra},
+        GOOD | {"recordings": {KEY: RECORDING | extra}},
+        GOOD | {"scenario": SCENARIO | {"config": SCENARIO["config"] | extra}},
+    ]
     responses = [post(visitor, "/api/runs/import/", document) for document in documents]
     responses += [post(visitor, "/api/runs/", {"document": {"format": "distviz-scenario/1", "system": "maelstrom", "config": extra}})]
     assert [(response.status_code, name in response.json()["error"]) for response in responses] == [(400, True)] * 5
@@ -83,6 +87,7 @@ def test_no_part_of_a_run_document_or_request_takes_a_program(name, visitor):
 
 def test_no_option_is_free_text():
     """A new string option would be the way in for a path. Node names and consistency models have validators."""
+
     def free_texts(schema: object, name: str = ""):
         if isinstance(schema, dict):
             if schema.get("type") == "string" and not {"enum", "const", "pattern"} & schema.keys():
@@ -107,9 +112,19 @@ def test_a_socket_message_cannot_restart_a_recorded_program(visitor, imported):
 
 def test_a_server_replays_without_the_host_and_without_a_process(tmp_path):
     environment = {name: value for name, value in os.environ.items() if name != "DATABASE_URL"} | {
-        "DJANGO_SETTINGS_MODULE": "distviz.settings", "DISTVIZ_VAR": str(tmp_path), "DISTVIZ_OPEN": "1", "SECRET_KEY": "unused"}
-    done = subprocess.run([sys.executable, "-c", SERVER, path_of("lost_element")], cwd=Path(__file__).parents[2], env=environment,
-                          capture_output=True, text=True, check=False)
+        "DJANGO_SETTINGS_MODULE": "distviz.settings",
+        "DISTVIZ_VAR": str(tmp_path),
+        "DISTVIZ_OPEN": "1",
+        "SECRET_KEY": "unused",
+    }
+    done = subprocess.run(
+        [sys.executable, "-c", SERVER, path_of("lost_element")],
+        cwd=Path(__file__).parents[2],
+        env=environment,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert done.returncode == 0, done.stderr
     digest, started, refusal, loaded = json.loads(done.stdout)
     assert (digest, started, loaded) == (GOOD["digest"], [], [])

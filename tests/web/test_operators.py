@@ -128,8 +128,10 @@ def test_metrics_reflect_database_queue_and_workers(client_of, transactional_db,
     assert found["distviz_sent_bytes_total", "http"] == before + len(b"a page")
 
 
-@pytest.mark.parametrize(("token", "said", "status"), [
-    ("", "Bearer ", 404), ("secret", "", 401), ("secret", "Bearer other", 401), ("secret", "Bearer secret", 200)])
+@pytest.mark.parametrize(
+    ("token", "said", "status"),
+    [("", "Bearer ", 404), ("secret", "", 401), ("secret", "Bearer other", 401), ("secret", "Bearer secret", 200)],
+)
 def test_metrics_require_token_in_deployed_mode(token, said, status):
     operators = Operators(_page)
     operators.numbers = health.Probe(lambda: b"numbers")

@@ -7,12 +7,24 @@ from django.test import RequestFactory
 from simulator.web.socket.routing import welcome
 
 
-@pytest.mark.parametrize(("origin", "good"), [
-    ("http://testserver", True), ("http://testserver:81", False), ("http://evil.example", False), ("null", False), ("", False),
-    ("https://lab.example", True), ("http://lab.example", False), ("https://a.lab.example", False),
-    ("https://physics.uni.example", True), ("https://a.b.uni.example", True), ("http://physics.uni.example", False),
-    ("https://eviluni.example", False), ("https://uni.example.evil.example", False),
-])
+@pytest.mark.parametrize(
+    ("origin", "good"),
+    [
+        ("http://testserver", True),
+        ("http://testserver:81", False),
+        ("http://evil.example", False),
+        ("null", False),
+        ("", False),
+        ("https://lab.example", True),
+        ("http://lab.example", False),
+        ("https://a.lab.example", False),
+        ("https://physics.uni.example", True),
+        ("https://a.b.uni.example", True),
+        ("http://physics.uni.example", False),
+        ("https://eviluni.example", False),
+        ("https://uni.example.evil.example", False),
+    ],
+)
 def test_websocket_origin_check_matches_csrf_check(settings, origin, good):
     settings.ALLOWED_HOSTS = ["testserver"]
     settings.CSRF_TRUSTED_ORIGINS = ["https://lab.example", "https://*.uni.example"]

@@ -29,8 +29,10 @@ def lines(settings):
     logging.getLogger().removeHandler(handler)
 
 
-@pytest.mark.parametrize("error", [OperationalError("connection refused\nIs the server running?"), InterfaceError("connection refused"),
-                                   NoBroker("connection refused")])
+@pytest.mark.parametrize(
+    "error",
+    [OperationalError("connection refused\nIs the server running?"), InterfaceError("connection refused"), NoBroker("connection refused")],
+)
 def test_service_outage_returns_503_page(monkeypatch, lines, error):
     def away(*_):
         raise error

@@ -77,20 +77,37 @@ def test_a_new_run_keeps_the_statistics_of_a_recording_of_an_earlier_release(rec
     assert service.traffic_of(run.document, run)["rows"] == 3
 
 
-@pytest.mark.parametrize(("peer", "headers", "local"), [
-    ("127.0.0.1", {}, True), ("::1", {"host": "[::1]:8000"}, True), ("::ffff:127.0.0.1", {"host": "localhost"}, True),
-    ("127.0.0.1", {"sec-fetch-site": "cross-site", "sec-fetch-dest": "document"}, True),
-    ("127.0.0.1", {"sec-fetch-site": "cross-site", "sec-fetch-dest": "script"}, False),
-    ("192.0.2.7", {}, False), ("", {}, False), ("127.0.0.1", {"host": "rebound.example:8000"}, False), ("127.0.0.1", {"host": ""}, False),
-    ("127.0.0.1", {"authorization": "Bearer distviz_1"}, False),
-    *(("127.0.0.1", {name: "x"}, False) for name in ("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "Via", "X-Real-IP"))])
+@pytest.mark.parametrize(
+    ("peer", "headers", "local"),
+    [
+        ("127.0.0.1", {}, True),
+        ("::1", {"host": "[::1]:8000"}, True),
+        ("::ffff:127.0.0.1", {"host": "localhost"}, True),
+        ("127.0.0.1", {"sec-fetch-site": "cross-site", "sec-fetch-dest": "document"}, True),
+        ("127.0.0.1", {"sec-fetch-site": "cross-site", "sec-fetch-dest": "script"}, False),
+        ("192.0.2.7", {}, False),
+        ("", {}, False),
+        ("127.0.0.1", {"host": "rebound.example:8000"}, False),
+        ("127.0.0.1", {"host": ""}, False),
+        ("127.0.0.1", {"authorization": "Bearer distviz_1"}, False),
+        *(("127.0.0.1", {name: "x"}, False) for name in ("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "Via", "X-Real-IP")),
+    ],
+)
 def test_only_a_direct_request_from_this_machine_is_local(peer, headers, local):
     assert single_user.is_local(peer, {"host": HOST} | headers) == local
 
 
-@pytest.mark.parametrize(("name", "value"), [
-    ("DISTVIZ_SINGLE_USER", False), ("DISTVIZ_OPEN", False), ("DISTVIZ_BEHIND_PROXY", True), ("ALLOWED_HOSTS", ["127.0.0.1", "*"]),
-    ("ALLOWED_HOSTS", ["127.0.0.1", "lab.example"]), ("CSRF_TRUSTED_ORIGINS", ["https://*.tunnel.example"])])
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("DISTVIZ_SINGLE_USER", False),
+        ("DISTVIZ_OPEN", False),
+        ("DISTVIZ_BEHIND_PROXY", True),
+        ("ALLOWED_HOSTS", ["127.0.0.1", "*"]),
+        ("ALLOWED_HOSTS", ["127.0.0.1", "lab.example"]),
+        ("CSRF_TRUSTED_ORIGINS", ["https://*.tunnel.example"]),
+    ],
+)
 def test_remote_access_setting_disables_single_user_mode(settings, name, value):
     run = start(browser())
     setattr(settings, name, value)

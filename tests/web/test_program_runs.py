@@ -30,7 +30,7 @@ from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("db")]
 
 GOOD = exported("lost_element")
-(KEY, RECORDING), = GOOD["recordings"].items()
+((KEY, RECORDING),) = GOOD["recordings"].items()
 STORED = b64decode(RECORDING["data"])
 
 
@@ -74,10 +74,14 @@ def test_an_export_is_imported_by_another_user_with_the_same_digest(visitor, imp
 def test_every_page_and_export_works_or_refuses_in_a_sentence(visitor, imported, boss):
     run = imported(visitor, "stale_read")
     assert visitor.patch(f"/api/runs/{run.pk}/", {"visibility": "unlisted"}, content_type="application/json").status_code == 200
-    objects = dict.fromkeys(("scenarios", "comparisons", "hunts", "experiments", "recordings", "challenges", "assignments", "classes",
-                             "questions"), ()) | {"runs": [str(run.pk)]}
-    addresses = [url for url in every_route.addresses(objects, (run.summary["breaches"][0]["event"],)) if str(run.pk) in url
-                 and "proposal" not in url]
+    objects = dict.fromkeys(
+        ("scenarios", "comparisons", "hunts", "experiments", "recordings", "challenges", "assignments", "classes", "questions"), ()
+    ) | {"runs": [str(run.pk)]}
+    addresses = [
+        url
+        for url in every_route.addresses(objects, (run.summary["breaches"][0]["event"],))
+        if str(run.pk) in url and "proposal" not in url
+    ]
     pages = {url.replace(str(run.pk), "ID"): every_route.read(visitor, url) for url in addresses}
     refused = {url: text for url, (status, text) in pages.items() if status != 200}
     assert {url for url, text in refused.items() if FIXED not in text} == {"/api/runs/ID/requests.csv", "/api/runs/ID/requests.json"}
@@ -103,17 +107,25 @@ def test_varying_it_is_refused_before_anything_is_stored(visitor, imported):
     assert not Scenario.objects.filter(builtin=False).exists()
 
 
-@pytest.mark.parametrize(("document", "sentence"), [
-    (with_data(STORED[:-40]), DAMAGED), (with_data(STORED[:60]), DAMAGED), (with_data(STORED[:-80] + bytes(80)), DAMAGED),
-    (GOOD | {"recordings": exported("real_time")["recordings"]}, NOT_INCLUDED),
-    (GOOD | {"recordings": {KEY: next(iter(exported("real_time")["recordings"].values()))}}, DAMAGED),
-    (GOOD | {"recordings": {KEY: RECORDING | {"data": 7}}}, DAMAGED),
-    (GOOD | {"recordings": {KEY: []}}, f'recordings.{KEY}.format must be "distviz-program/1".'),
-    (forged("lost_element", lambda entries: entries[::-1]), DAMAGED),
-    (forged("lost_element", lambda entries: [[1, 0, [["timer", "again", 0]]]]), DAMAGED),
-    (forged("lost_element", lambda entries: [[1, 0, [["send", "n0", "nobody", {}]]]]), DAMAGED),
-    (GOOD | {"seed": 2}, FIXED), (GOOD | {"journal": [{"at_ns": 10**9, "kind": "crash", "target": "n0"}]}, FIXED),
-    (with_scenario(config=GOOD["scenario"]["config"] | {"targets": {"msgs_per_op": 1}}), FIXED), (with_scenario(config={}), NO_PROGRAM)])
+@pytest.mark.parametrize(
+    ("document", "sentence"),
+    [
+        (with_data(STORED[:-40]), DAMAGED),
+        (with_data(STORED[:60]), DAMAGED),
+        (with_data(STORED[:-80] + bytes(80)), DAMAGED),
+        (GOOD | {"recordings": exported("real_time")["recordings"]}, NOT_INCLUDED),
+        (GOOD | {"recordings": {KEY: next(iter(exported("real_time")["recordings"].values()))}}, DAMAGED),
+        (GOOD | {"recordings": {KEY: RECORDING | {"data": 7}}}, DAMAGED),
+        (GOOD | {"recordings": {KEY: []}}, f'recordings.{KEY}.format must be "distviz-program/1".'),
+        (forged("lost_element", lambda entries: entries[::-1]), DAMAGED),
+        (forged("lost_element", lambda entries: [[1, 0, [["timer", "again", 0]]]]), DAMAGED),
+        (forged("lost_element", lambda entries: [[1, 0, [["send", "n0", "nobody", {}]]]]), DAMAGED),
+        (GOOD | {"seed": 2}, FIXED),
+        (GOOD | {"journal": [{"at_ns": 10**9, "kind": "crash", "target": "n0"}]}, FIXED),
+        (with_scenario(config=GOOD["scenario"]["config"] | {"targets": {"msgs_per_op": 1}}), FIXED),
+        (with_scenario(config={}), NO_PROGRAM),
+    ],
+)
 def test_a_damaged_or_changed_file_is_refused_and_nothing_is_stored(visitor, document, sentence):
     response = post(visitor, "/api/runs/import/", document)
     assert (response.status_code, response.json()["error"]) == (400, sentence)

@@ -37,10 +37,27 @@ def test_the_teacher_sees_each_run_with_its_options_and_verdict_as_unverified(te
         assert "The run has been submitted." in submit(learner, teacher, run).content.decode()
     columns = ("name", "program", "workload", "options", "targets", "verdict", "failed_check", "verification")
     assert [[row[name] for name in columns] for row in rows(teacher)] == [
-        ["bo", "'=<b>1", "broadcast", "'--node-count 3 --time-limit 3 --rate 8 --nemesis partition --nemesis-interval 1 "
-         "--recovery-time 1 --deterministic", "", "invalid", "No lost elements", "unverified"],
-        ["Ada", "broadcast.py", "broadcast", "'--node-count 3 --time-limit 1.5 --rate 20 --latency 100 --recovery-time 1",
-         "'--max-msgs-per-op 30", "valid", "", "unverified"]]
+        [
+            "bo",
+            "'=<b>1",
+            "broadcast",
+            "'--node-count 3 --time-limit 3 --rate 8 --nemesis partition --nemesis-interval 1 --recovery-time 1 --deterministic",
+            "",
+            "invalid",
+            "No lost elements",
+            "unverified",
+        ],
+        [
+            "Ada",
+            "broadcast.py",
+            "broadcast",
+            "'--node-count 3 --time-limit 1.5 --rate 20 --latency 100 --recovery-time 1",
+            "'--max-msgs-per-op 30",
+            "valid",
+            "",
+            "unverified",
+        ],
+    ]
     page = teacher.get(teacher.link).content.decode()
     assert page.count(">Unverified<") == 2 and "can be forged" in page and "distviz maelstrom again" in page and "<b>1" not in page
     assert teacher.get(f"/runs/{valid.pk}/").status_code == teacher.get(f"/api/runs/{valid.pk}/document.json").status_code == 200

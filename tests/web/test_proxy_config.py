@@ -90,8 +90,9 @@ def test_the_other_endpoints_name_the_right_one(visitor, url, name):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("name", FILES)
-def test_a_secret_reaches_no_table_file_log_or_task(visitor, name, caplog, monkeypatch, settings, tmp_path,
-                                                    django_capture_on_commit_callbacks):
+def test_a_secret_reaches_no_table_file_log_or_task(
+    visitor, name, caplog, monkeypatch, settings, tmp_path, django_capture_on_commit_callbacks
+):
     settings.FILE_UPLOAD_MAX_MEMORY_SIZE, settings.FILE_UPLOAD_TEMP_DIR, settings.MEDIA_ROOT = 0, str(tmp_path), str(tmp_path)
     caplog.set_level(logging.DEBUG, "django")
     caplog.set_level(logging.DEBUG, "simulator")

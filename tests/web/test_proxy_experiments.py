@@ -17,8 +17,9 @@ from tests.web.test_proxy_config import CONFIG, created, experiment, file, with_
 pytestmark = [pytest.mark.django_db, pytest.mark.proof]
 
 WEIGHTED = NGINX.replace("10.0.0.1:80;", "10.0.0.1:80 weight=2;").replace("keepalive 16;", "server 10.0.0.9:80 backup;")
-CURRENT, LEAST, RANDOM, IDEAL = ({"name": name} for name in (
-    "smooth_weighted_round_robin", "weighted_least_connections", "random", "least_work_left"))
+CURRENT, LEAST, RANDOM, IDEAL = (
+    {"name": name} for name in ("smooth_weighted_round_robin", "weighted_least_connections", "random", "least_work_left")
+)
 
 
 def imported(client, config: str = NGINX) -> dict:
@@ -46,24 +47,34 @@ def test_the_defaults_are_the_current_strategy_and_those_of_the_product(visitor,
 
 def test_the_headline_compares_with_the_current_strategy_at_the_scenarios_load(visitor):
     grid = sweep(visitor, [RANDOM, CURRENT, LEAST], loads(14, 28))
-    assert grid["answer"]["sentence"].startswith("At the scenario's load, Weighted least connections has a significantly lower p99 "
-                                                 "latency than Smooth weighted round robin (current): ")
+    assert grid["answer"]["sentence"].startswith(
+        "At the scenario's load, Weighted least connections has a significantly lower p99 "
+        "latency than Smooth weighted round robin (current): "
+    )
     assert [[value.get("current", False) for value in axis["values"]] for axis in grid["axes"]] == [[False, True, False], [False, True]]
 
 
-@pytest.mark.parametrize(("axes", "start"), [
-    ([], "At the scenario's load, no other strategy has a significantly lower p99 latency than Smooth weighted round robin (current)"),
-    ([loads(10, 25)], "At 25 requests/s (the tested load nearest to the scenario's), no other strategy"),
-    ([loads(60, 70)], "None of the strategies sustains 60 requests/s"),
-    ([{"path": "servers.0.count", "values": [5, 6]}], "Smooth weighted round robin (current) has a significantly lower"),
-])
+@pytest.mark.parametrize(
+    ("axes", "start"),
+    [
+        ([], "At the scenario's load, no other strategy has a significantly lower p99 latency than Smooth weighted round robin (current)"),
+        ([loads(10, 25)], "At 25 requests/s (the tested load nearest to the scenario's), no other strategy"),
+        ([loads(60, 70)], "None of the strategies sustains 60 requests/s"),
+        ([{"path": "servers.0.count", "values": [5, 6]}], "Smooth weighted round robin (current) has a significantly lower"),
+    ],
+)
 def test_the_headline_claims_only_what_was_tested(visitor, axes, start):
     assert sweep(visitor, [CURRENT, RANDOM], *axes)["answer"]["sentence"].startswith(start)
 
 
 def test_a_sizing_gives_totals_and_puts_exact_lines_first(visitor):
-    body = {"document": imported(visitor, WEIGHTED), "kind": "sizing", "seeds": 5, "axes": [{"path": "strategy", "values": [IDEAL, LEAST]}],
-            "sizing": {"servers": "servers.1.count", "low": 1, "high": 8, "below_ms": 900}}
+    body = {
+        "document": imported(visitor, WEIGHTED),
+        "kind": "sizing",
+        "seeds": 5,
+        "axes": [{"path": "strategy", "values": [IDEAL, LEAST]}],
+        "sizing": {"servers": "servers.1.count", "low": 1, "high": 8, "below_ms": 900},
+    }
     sizing, html = experiment(visitor, body)
     count = sizing["answer"]["sizes"][1]["servers"]
     assert sizing["answer"]["sizes"][1]["said"].endswith(f"the total is {count + 1} (now: 4).")
@@ -99,7 +110,9 @@ def test_the_report_of_a_log_has_percentages_and_each_warning_once(visitor):
     assert "?confirm=true" in visitor.get(f"/api/experiments/{grid['id']}/report.html").json()["hint"]
 
 
-@pytest.mark.parametrize(("mean", "half", "text"), [
-    (0.4072, 1.6e-16, "0.4072"), (1.2e-05, 3.4e-06, "0.000012 <small>± 0.0000034</small>"), (12345.6, 151, "12,346 <small>± 150</small>")])
+@pytest.mark.parametrize(
+    ("mean", "half", "text"),
+    [(0.4072, 1.6e-16, "0.4072"), (1.2e-05, 3.4e-06, "0.000012 <small>± 0.0000034</small>"), (12345.6, 151, "12,346 <small>± 150</small>")],
+)
 def test_the_report_writes_numbers_without_exponents_or_rounding_noise(mean, half, text):
     assert report._said({"mean": mean, "half": half}) == text

@@ -112,13 +112,20 @@ def test_a_question_stops_at_its_budget_of_events(visitor):
     assert question["state"] == "budget" and question["map"]["verdict"] is None
 
 
-@pytest.mark.parametrize(("body", "field"), [
-    ({"question": "size"}, "component"), ({"question": "size", "component": "users"}, "component"),
-    ({"question": "down", "component": "API"}, "component"), ({"question": "warm", "component": "api"}, "component"),
-    ({"question": "capacity", "component": "api"}, "component"), ({"question": "why"}, "question"),
-    ({"question": "recovery", "mitigation": "retry_budget"}, "mitigation"), ({"question": "capacity", "document": DOCUMENT}, "document"),
-    ({"question": "capacity", "scenario": "four"}, "scenario"),
-])
+@pytest.mark.parametrize(
+    ("body", "field"),
+    [
+        ({"question": "size"}, "component"),
+        ({"question": "size", "component": "users"}, "component"),
+        ({"question": "down", "component": "API"}, "component"),
+        ({"question": "warm", "component": "api"}, "component"),
+        ({"question": "capacity", "component": "api"}, "component"),
+        ({"question": "why"}, "question"),
+        ({"question": "recovery", "mitigation": "retry_budget"}, "mitigation"),
+        ({"question": "capacity", "document": DOCUMENT}, "document"),
+        ({"question": "capacity", "scenario": "four"}, "scenario"),
+    ],
+)
 def test_a_question_that_does_not_apply_names_the_field(visitor, body, field):
     response = post(visitor, "/api/questions/", {"document": single(10)} | body)
     assert (response.status_code, response.json()["field"]) == (400, field)

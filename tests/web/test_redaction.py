@@ -43,8 +43,14 @@ def replaying(owner, recording_of):
 
 def ways(run, comparison) -> list[str]:
     """Every URL that exposes the run or the comparison to another user."""
-    found = [f"/runs/{run.pk}/", f"/embed/runs/{run.pk}/", f"/compare/{comparison.pk}/", f"/embed/compare/{comparison.pk}/",
-             f"/api/comparisons/{comparison.pk}/", f"/api/comparisons/{comparison.pk}/file.html"]
+    found = [
+        f"/runs/{run.pk}/",
+        f"/embed/runs/{run.pk}/",
+        f"/compare/{comparison.pk}/",
+        f"/embed/compare/{comparison.pk}/",
+        f"/api/comparisons/{comparison.pk}/",
+        f"/api/comparisons/{comparison.pk}/file.html",
+    ]
     rests = ("", "segments/", "summary/", "document.json", "series.csv", "requests.csv", "file.html")
     return found + [f"/api/runs/{run.pk}/{rest}" for rest in rests]
 
@@ -62,8 +68,10 @@ def unpacked(answer) -> str:
 
 def test_sharing_private_recording_needs_confirmation(owner, replaying):
     for kind, thing in zip(("runs", "comparisons"), replaying, strict=True):
-        for answer in (owner.patch(f"/api/{kind}/{thing.pk}/", {"visibility": "unlisted"}, "application/json"),
-                       owner.get(f"/api/{kind}/{thing.pk}/file.html")):
+        for answer in (
+            owner.patch(f"/api/{kind}/{thing.pk}/", {"visibility": "unlisted"}, "application/json"),
+            owner.get(f"/api/{kind}/{thing.pk}/file.html"),
+        ):
             assert answer.status_code == 409 and answer.json()["field"] == "confirm" and LOG in answer.json()["error"]
         thing.refresh_from_db()
         assert thing.visibility == "private"

@@ -1,5 +1,4 @@
-"""Every shareable object treats private recordings and private scenarios alike: sharing needs confirmation, and their names are redacted.
-"""
+"""Every shareable object treats private recordings and private scenarios alike: sharing needs confirmation, and their names are redacted."""
 
 import io
 import json
@@ -48,10 +47,13 @@ def things(owner) -> list:
     sizing = {"kind": "sizing", "axes": [], "seeds": 3, "sizing": {"low": 9, "high": 10, "below_ms": 100_000}}
     protocol = service.save_scenario(DOCUMENT | {"system": "paxos", "duration_s": 1, "config": {}}, who, "hush-hush-too")
     return [
-        owner.replay, service.create_run(document, who, scenario=source), service.create_comparison(document, LANES, who, source),
+        owner.replay,
+        service.create_run(document, who, scenario=source),
+        service.create_comparison(document, LANES, who, source),
         service.create_experiment(document, who, {"axes": [classes], "seeds": 3, "warm_up_s": 0}, source),
         service.create_experiment(document, who, sizing | {"warm_up_s": 0}, source),
-        service.create_hunt(protocol.document, who, 2, scenario=protocol)]
+        service.create_hunt(protocol.document, who, 2, scenario=protocol),
+    ]
 
 
 def shared_question(owner) -> str:

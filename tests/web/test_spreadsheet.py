@@ -7,8 +7,10 @@ from hypothesis import strategies as st
 from simulator.web.spreadsheet import cell, plain, unguarded
 
 
-@pytest.mark.parametrize("text", ["=1+1", "+1", "-1-1", "@a", "\t1", "\r1", "\n=1", "  =1", "\u3000=1", "\ufeff=1", "＝1", "＋1", "－1",
-                                  "＠a", "-", "-1e", "'=1"])
+@pytest.mark.parametrize(
+    "text",
+    ["=1+1", "+1", "-1-1", "@a", "\t1", "\r1", "\n=1", "  =1", "\u3000=1", "\ufeff=1", "＝1", "＋1", "－1", "＠a", "-", "-1e", "'=1"],
+)
 def test_formula_is_escaped(text):
     assert cell(text) == f"'{text}"
 

@@ -44,7 +44,17 @@ def test_etag_range_and_method_handling():
     assert asked(MAIN, range="bytes=0-9")["body"] == asked(MAIN)["body"][:10]
 
 
-@pytest.mark.parametrize("path", ["/", "/runs/", f"{settings.STATIC_URL}distviz/nothing.js", f"{settings.STATIC_URL}../settings.py",
-                                  f"{settings.STATIC_URL}distviz/../../../manage.py", settings.STATIC_URL, f"{settings.STATIC_URL}distviz"])
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/",
+        "/runs/",
+        f"{settings.STATIC_URL}distviz/nothing.js",
+        f"{settings.STATIC_URL}../settings.py",
+        f"{settings.STATIC_URL}distviz/../../../manage.py",
+        settings.STATIC_URL,
+        f"{settings.STATIC_URL}distviz",
+    ],
+)
 def test_other_paths_reach_the_application(path):
     assert asked(path)["body"] == b"a page"

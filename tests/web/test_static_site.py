@@ -54,8 +54,10 @@ def test_exporting_again_gives_the_same_files_and_keeps_the_users_own(tmp_path):
     assert files(tmp_path) == first | {"CNAME": b"course.example.org"}
 
 
-@pytest.mark.parametrize(("failure", "message"), [
-    (KeyboardInterrupt(), "was interrupted"), (OSError(errno.ENOSPC, "No space left"), r"Cannot export to /.+: No space left\.")])
+@pytest.mark.parametrize(
+    ("failure", "message"),
+    [(KeyboardInterrupt(), "was interrupted"), (OSError(errno.ENOSPC, "No space left"), r"Cannot export to /.+: No space left\.")],
+)
 def test_a_failed_export_keeps_the_earlier_one(tmp_path, monkeypatch, failure, message):
     def fail(_run):
         raise failure
@@ -72,8 +74,9 @@ def test_a_scenario_leads_back_to_the_concept_that_opened_it(tmp_path):
     scenario = library.page(CONCEPT).scenarios[0]
     Site(tmp_path).write([CONCEPT], [scenario], lambda done, total: None)
     for language, title in (("en", concepts()[CONCEPT].terms.en[0]), ("zh-hans", concepts()[CONCEPT].terms.zh_hans[0])):
-        concept, stage = ((tmp_path / language / f"{name}.html").read_text(encoding="utf-8")
-                          for name in (f"concept-{CONCEPT}", f"scenario-{scenario}"))
+        concept, stage = (
+            (tmp_path / language / f"{name}.html").read_text(encoding="utf-8") for name in (f"concept-{CONCEPT}", f"scenario-{scenario}")
+        )
         assert f'href="scenario-{scenario}.html?concept={CONCEPT}"' in concept
         offers = json.loads(re.search(r'<script id="page-data"[^>]*>(.*?)</script>', stage, re.DOTALL)[1])["offers"]
         assert offers[CONCEPT]["concept"] == {"key": CONCEPT, "title": title, "url": f"concept-{CONCEPT}.html"}
@@ -103,9 +106,14 @@ def test_a_folder_that_cannot_be_created_is_reported(tmp_path):
         call_command("export-site", str(tmp_path / "file" / "site"))
 
 
-@pytest.mark.parametrize(("url", "message"), [
-    ("javascript:alert(1)", "must begin with https://"), ("https://ada:secret@example.org/", "password"),
-    *((url, "valid URL") for url in ("https://:80", "http://[", "http://lab:port", "https://a b", "https://a/\n", "https://a/\udcff"))])
+@pytest.mark.parametrize(
+    ("url", "message"),
+    [
+        ("javascript:alert(1)", "must begin with https://"),
+        ("https://ada:secret@example.org/", "password"),
+        *((url, "valid URL") for url in ("https://:80", "http://[", "http://lab:port", "https://a b", "https://a/\n", "https://a/\udcff")),
+    ],
+)
 @pytest.mark.parametrize("option", ["--server", "--source"])
 def test_a_link_must_be_a_web_address(tmp_path, monkeypatch, option, url, message):
     monkeypatch.setattr(Site, "write", lambda *_arguments: [])

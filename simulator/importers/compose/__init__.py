@@ -41,8 +41,17 @@ def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, nam
 def _component(name: str, service: Service) -> Component:
     image, profiles = str(service.get("image") or ""), service.get("profiles") or ()
     kind, by_name = classified(name, image, built="build" in service)
-    return Component(name, image, kind, instances(service), cpus(service), memory_bytes(service),
-                     tuple(map(str, profiles)) if isinstance(profiles, list) and "" not in profiles else (),  # "" is always active
-                     tuple(map(str, as_mapping(service.get("networks")))),
-                     kind == "service" and is_monitoring(image or name), exposure=exposure(service), reserved_cpus=reserved_cpus(service),
-                     by_name=("kind",) if by_name else ())
+    return Component(
+        name,
+        image,
+        kind,
+        instances(service),
+        cpus(service),
+        memory_bytes(service),
+        tuple(map(str, profiles)) if isinstance(profiles, list) and "" not in profiles else (),  # "" is always active
+        tuple(map(str, as_mapping(service.get("networks")))),
+        kind == "service" and is_monitoring(image or name),
+        exposure=exposure(service),
+        reserved_cpus=reserved_cpus(service),
+        by_name=("kind",) if by_name else (),
+    )

@@ -4,11 +4,14 @@ import re
 from collections.abc import Iterator
 
 _HOST = re.compile(
-    r"(?P<before>//|@|^|[\s=,;|'\"(\[])(?P<host>[a-z0-9][\w.-]*)(?P<after>:(?=\d|\$|$|[\s,;])|(?=[/\s,;|'\")\]?]|$))", re.I | re.A)
+    r"(?P<before>//|@|^|[\s=,;|'\"(\[])(?P<host>[a-z0-9][\w.-]*)(?P<after>:(?=\d|\$|$|[\s,;])|(?=[/\s,;|'\")\]?]|$))", re.I | re.A
+)
 _HOST_OPTION = re.compile(r"(?:-h|--?host(?:name)?|server|host|address|data source)[\s=]+\Z", re.I)
 _ADDRESS_SETTING = re.compile(
     r"(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|ADDRESSES|URLS?|URI|ENDPOINTS?|SERVERS?|BROKERS?|NODES?|PEERS?|UPSTREAMS?|SERVICE|SEEDS|POINTS"
-    r"|CONNECT)\Z", re.I)
+    r"|CONNECT)\Z",
+    re.I,
+)
 _CALLER_SETTING = re.compile(r"CORS|ORIGIN|ALLOWED|CALLBACK|REDIRECT|PUBLIC|EXTERNAL_?UR|ADVERTISED|LISTENERS|NO_PROXY|VIRTUAL_HOST", re.I)
 _SETTING = re.compile(r"""[\s"'-]*+([\w.-]++)["']?\s*+(?::(?!\S)|:(?=["'])|=)(.*)""")
 

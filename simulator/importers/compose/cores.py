@@ -25,8 +25,10 @@ def cpus_of(components: Mapping[str, Component], cores: Mapping[str, int]) -> tu
             raise Mistake("cores", Phrase(sentence, name=shortened(storable(name)), names=name_list(components)))
         named[name if name in components else folded.get(name.casefold())] = count
     known = {name: named.get(name) or component.cpus or cores.get("") for name, component in components.items()}
-    return ({name: min(known[name] or _unlimited(component), MAX_CORES) for name, component in components.items()},
-            [name for name in components if not known[name]])
+    return (
+        {name: min(known[name] or _unlimited(component), MAX_CORES) for name, component in components.items()},
+        [name for name in components if not known[name]],
+    )
 
 
 def _unlimited(component: Component) -> int:

@@ -43,8 +43,12 @@ class Diagram:
         self._routes = {name: routes for name in topology.components if (routes := self._routes_of(name))}
         requests = [(entry, path) for entry in topology.entries for path in self._paths(entry)]
         entries = {entry: count / len(requests) for entry, count in Counter(entry for entry, _path in requests).items()}
-        self.load = Load(topology, {name: self._forwarded(name) for name in self._routes}, entries,
-                         {name: self._time_ms(component) for name, component in topology.components.items()})
+        self.load = Load(
+            topology,
+            {name: self._forwarded(name) for name in self._routes},
+            entries,
+            {name: self._time_ms(component) for name, component in topology.components.items()},
+        )
         specs = {name: self._spec(component) for name, component in topology.components.items()}
         self.rate_per_s = rate_per_s or self.load.rate_per_s(specs, RATE_PER_S)
         senders = clients([(self.names[entry], path, 1.0) for entry, path in requests], self.rate_per_s)
@@ -75,7 +79,7 @@ class Diagram:
         """The fraction of a proxy's calls that each target gets. Clients use all paths equally; other callers use the first."""
         routes, is_entry = self._routes[name], name in self.topology.entries
         found = dict.fromkeys(self.topology.callees[name], 0.0)
-        paths = self._paths(name)[:None if is_entry else 1]
+        paths = self._paths(name)[: None if is_entry else 1]
         for path in paths:
             total = sum(route.weight for route in routes if route.path == path)
             for route in routes:
@@ -113,14 +117,22 @@ class Diagram:
         elif component.kind == "cache":
             kind, options, guessed = "cache", {"target": "", "work": time, "hit_share": HIT_SHARE}, ["work", "hit_share"]
         elif component.kind == "store":
-            times: Json = {option: {"law": "exponential", "mean_ms": rounded(factor * self._time_ms(component))}
-                           for option, factor in (("read", 1), ("write", 2))}
+            times: Json = {
+                option: {"law": "exponential", "mean_ms": rounded(factor * self._time_ms(component))}
+                for option, factor in (("read", 1), ("write", 2))
+            }
             kind, options, guessed = "store", times, list(times)
         else:
             kind, options, guessed = self._service(component)
         guessed = [*(["cores"] if name in self.guessed_cores else []), *component.guessed, *guessed]
-        return {"kind": kind, "name": self.names[name], "instances": component.instances, "cores": ceil(self.cpus[name]), **options,
-                "guessed": guessed}
+        return {
+            "kind": kind,
+            "name": self.names[name],
+            "instances": component.instances,
+            "cores": ceil(self.cpus[name]),
+            **options,
+            "guessed": guessed,
+        }
 
     def _proxy(self, component: Component, time: Json) -> tuple[str, Json, list[str]]:
         routes = self._routes[component.name]

@@ -11,8 +11,9 @@ from simulator.importers.diagram.common import name_list
 from simulator.scenarios.mistake import Phrase
 
 _HOST = r"(?P<host>(?:[a-z]|\d{1,3}\.)[\w.-]{0,253}+)"
-_URL = re.compile(r"(?<![\w+.-])(?P<scheme>[a-z][a-z0-9]{0,20}+)(?:\+[\w+]{1,30}+)?://(?:[^\s/]{0,500}@)?(?P<host>[\w.-]++)(?![$({])",
-                  re.I | re.A)
+_URL = re.compile(
+    r"(?<![\w+.-])(?P<scheme>[a-z][a-z0-9]{0,20}+)(?:\+[\w+]{1,30}+)?://(?:[^\s/]{0,500}@)?(?P<host>[\w.-]++)(?![$({])", re.I | re.A
+)
 _WITH_PORT = re.compile(rf"(?:^|(?<=[\s,;=@('\"])){_HOST}:\d{{2,5}}(?=$|[\s,;/)'\"])", re.I | re.A)
 _OPTION = re.compile(rf"(?:^|(?<=[\s;]))(?:--host[= ]|(?:host|server|data source)=)(?:tcp:)?{_HOST}", re.I | re.A)
 _BARE = re.compile(rf"[\s'\"]*+{_HOST}[\s'\"]*+(?:,|\Z)", re.I | re.A)
@@ -46,8 +47,9 @@ def addresses(setting: str, value: str) -> Iterator[Address]:
         found += [Address(match["host"].lower()) for pattern in (_WITH_PORT, _OPTION) for match in pattern.finditer(value)]
         if (bare := _BARE.match(value)) and (_HOST_SETTING.search(setting) or _DOMAIN.search(bare["host"])):
             found.append(Address(bare["host"].lower()))
-    yield from (address for address in dict.fromkeys(found)
-                if address.scheme not in _LOCAL_SCHEMES and not _NOT_REMOTE.fullmatch(address.host))
+    yield from (
+        address for address in dict.fromkeys(found) if address.scheme not in _LOCAL_SCHEMES and not _NOT_REMOTE.fullmatch(address.host)
+    )
 
 
 def outside_remarks(components: Sequence[Component], settings: Mapping[str, Sequence[str]]) -> list[Phrase]:

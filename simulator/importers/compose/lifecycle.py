@@ -32,8 +32,11 @@ def _exposure(port: object) -> Exposure:
 
 def with_roles(components: Sequence[Component], services: Mapping[str, Service], links: Sequence[Link]) -> list[Component]:
     """The components with their roles. What the file states counts for more than what a name suggests."""
-    awaited = {(name, str(as_mapping(options).get("condition"))) for service in services.values()
-               for name, options in as_mapping(service.get("depends_on")).items()}
+    awaited = {
+        (name, str(as_mapping(options).get("condition")))
+        for service in services.values()
+        for name, options in as_mapping(service.get("depends_on")).items()
+    }
     addressed, needed = {link.target for link in links if link.is_call}, {link.target for link in links}
     found = []
     for component in components:

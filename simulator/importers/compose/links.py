@@ -30,8 +30,10 @@ def links(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind]) -
 def outside_settings(services: Mapping[str, Service]) -> dict[str, list[str]]:
     """By service, the names of the settings with an address that no service has."""
     hosts = _hosts(services)
-    return {name: [reference.setting for reference in _references(service, hosts) if reference.target is None]
-            for name, service in services.items()}
+    return {
+        name: [reference.setting for reference in _references(service, hosts) if reference.target is None]
+        for name, service in services.items()
+    }
 
 
 def _hosts(services: Mapping[str, Service]) -> dict[str, str]:

@@ -29,8 +29,9 @@ class Load:
     visits: calls per client request. shares: the probability with which each caller calls it. response_ms: without queueing.
     """
 
-    def __init__(self, topology: Topology, forwarded: Mapping[str, Mapping[str, float]], requests: Mapping[str, float],
-                 time_ms: Mapping[str, float]):
+    def __init__(
+        self, topology: Topology, forwarded: Mapping[str, Mapping[str, float]], requests: Mapping[str, float], time_ms: Mapping[str, float]
+    ):
         """`forwarded`: the fraction of each proxy's calls by target. `requests`: the fraction of the clients' requests by entry."""
         self._topology, self._time_ms = topology, time_ms
         order = list(TopologicalSorter(topology.callees).static_order())
@@ -62,6 +63,7 @@ class Load:
 
     def _capacities(self, name: str, spec: Json) -> list[float]:
         """The calls per millisecond that leave headroom in each of the component's resources."""
+
         def number(option: str) -> float:
             value = spec.get(option, 1)
             return value if isinstance(value, int | float) else 1
@@ -77,7 +79,11 @@ class Load:
 
     def links(self, calls: list[tuple[str, str]], names: Mapping[str, str]) -> list[Json]:
         """Longer timeouts for the calls that could exceed the default. `calls` pairs a diagram's name with a file's name."""
-        timeouts = [(min(rounded(_TIMEOUT_FACTOR * self.response_ms[target], 1), _MAX_TIMEOUT_MS), source, target)
-                    for source, target in calls]
-        return [{"source": source, "target": names[target], "timeout_ms": timeout}
-                for timeout, source, target in sorted(timeouts, reverse=True)[:MAX_LINKS] if timeout > _DEFAULT_TIMEOUT_MS]
+        timeouts = [
+            (min(rounded(_TIMEOUT_FACTOR * self.response_ms[target], 1), _MAX_TIMEOUT_MS), source, target) for source, target in calls
+        ]
+        return [
+            {"source": source, "target": names[target], "timeout_ms": timeout}
+            for timeout, source, target in sorted(timeouts, reverse=True)[:MAX_LINKS]
+            if timeout > _DEFAULT_TIMEOUT_MS
+        ]

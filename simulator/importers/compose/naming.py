@@ -8,8 +8,10 @@ from simulator.importers.compose.composition import Component, Link
 from simulator.importers.compose.roles import names_a_tool
 from simulator.importers.diagram.kinds import ComponentKind, kind_by_name, kind_of, program_of
 
-_PACKAGING = re.compile(r"alpine|bitnami|ce|cluster|community|cp|db|ee|enterprise|ha|image|local|management|oss|repmgr|server|stack"
-                        r"|unprivileged|v?\d+")
+_PACKAGING = re.compile(
+    r"alpine|bitnami|ce|cluster|community|cp|db|ee|enterprise|ha|image|local|management|oss|repmgr|server|stack"
+    r"|unprivileged|v?\d+"
+)
 """Words that leave no doubt about the product in an image's name, as in cp-kafka."""
 
 _APPLICATION = re.compile(r"-(?:api|app|service|worker|consumer|producer)\Z")
@@ -17,7 +19,9 @@ _WITHOUT_HTTP = re.compile(r"redis|valkey|keydb|memcache|postg|mysql|maria|mongo
 _HTTP = {"http", "https", "grpc", "grpcs", "ws", "wss"}
 _SCHEMES: dict[str, ComponentKind] = {
     **dict.fromkeys(("postgres", "postgresql", "mysql", "mariadb", "mongodb", "sqlserver"), "store"),
-    **dict.fromkeys(("amqp", "amqps", "kafka", "nats", "mqtt"), "queue"), **dict.fromkeys(("redis", "rediss", "memcached"), "cache")}
+    **dict.fromkeys(("amqp", "amqps", "kafka", "nats", "mqtt"), "queue"),
+    **dict.fromkeys(("redis", "rediss", "memcached"), "cache"),
+}
 _EVERYDAY = re.compile(r"collector|exporter|commander|flower|sentinel|tempo|loki")
 """Names of tools that also occur in the names of applications, such as pdf-exporter."""
 
@@ -42,8 +46,10 @@ def corrected(components: Sequence[Component], links: Sequence[Link], routed: Co
         uses[link.source].append(by_name[link.target])
         if not by_name[link.source].is_omitted:
             incoming[link.target].append(link)
-    return [_with_stated_role(_with_stated_kind(component, incoming[name], uses[name]), incoming[name], uses[name])
-            for name, component in by_name.items()]
+    return [
+        _with_stated_role(_with_stated_kind(component, incoming[name], uses[name]), incoming[name], uses[name])
+        for name, component in by_name.items()
+    ]
 
 
 def is_omitted_by_name(component: Component) -> bool:

@@ -32,5 +32,12 @@ def links_from(source: str, references: Iterable[Reference]) -> list[Link]:
     for reference in references:
         if reference.target and reference.target != source:
             by_target.setdefault(reference.target, []).append(reference)
-    return [Link(source, target, tuple(dict.fromkeys(reference.evidence for reference in found)),
-                 tuple(dict.fromkeys(reference.scheme for reference in found if reference.scheme))) for target, found in by_target.items()]
+    return [
+        Link(
+            source,
+            target,
+            tuple(dict.fromkeys(reference.evidence for reference in found)),
+            tuple(dict.fromkeys(reference.scheme for reference in found if reference.scheme)),
+        )
+        for target, found in by_target.items()
+    ]

@@ -13,18 +13,18 @@ def _words(alternatives: str) -> re.Pattern[str]:
 _LOAD_GENERATOR = re.compile(r"load-?_?(?:gen|test)|locust|(?<![a-z])(?:k6|jmeter|gatling|vegeta|wrk)(?![a-z])", re.I)
 _INFRASTRUCTURE = _words(
     "consul|eureka|nacos|zookeeper|watchtower|certbot|acme-companion|autoheal|socket-proxy|mailhog|mailpit|maildev|mailcatcher|flower"
-    "|kafdrop|akhq|promtail|heapster|kube-state-metrics|metrics-server|cert-manager|istiod|sentinel")
+    "|kafdrop|akhq|promtail|heapster|kube-state-metrics|metrics-server|cert-manager|istiod|sentinel"
+)
 """Service discovery is queried occasionally, not once per request. The others are tools for development and operations."""
 
-_WORKER_NAME = re.compile(
-    r"worker|consumer|processor|subscriber|listener|handler|sidekiq|celery|(?<![a-z])(?:jobs?|queue)(?![a-z])", re.I)
+_WORKER_NAME = re.compile(r"worker|consumer|processor|subscriber|listener|handler|sidekiq|celery|(?<![a-z])(?:jobs?|queue)(?![a-z])", re.I)
 _WORKER_COMMAND = _words(r"(?<!-)worker(?![-=_])|consumer?|sidekiq|resque|rqworker|dramatiq|huey|qcluster|horizon|queue:(?:work|listen)")
-_JOB_NAME = _words(
-    "migrat(?:e|ions?|or)|seed(?:er|s)?|init(?:db|ializer)?|setup|bootstrap|flyway|liquibase|create-?buckets?|tests?|e2e")
+_JOB_NAME = _words("migrat(?:e|ions?|or)|seed(?:er|s)?|init(?:db|ializer)?|setup|bootstrap|flyway|liquibase|create-?buckets?|tests?|e2e")
 _SCHEDULER_NAME = _words("crond?|cronjobs?|(?:celery)?beat|backups?")
 _JOB_COMMAND = _words(
     "migrate|db:(?:seed|setup|prepare)|alembic upgrade|db upgrade|flyway|liquibase|collectstatic|loaddata|crond?|supercronic|cron\\.sh"
-    "|celery .{0,200} beat|celery beat|schedule:(?:run|work)|pytest")
+    "|celery .{0,200} beat|celery beat|schedule:(?:run|work)|pytest"
+)
 
 
 def role_of(name: str, image: str, command: str, restarts: bool) -> tuple[Role, bool]:

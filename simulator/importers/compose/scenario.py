@@ -16,8 +16,9 @@ _MAX_LISTED, _LIST_CHARACTERS = 30, 1800
 """All lists share these characters, because a scenario's text is limited."""
 
 
-def scenario_of_compose(composition: Composition, name: str, *, cores: Mapping[str, int] | None = None,
-                        rate_per_s: float | None = None) -> ImportedScenario:
+def scenario_of_compose(
+    composition: Composition, name: str, *, cores: Mapping[str, int] | None = None, rate_per_s: float | None = None
+) -> ImportedScenario:
     """The scenario document (for `parse`) of a Composition, titled after `name`. Raises Mistake if no valid diagram can be built.
 
     `cores` and `rate_per_s` replace guesses, as described in Diagram.
@@ -27,9 +28,14 @@ def scenario_of_compose(composition: Composition, name: str, *, cores: Mapping[s
     links: Json = {"links": diagram.links} if diagram.links else {}
     text: list[Sentence] = [(f"source_{composition.source}", {}), *_assumptions(diagram, rate_per_s is None), *_lists(diagram, composition)]
     return {
-        "format": FORMAT, "system": "architecture", "title": localized(_SENTENCES, [(f"title_{composition.source}", {"name": name[:100]})]),
-        "text": localized(_SENTENCES, text), "watch_for": localized(_SENTENCES, [("try", {})]),
-        "duration_s": duration_s(diagram.rate_per_s), "config": {"parts": diagram.components, **links}}
+        "format": FORMAT,
+        "system": "architecture",
+        "title": localized(_SENTENCES, [(f"title_{composition.source}", {"name": name[:100]})]),
+        "text": localized(_SENTENCES, text),
+        "watch_for": localized(_SENTENCES, [("try", {})]),
+        "duration_s": duration_s(diagram.rate_per_s),
+        "config": {"parts": diagram.components, **links},
+    }
 
 
 def _assumptions(diagram: Diagram, guessed_rate: bool) -> Iterator[Sentence]:
@@ -69,7 +75,8 @@ def _lists(diagram: Diagram, composition: Composition) -> Iterator[Sentence]:
         "omitted": topology.omitted,
         "named_omitted": [component.name for component in composition.components if is_omitted_by_name(component)],
         "cycles": [f"{source} → {target}" for source, target in topology.cyclic_links],
-        "idle": [name for name in components if name not in reached]}
+        "idle": [name for name in components if name not in reached],
+    }
     most = _LIST_CHARACTERS // sum(map(bool, lists.values()))
     for key, names in lists.items():
         if names:

@@ -14,8 +14,24 @@ from simulator.scenarios.mistake import Mistake, Phrase
 Service = dict[str, object]
 
 MAX_SERVICES = 99
-_READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
-         "links", "networks", "hostname", "container_name", "restart")
+_READ = (
+    "image",
+    "build",
+    "deploy",
+    "scale",
+    "cpus",
+    "cpu_count",
+    "cpu_quota",
+    "cpu_period",
+    "mem_limit",
+    "profiles",
+    "depends_on",
+    "links",
+    "networks",
+    "hostname",
+    "container_name",
+    "restart",
+)
 """The service keys that are read, besides the environment, the labels, the commands and the ports."""
 
 _REPLACED = ("command", "entrypoint")
@@ -23,8 +39,9 @@ _MAPPED = ("environment", "depends_on", "networks", "labels")
 _ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|URI|ENDPOINT)")
 
 
-def services(documents: list[dict[str, object]], variables: Mapping[str, str], remarks: list[Phrase],
-             file_name: str = "") -> dict[str, Service]:
+def services(
+    documents: list[dict[str, object]], variables: Mapping[str, str], remarks: list[Phrase], file_name: str = ""
+) -> dict[str, Service]:
     """The resolved services by name. Appends a remark for each reference that the file, called `file_name`, does not resolve."""
     declared: dict[str, Service] = {}
     values = Budget()

@@ -10,21 +10,25 @@ from simulator.scenarios.mistake import Phrase
 _UNCLOSED = (
     ("quoted scalar.*(?:end of stream|document separator)", N_("A quotation mark is not closed.")),
     ("flow (?:sequence|mapping)", N_("A bracket or brace is not closed, or a comma is missing.")),
-    ("simple key", N_("A key must be followed by a colon and a space.")))
+    ("simple key", N_("A key must be followed by a colon and a space.")),
+)
 """The parser notices these errors only on a later line."""
 
 _CAUSES = (
     ("mapping values are not allowed", N_("A colon is unexpected here. Check the indentation, or put the value in quotes.")),
     ("undefined alias", N_("An alias has no anchor. Define the anchor first, or put a value that starts with * in quotes.")),
     ("escape", N_("A backslash in double quotes starts an invalid escape sequence. Use single quotes.")),
-    ("cannot start any token|scanning an? (?:alias|anchor|tag|block scalar)|(?:entries|keys) are not allowed",
-     N_("A value starts with a character that is special in YAML. Put the value in quotes.")),
+    (
+        "cannot start any token|scanning an? (?:alias|anchor|tag|block scalar)|(?:entries|keys) are not allowed",
+        N_("A value starts with a character that is special in YAML. Put the value in quotes."),
+    ),
     ("constructor for the tag|tag handle", N_("This tag is not supported. Put a value that starts with ! in quotes.")),
     ("key is no scalar", N_("A key must be text, not a list or a mapping.")),
     ("for merging", N_("The merge key << needs a mapping or a list of mappings.")),
     ("block end.*found '<scalar>'", N_("There is extra text after a value. Check its quotation marks.")),
     ("block (?:mapping|collection)|document start", N_("The indentation does not match the lines above, or there is a stray character.")),
-    ("flow node", N_("A bracket or brace is not closed, or a comma is missing.")))
+    ("flow node", N_("A bracket or brace is not closed, or a comma is missing.")),
+)
 
 
 def explained(error: yaml.MarkedYAMLError) -> Phrase:

@@ -29,16 +29,25 @@ class Topology:
     """
 
     def __init__(self, composition: Composition):
-        self.components = {component.name: replace(component, kind="proxy") if is_http_cache(component) else component
-                           for component in composition.components if not component.is_omitted}
+        self.components = {
+            component.name: replace(component, kind="proxy") if is_http_cache(component) else component
+            for component in composition.components
+            if not component.is_omitted
+        }
         check_components(len(self.components))
         self.jobs = [component.name for component in composition.components if component.role == "job"]
-        self.omitted = [component.name for component in composition.components
-                        if component.name not in self.components and component.role != "job"]
+        self.omitted = [
+            component.name for component in composition.components if component.name not in self.components and component.role != "job"
+        ]
         self.callees = self._stated(composition.links)
-        self.startup_links = [(link.source, link.target) for link in composition.links
-                              if link.source in self.components and link.target in self.components
-                              and self.components[link.source].kind in _SERVERS and not any(self._called(link, {link.target}))]
+        self.startup_links = [
+            (link.source, link.target)
+            for link in composition.links
+            if link.source in self.components
+            and link.target in self.components
+            and self.components[link.source].kind in _SERVERS
+            and not any(self._called(link, {link.target}))
+        ]
         guesses = add_guesses(self.components, self.callees)
         self.brokers = self._find_brokers()
         consumers = {name: self._detach_consumers(name) for name, component in self.components.items() if component.kind == "queue"}
@@ -97,8 +106,13 @@ class Topology:
         for name, component in self.components.items():
             if component.kind == "cache" and _TASK_BROKER.search(f"{name} {component.image}") and not re.search("cache|session", name):
                 callers = [self.components[caller] for caller in self.callers(name)]
-                idle = [caller for caller in callers if caller.role == "worker" and not self.callers(caller.name)
-                        and all(self.components[target].kind != "queue" for target in self.callees[caller.name])]
+                idle = [
+                    caller
+                    for caller in callers
+                    if caller.role == "worker"
+                    and not self.callers(caller.name)
+                    and all(self.components[target].kind != "queue" for target in self.callees[caller.name])
+                ]
                 if idle and any(caller.role != "worker" for caller in callers):
                     self.components[name] = replace(component, kind="queue")
                     brokers.append(name)
@@ -112,8 +126,11 @@ class Topology:
         """
         callers = [self.components[name] for name in self.callers(queue)]
         workers = [caller.name for caller in callers if caller.role == "worker"]
-        idle = [caller.name for caller in callers
-                if not self.callers(caller.name) and caller.exposure != Exposure.PUBLIC and caller.role != "standby"]
+        idle = [
+            caller.name
+            for caller in callers
+            if not self.callers(caller.name) and caller.exposure != Exposure.PUBLIC and caller.role != "standby"
+        ]
         if len(workers) == len(callers):
             workers = [name for name in workers if name in idle]
         consumers = workers or (idle if len(idle) < len(callers) else [])
@@ -123,10 +140,15 @@ class Topology:
 
     def _cut_cycles(self, addressed: set[tuple[str, str]]) -> list[tuple[str, str]]:
         """Drop the least certain call of each cycle. A cycle deadlocks or, through a queue, multiplies messages without end."""
+
         def doubt(call: tuple[str, str]) -> tuple[bool, ...]:
             source, target = self.components[call[0]], self.components[call[1]]
-            return (source.kind != "queue" and not source.routes, source.name in self._consumers, source.exposure < target.exposure,
-                    call not in addressed)
+            return (
+                source.kind != "queue" and not source.routes,
+                source.name in self._consumers,
+                source.exposure < target.exposure,
+                call not in addressed,
+            )
 
         reaches = {name: {name} for name in self.components}
         cut = []
@@ -142,15 +164,25 @@ class Topology:
 
     def _entries(self) -> list[str]:
         """The components that publish a port and are not behind a proxy that does. Failing that, those without callers."""
-        candidates = [component for name, component in self.components.items() if component.kind in _SERVERS
-                      and component.role != "external" and name not in self._consumers and not self.is_database_proxy(name)]
+        candidates = [
+            component
+            for name, component in self.components.items()
+            if component.kind in _SERVERS
+            and component.role != "external"
+            and name not in self._consumers
+            and not self.is_database_proxy(name)
+        ]
         public = [component for component in candidates if component.exposure == Exposure.PUBLIC]
         proxied = self.reachable(target for proxy in public if proxy.kind == "proxy" for target in self.callees[proxy.name])
         called = {target for targets in self.callees.values() for target in targets}
         roots = [component for component in candidates if component.name not in called]
         servers = [component for component in roots if component.role not in ("worker", "standby")]
-        entries = ([component for component in public if component.name not in proxied]
-                   or [component for component in servers if component.exposure] or servers or roots)
+        entries = (
+            [component for component in public if component.name not in proxied]
+            or [component for component in servers if component.exposure]
+            or servers
+            or roots
+        )
         if not entries:
             raise Mistake("file", N_("The file defines no service that can handle requests."))
         return [component.name for component in entries]

@@ -21,8 +21,10 @@ def traefik_routes(services: Mapping[str, Service]) -> dict[str, tuple[Route, ..
     proxies = [name for name, service in services.items() if _is_traefik(str(service.get("image")))]
     labels = {name: _labels(service) for name, service in services.items() if name not in proxies}
     rules = {name: list(_rules(name, found)) for name, found in labels.items()} if proxies else {}
-    return {proxy: routes_of([rule for name in rules if _is_enabled(labels[name], services[proxy]) for rule in rules[name]])
-            for proxy in proxies}
+    return {
+        proxy: routes_of([rule for name in rules if _is_enabled(labels[name], services[proxy]) for rule in rules[name]])
+        for proxy in proxies
+    }
 
 
 def parse_rule(text: str, target: str) -> list[Rule]:

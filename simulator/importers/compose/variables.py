@@ -14,8 +14,9 @@ def interpolated(text: str, variables: Mapping[str, str], unset: Callable[[str],
     return _interpolated(text, 0, variables, unset, budget, depth=0)[0] if "$" in text else text
 
 
-def _interpolated(text: str, at: int, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget, depth: int) -> tuple[str,
-                                                                                                                                      int]:
+def _interpolated(
+    text: str, at: int, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget, depth: int
+) -> tuple[str, int]:
     """Interpolate from `at` to the end of the text or, inside a variable, to its closing brace. Returns the result and the end position."""
     if depth > MAX_DEPTH:
         raise too_deep()

@@ -65,11 +65,11 @@ class Names:
 
     def new(self, name: str) -> str:
         """`name`, truncated if too long and with a numeric suffix if already taken."""
-        found = stem = name[:self._limit]
+        found = stem = name[: self._limit]
         number = self._numbers.get(stem, 1)
         while found in self._taken:
             number += 1
-            found = f"{name[:self._limit - len(str(number)) - 1]}_{number}"
+            found = f"{name[: self._limit - len(str(number)) - 1]}_{number}"
         self._taken.add(found)
         self._numbers[stem] = number
         return found
@@ -83,11 +83,16 @@ def clients(requests: Sequence[tuple[str, str, float]], rate_per_s: float) -> li
     total = sum(share for _part, _endpoint, share in requests)
     found: list[Clients] = []
     for first in range(0, len(requests), MAX_REQUEST_TYPES):
-        batch = requests[first:first + MAX_REQUEST_TYPES]
+        batch = requests[first : first + MAX_REQUEST_TYPES]
         rate = max(0.001, rate_per_s * sum(share for _part, _endpoint, share in batch) / total)
-        found.append({"kind": "clients", "name": f"clients_{len(found) + 1}" if found else "clients",
-                      "arrivals": {"law": "poisson", "rate_per_s": rounded(rate)},
-                      "asks": [{"part": part, "endpoint": endpoint, "share": rounded(share / total)} for part, endpoint, share in batch]})
+        found.append(
+            {
+                "kind": "clients",
+                "name": f"clients_{len(found) + 1}" if found else "clients",
+                "arrivals": {"law": "poisson", "rate_per_s": rounded(rate)},
+                "asks": [{"part": part, "endpoint": endpoint, "share": rounded(share / total)} for part, endpoint, share in batch],
+            }
+        )
     return found
 
 
@@ -126,8 +131,10 @@ def name_list(names: Iterable[str], most: int = _MAX_LISTED) -> str:
 def localized(file: Path, sentences: Iterable[Sentence]) -> dict[str, str]:
     """Render and join the sentences in each language. `file` holds the templates by key."""
     chosen = list(sentences)
-    return {language: separator.join(_sentences(file)[key][language].format(**values) for key, values in chosen)
-            for language, separator in LANGUAGES.items()}
+    return {
+        language: separator.join(_sentences(file)[key][language].format(**values) for key, values in chosen)
+        for language, separator in LANGUAGES.items()
+    }
 
 
 @cache

@@ -22,7 +22,8 @@ _PROGRAMS: dict[ComponentKind, str] = {
 }
 _KINDS: dict[str, ComponentKind] = {name: kind for kind, names in _PROGRAMS.items() for name in names.split()}
 _TOOLS = re.compile(
-    r"\b(?:exporter|g?ui|web|express|commander|admin|console|connect|rest|manager|backup|cli|insight|init|setup|schema|seed|client|meta|operator|proxy|dashboards?|migrations?|migrate)\b")
+    r"\b(?:exporter|g?ui|web|express|commander|admin|console|connect|rest|manager|backup|cli|insight|init|setup|schema|seed|client|meta|operator|proxy|dashboards?|migrations?|migrate)\b"
+)
 """Words that mark a tool for a database rather than the database itself, as in redis-commander."""
 
 
@@ -52,14 +53,22 @@ def kind_of(image: str, built: bool = False) -> ComponentKind:
 
 
 _ENDINGS: dict[str, ComponentKind] = {
-    "db": "store", "database": "store", "cache": "cache", "queue": "queue", "broker": "queue",
-    "proxy": "proxy", "lb": "proxy", "ingress": "proxy"}
+    "db": "store",
+    "database": "store",
+    "cache": "cache",
+    "queue": "queue",
+    "broker": "queue",
+    "proxy": "proxy",
+    "lb": "proxy",
+    "ingress": "proxy",
+}
 
 _REPLICATION_ROLES = ("primary", "master", "leader", "replica", "replicas", "slave", "follower")
 
 _MONITORING = re.compile(
     r"(?<![a-z])(?:jaeger\w*|zipkin|otel|opentelemetry|prometheus|grafana|loki|tempo|kibana|fluent\w*|filebeat|cadvisor|alertmanager|adminer"
-    r"|pgadmin\d?|phpmyadmin|portainer|dozzle|exporter|collector|commander|redisinsight|mongo-express|kafka-ui|all-in-one)(?![a-z])")
+    r"|pgadmin\d?|phpmyadmin|portainer|dozzle|exporter|collector|commander|redisinsight|mongo-express|kafka-ui|all-in-one)(?![a-z])"
+)
 
 
 def is_monitoring(image: str) -> bool:

@@ -12,7 +12,7 @@ def parallel(branches: list[list[Json]]) -> list[Json]:
         return nonempty[0] if nonempty else []
     while len(nonempty) > MAX_BRANCHES:
         starts = range(0, len(nonempty), MAX_BRANCHES)
-        nonempty = [[{"do": "together", "branches": nonempty[first:first + MAX_BRANCHES]}] for first in starts]
+        nonempty = [[{"do": "together", "branches": nonempty[first : first + MAX_BRANCHES]}] for first in starts]
     return [{"do": "together", "branches": nonempty}]
 
 
@@ -20,4 +20,4 @@ def sequential(steps: list[Json]) -> list[Json]:
     """Equivalent steps that fit into MAX_STEPS: the overflow is nested in a single-branch step."""
     if len(steps) <= MAX_STEPS:
         return steps
-    return [*steps[:MAX_STEPS - 1], {"do": "together", "branches": [steps[MAX_STEPS - 1:]]}]
+    return [*steps[: MAX_STEPS - 1], {"do": "together", "branches": [steps[MAX_STEPS - 1 :]]}]

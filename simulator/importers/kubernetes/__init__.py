@@ -27,23 +27,37 @@ def read_manifests(files: Iterable[tuple[str, str]]) -> Composition:
     routing = Routing(cluster)
     found, outside = links(cluster, budget, routing.targets)
     routing.add_balancers()
-    components, limited = within_limits([component if component.kind == "service" else replace(component, options={})
-                                         for component in cluster.components.values()])
+    components, limited = within_limits(
+        [component if component.kind == "service" else replace(component, options={}) for component in cluster.components.values()]
+    )
     for sentence, names in (
-            (N_("These custom resources were skipped, but may be workloads or managed services: {names}."),
-             possible_workloads(cluster.manifests)),
-            (N_("These canary Ingresses get only their canary-weight, because routing by header or cookie is not simulated: {names}."),
-             routing.selective_canaries),
-            (N_("These canary Ingresses have rules that were ignored, because each needs its own main rule with the same host and path: "
-                "{names}."), routing.unmatched_canaries),
-            (N_("These Services are referenced, but have no workload in the manifests: {names}."), cluster.missing_services),
-            (N_("These ConfigMaps and Secrets were not imported, so calls to any addresses in them are missing: {names}."),
-             cluster.missing_settings),
-            (N_("These autoscalers are not simulated, because they do not scale a service by its CPU usage: {names}."),
-             cluster.ignored_autoscalers),
-            (N_("To stay within 1,000 instances, these services have no rolling deploys or a lower autoscaling maximum: {names}."),
-             limited),
-            (N_("Sidecars and init containers are not simulated: {names}."), cluster.sidecars)):
+        (
+            N_("These custom resources were skipped, but may be workloads or managed services: {names}."),
+            possible_workloads(cluster.manifests),
+        ),
+        (
+            N_("These canary Ingresses get only their canary-weight, because routing by header or cookie is not simulated: {names}."),
+            routing.selective_canaries,
+        ),
+        (
+            N_(
+                "These canary Ingresses have rules that were ignored, because each needs its own main rule with the same host and path: "
+                "{names}."
+            ),
+            routing.unmatched_canaries,
+        ),
+        (N_("These Services are referenced, but have no workload in the manifests: {names}."), cluster.missing_services),
+        (
+            N_("These ConfigMaps and Secrets were not imported, so calls to any addresses in them are missing: {names}."),
+            cluster.missing_settings,
+        ),
+        (
+            N_("These autoscalers are not simulated, because they do not scale a service by its CPU usage: {names}."),
+            cluster.ignored_autoscalers,
+        ),
+        (N_("To stay within 1,000 instances, these services have no rolling deploys or a lower autoscaling maximum: {names}."), limited),
+        (N_("Sidecars and init containers are not simulated: {names}."), cluster.sidecars),
+    ):
         if names:
             remarks.append(Phrase(sentence, names=name_list(dict.fromkeys(names))))
     return Composition(components, found, (*remarks, *outside_remarks(components, outside)), "kubernetes")

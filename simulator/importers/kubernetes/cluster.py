@@ -28,8 +28,14 @@ class Cluster:
         self._names = Names(limit=_MAX_NAME_LENGTH)
         found = workloads(manifests)
         namesakes = Counter(name for _namespace, name in {(workload.manifest.namespace, workload.manifest.name) for workload in found})
-        self.workloads = {self._names.new(f"{workload.manifest.name}.{workload.manifest.namespace}" if namesakes[workload.manifest.name] > 1
-                                          else workload.manifest.name): workload for workload in found}
+        self.workloads = {
+            self._names.new(
+                f"{workload.manifest.name}.{workload.manifest.namespace}"
+                if namesakes[workload.manifest.name] > 1
+                else workload.manifest.name
+            ): workload
+            for workload in found
+        }
         self._positions = {name: position for position, name in enumerate(self.workloads)}
         self._by_name = {(workload.manifest.namespace, workload.manifest.name.lower()): name for name, workload in self.workloads.items()}
         self._labelled: dict[tuple[str, str, str], set[str]] = {}
@@ -90,8 +96,10 @@ class Cluster:
         return unique
 
     def _components(self) -> dict[str, Component]:
-        found = {name: with_rollout(workload.component(name, name in self._selections), workload.manifest)
-                 for name, workload in self.workloads.items()}
+        found = {
+            name: with_rollout(workload.component(name, name in self._selections), workload.manifest)
+            for name, workload in self.workloads.items()
+        }
         for name, workload in self.workloads.items():
             if workload.has_host_port:
                 found[name] = replace(found[name], exposure=Exposure.PUBLIC)

@@ -61,8 +61,11 @@ class Routing:
 
 
 def _of_ingress(ingress: Manifest) -> Iterator[Rule]:
-    backends = [(string(rule, "host"), string(path, "path"), path.get("backend"))
-                for rule in entries(ingress.body, "spec", "rules") for path in entries(rule, "http", "paths")]
+    backends = [
+        (string(rule, "host"), string(path, "path"), path.get("backend"))
+        for rule in entries(ingress.body, "spec", "rules")
+        for path in entries(rule, "http", "paths")
+    ]
     if not any(path in ("", "/") for _host, path, _backend in backends):
         backends += [("", "", field(ingress.body, "spec", key)) for key in ("defaultBackend", "backend")]
     for host, path, backend in backends:

@@ -32,8 +32,11 @@ def links(cluster: Cluster, budget: Budget, routed: Collection[str]) -> tuple[tu
     reader, allowed = _Reader(cluster, budget), list(_allowed(cluster))
     read: dict[str, list[Reference]] = {}
     while True:  # a workload that turns out to be a server has calls of its own
-        read |= {name: list(reader.references(name, workload)) for name, workload in cluster.workloads.items()
-                 if name not in read and cluster.serves(name)}
+        read |= {
+            name: list(reader.references(name, workload))
+            for name, workload in cluster.workloads.items()
+            if name not in read and cluster.serves(name)
+        }
         references = {name: list(read.get(name, ())) for name in cluster.workloads}
         for source, target in allowed:
             references[source].append(Reference(target, "networks"))
@@ -59,8 +62,12 @@ class _Reader:
         containers = [container for container in workload.containers if not is_monitoring(string(container, "image"))]
         sources = dict.fromkeys(_mounted(workload, containers))
         for container in containers:
-            sources |= {(kind, string(source, key, "name")): None for source in entries(container, "envFrom")
-                        for kind, key in (("ConfigMap", "configMapRef"), ("Secret", "secretRef")) if key in source}
+            sources |= {
+                (kind, string(source, key, "name")): None
+                for source in entries(container, "envFrom")
+                for kind, key in (("ConfigMap", "configMapRef"), ("Secret", "secretRef"))
+                if key in source
+            }
             variables = self._variables(container, namespace)
             for setting, value in variables.items():
                 yield from references_in(setting, value, "environment", resolve)
@@ -73,16 +80,21 @@ class _Reader:
         """The addresses that `name` calls among those in a whole ConfigMap or Secret. One in a file is reported by the file's name."""
         if key not in self._references:
             resolve = partial(self._cluster.resolve, namespace=key[1])
-            self._references[key] = list(dict.fromkeys(
-                reference._replace(setting="" if reference.target else entry) for entry, text in self._values(key).items()
-                for setting, value in (settings_in_file(text) if "\n" in text.strip() else [(entry, text)])
-                for reference in references_in(setting, value, "environment", resolve)))
+            self._references[key] = list(
+                dict.fromkeys(
+                    reference._replace(setting="" if reference.target else entry)
+                    for entry, text in self._values(key).items()
+                    for setting, value in (settings_in_file(text) if "\n" in text.strip() else [(entry, text)])
+                    for reference in references_in(setting, value, "environment", resolve)
+                )
+            )
         found, components = self._references[key], self._cluster.components
         self._budget.take(len(found))
         if components[name].exposure == Exposure.NONE and any(reference.target == name for reference in found):
             # A directory of all services does not say who calls whom.
-            return [reference for reference in found
-                    if not reference.target or components[reference.target].kind not in ("service", "proxy")]
+            return [
+                reference for reference in found if not reference.target or components[reference.target].kind not in ("service", "proxy")
+            ]
         return found
 
     def _values(self, key: tuple[str, str, str]) -> dict[str, str]:

@@ -14,8 +14,18 @@ from simulator.importers.logs.lines import Limits, decoded
 from simulator.scenarios.mistake import Mistake, Phrase
 
 LIMITS = Limits(max_bytes=1 << 20, max_text_bytes=1 << 20, max_ratio=2000)
-WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "DeploymentConfig", "Rollout", "Pod", "Job",
-             "CronJob")
+WORKLOADS = (
+    "Deployment",
+    "StatefulSet",
+    "DaemonSet",
+    "ReplicaSet",
+    "ReplicationController",
+    "DeploymentConfig",
+    "Rollout",
+    "Pod",
+    "Job",
+    "CronJob",
+)
 _TEMPLATE = re.compile(r"\{\{[^{}\n]{0,200}?(?:\.(?:Values|Release|Chart|Capabilities)\b|\b(?:include|template) \")")
 _NEXT_OBJECT = re.compile(r"^(\}|\{.*\})\s*\n(?=\{)", re.M)
 """The end of a JSON object that is followed by another, as in the output of kubectl for several objects."""
@@ -79,19 +89,28 @@ def objects(files: Iterable[tuple[str, str]], budget: Budget, remarks: list[Phra
     patches = {manifest: None for manifest in found if manifest.kind in WORKLOADS and not _has_image(manifest)}
     kustomized = any(manifest.kind == "Kustomization" for manifest in found)
     if not any(manifest.kind in WORKLOADS and manifest not in patches for manifest in found):
-        raise Mistake("file", N_("This is a kustomization. Import the output of kustomize build instead.") if kustomized else
-                      N_("The Kubernetes manifests define no workload with a container image, such as a Deployment."))
+        raise Mistake(
+            "file",
+            N_("This is a kustomization. Import the output of kustomize build instead.")
+            if kustomized
+            else N_("The Kubernetes manifests define no workload with a container image, such as a Deployment."),
+        )
     if kustomized:
         remarks.append(Phrase(N_("The kustomization was not applied. To include its changes, import the output of kustomize build.")))
     if patches:
-        remarks.append(Phrase(N_("These definitions name no container image and were ignored: {names}."),
-                              names=name_list(dict.fromkeys(manifest.name for manifest in patches))))
+        remarks.append(
+            Phrase(
+                N_("These definitions name no container image and were ignored: {names}."),
+                names=name_list(dict.fromkeys(manifest.name for manifest in patches)),
+            )
+        )
     # An object without a namespace goes to the one that it is applied to, which is most likely that of the others.
     stated = Counter(manifest.namespace for manifest in found if manifest.namespace and manifest.kind in (*WORKLOADS, "Service"))
     default = next(iter(stated)) if len(stated) == 1 else "default"
     placed = (replace(manifest, namespace=manifest.namespace or default) for manifest in found if manifest not in patches)
-    return list({(_EQUIVALENT.get(manifest.kind, manifest.kind), manifest.namespace, manifest.name): manifest
-                 for manifest in placed}.values())
+    return list(
+        {(_EQUIVALENT.get(manifest.kind, manifest.kind), manifest.namespace, manifest.name): manifest for manifest in placed}.values()
+    )
 
 
 def _has_image(manifest: Manifest) -> bool:

@@ -14,8 +14,14 @@ from simulator.systems.architecture.diagram import MAX_INSTANCES
 Options = dict[str, float]
 
 _DEFAULT_UTILISATION, _ROOM_FOR_CLIENTS = 80, 50
-_RANGES = {"target_utilisation": (0.01, 100), "cpu_request": (0.001, 1000), "stabilisation_s": (0, 3600), "scale_up_period_s": (1, 1800),
-           "grace_s": (0, 3600), "pre_stop_s": (0, 3600)}
+_RANGES = {
+    "target_utilisation": (0.01, 100),
+    "cpu_request": (0.001, 1000),
+    "stabilisation_s": (0, 3600),
+    "scale_up_period_s": (1, 1800),
+    "grace_s": (0, 3600),
+    "pre_stop_s": (0, 3600),
+}
 
 
 def with_autoscaler(component: Component, autoscaler: Manifest) -> Component:
@@ -51,8 +57,11 @@ def _behavior(behavior: Json) -> Options:
     options: Options = {} if window is None else {"stabilisation_s": window}
     if policies := entries(behavior, "scaleUp", "policies"):
         values = {string(policy, "type"): count(policy.get("value")) or 0 for policy in policies}
-        options |= {"scale_up_share": min(values.get("Percent", 0), 100_000) / 100, "scale_up_instances": values.get("Pods", 0),
-                    "scale_up_period_s": max(quantity(policy.get("periodSeconds")) or 15 for policy in policies)}
+        options |= {
+            "scale_up_share": min(values.get("Percent", 0), 100_000) / 100,
+            "scale_up_instances": values.get("Pods", 0),
+            "scale_up_period_s": max(quantity(policy.get("periodSeconds")) or 15 for policy in policies),
+        }
     return options
 
 
@@ -62,10 +71,12 @@ def with_rollout(component: Component, workload: Manifest) -> Component:
         return component
     pod = mapping(pod_template(workload), "spec")
     strategy, replicas = mapping(workload.body, "spec", "strategy"), component.instances
-    found = {"max_surge": _replicas(field(strategy, "rollingUpdate", "maxSurge"), replicas, ceil),
-             "max_unavailable": _replicas(field(strategy, "rollingUpdate", "maxUnavailable"), replicas, floor),
-             "grace_s": quantity(pod.get("terminationGracePeriodSeconds")),
-             "pre_stop_s": next(filter(None, map(_pre_stop_s, entries(pod, "containers"))), None)}
+    found = {
+        "max_surge": _replicas(field(strategy, "rollingUpdate", "maxSurge"), replicas, ceil),
+        "max_unavailable": _replicas(field(strategy, "rollingUpdate", "maxUnavailable"), replicas, floor),
+        "grace_s": quantity(pod.get("terminationGracePeriodSeconds")),
+        "pre_stop_s": next(filter(None, map(_pre_stop_s, entries(pod, "containers"))), None),
+    }
     if strategy.get("type") == "Recreate":
         found |= {"max_surge": 0, "max_unavailable": MAX_INSTANCES}
     elif workload.kind in ("StatefulSet", "DaemonSet") or found["max_surge"] == found["max_unavailable"] == 0:
@@ -95,6 +106,7 @@ def within_limits(components: Sequence[Component]) -> tuple[tuple[Component, ...
 
     A rolling deploy needs room for twice the instances. It is given up before any autoscaler's maximum is lowered.
     """
+
     def limited(component: Component, rollouts: bool, most: int) -> Component:
         options = {name: value for name, value in component.options.items() if rollouts or name != "rollout"}
         if scaling := options.get("autoscaling"):

@@ -7,9 +7,11 @@ from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest, string
 
 _CONFIGURATION_GROUP = re.compile(
     r"(?:^|\.)(?:k8s\.io|istio\.io|linkerd\.io|cert-manager\.io|external-secrets\.io|keda\.sh|cilium\.io|traefik\.io|containo\.us"
-    r"|monitoring\.coreos\.com|networking\.gke\.io)\Z")
+    r"|monitoring\.coreos\.com|networking\.gke\.io)\Z"
+)
 _CONFIGURATION_KIND = re.compile(
-    r"(?:Backup|Binding|Certificate|Class|Config|Configuration|Issuer|Monitor|Policy|Role|Route|Rule|Secret|Template|Topic|User)\Z")
+    r"(?:Backup|Binding|Certificate|Class|Config|Configuration|Issuer|Monitor|Policy|Role|Route|Rule|Secret|Template|Topic|User)\Z"
+)
 
 
 def possible_workloads(manifests: Sequence[Manifest]) -> list[str]:

@@ -40,9 +40,13 @@ class Workload:
 
         def rank(container: Json) -> tuple[bool, ...]:
             name, image = string(container, "name"), string(container, "image")
-            return (not default or name != default, name != self.manifest.name, is_monitoring(image),
-                    bool(_SIDECAR.search(f"{name} {image.rpartition('/')[2]}")),
-                    kind_of(image) != "service" and name not in self.manifest.name)
+            return (
+                not default or name != default,
+                name != self.manifest.name,
+                is_monitoring(image),
+                bool(_SIDECAR.search(f"{name} {image.rpartition('/')[2]}")),
+                kind_of(image) != "service" and name not in self.manifest.name,
+            )
 
         return sorted(entries(self.template, "spec", "containers"), key=rank)
 
@@ -64,12 +68,21 @@ class Workload:
         per_node = manifest.kind == "DaemonSet"
         replicas = self.pods or count(field(manifest.body, *(("status", "desiredNumberScheduled") if per_node else ("spec", "replicas"))))
         return Component(
-            name, image, kind, 1 if replicas is None else replicas, cpus(field(main, "resources", "limits", "cpu")),
-            memory_bytes(field(main, "resources", "limits", "memory")), (), (),
-            kind == "service" and (is_monitoring(image) or is_monitoring(manifest.name)), role,
-            reserved_cpus=cpus(field(main, "resources", "requests", "cpu")), expects_calls=selected,
+            name,
+            image,
+            kind,
+            1 if replicas is None else replicas,
+            cpus(field(main, "resources", "limits", "cpu")),
+            memory_bytes(field(main, "resources", "limits", "memory")),
+            (),
+            (),
+            kind == "service" and (is_monitoring(image) or is_monitoring(manifest.name)),
+            role,
+            reserved_cpus=cpus(field(main, "resources", "requests", "cpu")),
+            expects_calls=selected,
             guessed=("instances",) if per_node and replicas is None else (),
-            by_name=tuple(name for name, is_guess in (("kind", kind_is_guess), ("role", role_is_guess)) if is_guess))
+            by_name=tuple(name for name, is_guess in (("kind", kind_is_guess), ("role", role_is_guess)) if is_guess),
+        )
 
     def _role(self, selected: bool) -> tuple[Role, bool]:
         """The role, and whether only the name suggests it."""
@@ -110,5 +123,8 @@ def _owners(manifest: Manifest) -> list[tuple[str, str, str]]:
     references = entries(manifest.body, "metadata", "ownerReferences")[:1]
     owners = [(string(owner, "kind"), manifest.namespace, string(owner, "name")) for owner in references]
     suffix = "-" + string(manifest.body, "metadata", "labels", "pod-template-hash")
-    return owners + [("Deployment", namespace, name.removesuffix(suffix)) for kind, namespace, name in owners
-                     if kind == "ReplicaSet" and name.endswith(suffix)]
+    return owners + [
+        ("Deployment", namespace, name.removesuffix(suffix))
+        for kind, namespace, name in owners
+        if kind == "ReplicaSet" and name.endswith(suffix)
+    ]

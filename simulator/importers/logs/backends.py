@@ -54,8 +54,10 @@ def mixed_backends(columns: Columns, servers: Sequence[str], named: Backends, ma
         for name, count in zip(servers, np.bincount(columns["server"][:_SAMPLE] + 1, minlength=len(servers) + 1)[1:], strict=True):
             counts[name.partition("/")[0]] += int(count)
     if len(counts) > 1:
-        sentence = N_("The log mixes {count:,} backends, and the busiest has {share}% of the requests. They are replayed as one pool of "
-                      "servers. To import one backend, add backend=NAME to Row conditions (mapping.only).")
+        sentence = N_(
+            "The log mixes {count:,} backends, and the busiest has {share}% of the requests. They are replayed as one pool of "
+            "servers. To import one backend, add backend=NAME to Row conditions (mapping.only)."
+        )
         warning = Phrase(sentence, count=len(counts), share=100 * max(counts.values()) // max(counts.total(), 1))
         return _with_names(warning, Phrase(N_("Backends: {names}."), names=_listed([name for name, _count in counts.most_common()])))
     if counts or mapping.hash or len(servers) < 2 or "endpoint" not in columns:
@@ -63,9 +65,11 @@ def mixed_backends(columns: Columns, servers: Sequence[str], named: Backends, ma
     groups = _groups(columns["endpoint"][:_SAMPLE], columns["server"][:_SAMPLE])
     if len(groups) < 2:
         return None
-    sentence = N_("The endpoints are handled by {count:,} separate groups of servers, so the log may mix several backends. They are "
-                  "replayed as one pool of servers. To import one backend, add a condition such as path=/api/* or server=10.0.1.* to "
-                  "Row conditions (mapping.only).")
+    sentence = N_(
+        "The endpoints are handled by {count:,} separate groups of servers, so the log may mix several backends. They are "
+        "replayed as one pool of servers. To import one backend, add a condition such as path=/api/* or server=10.0.1.* to "
+        "Row conditions (mapping.only)."
+    )
     names = _listed([_listed([servers[number] for number in sorted(group)]) for group in sorted(groups, key=min)], "; ")
     return _with_names(Phrase(sentence, count=len(groups)), Phrase(N_("Groups of servers: {names}."), names=names))
 

@@ -18,15 +18,21 @@ Cells = dict[str, list[str]]
 
 _NUMBERS = lengths(Decimal(1_000), ",")
 _WHOLE = lengths(Decimal(1), ",")
-_SETTING = re.compile(r"time_?out|deadline|thresh|budget|expir"
-                      r"|(^|_)(ttl|limit|max|interval|slo|target_latency|billed|avg|p\d\d|uptime)(_|$)")
+_SETTING = re.compile(
+    r"time_?out|deadline|thresh|budget|expir"
+    r"|(^|_)(ttl|limit|max|interval|slo|target_latency|billed|avg|p\d\d|uptime)(_|$)"
+)
 """Names of limits and statistics, which are not the duration of one request."""
 
-_PHASE = re.compile(r"(^|_)(connect(ion)?|dns|tcp|tls|ssl|handshake|db|sql|query|view|render|queue|wait|client|ttfb|first_byte|headers?|gc"
-                    r"|cache|redis|auth|waf|init|restore|network|send|overhead)(_|$)")
+_PHASE = re.compile(
+    r"(^|_)(connect(ion)?|dns|tcp|tls|ssl|handshake|db|sql|query|view|render|queue|wait|client|ttfb|first_byte|headers?|gc"
+    r"|cache|redis|auth|waf|init|restore|network|send|overhead)(_|$)"
+)
 _TOTAL = re.compile(r"(^|_)(total|overall|e2e)(_|$)")
-_DELIVERY = re.compile(r"(^|_)(receive_time\w*|ingest\w*|observed|collect\w*|insert\w*|index\w*|deliver\w*|upload\w*|flush\w*|export\w*"
-                       r"|receipt\w*|event_created)(_|$)")
+_DELIVERY = re.compile(
+    r"(^|_)(receive_time\w*|ingest\w*|observed|collect\w*|insert\w*|index\w*|deliver\w*|upload\w*|flush\w*|export\w*"
+    r"|receipt\w*|event_created)(_|$)"
+)
 _BEHIND = r"(upstream|ups|backend|target|origin)"
 _SERVER = (rf"(^|_){_BEHIND}_?(addr|address|host|server|ip|peer|ip_port)$", r"(^|_)(server_routed|srv_name|backend_server_name)$")
 _SERVER_IF_SEVERAL = (r"^(server|srv|server_id|served_by|dyno|replica)$", r"^(upstream|backend)$")
@@ -43,16 +49,37 @@ def are_durations(texts: Sequence[str]) -> bool:
 
 def duration_column(cells: Cells, role: str, taken: Collection[object]) -> str | None:
     """The best column for "duration" or "upstream": one that varies and covers the whole request, not a phase or a timeout."""
-    names = [name for word in ROLES[role] for name in cells if re.search(word, plain(name))
-             and (role == "upstream" or not any(re.search(other, plain(name)) for other in ROLES["upstream"]))]
+    names = [
+        name
+        for word in ROLES[role]
+        for name in cells
+        if re.search(word, plain(name)) and (role == "upstream" or not any(re.search(other, plain(name)) for other in ROLES["upstream"]))
+    ]
     if role == "duration":  # in another language, the unit tells
-        names += [name for name in cells if name not in names and (unit_of(name) or _have_units(cells[name]))
-                  and not any(re.search(word, plain(name)) for other in ("upstream", "demand") for word in ROLES[other])]
-    usable = [name for name in names if name not in taken and not _SETTING.search(plain(name)) and are_durations(cells[name])
-              and not _are_epochs(cells[name])]
+        names += [
+            name
+            for name in cells
+            if name not in names
+            and (unit_of(name) or _have_units(cells[name]))
+            and not any(re.search(word, plain(name)) for other in ("upstream", "demand") for word in ROLES[other])
+        ]
+    usable = [
+        name
+        for name in names
+        if name not in taken and not _SETTING.search(plain(name)) and are_durations(cells[name]) and not _are_epochs(cells[name])
+    ]
     named = [name for name in usable if any(re.search(word, plain(name)) for word in ROLES[role])]
-    best = min(usable, key=lambda name: (_is_constant(cells[name]), is_phase(name), _is_sparse(cells[name]), name not in named,
-                                         not _TOTAL.search(plain(name))), default=None)
+    best = min(
+        usable,
+        key=lambda name: (
+            _is_constant(cells[name]),
+            is_phase(name),
+            _is_sparse(cells[name]),
+            name not in named,
+            not _TOTAL.search(plain(name)),
+        ),
+        default=None,
+    )
     return None if best and role == "upstream" and is_phase(best) and "header" not in plain(best) else best
 
 
@@ -97,8 +124,15 @@ def balancing_columns(cells: Cells, taken: Collection[object], proxied: bool) ->
     free = {name: [text for text in texts if text.strip("- ")] for name, texts in cells.items() if name not in taken}
 
     def first(patterns: Sequence[str], least: int = 1) -> str | None:
-        return next((name for pattern in patterns for name, texts in free.items()
-                     if re.search(pattern, plain(name)) and len(set(texts)) >= least and not _are_measurements(texts)), None)
+        return next(
+            (
+                name
+                for pattern in patterns
+                for name, texts in free.items()
+                if re.search(pattern, plain(name)) and len(set(texts)) >= least and not _are_measurements(texts)
+            ),
+            None,
+        )
 
     own = [_OWN_HOST] * (is_application_log(cells) and not proxied) + [r"^server_name$"] * bool(first([r"^backend(_name)?$"]))
     addressed = next((name for name, texts in free.items() if re.fullmatch(_BEHIND, plain(name)) and are_addresses(texts)), None)

@@ -15,8 +15,22 @@ MAX_ALTERNATIVES = 1000
 MAX_SCANNED = 20
 """The number of alternatives with a * before their end, which cannot be looked up in a set."""
 
-ROLES = ("path", "server", "backend", "status", "method", "client", "query", "key", "retries", "queued", "time", "duration", "upstream",
-         "demand")
+ROLES = (
+    "path",
+    "server",
+    "backend",
+    "status",
+    "method",
+    "client",
+    "query",
+    "key",
+    "retries",
+    "queued",
+    "time",
+    "duration",
+    "upstream",
+    "demand",
+)
 """Fields of a Mapping that a condition may use in place of their column's name."""
 
 Values = Callable[[str], list[str]]
@@ -41,23 +55,31 @@ class Condition:
     def unmet(self, count: int, cells: Iterable[str]) -> Mistake:
         """The error for a log in which this condition rejects all of `count` requests. `cells` are some of theirs."""
         values = dict.fromkeys(next(iter(self.values(cell.strip())), cell.strip())[:80] for cell in cells)
-        sentence = N_('Row conditions (mapping.only): none of {count:,} requests meets "{condition}". Values of {column} include '
-                      "{values}.")
-        return Mistake("mapping.only", Phrase(sentence, count=count, condition=self.text[:80], column=self.name,
-                                              values=", ".join(f'"{value}"' for value in list(values)[:_EXAMPLES])))
+        sentence = N_('Row conditions (mapping.only): none of {count:,} requests meets "{condition}". Values of {column} include {values}.')
+        return Mistake(
+            "mapping.only",
+            Phrase(
+                sentence,
+                count=count,
+                condition=self.text[:80],
+                column=self.name,
+                values=", ".join(f'"{value}"' for value in list(values)[:_EXAMPLES]),
+            ),
+        )
 
 
 def parse_condition(condition: str, columns: list[str], mapping: Mapping) -> Condition:
     """Parse `condition` for a file with `columns`. A column's own name takes precedence over a role."""
     roles = _role_columns(mapping, columns)
     for operator in re.finditer(r"!?=", condition[:500]):
-        name = condition[:operator.start()].strip()
+        name = condition[: operator.start()].strip()
         column = next(iter(column_indices(name, columns)), roles.get(name.lower()))
         if column is not None:
             values = _values_of(name, column, roles)
-            return Condition(condition, name, column, _test(condition[operator.end():].strip(), operator[0] == "=", values), values)
-    sentence = N_('Row conditions (mapping.only): "{condition}" must be column=text or column!=text, with one of the file\'s columns: '
-                  "{known}.")
+            return Condition(condition, name, column, _test(condition[operator.end() :].strip(), operator[0] == "=", values), values)
+    sentence = N_(
+        'Row conditions (mapping.only): "{condition}" must be column=text or column!=text, with one of the file\'s columns: {known}.'
+    )
     raise Mistake("mapping.only", Phrase(sentence, condition=condition[:80], known=", ".join(dict.fromkeys([*roles, *columns]))[:1000]))
 
 
@@ -114,8 +136,9 @@ def _alternatives(text: str) -> list[str]:
     if len(parts) == 1 or not all(part.strip("*") for part in parts):
         return [whole]
     if len(parts) > MAX_ALTERNATIVES or sum("*" in part[:-1] for part in parts) > MAX_SCANNED:
-        sentence = N_("Row conditions (mapping.only): a condition may have {most:,} alternatives, {scanned} of them with a * before "
-                      "the end.")
+        sentence = N_(
+            "Row conditions (mapping.only): a condition may have {most:,} alternatives, {scanned} of them with a * before the end."
+        )
         raise Mistake("mapping.only", Phrase(sentence, most=MAX_ALTERNATIVES, scanned=MAX_SCANNED))
     return [*parts, whole]
 

@@ -45,8 +45,9 @@ class DayOrder:
         """The parsed times in the final field order. Raises Mistake if the file is ambiguous or uses both orders."""
         if len(self._seen) > 1 or (self._ambiguous and not self._seen):
             example = self._ambiguous if not self._seen else " / ".join(self._seen.values())
-            raise Mistake("mapping.time_unit", Phrase(
-                N_('The date "{text}" is ambiguous: does the day or the month come first?'), text=example[:80]))
+            raise Mistake(
+                "mapping.time_unit", Phrase(N_('The date "{text}" is ambiguous: does the day or the month come first?'), text=example[:80])
+            )
         if not self._ambiguous or "mdy" in self._seen:
             return times_ns
         days, of_day = np.unique(times_ns // _DAY_NS, return_inverse=True)

@@ -22,24 +22,58 @@ class Dialect:
 
 
 DIALECTS = {
-    "Kong": Dialect(("latencies.request", "started_at"), {
-        "time": ("started_at",), "duration": ("latencies.request",), "upstream": ("latencies.proxy",), "status": ("response.status",),
-        "path": ("request.uri",), "server": ("tries",), "backend": ("service.name",)}, {"time_is": "start", "duration_factor": MS}),
-    "Google Cloud": Dialect(("httpRequest.latency", "timestamp"), {
-        "time": ("timestamp",), "duration": ("httpRequest.latency",), "status": ("httpRequest.status",),
-        "path": ("httpRequest.requestUrl",), "backend": ("backend_service_name", "service_name"),
-        "server": ("labels.instanceId", "httpRequest.serverIp")}, {"time_is": "start"}),
-    "Azure Application Gateway v2": Dialect(("timeTaken", "serverResponseLatency"), {
-        "duration": ("timeTaken",), "upstream": ("serverResponseLatency",), "status": ("httpStatus",),
-        "path": ("requestUri",), "server": ("serverRouted",), "backend": ("backendPoolName",)}, {"duration_factor": S}),
-    "Azure Front Door": Dialect(("timeTaken", "trackingReference"), {
-        "duration": ("timeTaken",), "status": ("httpStatusCode",), "server": ("originIp",)}, {"duration_factor": S}),
-    "Amazon API Gateway": Dialect(("responseLatency", "integrationLatency"), {
-        "time": ("requestTimeEpoch", "requestTime"), "duration": ("responseLatency",), "upstream": ("integrationLatency",)},
-        {"duration_factor": MS}),
-    "Heroku router": Dialect(("dyno", "connect", "service"), {
-        "duration": ("connect + service",), "upstream": ("service",), "server": ("dyno",), "client": ("fwd",)},
-        {"time_is": "end", "duration_factor": MS}),
+    "Kong": Dialect(
+        ("latencies.request", "started_at"),
+        {
+            "time": ("started_at",),
+            "duration": ("latencies.request",),
+            "upstream": ("latencies.proxy",),
+            "status": ("response.status",),
+            "path": ("request.uri",),
+            "server": ("tries",),
+            "backend": ("service.name",),
+        },
+        {"time_is": "start", "duration_factor": MS},
+    ),
+    "Google Cloud": Dialect(
+        ("httpRequest.latency", "timestamp"),
+        {
+            "time": ("timestamp",),
+            "duration": ("httpRequest.latency",),
+            "status": ("httpRequest.status",),
+            "path": ("httpRequest.requestUrl",),
+            "backend": ("backend_service_name", "service_name"),
+            "server": ("labels.instanceId", "httpRequest.serverIp"),
+        },
+        {"time_is": "start"},
+    ),
+    "Azure Application Gateway v2": Dialect(
+        ("timeTaken", "serverResponseLatency"),
+        {
+            "duration": ("timeTaken",),
+            "upstream": ("serverResponseLatency",),
+            "status": ("httpStatus",),
+            "path": ("requestUri",),
+            "server": ("serverRouted",),
+            "backend": ("backendPoolName",),
+        },
+        {"duration_factor": S},
+    ),
+    "Azure Front Door": Dialect(
+        ("timeTaken", "trackingReference"),
+        {"duration": ("timeTaken",), "status": ("httpStatusCode",), "server": ("originIp",)},
+        {"duration_factor": S},
+    ),
+    "Amazon API Gateway": Dialect(
+        ("responseLatency", "integrationLatency"),
+        {"time": ("requestTimeEpoch", "requestTime"), "duration": ("responseLatency",), "upstream": ("integrationLatency",)},
+        {"duration_factor": MS},
+    ),
+    "Heroku router": Dialect(
+        ("dyno", "connect", "service"),
+        {"duration": ("connect + service",), "upstream": ("service",), "server": ("dyno",), "client": ("fwd",)},
+        {"time_is": "end", "duration_factor": MS},
+    ),
     "Lograge": Dialect(("controller", "action", "duration"), {"duration": ("duration",)}, {"duration_factor": MS}),
     "Pino": Dialect(("responseTime", "res.statusCode"), {"duration": ("responseTime",)}, {"duration_factor": MS}),
     "Serilog": Dialect(("Elapsed", "RequestPath", "StatusCode"), {"duration": ("Elapsed",)}, {"duration_factor": MS}),
@@ -55,8 +89,11 @@ def dialect_of(columns: list[str]) -> tuple[dict[str, str], dict[str, object]]:
             names.setdefault(normalized("".join(parts[start:])), column)
     for dialect in DIALECTS.values():
         if all(normalized(mark) in names for mark in dialect.marks):
-            found = {role: " + ".join(names[normalized(part)] for part in option.split(" + "))
-                     for role, options in dialect.columns.items() for option in reversed(options)
-                     if all(normalized(part) in names for part in option.split(" + "))}
+            found = {
+                role: " + ".join(names[normalized(part)] for part in option.split(" + "))
+                for role, options in dialect.columns.items()
+                for option in reversed(options)
+                if all(normalized(part) in names for part in option.split(" + "))
+            }
             return found, dict(dialect.settings)
     return {}, {}

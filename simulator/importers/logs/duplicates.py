@@ -17,8 +17,10 @@ from simulator.importers.logs.vocabulary import REQUEST_ID, is_application_log, 
 from simulator.scenarios.mistake import Phrase
 
 _KIND = re.compile(r"(.*_)?(msg|message|event|type|kind|direction|phase|stage|logger(_name)?|category|source(_context)?|component)")
-_OUTGOING = re.compile(r"\b(out(going|bound)|egress|external (api|call|request)|(http|rest|web|api) ?client|client request"
-                       r"|httpx|urllib3|(upstream|downstream) (call|request))\b|^(client|out|dependency)$")
+_OUTGOING = re.compile(
+    r"\b(out(going|bound)|egress|external (api|call|request)|(http|rest|web|api) ?client|client request"
+    r"|httpx|urllib3|(upstream|downstream) (call|request))\b|^(client|out|dependency)$"
+)
 _SIDECAR = ("outbound|*", "PassthroughCluster*", "BlackHoleCluster*")
 _MAX_KINDS = 8
 _SHARED = 0.2
@@ -45,14 +47,24 @@ def counting_doubt(mapping: Mapping, columns: list[str], head: Cells) -> Phrase 
     words = mapping.format == "csv" and not mapping.header and (len(columns) > 4 or any(map(has_level, chain(*head))))
     free_text = words or is_application_log(columns)
     if free_text and not any((mapping.duration, mapping.demand, mapping.status, mapping.path, mapping.key, mapping.only)):
-        return Phrase(N_("No duration, status or path was found, so every line counts as a request. If the log also has other lines, "
-                         "select the requests with mapping.only."))
+        return Phrase(
+            N_(
+                "No duration, status or path was found, so every line counts as a request. If the log also has other lines, "
+                "select the requests with mapping.only."
+            )
+        )
     ids = [] if mapping.only else [text for text in _ids(_request_cells(mapping, columns, head)) if text.strip("- ")]
     repeated = len(ids) - len(set(ids))
     if len(set(ids)) < 5 or repeated < _SHARED * len(ids):
         return None
-    return Phrase(N_("{repeated:,} of the first {count:,} requests repeat an earlier request ID, so requests may be counted more than "
-                     "once. Select one line per request with mapping.only."), repeated=repeated, count=len(ids))
+    return Phrase(
+        N_(
+            "{repeated:,} of the first {count:,} requests repeat an earlier request ID, so requests may be counted more than "
+            "once. Select one line per request with mapping.only."
+        ),
+        repeated=repeated,
+        count=len(ids),
+    )
 
 
 def _request_cells(mapping: Mapping, columns: list[str], head: Cells) -> dict[str, list[str]]:

@@ -41,7 +41,7 @@ def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
         return partial(_each, lambda value: str(value.get("log", "")))
     if isinstance(value.get("_source"), dict):
         return partial(_each, lambda value: line_of(value) + "\n")
-    if re.match(r"\[\s*\{", text) and re.match(r'[^{}]*"_source"', text[text.index("{") + 1:]):
+    if re.match(r"\[\s*\{", text) and re.match(r'[^{}]*"_source"', text[text.index("{") + 1 :]):
         return array_lines
     return _json_values if re.match(r"\[\s*(\{|$)", text) or _begins_json(text) else None
 
@@ -61,7 +61,7 @@ def _json_values(pieces: Iterator[str]) -> Iterator[str]:
                 _value, end = DECODER.raw_decode(text, start.end())
             except (ValueError, RecursionError):
                 break
-            lines.append(re.sub(r"\s*\n\s*", " ", text[start.end():end]))
+            lines.append(re.sub(r"\s*\n\s*", " ", text[start.end() : end]))
             at = end
         rest = text[at:]
         if len(rest) > _LONGEST:

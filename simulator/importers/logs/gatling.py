@@ -48,7 +48,7 @@ class _Records:
 
     def add(self, chunk: bytes) -> None:
         """Append `chunk` to the buffer."""
-        self._data, self._at = self._data[self._at:] + chunk, 0
+        self._data, self._at = self._data[self._at :] + chunk, 0
 
     def run(self) -> str:
         """Read the header record: version, class, start time, description, scenarios and assertions."""
@@ -115,7 +115,7 @@ class _Records:
         return value
 
     def _bytes(self, count: int) -> bytes:
-        found = self._data[self._at:self._at + max(count, 0)]
+        found = self._data[self._at : self._at + max(count, 0)]
         if len(found) < count:
             raise _IncompleteRecordError
         self._at += len(found)

@@ -25,11 +25,30 @@ _BEFORE_REQUEST = ("%Th + %Ti", "%Tt - %Ta", "%Tq - %TR", "%Tq", "%Ti", "%Tt - %
 _STARTS = [f"{date} + {delay}" for date in ACCEPT_DATES if date not in _WHOLE_SECONDS for delay in _BEFORE_REQUEST]
 _CHOICES = {
     "time": ("%tr", *_STARTS, "%trg", "%trl", *ACCEPT_DATES),
-    "duration": ("%Ta", "%Tt - %Th - %Ti", "%Tu - %Th", "%TR + %Tw + %Tc + %Tr + %Td", "%Tt - %Tq + %TR", "%Tt - %Tq", "%Tt - %Ti", "%Tu",
-                 "%Tw + %Tc + %Tr + %Td", "%Tw + %Tc + %Tr", "%Tw + %Tr", "%Tr", "%Tt"),
-    "upstream": ("%Tr",), "queued": ("%Tw",), "retries": ("%rc",), "status": ("%ST",),
-    "server": ("%b/%s", "%s", "%si:%sp", "%si"), "client": ("%ci:%cp", "%ci", "%[src]"),
-    "path": ("%r", "%HU", "%[capture.req.uri]", "%HP", "%HPO"), "method": ("%HM", "%[capture.req.method]"), "query": ("%HQ",),
+    "duration": (
+        "%Ta",
+        "%Tt - %Th - %Ti",
+        "%Tu - %Th",
+        "%TR + %Tw + %Tc + %Tr + %Td",
+        "%Tt - %Tq + %TR",
+        "%Tt - %Tq",
+        "%Tt - %Ti",
+        "%Tu",
+        "%Tw + %Tc + %Tr + %Td",
+        "%Tw + %Tc + %Tr",
+        "%Tw + %Tr",
+        "%Tr",
+        "%Tt",
+    ),
+    "upstream": ("%Tr",),
+    "queued": ("%Tw",),
+    "retries": ("%rc",),
+    "status": ("%ST",),
+    "server": ("%b/%s", "%s", "%si:%sp", "%si"),
+    "client": ("%ci:%cp", "%ci", "%[src]"),
+    "path": ("%r", "%HU", "%[capture.req.uri]", "%HP", "%HPO"),
+    "method": ("%HM", "%[capture.req.method]"),
+    "query": ("%HQ",),
     "backend": ("%b",),
 }
 """For each role, the columns that can fill it, in order of preference."""
@@ -47,10 +66,17 @@ def haproxy_roles(text: str, timed: bool = False) -> dict[str, object]:
 
 
 def _chosen(names: Collection[str]) -> dict[str, str]:
-    found = {role: choice for role, choices in _CHOICES.items() for choice in reversed(choices)
-             if all(name in names for _operator, name in _TERM.findall(choice))}
-    redundant = {"method": found.get("path") == "%r", "query": found.get("path") not in ("%HP", "%HPO"),
-                 "backend": found.get("server") == "%b/%s"}
+    found = {
+        role: choice
+        for role, choices in _CHOICES.items()
+        for choice in reversed(choices)
+        if all(name in names for _operator, name in _TERM.findall(choice))
+    }
+    redundant = {
+        "method": found.get("path") == "%r",
+        "query": found.get("path") not in ("%HP", "%HPO"),
+        "backend": found.get("server") == "%b/%s",
+    }
     return {role: choice for role, choice in found.items() if not redundant.get(role)}
 
 

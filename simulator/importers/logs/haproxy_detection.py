@@ -55,8 +55,13 @@ def _checked(mapping: Mapping, head: list[str], tagged: bool) -> Mapping:
 
 
 def _custom_format() -> Mistake:
-    return Mistake("mapping.pattern", N_("This looks like a HAProxy log with a custom format, whose fields cannot be identified from the "
-                                         "lines alone. Pass the log-format line of your configuration as mapping.pattern."))
+    return Mistake(
+        "mapping.pattern",
+        N_(
+            "This looks like a HAProxy log with a custom format, whose fields cannot be identified from the "
+            "lines alone. Pass the log-format line of your configuration as mapping.pattern."
+        ),
+    )
 
 
 def _timers_add_up(mapping: Mapping, cells: Cells) -> bool:
@@ -69,12 +74,21 @@ def _timers_add_up(mapping: Mapping, cells: Cells) -> bool:
 def check_dialect(pattern: str, head: list[str]) -> None:
     """Raise Mistake if `pattern` is HAProxy's and matches no line, or is also valid for Apache but the lines are not Apache's."""
     if is_haproxy(pattern) and any(head) and not fitted(pattern, tuple(line[:SEEN] for line in head))[1]:
-        raise Mistake("mapping.pattern", N_("mapping.pattern was read as HAProxy's log-format, but none of the first lines matches it. "
-                                            "Check that it is the format of the frontend that wrote this log."))
+        raise Mistake(
+            "mapping.pattern",
+            N_(
+                "mapping.pattern was read as HAProxy's log-format, but none of the first lines matches it. "
+                "Check that it is the format of the frontend that wrote this log."
+            ),
+        )
     if is_ambiguous(pattern) and (not re.search(r"%t\b", pattern) or _most([bool(_DATE.search(line)) for line in head if line.strip()])):
-        raise Mistake("mapping.pattern", N_(
-            "mapping.pattern has only variables that both Apache and HAProxy have, with different meanings, and the lines do not match "
-            "it as an Apache format with a timestamp. If it is HAProxy's, start it with log-format."))
+        raise Mistake(
+            "mapping.pattern",
+            N_(
+                "mapping.pattern has only variables that both Apache and HAProxy have, with different meanings, and the lines do not match "
+                "it as an Apache format with a timestamp. If it is HAProxy's, start it with log-format."
+            ),
+        )
 
 
 def timer_doubt(mapping: Mapping, columns: list[str], head: Sequence[Sequence[str]]) -> Phrase | None:
@@ -85,11 +99,20 @@ def timer_doubt(mapping: Mapping, columns: list[str], head: Sequence[Sequence[st
             return None
         if not (mapping.path or mapping.status or mapping.upstream or "%Ta" in columns):
             return Phrase(KNOWN["haproxy_tcp"].note)
-        return Phrase(N_("On a keep-alive connection, {column} counts from the end of the previous request. Log %tr and %Ta for exact "
-                         "arrival times and durations."), column=mapping.time if mapping.time in ACCEPT_DATES else "%Tt")
+        return Phrase(
+            N_(
+                "On a keep-alive connection, {column} counts from the end of the previous request. Log %tr and %Ta for exact "
+                "arrival times and durations."
+            ),
+            column=mapping.time if mapping.time in ACCEPT_DATES else "%Tt",
+        )
     if mapping.format == "haproxy" and sum(_milliseconds(cells.get("$TR", ()))) > _IDLE_SHARE * sum(_milliseconds(cells.get("$Ta", ()))):
-        return Phrase(N_("The first timer was read as %TR, but it is unusually long. If it is %Tq, which includes the idle time of "
-                         "keep-alive connections, pass your log-format as mapping.pattern."))
+        return Phrase(
+            N_(
+                "The first timer was read as %TR, but it is unusually long. If it is %Tq, which includes the idle time of "
+                "keep-alive connections, pass your log-format as mapping.pattern."
+            )
+        )
     return None
 
 

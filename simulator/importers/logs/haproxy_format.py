@@ -15,8 +15,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 _HTTP = "%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %B %CC %CS %tsc %ac/%fc/%bc/%sc/%rc %sq/%bq %hr %hs %{+Q}r"
 _HTTPS = _HTTP + " %[fc_err]/%[ssl_fc_err,hex]/%[ssl_c_err]/%[ssl_c_ca_err]/%[ssl_fc_is_resumed] %[ssl_fc_sni]/%sslv/%sslc"
 _TCP = "%ci:%cp [%t] %ft %b/%s %Tw/%Tc/%Tt %B %ts %ac/%fc/%bc/%sc/%rc %sq/%bq"
-CLF = ('%{+Q}o %{-Q}ci - - [%trg] %r %ST %B "" "" %cp %ms %ft %b %s %TR %Tw %Tc %Tr %Ta %tsc %ac %fc %bc %sc %rc %sq %bq %CC %CS '
-       "%hrl %hsl")
+CLF = '%{+Q}o %{-Q}ci - - [%trg] %r %ST %B "" "" %cp %ms %ft %b %s %TR %Tw %Tc %Tr %Ta %tsc %ac %fc %bc %sc %rc %sq %bq %CC %CS %hrl %hsl'
 """The format of `option httplog clf`."""
 
 _PREDEFINED = {"HTTP": _HTTP, "HTTPS": _HTTPS, "TCP": _TCP, "HTTP_CLF": CLF}
@@ -30,15 +29,33 @@ _WORD_PART = re.compile(r"""'([^']*+)'|"((?:[^"\\]|\\.)*+)"|((?:[^\s'"\\#]|\\.)+
 _WORD = re.compile(rf"((?:{_WORD_PART.pattern})++)\s*+(?:#.*)?", re.S)
 
 _DAY = r"\d\d/[A-Z][a-z][a-z]/\d{4}:\d\d:\d\d:\d\d"
-_SHAPES = {name: shape for names, shape in {
-    "t tr": rf"{_DAY}\.\d{{3}}", "T Tl trg trl": rf"{_DAY} [-+]\d{{4}}", "Ts": r"\d{10}", "ms": r"\d{3}",
-    "Ta Tc Td Th Ti Tq TR Tr Tt Tu Tw ST B U ac bc fc sc rc sq bq lc rt pid": r"[-+]?+\d++", "cp bp fp sp": r'(?:\d++|-|"")',
-    "ts": r"[A-Za-z-]{2}", "tsc": r"[A-Za-z-]{4}", "hr hs": r'(?:"?\{[^}\n]*+\}"?)?+'}.items() for name in names.split()}
+_SHAPES = {
+    name: shape
+    for names, shape in {
+        "t tr": rf"{_DAY}\.\d{{3}}",
+        "T Tl trg trl": rf"{_DAY} [-+]\d{{4}}",
+        "Ts": r"\d{10}",
+        "ms": r"\d{3}",
+        "Ta Tc Td Th Ti Tq TR Tr Tt Tu Tw ST B U ac bc fc sc rc sq bq lc rt pid": r"[-+]?+\d++",
+        "cp bp fp sp": r'(?:\d++|-|"")',
+        "ts": r"[A-Za-z-]{2}",
+        "tsc": r"[A-Za-z-]{4}",
+        "hr hs": r'(?:"?\{[^}\n]*+\}"?)?+',
+    }.items()
+    for name in names.split()
+}
 """Regular expressions for the variables with a fixed shape. The flag +Q adds no quotes around these expressions."""
 
-_WORDS = {name: character for names, character in {
-    "ci bi fi si": r"[\da-fA-Funix.:-]", "b f ft s H sslc sslv HM": r"[\w.:<>~-]", "HP HPO": r'[^ ?"\n]',
-    "HQ HU HV CC CS": r'[^ "\n]'}.items() for name in names.split()}
+_WORDS = {
+    name: character
+    for names, character in {
+        "ci bi fi si": r"[\da-fA-Funix.:-]",
+        "b f ft s H sslc sslv HM": r"[\w.:<>~-]",
+        "HP HPO": r'[^ ?"\n]',
+        "HQ HU HV CC CS": r'[^ "\n]',
+    }.items()
+    for name in names.split()
+}
 """The characters of the variables that contain no spaces."""
 
 _TEXTS = ("r", "ID", "hrl", "hsl")
@@ -72,7 +89,7 @@ class HaproxyPattern(Pattern):
 
     def _literal(self, at: int) -> str:
         """A regular expression for the text before column `at`. HAProxy merges consecutive spaces."""
-        beside_optional = any(column.name[1:] in _OPTIONAL for column in self.columns[max(at - 1, 0):at + 1])
+        beside_optional = any(column.name[1:] in _OPTIONAL for column in self.columns[max(at - 1, 0) : at + 1])
         return re.sub(r"(?:\\ )+", " *+" if beside_optional else " ++", re.escape(self.texts[at]))
 
     def _value(self, at: int, following: str) -> tuple[str, bool]:
@@ -105,8 +122,10 @@ def is_haproxy(text: str) -> bool:
     own = next((found[0] for found in variables if _is_only_haproxy(found)), None)
     foreign = next((found[0] for found in variables if not _is_valid(found)), None)
     if own and foreign:
-        sentence = N_("mapping.pattern contains HAProxy's {own}, but also {foreign}, which HAProxy 2.6 does not have. Correct it, or "
-                      "start an Apache format with LogFormat.")
+        sentence = N_(
+            "mapping.pattern contains HAProxy's {own}, but also {foreign}, which HAProxy 2.6 does not have. Correct it, or "
+            "start an Apache format with LogFormat."
+        )
         raise Mistake("mapping.pattern", Phrase(sentence, own=own[:60], foreign=foreign[:60]))
     return own is not None
 
@@ -114,8 +133,13 @@ def is_haproxy(text: str) -> bool:
 def is_ambiguous(text: str) -> bool:
     """Whether a format string without a directive has only variables that both Apache and HAProxy have."""
     variables = [found for found in _VARIABLE.finditer(text) if found["name"]]
-    return (bool(variables) and "$" not in text and not _OTHER_DIRECTIVE.match(text.strip()) and not is_haproxy(text)
-            and all(map(_is_valid, variables)))
+    return (
+        bool(variables)
+        and "$" not in text
+        and not _OTHER_DIRECTIVE.match(text.strip())
+        and not is_haproxy(text)
+        and all(map(_is_valid, variables))
+    )
 
 
 def haproxy_pattern(text: str) -> HaproxyPattern:
@@ -149,7 +173,7 @@ def _pieces(text: str) -> Iterator[tuple[str, str, str]]:
     at = 0
     defaults: set[str] = set()
     for found in _VARIABLE.finditer(text):
-        literal, at, name = text[at:found.start()], found.end(), found["name"]
+        literal, at, name = text[at : found.start()], found.end(), found["name"]
         if name and not _is_valid(found):
             sentence = N_("mapping.pattern contains {variable}, which is not a log-format variable of HAProxy 2.6.")
             raise Mistake("mapping.pattern", Phrase(sentence, variable=found[0][:60]))
@@ -170,7 +194,7 @@ def _unquoted(text: str) -> str:
     """The format that HAProxy's configuration parser makes of `text`. A format that is not written as one argument keeps its quotes."""
     text = text.strip()
     directive = _DIRECTIVE.match(text)
-    text = text[directive.end():] if directive else text
+    text = text[directive.end() :] if directive else text
     word = _WORD.fullmatch(text)
     parts = _WORD_PART.findall(word[1]) if word else []
     if parts and (directive or len(parts) == 1 or "\\ " in text):

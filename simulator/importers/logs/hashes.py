@@ -17,8 +17,16 @@ import numpy as np
 
 from simulator.scenarios.recordings.columns import Column
 
-Hash = Literal["nginx_uri", "nginx_path", "nginx_address", "nginx_binary_address", "nginx_ip_hash", "haproxy_uri", "haproxy_uri_whole",
-               "haproxy_source"]
+Hash = Literal[
+    "nginx_uri",
+    "nginx_path",
+    "nginx_address",
+    "nginx_binary_address",
+    "nginx_ip_hash",
+    "haproxy_uri",
+    "haproxy_uri_whole",
+    "haproxy_source",
+]
 
 CRC32, IP_HASH, HAPROXY = 1, 2, 3
 """The families of hash functions. A strategy uses only values of its own family."""
@@ -88,7 +96,7 @@ def _ip_hash(text: str) -> int:
 def _source(text: str) -> int:
     """HAProxy's `balance source`: the XOR of the address's 32-bit words."""
     packed = _address(text, port_follows=True)[1]
-    return reduce(xor, (int.from_bytes(packed[at:at + 4], "big") for at in range(0, len(packed), 4)), 0)
+    return reduce(xor, (int.from_bytes(packed[at : at + 4], "big") for at in range(0, len(packed), 4)), 0)
 
 
 def _sdbm(keys: list[bytes]) -> Column:

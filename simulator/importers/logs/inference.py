@@ -14,14 +14,16 @@ from simulator.importers.logs.vocabulary import UNIT_SECONDS, unit_of
 
 _TOKEN = re.compile(
     r"(?:([A-Za-z][\w.-]*+)=)?"
-    r'("(?:[^"\\]|\\.)*+"|\[[^\]]*+\]|\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\S*+|[^\s"]\S*+(?:(?<=,) +[^\s"]\S*+)*+)')
+    r'("(?:[^"\\]|\\.)*+"|\[[^\]]*+\]|\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\S*+|[^\s"]\S*+(?:(?<=,) +[^\s"]\S*+)*+)'
+)
 _REQUEST = re.compile(r"[A-Z]{3,10} \S+( HTTP/[\d.]+)?")
 _METHOD = re.compile(r"GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS|CONNECT|TRACE")
 _NUMBER = re.compile(r"\d+(\.\d+)?(, \d+(\.\d+)?)*(ns|us|µs|ms|s)?")
 _EXACT = re.compile(r"\d+\.\d+(, .*)?|.*s")
 _SECONDS = re.compile(r"\d{1,2}\.\d+(, .*)?|\d+\.\d{3}(, .*)?|.*s")
-_TOTAL_TIME = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?",
-                         re.I)
+_TOTAL_TIME = re.compile(
+    r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?", re.I
+)
 _UPSTREAM_TIME = re.compile(r"ut|urt|upt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
 _UPSTREAM_ADDRESS = re.compile(r"ua|to|(u|up|ups|upstream|backend|target)[_-]?(addr|address|host|server|ip)?", re.I)
 _SOCKET = re.compile(r"(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:]+\]):\d|unix:")
@@ -73,11 +75,11 @@ def inferred(head: Sequence[str]) -> dict[str, object] | None:
         target = _first(tokens, lambda token: token.all(lambda text: re.match(r"/|https?://", text)))
         if target is not None:
             tokens[target].name, found["path"] = "request_uri", "$request_uri"
-    rest = tokens[max(request or 0, method or 0) + 1:]
+    rest = tokens[max(request or 0, method or 0) + 1 :]
     status = _first(rest, lambda token: token.all(re.compile(r"[1-5]\d\d").fullmatch))
     if status is not None:
         rest[status].name, found["status"] = "status", "$status"
-        rest = rest[status + 1:]
+        rest = rest[status + 1 :]
     _name_texts(rest)
     if rest and not rest[0].opening and not rest[0].key and rest[0].all(str.isdigit):
         rest[0].name = "body_bytes_sent"
@@ -93,16 +95,23 @@ def _precise_time(tokens: list[Token], time: Token) -> Token | None:
     if any(re.search(r":\d\d[.,]\d", text) for text in time.values):
         return None
     seconds = [re.findall(r"\d:\d\d:(\d\d)(?!:)", text)[-1:] for text in time.values]
-    return next((token for token in tokens if all(map(_MSEC.fullmatch, token.values))
-                 and seconds == [[f"{int(text.partition('.')[0]) % 60:02}"] for text in token.values]), None)
+    return next(
+        (
+            token
+            for token in tokens
+            if all(map(_MSEC.fullmatch, token.values)) and seconds == [[f"{int(text.partition('.')[0]) % 60:02}"] for text in token.values]
+        ),
+        None,
+    )
 
 
 def _addresses(tokens: list[Token], rest: list[Token]) -> dict[str, str]:
     """Find the client and the upstream server. Without a key that names it, the server is an address with a port after the status."""
     found = {"client": "$remote_addr"} if any(token.name == "remote_addr" for token in tokens) else {}
     named = [token for token in tokens if _UPSTREAM_ADDRESS.fullmatch(token.key) and are_addresses(token.values)]
-    unnamed = [token for token in rest if token.name.startswith("value_") and are_addresses(token.values)
-               and any(map(_SOCKET.match, token.values))]
+    unnamed = [
+        token for token in rest if token.name.startswith("value_") and are_addresses(token.values) and any(map(_SOCKET.match, token.values))
+    ]
     server = max(named or unnamed, key=lambda token: len(set(token.values)), default=None)
     if server:
         server.name, found["server"] = "upstream_addr", "$upstream_addr"
@@ -117,8 +126,12 @@ def _tokens(head: Sequence[str]) -> list[Token]:
         return []
     common = Counter(shapes).most_common(1)[0][0]
     matching = [line for line, shape in zip(fields, shapes, strict=True) if shape == common]
-    return [Token(key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in matching],
-                  re.sub(r"\W", "_", key) or f"value_{at + 1}") for at, (key, opening) in enumerate(common)]
+    return [
+        Token(
+            key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in matching], re.sub(r"\W", "_", key) or f"value_{at + 1}"
+        )
+        for at, (key, opening) in enumerate(common)
+    ]
 
 
 def _first(tokens: list[Token], test: Callable[[Token], bool]) -> int | None:
@@ -158,11 +171,13 @@ def _durations(rest: list[Token]) -> dict[str, object]:
     if not total and not upstream:
         return _integer_durations([token for token in numbers if not token.key and not token.opening])
     found: dict[str, object] = {}
-    for token, name, role in [*((token, "upstream_response_time", "upstream") for token in upstream[:1]),
-                              *((token, "request_time", "duration") for token in total[:1])]:
+    for token, name, role in [
+        *((token, "upstream_response_time", "upstream") for token in upstream[:1]),
+        *((token, "request_time", "duration") for token in total[:1]),
+    ]:
         token.name, found[role] = name, f"${name}"
     first = (total or upstream)[0]
-    following = rest[rest.index(first) + 1:][:1]
+    following = rest[rest.index(first) + 1 :][:1]
     unit = next((unit for unit in UNIT_SECONDS if following and following[0].all(unit.__eq__)), unit_of(f"x_{first.key}"))
     if not unit and first.all(_SECONDS.fullmatch):
         unit = "s"

@@ -29,7 +29,7 @@ def array_lines(pieces: Iterator[str]) -> Iterator[str]:
     for piece in chain(pieces, [""]):
         rest += piece
         if not begun and (found := _LIST.search(rest)):
-            rest, begun = rest[found.end():], True
+            rest, begun = rest[found.end() :], True
         if piece and len(rest) < retry_size:
             continue
         lines, at = [], 0
@@ -48,8 +48,9 @@ def array_lines(pieces: Iterator[str]) -> Iterator[str]:
             raise Mistake("file", N_("Invalid JSON: unterminated object."))
         retry_size = 2 * len(rest)  # reparse an incomplete object only when the buffer has doubled
     if rest.strip(" \n,"):
-        yield re.sub(r"\s*\n\s*", " ",
-                     rest.strip(" \n,")[:_MAX_STRING_LENGTH]) + "\n"  # a truncated object is rejected later, with its line number
+        yield (
+            re.sub(r"\s*\n\s*", " ", rest.strip(" \n,")[:_MAX_STRING_LENGTH]) + "\n"
+        )  # a truncated object is rejected later, with its line number
 
 
 def line_of(value: dict[str, object]) -> str:
@@ -65,5 +66,8 @@ def line_of(value: dict[str, object]) -> str:
 
 def _short(value: dict[str, object], depth: int = 0) -> dict[str, object]:
     """The object without arrays and with long strings truncated, which drops most of the headers and bodies."""
-    return {name: _short(inner, depth + 1) if isinstance(inner, dict) else inner[:_MAX_STRING_LENGTH] if isinstance(inner, str) else inner
-            for name, inner in value.items() if not isinstance(inner, list) and not (isinstance(inner, dict) and depth == _MAX_DEPTH)}
+    return {
+        name: _short(inner, depth + 1) if isinstance(inner, dict) else inner[:_MAX_STRING_LENGTH] if isinstance(inner, str) else inner
+        for name, inner in value.items()
+        if not isinstance(inner, list) and not (isinstance(inner, dict) and depth == _MAX_DEPTH)
+    }

@@ -36,6 +36,14 @@ def compared(recording: Recording, start_ms: float | None = None, policies: Iter
         summary = play.simulate(chosen, 1, (), {recording.key: recording})
         metrics = {row["key"].removeprefix("functions_"): row["value"] for row in summary["metrics"]}
         calls = summary["operations"]["ok"] + summary["operations"]["fail"] + summary["operations"]["open"]
-        found.append({"policy": policy, "title": POLICIES[policy][0], "calls": calls, "cold": round(metrics["cold"] * calls),
-                      "waited": round(metrics.get("waited", 0.0) * calls), "idle_gb_s": metrics["idle_memory"]})
+        found.append(
+            {
+                "policy": policy,
+                "title": POLICIES[policy][0],
+                "calls": calls,
+                "cold": round(metrics["cold"] * calls),
+                "waited": round(metrics.get("waited", 0.0) * calls),
+                "idle_gb_s": metrics["idle_memory"],
+            }
+        )
     return found

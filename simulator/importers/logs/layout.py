@@ -35,7 +35,8 @@ PREFIXES = (
 """Regular expressions for prefixes that a log collector may add to each line."""
 
 _VALUE = re.compile(
-    r"""[\["' ]*([-+]?(\d[\d.,]*|\.\d+)([eE][-+]?\d+)? ?(ns|us|µs|ms|s)?["'\] ]*$|\d{1,4}[-/.](\d\d?|[A-Z][a-z][a-z])[-/.]\d\d|\d{8}T\d)""")
+    r"""[\["' ]*([-+]?(\d[\d.,]*|\.\d+)([eE][-+]?\d+)? ?(ns|us|µs|ms|s)?["'\] ]*$|\d{1,4}[-/.](\d\d?|[A-Z][a-z][a-z])[-/.]\d\d|\d{8}T\d)"""
+)
 _UNIT = re.compile(r"[^\w%]*(ns|us|µs|ms|s|sec|seconds?|utc|iso|bytes|b|kb|%|text|int|float|string)?[^\w%]*", re.I)
 _SEPARATOR = re.compile(r'"?sep=(.)"?,*$', re.I)
 
@@ -52,8 +53,9 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
     if mapping.format == "combined":
         return Combined(head)
     if mapping.format in ("nginx", "apache", "pattern"):
-        raise Mistake("mapping.pattern",
-                      N_("mapping.pattern is missing: paste log_format, log-format, LogFormat or Envoy's format string."))
+        raise Mistake(
+            "mapping.pattern", N_("mapping.pattern is missing: paste log_format, log-format, LogFormat or Envoy's format string.")
+        )
     if mapping.format in ("jsonl", "nginx_json") or (known and known.kind == "objects"):
         return objects(head) if known else with_message(objects(head), head)
     if known and known.kind == "records":
@@ -62,7 +64,7 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
         return Fields(head)
     found = table(head, mapping.delimiter, mapping.header)
     if mapping.format == "jmeter_csv" and not mapping.header:
-        found.columns[:len(JMETER_COLUMNS)] = JMETER_COLUMNS[:len(found.columns)]
+        found.columns[: len(JMETER_COLUMNS)] = JMETER_COLUMNS[: len(found.columns)]
     return found if known else with_message(found, head)
 
 
@@ -97,8 +99,11 @@ def table(head: list[str], delimiter: str, header: bool) -> Table:
     if not rows:
         return Table(delimiter, [])
     if not header:
-        return Table(delimiter, [f"column {n + 1}" for n in range(_mode([len(cells) for cells, _line in rows]))],
-                     1 if _SEPARATOR.match(head[0]) else 0)
+        return Table(
+            delimiter,
+            [f"column {n + 1}" for n in range(_mode([len(cells) for cells, _line in rows]))],
+            1 if _SEPARATOR.match(head[0]) else 0,
+        )
     width = _mode([len(_trimmed(cells)) for cells, _line in rows])
     full = [at for at, (cells, _line) in enumerate(rows) if len(_trimmed(cells)) >= width]
     data = next((at for at in range(full[0] + 1, len(rows)) if any(map(_VALUE.match, rows[at][0]))), full[0] + 1)
@@ -128,8 +133,9 @@ def column_indices(name: str, columns: list[str]) -> list[int]:
     """The index of a column, ignoring case and punctuation, or of each term in "date + time" or "end - start". Empty if any is missing."""
     same = [normalized(column) for column in columns]
     parts = [name] if name in columns else name.split(" - ") if " - " in name else name.split(" + ")
-    indices = [columns.index(part) if part in columns else same.index(normalized(part)) if normalized(part) in same else -1
-               for part in parts]
+    indices = [
+        columns.index(part) if part in columns else same.index(normalized(part)) if normalized(part) in same else -1 for part in parts
+    ]
     return [] if -1 in indices or len(indices) > 8 else indices
 
 

@@ -94,12 +94,33 @@ class _Log:
         offset = int(columns["time"][0])
         columns["time"] -= offset
         reading = Reading(
-            mapping.format, mapping.model_dump(mode="json"), mapping.time_is, tick, "response" if "duration" in columns else "none",
-            self._refused, self._refused_total, warnings + [spread_remark(tick)] * bool(tick))
+            mapping.format,
+            mapping.model_dump(mode="json"),
+            mapping.time_is,
+            tick,
+            "response" if "duration" in columns else "none",
+            self._refused,
+            self._refused_total,
+            warnings + [spread_remark(tick)] * bool(tick),
+        )
         return Requests(
-            columns["time"], reading, offset, columns.get("duration"), columns.get("upstream"), columns.get("demand"),
-            columns.get("endpoint"), endpoints, columns.get("status"), columns.get("key"), server=columns.get("server"), servers=servers,
-            attempts=columns.get("attempts"), line=columns.get("line"), queued_ns=columns.get("queued"), hashed=columns.get("hashed"))
+            columns["time"],
+            reading,
+            offset,
+            columns.get("duration"),
+            columns.get("upstream"),
+            columns.get("demand"),
+            columns.get("endpoint"),
+            endpoints,
+            columns.get("status"),
+            columns.get("key"),
+            server=columns.get("server"),
+            servers=servers,
+            attempts=columns.get("attempts"),
+            line=columns.get("line"),
+            queued_ns=columns.get("queued"),
+            hashed=columns.get("hashed"),
+        )
 
 
 def _line_numbers(lines: Sequence[int]) -> Column:

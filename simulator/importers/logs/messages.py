@@ -17,7 +17,8 @@ _LONGEST = 4000
 _METHODS = "GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS"
 _TIME = re.compile(
     r"(?<![\w.:/-])(?:(?:\d{4}[-/]\d\d[-/]\d\d|\d\d[-/.](?:[A-Z][a-z][a-z]|\d\d)[-/.]\d{4})[T :])?"
-    r"\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?: ?(?:Z|UTC|[AP]M|[+-]\d\d:?\d\d)\b)?")
+    r"\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?: ?(?:Z|UTC|[AP]M|[+-]\d\d:?\d\d)\b)?"
+)
 _PAIR = re.compile(r"""(?<![^\s,\[{(])([A-Za-z_@][\w.@-]*+)=("(?:[^"\\]|\\.)*+"|'[^']*+'|\S*+)""")
 _LABEL = re.compile(r"[\w.-]{1,60}")
 _TAG = re.compile(r"\[([^\[\]]{1,100}+)\]")
@@ -25,8 +26,10 @@ _LEVEL = re.compile(r"\b(?:trace|debug|dbg|info(?:rmation)?|inf|notice|warn(?:in
 _REQUEST = re.compile(rf'\b({_METHODS})[ \t]++"?((?:/|https?://)[^\s"]*+)')
 _STATUS = re.compile(r"(?<![^\s\[(=>])([1-5]\d\d)(?![^\s\]),;:]| ?(?:[mnuµμ]?s|bytes|B)\b)")
 _OUTCOME = re.compile(r"\b(?:Completed|Sent|[Rr]esponded(?: with)?|finished in [\d.]++ms|[Ss]tatus(?: code)?:?) ([1-5]\d\d)\b")
-_DURATION = re.compile(r"(?<![\w./=?&%-])(\d++(?:\.\d++)?(?:e-?\d++)?) ?(ns|us|µs|μs|ms|s|sec)(?:onds?|s)?\b|"
-                       r"(?<![\w./=?&%-])(\d++(?:\.\d++)?) (milli|micro)seconds?\b")
+_DURATION = re.compile(
+    r"(?<![\w./=?&%-])(\d++(?:\.\d++)?(?:e-?\d++)?) ?(ns|us|µs|μs|ms|s|sec)(?:onds?|s)?\b|"
+    r"(?<![\w./=?&%-])(\d++(?:\.\d++)?) (milli|micro)seconds?\b"
+)
 _REPORT = re.compile(r"\bREPORT RequestId: (\S++)\s++Duration: ([\d.]++) ms")  # AWS Lambda
 
 
@@ -45,7 +48,7 @@ def ltsv(line: str) -> Record:
 def prefixed_object(line: str) -> Record | None:
     """The JSON object at the end of a line. A timestamp before it becomes `ts`, unless the object has its own."""
     start = re.search(r'\{\s*+"', line)
-    value = object_in(line[start.start():]) if start else None
+    value = object_in(line[start.start() :]) if start else None
     if start and value and (time := _TIME.search(line, 0, start.start())) and not _has_time(value):
         value["ts"] = time[0]
     return value
@@ -83,8 +86,10 @@ def has_level(line: str) -> bool:
 
 
 def _has_time(value: Record) -> bool:
-    return any(is_clock(name) and isinstance(inner, str) and len(inner) >= 10 and inner[:1].isdigit()
-               and (has_time(inner) or inner[:10].isdigit()) for name, inner in value.items())
+    return any(
+        is_clock(name) and isinstance(inner, str) and len(inner) >= 10 and inner[:1].isdigit() and (has_time(inner) or inner[:10].isdigit())
+        for name, inner in value.items()
+    )
 
 
 def _pairs(line: str) -> Record:

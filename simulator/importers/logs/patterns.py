@@ -19,32 +19,55 @@ _APACHE_TIME = re.compile(r"%\{[^}]*\}t(?:[ .,:]?%\{[^}]*\}t)*")
 _OWN = {
     "$quoted_texts": '"[^\\n]*"',  # up to the last quote: Traefik occasionally omits one
     "$traefik_router": r"[^ \n]*+(?: (?![^ \n]++ \d++ms)[^ \n]*+)*+",  # may contain spaces, and quotes may be missing
-    "$padded_method": "[A-Z]++ *+"}
+    "$padded_method": "[A-Z]++ *+",
+}
 _BLANKS = {"time_local": 1, "request": 2, "%r": 2}
 _DIRECTIVES = (
     re.compile(r"log_format\s+\S+\s+(?:escape=\w+\s+)?(.*?);?", re.S),
-    re.compile(r"""(?:LogFormat|CustomLog\s+(?:"[^"]*"|\S+))\s+("(?:[^"\\]|\\.)*").*""", re.S | re.I))
+    re.compile(r"""(?:LogFormat|CustomLog\s+(?:"[^"]*"|\S+))\s+("(?:[^"\\]|\\.)*").*""", re.S | re.I),
+)
 _QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*\"""")
 
 MEANINGS: dict[str, list[tuple[str, dict[str, object]]]] = {
     "time": [
-        (r"\$msec", {"time_unit": "s", "time_is": "end"}), (r"\$time_(iso8601|local)", {"time_is": "end"}),
-        (r"%\{(end:|begin:)?sec\}t", {"time_unit": "s"}), (r"%\{(end:|begin:)?msec\}t", {"time_unit": "ms"}),
-        (r"%\{(end:|begin:)?usec\}t", {"time_unit": "us"}), (r"%(\{.*\})?t", {}), (r"%START_TIME.*", {})],
+        (r"\$msec", {"time_unit": "s", "time_is": "end"}),
+        (r"\$time_(iso8601|local)", {"time_is": "end"}),
+        (r"%\{(end:|begin:)?sec\}t", {"time_unit": "s"}),
+        (r"%\{(end:|begin:)?msec\}t", {"time_unit": "ms"}),
+        (r"%\{(end:|begin:)?usec\}t", {"time_unit": "us"}),
+        (r"%(\{.*\})?t", {}),
+        (r"%START_TIME.*", {}),
+    ],
     "duration": [
-        (r"\$request_time", {"duration_factor": 1.0}), (r"%\{us\}T", {"duration_factor": 1e-6}),
+        (r"\$request_time", {"duration_factor": 1.0}),
+        (r"%\{us\}T", {"duration_factor": 1e-6}),
         (r"%D", {}),  # microseconds, but milliseconds in Tomcat before version 10
-        (r"%\{ms\}T", {"duration_factor": 1e-3}), (r"%(\{s\})?T", {"duration_factor": 1.0}), (r"%DURATION%", {"duration_factor": 1e-3})],
+        (r"%\{ms\}T", {"duration_factor": 1e-3}),
+        (r"%(\{s\})?T", {"duration_factor": 1.0}),
+        (r"%DURATION%", {"duration_factor": 1e-3}),
+    ],
     "upstream": [
         (r"\$upstream_response_time", {"duration_factor": 1.0}),
-        (r"%RESP(ONSE_HEADER)?\((?i:X-ENVOY-UPSTREAM-SERVICE-TIME)\)%", {"duration_factor": 1e-3})],
+        (r"%RESP(ONSE_HEADER)?\((?i:X-ENVOY-UPSTREAM-SERVICE-TIME)\)%", {"duration_factor": 1e-3}),
+    ],
     "status": [(r"\$status", {}), (r"%>s", {}), (r"%<?s", {}), (r"%RESPONSE_CODE%", {})],
     "method": [(r"\$request_method", {}), (r"%m", {}), (r"%REQ(UEST_HEADER)?\((?i::METHOD)\)%", {})],
-    "path": [(r"\$request", {}), (r"%r", {}), (r"\$request_uri", {}), (r"\$uri", {}), (r"%U", {}),
-             (r"%REQ(UEST_HEADER|_WITHOUT_QUERY)?\((?i:(X-ENVOY-ORIGINAL-PATH\?)?:PATH)\)(:\d+)?%", {}), (r"%PATH\b.*", {})],
+    "path": [
+        (r"\$request", {}),
+        (r"%r", {}),
+        (r"\$request_uri", {}),
+        (r"\$uri", {}),
+        (r"%U", {}),
+        (r"%REQ(UEST_HEADER|_WITHOUT_QUERY)?\((?i:(X-ENVOY-ORIGINAL-PATH\?)?:PATH)\)(:\d+)?%", {}),
+        (r"%PATH\b.*", {}),
+    ],
     "query": [(r"\$(args|query_string)", {}), (r"%q", {})],
-    "server": [(r"\$upstream_addr", {}), (r"%UPSTREAM_HOST%", {}), (r"%UPSTREAM_REMOTE_ADDRESS%", {}),
-               (r"%\{BALANCER_WORKER_(NAME|ROUTE)\}e", {})],
+    "server": [
+        (r"\$upstream_addr", {}),
+        (r"%UPSTREAM_HOST%", {}),
+        (r"%UPSTREAM_REMOTE_ADDRESS%", {}),
+        (r"%\{BALANCER_WORKER_(NAME|ROUTE)\}e", {}),
+    ],
     "backend": [(r"\$proxy_upstream_name", {}), (r"\$proxy_host", {}), (r"%UPSTREAM_CLUSTER(_RAW)?%", {})],
     "client": [(r"\$remote_addr", {}), (r"%[ah]", {}), (r"%DOWNSTREAM_REMOTE_ADDRESS(_WITHOUT_PORT)?%", {})],
 }
@@ -53,8 +76,7 @@ MEANINGS: dict[str, list[tuple[str, dict[str, object]]]] = {
 
 @dataclass(frozen=True)
 class Column:
-    """A field of a line. blanks: the number of spaces in it, as in dates. several: a comma-separated list, as NGINX writes after a retry.
-    """
+    """A field of a line. blanks: the number of spaces in it, as in dates. several: a comma-separated list, as NGINX writes after a retry."""
 
     name: str
     blanks: int = 0
@@ -152,7 +174,7 @@ def json_names(text: str) -> dict[str, str]:
     if not bare.startswith("{"):
         return {}
     variable = rf"{_NGINX.pattern}|{_ENVOY.pattern}|{_APACHE.pattern}"
-    quoted = re.sub(rf'(?<=[:\s])({variable})(?=\s*[,}}])', lambda found: json.dumps(found[0]), bare)
+    quoted = re.sub(rf"(?<=[:\s])({variable})(?=\s*[,}}])", lambda found: json.dumps(found[0]), bare)
     try:
         tree = json.loads(quoted)
     except ValueError as error:
@@ -192,7 +214,7 @@ def _pieces(text: str) -> Iterator[tuple[str, Column | None]]:
         variable, column = re.compile(f"{_APACHE_TIME.pattern}|{_APACHE.pattern}"), _apache_column
     at = 0
     for found in variable.finditer(text):
-        yield text[at:found.start()] + ("%" if found[0] == "%%" else ""), None if found[0] == "%%" else column(found)
+        yield text[at : found.start()] + ("%" if found[0] == "%%" else ""), None if found[0] == "%%" else column(found)
         at = found.end()
     yield text[at:], None
 

@@ -16,8 +16,15 @@ from simulator.importers.logs.work import SOURCES
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.recording import Recording
 
-TITLES = {"csv": N_("CSV"), "jsonl": N_("JSON Lines"), "combined": N_("access log"), "pattern": N_("custom format"),
-          "nginx": N_("NGINX"), "nginx_json": N_("NGINX, JSON"), "apache": N_("Apache")}
+TITLES = {
+    "csv": N_("CSV"),
+    "jsonl": N_("JSON Lines"),
+    "combined": N_("access log"),
+    "pattern": N_("custom format"),
+    "nginx": N_("NGINX"),
+    "nginx_json": N_("NGINX, JSON"),
+    "apache": N_("Apache"),
+}
 """Titles of the formats that are not in known.py."""
 
 FAILED = 500
@@ -38,19 +45,30 @@ def provenance(recording: Recording, render: Callable[[str], object] = str) -> d
     values of Mapping.hash that the columns allow).
     """
     reading = recording.reading
-    details = {
-        "format": reading.format, "format_title": render(Phrase(title_of(reading.format))), "mapping": reading.mapping,
-        "time_is": reading.time_is, "tick_s": reading.tick_ns / S,
-    } if reading else {"format": None, "format_title": None, "mapping": None, "time_is": "start", "tick_s": 0.0}
+    details = (
+        {
+            "format": reading.format,
+            "format_title": render(Phrase(title_of(reading.format))),
+            "mapping": reading.mapping,
+            "time_is": reading.time_is,
+            "tick_s": reading.tick_ns / S,
+        }
+        if reading
+        else {"format": None, "format_title": None, "mapping": None, "time_is": "start", "tick_s": 0.0}
+    )
     duration, demand = _logged(recording.duration_ns), recording.demand_ns
     return details | {
-        "rows": recording.rows, "refused": recording.refused_total,
+        "rows": recording.rows,
+        "refused": recording.refused_total,
         "refused_rows": [{"line": line, "reason": render(reason)} for line, reason in recording.refused],
-        "span_s": recording.span_ns / S, "mean_demand_s": None if demand is None else float(demand.mean()) / S,
+        "span_s": recording.span_ns / S,
+        "mean_demand_s": None if demand is None else float(demand.mean()) / S,
         "mean_duration_s": float(duration.mean()) / S if len(duration) else None,
-        "work_is": recording.work_is or None, "work": render(Phrase(SOURCES[recording.work_is])) if recording.work_is else None,
+        "work_is": recording.work_is or None,
+        "work": render(Phrase(SOURCES[recording.work_is])) if recording.work_is else None,
         "warnings": [render(warning) for warning in recording.warnings],
-        "calibration": recording.calibration and recording.calibration.document(render), "endpoints": endpoints(recording),
+        "calibration": recording.calibration and recording.calibration.document(render),
+        "endpoints": endpoints(recording),
         "setup": recording.fitted and recording.fitted.document(),
         "hashes": [name for name in get_args(Hash) if reading and reading.mapping.get(source_role(name))],
     }
@@ -74,13 +92,18 @@ def endpoints(recording: Recording) -> list[dict[str, object]]:
     for number, name in enumerate(recording.endpoints):
         indices = np.flatnonzero(recording.endpoint == number)
         duration = _logged(None if recording.duration_ns is None else recording.duration_ns[indices])
-        found.append({
-            "name": name, "requests": len(indices),
-            "failed": None if recording.status is None else int(np.count_nonzero(recording.status[indices] >= FAILED)),
-            "mean_duration_ms": float(duration.mean()) / MS if len(duration) else None,
-            "p99_duration_ms": float(np.quantile(duration, 0.99)) / MS if len(duration) >= _FEW else None,
-            "mean_demand_ms": None if recording.demand_ns is None or not len(indices) else float(recording.demand_ns[indices].mean()) / MS,
-        })
+        found.append(
+            {
+                "name": name,
+                "requests": len(indices),
+                "failed": None if recording.status is None else int(np.count_nonzero(recording.status[indices] >= FAILED)),
+                "mean_duration_ms": float(duration.mean()) / MS if len(duration) else None,
+                "p99_duration_ms": float(np.quantile(duration, 0.99)) / MS if len(duration) >= _FEW else None,
+                "mean_demand_ms": None
+                if recording.demand_ns is None or not len(indices)
+                else float(recording.demand_ns[indices].mean()) / MS,
+            }
+        )
     return found
 
 

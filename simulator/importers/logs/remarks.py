@@ -53,11 +53,21 @@ def settle_unit(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
     weights = unit_weights(columns["time"][:_SAMPLE][timed], values, roles.notation, mapping.time_is == "start")
     unit, other = sorted(weights, key=weights.__getitem__, reverse=True)[:2]
     if weights[unit] < CERTAIN:
-        sentence = N_("The unit of {column} is ambiguous: the mean request duration is {mean} if the values are {unit}, and {other_mean} "
-                      "if they are {other}. Which is correct?")
-        raise Mistake("mapping.duration_factor", Phrase(
-            sentence, column=mapping.duration, unit=Phrase(_UNITS[unit]), mean=length(values.mean() * UNIT_SECONDS[unit] * S),
-            other=Phrase(_UNITS[other]), other_mean=length(values.mean() * UNIT_SECONDS[other] * S)))
+        sentence = N_(
+            "The unit of {column} is ambiguous: the mean request duration is {mean} if the values are {unit}, and {other_mean} "
+            "if they are {other}. Which is correct?"
+        )
+        raise Mistake(
+            "mapping.duration_factor",
+            Phrase(
+                sentence,
+                column=mapping.duration,
+                unit=Phrase(_UNITS[unit]),
+                mean=length(values.mean() * UNIT_SECONDS[unit] * S),
+                other=Phrase(_UNITS[other]),
+                other_mean=length(values.mean() * UNIT_SECONDS[other] * S),
+            ),
+        )
     for name in ("duration", "upstream", "queued") if unit != roles.length_guess else ():
         for part in slices(columns[name]) if name in columns else ():
             part[part > 0] = np.rint(np.minimum(part[part > 0] * (UNIT_SECONDS[unit] / guessed), MAX_NS))
@@ -70,17 +80,25 @@ def check(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
         return
     duration, times = columns["duration"], columns["time"]
     if np.count_nonzero(duration > max(int(times.max() - times.min()), S)) * 2 > len(duration):
-        sentence = N_("With these settings, most requests would last longer than the time span of the log. Check that {column} is the "
-                      "request duration and that its unit is correct.")
+        sentence = N_(
+            "With these settings, most requests would last longer than the time span of the log. Check that {column} is the "
+            "request duration and that its unit is correct."
+        )
         raise Mistake("mapping.duration_factor", Phrase(sentence, column=mapping.duration))
 
 
 def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") -> list[Phrase]:
     """Warnings about the parsed rows, which must still be in file order. `refused` is the number of rejected rows."""
     known, times = KNOWN.get(mapping.format), columns["time"]
-    found = [_refused(len(times), refused), Phrase(known.note) if known and known.note else None,
-             _time_guess(times, mapping, roles.time_guess), _length_guess(columns.get("duration"), mapping, roles.length_guess),
-             *_left_out(roles.selection.skipped, roles.selection.excluded), roles.doubt, _durations(columns.get("duration"), mapping)]
+    found = [
+        _refused(len(times), refused),
+        Phrase(known.note) if known and known.note else None,
+        _time_guess(times, mapping, roles.time_guess),
+        _length_guess(columns.get("duration"), mapping, roles.length_guess),
+        *_left_out(roles.selection.skipped, roles.selection.excluded),
+        roles.doubt,
+        _durations(columns.get("duration"), mapping),
+    ]
     if "duration" not in columns:
         found.append(_disorder(times))
     return [remark for remark in found if remark]
@@ -91,13 +109,18 @@ def spread_remark(tick: int) -> Phrase:
     ticks = Phrase(_TICKS[tick]) if tick in _TICKS else Phrase(N_("increments of {tick}"), tick=length(tick))
     return Phrase(
         N_("Timestamps are recorded in {grain}, so requests that share a timestamp were spread deterministically across that interval."),
-                  grain=ticks)
+        grain=ticks,
+    )
 
 
 def length(ns: float) -> Phrase:
     """A human-readable duration: 84.1 s, 23.4 h."""
-    for least, size, words in ((2 * 86_400 * S, 86_400 * S, N_("{number} days")), (7200 * S, 3600 * S, N_("{number} h")),
-                               (120 * S, 60 * S, N_("{number} min")), (S, S, N_("{number} s"))):
+    for least, size, words in (
+        (2 * 86_400 * S, 86_400 * S, N_("{number} days")),
+        (7200 * S, 3600 * S, N_("{number} h")),
+        (120 * S, 60 * S, N_("{number} min")),
+        (S, S, N_("{number} s")),
+    ):
         if ns >= least:
             return Phrase(words, number=f"{ns / size:.3g}")
     return Phrase(N_("{number} ms"), number=f"{ns / 1e6:.3g}")
@@ -108,17 +131,27 @@ def _time_guess(times: Column, mapping: Mapping, unit: str) -> Phrase | None:
         return None
     span, other = float(times.max() - times.min()), "s" if unit == "ms" else "ms"
     return Phrase(
-        N_("The unit of {column} was guessed. If the values are {unit}, the log spans {span}; if they were {other}, it would span "
-           "{other_span}."),
-        column=mapping.time, unit=Phrase(_UNITS[unit]), span=length(span), other=Phrase(_UNITS[other]),
-        other_span=length(span * 1000 if other == "s" else span / 1000))
+        N_(
+            "The unit of {column} was guessed. If the values are {unit}, the log spans {span}; if they were {other}, it would span "
+            "{other_span}."
+        ),
+        column=mapping.time,
+        unit=Phrase(_UNITS[unit]),
+        span=length(span),
+        other=Phrase(_UNITS[other]),
+        other_span=length(span * 1000 if other == "s" else span / 1000),
+    )
 
 
 def _length_guess(duration: Column | None, mapping: Mapping, unit: str) -> Phrase | None:
     if not unit or (mapping.duration, unit) == ("%D", "us") or duration is None or not np.any(duration >= 0):
         return None
-    return Phrase(N_("The unit of {column} was guessed. If the values are {unit}, the mean request duration is {mean}."),
-                  column=mapping.duration, unit=Phrase(_UNITS[unit]), mean=length(float(duration[duration >= 0].mean())))
+    return Phrase(
+        N_("The unit of {column} was guessed. If the values are {unit}, the mean request duration is {mean}."),
+        column=mapping.duration,
+        unit=Phrase(_UNITS[unit]),
+        mean=length(float(duration[duration >= 0].mean())),
+    )
 
 
 def _left_out(skipped: int, excluded: int) -> list[Phrase]:

@@ -68,8 +68,11 @@ class Roles:
         self._attempts = attempts_after_retries()
 
     def _read_durations_by(self, mapping: Mapping) -> None:
-        texts = {role: [text for index in self._at[role] for text in self._first[index]]
-                 for role in ("duration", "upstream") if role in self._at and not self._differs(role)}
+        texts = {
+            role: [text for index in self._at[role] for text in self._first[index]]
+            for role in ("duration", "upstream")
+            if role in self._at and not self._differs(role)
+        }
         main = next(iter(texts.values()), [])
         seconds, self.length_guess = length_seconds(mapping, main) if main else (1.0, "")
         self.notation = notation(main, mapping.duration or "", mapping.format == "apache")
@@ -137,16 +140,19 @@ class Roles:
         paths = cells[self._at["path"][0]]
         if "query" not in self._at:
             return paths
-        return [path if "?" in path or query in ("", "-") else f"{path}?{query.removeprefix('?')}"
-                for path, query in zip(paths, cells[self._at["query"][0]], strict=True)]
+        return [
+            path if "?" in path or query in ("", "-") else f"{path}?{query.removeprefix('?')}"
+            for path, query in zip(paths, cells[self._at["query"][0]], strict=True)
+        ]
 
     def reason(self, cells: Cells, at: int) -> Phrase:
         """The reason why row `at` of `cells` was rejected."""
         row: Cells = [[column[at]] for column in cells]
         time = self._joined("time", row)[0]
         if self.times.column([time])[0] == BAD:
-            return Phrase(N_('{column} is "{text}": not in the timestamp format of the other rows'), column=self._mapping.time,
-                          text=time[:40])
+            return Phrase(
+                N_('{column} is "{text}": not in the timestamp format of the other rows'), column=self._mapping.time, text=time[:40]
+            )
         if "duration" in self._at and self._length("duration", row)[0] == BAD:
             text = " - ".join(row[index][0] for index in self._at["duration"])
             return Phrase(N_('{column} is "{text}": not a duration between 0 and 90 days'), column=self._mapping.duration, text=text[:40])
@@ -171,8 +177,10 @@ class Roles:
         """The path of each row, joined with the method and query if those have their own columns."""
         paths = cells[self._at["path"][0]]
         if "query" in self._at:
-            paths = [f"{path}?{query.removeprefix('?')}" if query not in ("", "-") else path
-                     for path, query in zip(paths, cells[self._at["query"][0]], strict=True)]
+            paths = [
+                f"{path}?{query.removeprefix('?')}" if query not in ("", "-") else path
+                for path, query in zip(paths, cells[self._at["query"][0]], strict=True)
+            ]
         if "method" in self._at:
             paths = [f"{method.strip().upper()} {path}" for method, path in zip(cells[self._at["method"][0]], paths, strict=True)]
         return paths

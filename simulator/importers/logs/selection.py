@@ -156,8 +156,12 @@ def satisfied(needs: Iterable[Need], cells: Cells, count: int) -> list[bool]:
 def id_columns(columns: list[str]) -> list[int]:
     """The columns that together identify the lines of one request; empty if there are none."""
     names = [plain(name) for name in columns]
-    ids = [at for pattern in (*REQUEST_ID, rf"(^|_){CONTEXT}$", r"^thread(_name|_id)?$") for at, name in enumerate(names)
-           if re.search(pattern, name)]
+    ids = [
+        at
+        for pattern in (*REQUEST_ID, rf"(^|_){CONTEXT}$", r"^thread(_name|_id)?$")
+        for at, name in enumerate(names)
+        if re.search(pattern, name)
+    ]
     return ids[:1] + [at for at, name in enumerate(names) if name in ("pid", "hostname")] if ids else []
 
 

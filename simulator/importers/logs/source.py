@@ -46,7 +46,7 @@ def _later_requests(head: list[str], text: str) -> list[str]:
     messages = sum(line.startswith("{") or has_level(line) for line in head)
     if messages * 2 <= len(head) or sum(REQUEST_HINT.search(line) is not None for line in head) >= _FEW_REQUESTS:
         return []
-    lines = text.split("\n")[len(head):]
+    lines = text.split("\n")[len(head) :]
     first = next((at for at, line in enumerate(lines) if REQUEST_HINT.search(line)), len(lines))
     later = (line for line in lines[first:] if REQUEST_HINT.search(line) or _STATUS_HINT.search(line))
     return list(islice(later, _HEAD_LINES))

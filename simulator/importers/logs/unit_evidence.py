@@ -59,7 +59,7 @@ def unit_weights(times_ns: Column, values: Floats, written: str, starts: bool) -
     weights = {}
     for unit, prior in _PRIORS[written].items():
         seconds = UNIT_SECONDS[unit]
-        weight = prior * exp(-(log10(median * seconds / _USUAL_MEDIAN_S) / _DECADES) ** 2 / 2)
+        weight = prior * exp(-((log10(median * seconds / _USUAL_MEDIAN_S) / _DECADES) ** 2) / 2)
         weight *= 0.02 if low * seconds < _FASTEST_S else 1
         weight *= 0.1 if np.mean(values * seconds > span_s) > 0.02 else 1
         weights[unit] = weight * (0.05 if float(values.sum()) * seconds / span_s > _MAX_IN_FLIGHT else 1) + 1e-300
@@ -103,8 +103,10 @@ def upstream_scale(durations_ns: Column, upstream_ns: Column) -> float:
     both = (durations_ns > 0) & (upstream_ns > 0)
     ratios = upstream_ns[both] / durations_ns[both]
     scales = (1e-9, 1e-6, 1e-3, 1e3, 1e6, 1e9) if len(ratios) >= 5 else ()
-    return next((scale for scale in scales if np.median(ratios) * scale > (0.3 if scale > 1 else 0.02)
-                 and np.quantile(ratios, 0.8) * scale < 1.5), 1.0)
+    return next(
+        (scale for scale in scales if np.median(ratios) * scale > (0.3 if scale > 1 else 0.02) and np.quantile(ratios, 0.8) * scale < 1.5),
+        1.0,
+    )
 
 
 def _measurements(cells: Cells, duration: str, time: str) -> Iterator[Floats]:
@@ -120,5 +122,9 @@ def _measurements(cells: Cells, duration: str, time: str) -> Iterator[Floats]:
             yield np.where((times == BAD) | (other == BAD), 0, np.abs(times - other) / S)
         elif times is not None and re.search(REQUEST_ID[0], plain(name)):
             first: dict[str, int] = {}
-            yield np.array([(int(at) - first.setdefault(text, int(at))) / S if text and at != BAD else 0.0
-                            for text, at in zip(texts, times, strict=True)])
+            yield np.array(
+                [
+                    (int(at) - first.setdefault(text, int(at))) / S if text and at != BAD else 0.0
+                    for text, at in zip(texts, times, strict=True)
+                ]
+            )

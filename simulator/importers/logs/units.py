@@ -10,9 +10,40 @@ from simulator.importers.logs.vocabulary import UNIT_SECONDS, likely_unit, plain
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _EPOCH_FROM = 1e8  # seconds: smaller values are relative to the start of the file
-_CODES = {str(code) for code in (
-    101, 200, 201, 202, 204, 206, 301, 302, 303, 304, 307, 308, 400, 401, 403, 404, 405, 409, 410, 413, 415, 422, 429, 499,
-    500, 501, 502, 503, 504)}
+_CODES = {
+    str(code)
+    for code in (
+        101,
+        200,
+        201,
+        202,
+        204,
+        206,
+        301,
+        302,
+        303,
+        304,
+        307,
+        308,
+        400,
+        401,
+        403,
+        404,
+        405,
+        409,
+        410,
+        413,
+        415,
+        422,
+        429,
+        499,
+        500,
+        501,
+        502,
+        503,
+        504,
+    )
+}
 _MS_GAP = 50  # integers with at least this mean gap are milliseconds, not seconds
 
 
@@ -29,9 +60,14 @@ def time_unit(mapping: Mapping, texts: Sequence[str]) -> tuple[str, bool]:
     present = [text for text in texts if text.strip()]
     unit = guess_unit(present) or usual_unit(present)
     if unit is None or are_status_codes(present):
-        raise Mistake("mapping.time", Phrase(
-            N_('mapping.time must be a timestamp column, but {column} contains "{text}".'), column=mapping.time,
-                                             text=next(iter(texts), "")[:40]))
+        raise Mistake(
+            "mapping.time",
+            Phrase(
+                N_('mapping.time must be a timestamp column, but {column} contains "{text}".'),
+                column=mapping.time,
+                text=next(iter(texts), "")[:40],
+            ),
+        )
     if unit in DATES:
         return unit, False
     numeric = [text for text in present if guess_unit([text]) not in (None, *DATES)]
@@ -50,8 +86,14 @@ def length_seconds(mapping: Mapping, texts: Sequence[str]) -> tuple[float, str]:
     if mapping.duration_factor is not None:
         return mapping.duration_factor, ""
     if are_status_codes([text for text in texts if text.strip()]) and not any("." in text for text in texts):
-        raise Mistake("mapping.duration", Phrase(
-            N_('mapping.duration must be a duration column, but {column} contains "{text}".'), column=mapping.duration, text=texts[0][:40]))
+        raise Mistake(
+            "mapping.duration",
+            Phrase(
+                N_('mapping.duration must be a duration column, but {column} contains "{text}".'),
+                column=mapping.duration,
+                text=texts[0][:40],
+            ),
+        )
     if named := unit_of(mapping.duration or mapping.upstream or ""):
         return UNIT_SECONDS[named], ""
     unit = "us" if mapping.duration == "%D" else likely_unit(texts, mapping.format == "apache")

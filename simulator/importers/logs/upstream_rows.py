@@ -73,8 +73,9 @@ def as_asked(recording: Recording, asked: Mapping, used: Mapping) -> Recording:
     """`recording` without the added condition, whose addresses must not be stored, and with a warning that explains its effect."""
     if used is asked or recording.reading is None:
         return recording
-    warnings = [Phrase(_LEFT_OUT, **warning.values) if not asked.only and _counts_excluded(warning) else warning
-                for warning in recording.warnings]
+    warnings = [
+        Phrase(_LEFT_OUT, **warning.values) if not asked.only and _counts_excluded(warning) else warning for warning in recording.warnings
+    ]
     return replace(recording, warnings=warnings, reading=replace(recording.reading, mapping=asked.model_dump(mode="json")))
 
 

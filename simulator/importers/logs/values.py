@@ -73,9 +73,9 @@ class Times:
         """Fast path for integers, or numbers that all have the same count of decimals. None if it does not apply."""
         decimals = len(texts[0].partition(".")[2])
         if decimals:
-            if decimals > 9 or self._scale % 10**decimals or any(text[-decimals - 1:-decimals] != "." for text in texts):
+            if decimals > 9 or self._scale % 10**decimals or any(text[-decimals - 1 : -decimals] != "." for text in texts):
                 return None
-            texts = [text[:-decimals - 1] + text[-decimals:] for text in texts]
+            texts = [text[: -decimals - 1] + text[-decimals:] for text in texts]
         if not (joined := "".join(texts)).isdigit() or not joined.isascii() or not all(texts) or max(map(len, texts)) > 18:
             return None
         numbers, scale = np.fromiter(map(int, texts), np.int64, len(texts)), self._scale // 10**decimals
@@ -122,8 +122,8 @@ def lengths(factor_ns: Decimal, decimal: str = ".") -> CachedParser:
 
     def read(text: str) -> int:
         before, _point, decimals = text.partition(".")
-        if whole and len(text) < 18 and (digits := before + decimals).isdigit() and digits.isascii() and not whole % 10**len(decimals):
-            return within(int(digits) * (whole // 10**len(decimals)))
+        if whole and len(text) < 18 and (digits := before + decimals).isdigit() and digits.isascii() and not whole % 10 ** len(decimals):
+            return within(int(digits) * (whole // 10 ** len(decimals)))
         if text.strip().lower() in _NONE:
             return UNKNOWN
         parts = [part for part in re.split(r", | : ", text.strip()) if part != "-"]

@@ -8,13 +8,18 @@ UNIT_SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0}
 """Seconds per duration unit."""
 
 _UNITS = (
-    ("ns", r"ns|nanos?|nsecs?|nanoseconds?|纳秒"), ("us", r"us|µs|μs|micros?|usecs?|microseconds?|微秒"),
-    ("ms", r"ms|millis?|msecs?|milliseconds?|毫秒"), ("s", r"s|secs?|seconds?|秒"))
+    ("ns", r"ns|nanos?|nsecs?|nanoseconds?|纳秒"),
+    ("us", r"us|µs|μs|micros?|usecs?|microseconds?|微秒"),
+    ("ms", r"ms|millis?|msecs?|milliseconds?|毫秒"),
+    ("s", r"s|secs?|seconds?|秒"),
+)
 
 _CLOCK = r"time|date|stamp|arriv|start|begin|^ts$|^t$|^at$|时间|日期"
-_LENGTH = (r"duration|elapsed|latency|took|taken|(request|response|resp|req|processing|run|exec\w*|total|connect)_time(?!stamp)|^rt$|^cost$"
-           r"|^(reqtime|resptime|ptime|process_time|dur)(_|$)|^time_spent"
-           r"|耗时|时长|响应时间")
+_LENGTH = (
+    r"duration|elapsed|latency|took|taken|(request|response|resp|req|processing|run|exec\w*|total|connect)_time(?!stamp)|^rt$|^cost$"
+    r"|^(reqtime|resptime|ptime|process_time|dur)(_|$)|^time_spent"
+    r"|耗时|时长|响应时间"
+)
 _AMOUNT = r"size|bytes|tokens|count|length|大小|数量"
 
 FUNCTION = r"^(hash_?)?func(tion)?(_?(name|id|hash|key))?$|^函数"

@@ -35,12 +35,18 @@ ERROR_WITH_SERVERS, ERROR_WITHOUT = 0.025, 0.08
 SOURCES = {
     "column": N_("Service times are taken from a dedicated column of the log."),
     "upstream": N_("Service times are taken from the upstream response time, which may include queueing on the upstream servers."),
-    "reconstructed": N_("Service times were reconstructed from the server of each request: a request is in service from the moment a "
-                        "worker is free until it ends."),
-    "fitted": N_("The logged response times include queueing. Service times were estimated so that a replay on your current number of "
-                 "servers reproduces those response times."),
-    "quiet": N_("Response times include queueing. Service times were estimated by comparing latencies at low and high concurrency. "
-                "Enter your current number of servers to improve the estimate."),
+    "reconstructed": N_(
+        "Service times were reconstructed from the server of each request: a request is in service from the moment a "
+        "worker is free until it ends."
+    ),
+    "fitted": N_(
+        "The logged response times include queueing. Service times were estimated so that a replay on your current number of "
+        "servers reproduces those response times."
+    ),
+    "quiet": N_(
+        "Response times include queueing. Service times were estimated by comparing latencies at low and high concurrency. "
+        "Enter your current number of servers to improve the estimate."
+    ),
     "response": N_("Latency did not rise with concurrency, so the logged durations are used as service times."),
     "few": N_("There are too few requests to separate queueing from service time, so the logged durations are used as service times."),
     "law": N_("The log has no request durations, so service times are sampled from a distribution."),
@@ -99,9 +105,12 @@ def _as_given(current: CurrentSetup) -> Fitted | None:
 
 def _given(current: CurrentSetup) -> Fitted:
     return Fitted(
-        groups=(Group(count=current.servers or 0, workers=current.workers or 1),), strategy=current.strategy,
-        servers_from="given" if current.servers else "guessed", workers_from="given" if current.workers else "guessed",
-        strategy_from="given" if current.strategy else "guessed")
+        groups=(Group(count=current.servers or 0, workers=current.workers or 1),),
+        strategy=current.strategy,
+        servers_from="given" if current.servers else "guessed",
+        workers_from="given" if current.workers else "guessed",
+        strategy_from="given" if current.strategy else "guessed",
+    )
 
 
 def _by_server(log: Requests, current: CurrentSetup, named: bool = True) -> Work | None:
@@ -201,30 +210,45 @@ def _estimated(log: Requests, current: CurrentSetup) -> Work:
             for part in parts(len(work)):
                 work[part] *= factors[kind[part]]
             found = rescaled(observed, work, found)
-    calibration = held_out(Estimated(observed.start, observed.response, found.work, scaled=True),
-                           Pool.equal(found.servers, observed.workers, found.strategy), current.servers is not None,
-                           found.steeper * float(observed.concurrency.mean()))
+    calibration = held_out(
+        Estimated(observed.start, observed.response, found.work, scaled=True),
+        Pool.equal(found.servers, observed.workers, found.strategy),
+        current.servers is not None,
+        found.steeper * float(observed.concurrency.mean()),
+    )
     if observed.workers > (current.workers or 1) and calibration.trusted:  # one of many guesses fits easily
         calibration = replace(calibration, verdict="rough", unconfirmed=True)
     fitted = _described(observed, candidates, current, calibration)
-    return Work(_filled(_as_integers(work), timed_rows), "fitted" if current.servers else "quiet", calibration, fitted,
-                fit_notes.of_estimate(fitted))
+    return Work(
+        _filled(_as_integers(work), timed_rows),
+        "fitted" if current.servers else "quiet",
+        calibration,
+        fitted,
+        fit_notes.of_estimate(fitted),
+    )
 
 
 def _described(observed: Sample, candidates: list[Fit], current: CurrentSetup, calibration: Calibration) -> Fitted:
     """The best of `candidates`, with the others as its rivals."""
     best, total = candidates[0], max(float(candidates[0].work.sum()), 1.0)
-    rivals = [Explanation(differs="strategy", strategy=found.strategy, work=round(float(found.work.sum()) / total, 4))
-              for found in candidates[1:]]
+    rivals = [
+        Explanation(differs="strategy", strategy=found.strategy, work=round(float(found.work.sum()) / total, 4)) for found in candidates[1:]
+    ]
     if observed.workers > (current.workers or 1):
         rivals += [Explanation(differs="workers", workers=factor, work=work) for factor, work in ((0.8, 0.95), (2.0, 1.05))]
     elif not current.workers and best.strategy != "least_connections":  # workers that share a queue behave like least connections
         pooled = fits(observed, best.servers, ("least_connections",))[0]
         rivals.append(Explanation(differs="workers", work=round(float(pooled.work.sum()) / total, 4)))
-    return _given(current).model_copy(update={
-        "groups": (Group(count=best.servers, workers=observed.workers),), "strategy": current.strategy or best.strategy,
-        "work_error": ERROR_WITH_SERVERS if current.servers else ERROR_WITHOUT, "unsure": 1.0, "explanations": tuple(rivals),
-        "verdict": calibration.verdict})
+    return _given(current).model_copy(
+        update={
+            "groups": (Group(count=best.servers, workers=observed.workers),),
+            "strategy": current.strategy or best.strategy,
+            "work_error": ERROR_WITH_SERVERS if current.servers else ERROR_WITHOUT,
+            "unsure": 1.0,
+            "explanations": tuple(rivals),
+            "verdict": calibration.verdict,
+        }
+    )
 
 
 def _queueing_delay(observed: Sample, found: Fit) -> tuple[Floats, Floats]:

@@ -10,5 +10,18 @@ from simulator.importers.proxies.scenario import apply
 from simulator.importers.proxies.setup import ProxySetup, read, upstreams
 from simulator.importers.proxies.source import MAX_BYTES, product_of
 
-__all__ = ["MAX_BYTES", "Changes", "Edit", "ProxySetup", "Report", "apply", "lines_to_change", "product_of", "read", "report_of",
-           "report_text", "upstreams", "warnings_of"]
+__all__ = [
+    "MAX_BYTES",
+    "Changes",
+    "Edit",
+    "ProxySetup",
+    "Report",
+    "apply",
+    "lines_to_change",
+    "product_of",
+    "read",
+    "report_of",
+    "report_text",
+    "upstreams",
+    "warnings_of",
+]

@@ -23,8 +23,9 @@ from simulator.systems.load_balancer.config.ignored import ignores_weights
 NOTHING = N_("The configuration already has these settings: there is nothing to change.")
 _NO_STRATEGY = N_("{product} has no strategy like {strategy}, so the strategy is not changed.")
 _NEAREST = N_("{product} has no exact equivalent of {strategy} here. The lines give {directive}, which is simulated as {actual}.")
-_UNWEIGHTED = N_("{strategy} ignores the weights, but {directive} in {product} uses them. To simulate what the lines give, "
-                 "choose {actual}.")
+_UNWEIGHTED = N_(
+    "{strategy} ignores the weights, but {directive} in {product} uses them. To simulate what the lines give, choose {actual}."
+)
 _OPTIONS_LISTED = 8
 
 
@@ -59,18 +60,32 @@ class Changes:
 
     def document(self, render: Callable[[Phrase], Text]) -> ChangesJson[Text]:
         """The changes with their sentences rendered."""
-        edits: list[EditJson[Text]] = [{"file": edit.file, "line": edit.line, "place": render(_place(edit)), "remove": edit.remove,
-                                        "add": edit.add} for edit in self.edits]
-        return {"product": self.product, "edits": edits, "notes": [render(note) for note in self.notes], "exact": self.exact,
-                "text": "\n".join(self._lines(str))}
+        edits: list[EditJson[Text]] = [
+            {"file": edit.file, "line": edit.line, "place": render(_place(edit)), "remove": edit.remove, "add": edit.add}
+            for edit in self.edits
+        ]
+        return {
+            "product": self.product,
+            "edits": edits,
+            "notes": [render(note) for note in self.notes],
+            "exact": self.exact,
+            "text": "\n".join(self._lines(str)),
+        }
 
     def text(self, render: Callable[[Phrase], str] = str) -> str:
         """The edits in the style of a diff, then the notes as comments."""
         return "\n".join([*self._lines(render), *(f"# {render(note)}" for note in self.notes)])
 
     def _lines(self, render: Callable[[Phrase], str]) -> list[str]:
-        return [line for edit in self.edits for line in (f"# {render(_place(edit))}", *(f"- {old}" for old in edit.remove.splitlines()),
-                                                         *(f"+ {new}" for new in edit.add.splitlines()))]
+        return [
+            line
+            for edit in self.edits
+            for line in (
+                f"# {render(_place(edit))}",
+                *(f"- {old}" for old in edit.remove.splitlines()),
+                *(f"+ {new}" for new in edit.add.splitlines()),
+            )
+        ]
 
 
 def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], setup: ProxySetup | None = None) -> Changes | None:
@@ -86,8 +101,12 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     plan = Plan(origin.directives, setup.selection.originals if setup and has_file else _examples(origin, product), product.key)
     try:
         today = config_of(origin.options)
-        goal = Goal(today, config, flat(servers_of(today, product.max_weight)),
-                    fates(today, config, product.max_weight, has_first=origin.product == "haproxy"))
+        goal = Goal(
+            today,
+            config,
+            flat(servers_of(today, product.max_weight)),
+            fates(today, config, product.max_weight, has_first=origin.product == "haproxy"),
+        )
         has_strategy = product.write(plan, goal)
         edits = sorted(product.edits(plan), key=lambda edit: (edit.line is None, edit.file, edit.line))
         differences = _differences(origin, plan, goal, has_strategy)
@@ -123,7 +142,7 @@ def _config(derived: Derived, fallback: Config) -> Config:
     """The options that directives give. Servers that are discovered at run time stay as they are."""
     servers = list(dict.fromkeys(derived.servers))
     groups = [{"count": 1, **server._asdict()} for server in servers] or [group.model_dump(mode="json") for group in fallback.servers]
-    configs = [config_of(nested(derived.options) | {"servers": groups[start:start + 100]}) for start in range(0, len(groups), 100)]
+    configs = [config_of(nested(derived.options) | {"servers": groups[start : start + 100]}) for start in range(0, len(groups), 100)]
     checked = dict(zip(servers, (group for config in configs for group in config.servers), strict=False))
     return configs[0].model_copy(update={"servers": [checked[server] for server in derived.servers] or fallback.servers})
 
@@ -135,21 +154,36 @@ def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, has_strategy: bool
     result = product.derive(plan.directives(), clients or sticks)
     before, after = (behaviour(_config(derived, goal.today)) for derived in (product.derive(origin.directives, clients), result))
     today, wanted = behaviour(goal.today), behaviour(goal.wanted)
-    paths = [path for path in {**wanted, **after} if after.get(path) != wanted.get(path)
-             and (wanted.get(path) != today.get(path) or after.get(path) != before.get(path))]
+    paths = [
+        path
+        for path in {**wanted, **after}
+        if after.get(path) != wanted.get(path) and (wanted.get(path) != today.get(path) or after.get(path) != before.get(path))
+    ]
     notes = []
     if "strategy" in paths:
         paths.remove("strategy")
         sentence = _NO_STRATEGY if not has_strategy else _UNWEIGHTED if ignores_weights(goal.wanted) else _NEAREST
-        notes.append(Phrase(sentence, product=product.name, strategy=goal.wanted.strategy.name, directive=result.strategy,
-                            actual=name_of(result.options["strategy"])))
+        notes.append(
+            Phrase(
+                sentence,
+                product=product.name,
+                strategy=goal.wanted.strategy.name,
+                directive=result.strategy,
+                actual=name_of(result.options["strategy"]),
+            )
+        )
     if "servers.count" in paths:
         paths = [path for path in paths if path == "servers.count" or not path.startswith("servers.")]
     switched = {path.partition(".")[0] for path in paths if (path in wanted) != (path in after)}
     names = list(dict.fromkeys(group if (group := path.partition(".")[0]) in switched else path for path in paths))
     if names:
-        notes.append(Phrase(N_("With these lines, {product} still differs from the simulated setup in: {options}."), product=product.name,
-                            options=", ".join(names[:_OPTIONS_LISTED]) + (", …" if names[_OPTIONS_LISTED:] else "")))
+        notes.append(
+            Phrase(
+                N_("With these lines, {product} still differs from the simulated setup in: {options}."),
+                product=product.name,
+                options=", ".join(names[:_OPTIONS_LISTED]) + (", …" if names[_OPTIONS_LISTED:] else ""),
+            )
+        )
     return notes
 
 
@@ -168,8 +202,14 @@ def _reminders(plan: Plan, goal: Goal, has_file: bool) -> list[Phrase]:
     if any(step.directive.words[0] == "server-template" for step in changed):
         notes.append(Phrase(N_("A server template gets only as many servers as DNS returns.")))
     if changed and not has_file:
-        notes.append(Phrase(N_("Addresses and server names are not stored, so 192.0.2.x stands for them. Use your own, and keep any other "
-                               "parameters that your lines have.")))
+        notes.append(
+            Phrase(
+                N_(
+                    "Addresses and server names are not stored, so 192.0.2.x stands for them. Use your own, and keep any other "
+                    "parameters that your lines have."
+                )
+            )
+        )
     elif any(step.result[1:] for step in changed if step.directive.words[0] != "server-template"):
         notes.append(Phrase(N_("Replace 192.0.2.x with the addresses of the new servers.")))
     capacities = [{(group.speed, group.slots) for group in config.servers} for config in (goal.today, goal.wanted)]

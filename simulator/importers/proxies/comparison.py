@@ -22,11 +22,21 @@ def servers_of(config: Config, max_weight: int, has_first: bool = True) -> list[
     passive, fills = config.passive, has_first and config.strategy.name == "first"
     limit = getattr(config.strategy, "maxconn", None)
     weights = _whole([group.weight or (1 if config.equal_weights else group.speed * group.slots) for group in config.servers], max_weight)
-    return [[Server(weight, group.backup, group.disabled,
-                    group.max_connections or (limit or group.slots if fills and limit != MAX_COUNT else None),
-                    (passive.max_fails if group.max_fails is None else group.max_fails) if passive.on else 0,
-                    passive.fail_timeout_ms if group.fail_timeout_ms is None else group.fail_timeout_ms,
-                    group.unchecked and config.health.on)] * group.count for group, weight in zip(config.servers, weights, strict=True)]
+    return [
+        [
+            Server(
+                weight,
+                group.backup,
+                group.disabled,
+                group.max_connections or (limit or group.slots if fills and limit != MAX_COUNT else None),
+                (passive.max_fails if group.max_fails is None else group.max_fails) if passive.on else 0,
+                passive.fail_timeout_ms if group.fail_timeout_ms is None else group.fail_timeout_ms,
+                group.unchecked and config.health.on,
+            )
+        ]
+        * group.count
+        for group, weight in zip(config.servers, weights, strict=True)
+    ]
 
 
 def fates(today: Config, wanted: Config, max_weight: int, has_first: bool = True) -> list[list[Server]]:
@@ -38,14 +48,15 @@ def fates(today: Config, wanted: Config, max_weight: int, has_first: bool = True
     ahead: list[Server] = []
     for old_places, new_places in _aligned(*([group.model_dump() for group in config.servers] for config in (today, wanted))):
         old, new = flat([old_groups[place] for place in old_places]), flat([new_groups[place] for place in new_places])
-        found += [new[index:index + 1] for index in range(len(old))]
-        (found[-1] if found else ahead).extend(new[len(old):])
+        found += [new[index : index + 1] for index in range(len(old))]
+        (found[-1] if found else ahead).extend(new[len(old) :])
     found[-1].extend(ahead)
     return found
 
 
 def _aligned(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, object]]) -> Iterator[tuple[range, range]]:
     """Pairs of runs of groups, in order, such that the fewest servers differ. A group that was removed or added has an empty partner."""
+
     def cost(before: Mapping[str, object] | None, after: Mapping[str, object] | None) -> float:
         if before is None or after is None:
             return 1.0
@@ -54,8 +65,11 @@ def _aligned(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, obj
 
     best: dict[tuple[int, int], tuple[float, int, int]] = {(len(old), len(new)): (0.0, 0, 0)}
     for i, j in product(reversed(range(len(old) + 1)), reversed(range(len(new) + 1))):
-        steps = [(cost(old[i] if di else None, new[j] if dj else None) + best[i + di, j + dj][0], -di - dj, di)
-                 for di, dj in ((1, 1), (1, 0), (0, 1)) if (i + di, j + dj) in best]
+        steps = [
+            (cost(old[i] if di else None, new[j] if dj else None) + best[i + di, j + dj][0], -di - dj, di)
+            for di, dj in ((1, 1), (1, 0), (0, 1))
+            if (i + di, j + dj) in best
+        ]
         if steps:
             total, both, di = min(steps)
             best[i, j] = (total, di, -both - di)
@@ -76,8 +90,12 @@ def behaviour(config: Config) -> dict[str, object]:
     servers = flat(servers_of(config, 10**9))
     total = sum(server.weight for server in servers)
     found: dict[str, object] = {f"servers.{name}": [getattr(server, name) for server in servers] for name in Server._fields}
-    found |= {"servers.weight": [round(server.weight / total, 5) for server in servers], "servers.count": len(servers),
-              "strategy": _strategy(config, len({server.weight for server in servers}) == 1), "timeout_ms": config.timeout_ms}
+    found |= {
+        "servers.weight": [round(server.weight / total, 5) for server in servers],
+        "servers.count": len(servers),
+        "strategy": _strategy(config, len({server.weight for server in servers}) == 1),
+        "timeout_ms": config.timeout_ms,
+    }
     for name in BALANCER_SIDE:
         value = getattr(config, name)
         if name in ("strategy", "passive", "equal_weights", "recorded_sources"):

@@ -92,8 +92,11 @@ class Plan:
 
     def directives(self) -> list[Directive]:
         """The redacted directives after the changes."""
-        return [step.directive.model_copy(update={"words": list(words)}) for step in self.steps
-                for words in (step.change(step.directive.words) if step.change else [step.directive.words])]
+        return [
+            step.directive.model_copy(update={"words": list(words)})
+            for step in self.steps
+            for words in (step.change(step.directive.words) if step.change else [step.directive.words])
+        ]
 
     def header(self, scope: Scope, *keys: str) -> Step | None:
         """The line that opens the block of `scope`."""

@@ -47,16 +47,45 @@ class Product(NamedTuple):
 
 
 _NGINX = {title: nginx_options.strategy_of(title.split()) for title in ("round robin", "least_conn", "random two least_conn", "random")}
-_HAPROXY = {f"balance {name}": haproxy_options.strategy_of(["balance", name])
-            for name in ("roundrobin", "leastconn", "random(2)", "random(1)")}
-_ENVOY: dict[str, Json] = {f"lb_policy: {name}": {"name": envoy_options.STRATEGIES[name]}
-                           for name in ("ROUND_ROBIN", "LEAST_REQUEST", "RANDOM")}
+_HAPROXY = {
+    f"balance {name}": haproxy_options.strategy_of(["balance", name]) for name in ("roundrobin", "leastconn", "random(2)", "random(1)")
+}
+_ENVOY: dict[str, Json] = {
+    f"lb_policy: {name}": {"name": envoy_options.STRATEGIES[name]} for name in ("ROUND_ROBIN", "LEAST_REQUEST", "RANDOM")
+}
 
 PRODUCTS: dict[ProductKey, Product] = {
-    "nginx": Product("NGINX", MAX_COUNT, _NGINX, nginx_selection.Configuration, nginx_vocabulary.key, nginx_options.derive,
-                     nginx_writing.write, nginx_writing.example, nginx_writing.edits),
-    "haproxy": Product("HAProxy", haproxy_options.MAX_WEIGHT, _HAPROXY, haproxy_selection.Configuration, haproxy_vocabulary.key,
-                       haproxy_options.derive, haproxy_writing.write, haproxy_writing.example, haproxy_writing.edits),
-    "envoy": Product("Envoy", MAX_COUNT, _ENVOY, envoy_selection.Configuration, envoy_vocabulary.key, envoy_options.derive,
-                     envoy_writing.write, envoy_writing.example, envoy_writing.edits),
+    "nginx": Product(
+        "NGINX",
+        MAX_COUNT,
+        _NGINX,
+        nginx_selection.Configuration,
+        nginx_vocabulary.key,
+        nginx_options.derive,
+        nginx_writing.write,
+        nginx_writing.example,
+        nginx_writing.edits,
+    ),
+    "haproxy": Product(
+        "HAProxy",
+        haproxy_options.MAX_WEIGHT,
+        _HAPROXY,
+        haproxy_selection.Configuration,
+        haproxy_vocabulary.key,
+        haproxy_options.derive,
+        haproxy_writing.write,
+        haproxy_writing.example,
+        haproxy_writing.edits,
+    ),
+    "envoy": Product(
+        "Envoy",
+        MAX_COUNT,
+        _ENVOY,
+        envoy_selection.Configuration,
+        envoy_vocabulary.key,
+        envoy_options.derive,
+        envoy_writing.write,
+        envoy_writing.example,
+        envoy_writing.edits,
+    ),
 }

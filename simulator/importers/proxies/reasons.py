@@ -26,7 +26,6 @@ REASONS = {
     "hash_of_log": Reason("used", N_("Hashes each request's key from the log if the recording has it, otherwise the scenario's sources.")),
     "per_request": Reason("used", N_("The proxy balances each request separately.")),
     "off": Reason("used", N_("This feature is off.")),
-
     "nearest": Reason("approximated", N_("Simulated with the closest option, {option}.")),
     "nearest_strategy": Reason("approximated", N_("Simulated with the closest strategy, {strategy}."), True),
     "clamped": Reason("approximated", N_("The value is outside the simulator's range; {value} is used instead.")),
@@ -35,36 +34,64 @@ REASONS = {
     "other_function": Reason("approximated", N_("The default hash function is used instead, so keys map to other servers."), True),
     "no_hash_policy": Reason("approximated", N_("The route has no hash_policy, so Envoy picks servers at random."), True),
     "template": Reason("approximated", N_("All servers of the template are assumed to have an address.")),
-    "workers_unknown": Reason("approximated", N_("The number of worker processes depends on the machine; {count} are assumed. "
-                                                 "Set balancers.count to the real number."), True),
-    "workers_missing": Reason("approximated", N_("The file has no global settings; one worker process is assumed. With more workers "
-                                                 "and no zone, set balancers.count."), True),
-    "version_default": Reason("approximated", N_("No balance directive: roundrobin is assumed, the default before HAProxy 3.3. Since "
-                                                 "3.3, the default is random(2)."), True),
+    "workers_unknown": Reason(
+        "approximated",
+        N_("The number of worker processes depends on the machine; {count} are assumed. Set balancers.count to the real number."),
+        True,
+    ),
+    "workers_missing": Reason(
+        "approximated",
+        N_("The file has no global settings; one worker process is assumed. With more workers and no zone, set balancers.count."),
+        True,
+    ),
+    "version_default": Reason(
+        "approximated",
+        N_("No balance directive: roundrobin is assumed, the default before HAProxy 3.3. Since 3.3, the default is random(2)."),
+        True,
+    ),
     "connections": Reason("approximated", N_("Simulated as a limit on in-flight requests; idle connections are not counted.")),
     "per_connection": Reason("approximated", N_("The proxy balances connections; each request is simulated as one connection.")),
-    "conditions": Reason("approximated", N_("Sets retries.retry_on. Conditions that never occur in the simulation have no effect, and "
-                                            "all requests count as idempotent.")),
-    "rate_delay": Reason("approximated", N_("Requests above the rate are admitted at once while the burst lasts; NGINX delays them."),
-                        True),
+    "conditions": Reason(
+        "approximated",
+        N_("Sets retries.retry_on. Conditions that never occur in the simulation have no effect, and all requests count as idempotent."),
+    ),
+    "rate_delay": Reason(
+        "approximated", N_("Requests above the rate are admitted at once while the burst lasts; NGINX delays them."), True
+    ),
     "host_name": Reason("approximated", N_("A host name counts as one server, although it may resolve to several addresses.")),
     "discovered": Reason("approximated", N_("The file does not list the servers, so those of the scenario are used."), True),
     "variable_target": Reason("approximated", N_("The target depends on a variable; all requests are sent to the selected upstream.")),
     "first_branch": Reason("approximated", N_("Conditions are not evaluated: the first branch is assumed to apply."), True),
     "sticky": Reason("approximated", N_("Simulated as sticky sessions; weights do not affect a client's first request.")),
-    "priority": Reason("approximated", N_("Lower priorities are simulated as backup servers, used only when all others are down. "
-                                          "Envoy shifts traffic gradually."), True),
-    "more_servers": Reason("approximated", N_("The file has {file} servers and the scenario {scenario}. The additional servers get "
-                                              "the capacity of the scenario's last server."), True),
-    "fewer_servers": Reason("approximated", N_("The file has {file} servers and the scenario {scenario}. The scenario's remaining "
-                                               "servers are removed."), True),
-    "inactive_servers": Reason("approximated", N_("The scenario has only the active servers. Each backup or disabled server gets the "
-                                                  "capacity of its neighbour.")),
-    "example_traffic": Reason("approximated", N_("No scenario or log was given, so traffic and server capacities are examples: 100 ms "
-                                                 "per request at 70 % load."), True),
-    "no_clients": Reason("approximated", N_("In this scenario each request comes from a new client, so hashing picks servers at "
-                                            "random. Set sources.population."), True),
-
+    "priority": Reason(
+        "approximated",
+        N_("Lower priorities are simulated as backup servers, used only when all others are down. Envoy shifts traffic gradually."),
+        True,
+    ),
+    "more_servers": Reason(
+        "approximated",
+        N_(
+            "The file has {file} servers and the scenario {scenario}. The additional servers get "
+            "the capacity of the scenario's last server."
+        ),
+        True,
+    ),
+    "fewer_servers": Reason(
+        "approximated", N_("The file has {file} servers and the scenario {scenario}. The scenario's remaining servers are removed."), True
+    ),
+    "inactive_servers": Reason(
+        "approximated", N_("The scenario has only the active servers. Each backup or disabled server gets the capacity of its neighbour.")
+    ),
+    "example_traffic": Reason(
+        "approximated",
+        N_("No scenario or log was given, so traffic and server capacities are examples: 100 ms per request at 70 % load."),
+        True,
+    ),
+    "no_clients": Reason(
+        "approximated",
+        N_("In this scenario each request comes from a new client, so hashing picks servers at random. Set sources.population."),
+        True,
+    ),
     "overridden": Reason("ignored", N_("Overridden by the directive in line {line}.")),
     "no_effect": Reason("ignored", N_("Has no effect with the other settings in this file.")),
     "not_modelled": Reason("ignored", N_("Not simulated, although it can affect where requests go or whether they succeed."), True),
@@ -74,19 +101,29 @@ REASONS = {
     "check_content": Reason("ignored", N_("The content of health checks is not simulated: a server that responds passes.")),
     "routing": Reason("ignored", N_("Routing rules are not evaluated: all of the scenario's requests go to the selected servers.")),
     "rules": Reason("ignored", N_("Rules that reject or delay requests are not evaluated."), True),
-    "per_client": Reason("ignored", N_("Limits per client or key are not simulated. A limit per client address applies only if "
-                                       "sources.population is 1."), True),
+    "per_client": Reason(
+        "ignored",
+        N_("Limits per client or key are not simulated. A limit per client address applies only if sources.population is 1."),
+        True,
+    ),
     "cache": Reason("ignored", N_("Cache hits are not simulated: every request goes to a server. See balancers.cache."), True),
-    "other_route": Reason("ignored", N_("Also uses these servers, with different settings. The settings of line {line} are simulated."),
-                          True),
+    "other_route": Reason(
+        "ignored", N_("Also uses these servers, with different settings. The settings of line {line} are simulated."), True
+    ),
     "same_route": Reason("ignored", N_("Also uses these servers, with the same settings as line {line}.")),
     "other_frontend": Reason("ignored", N_("Also uses these servers; only the limits of the first frontend are simulated.")),
     "other_upstream": Reason("ignored", N_("Not the selected upstream.")),
     "not_included": Reason("ignored", N_("The included files were not read. Use the output of nginx -T to have them all."), True),
     "unreadable": Reason("ignored", N_("The value is a variable or is not valid, so the default applies."), True),
     "unknown": Reason("ignored", N_("Unknown directive or parameter."), True),
-    "not_sticky": Reason("ignored", N_("In this scenario each request comes from a new client, so persistence has no effect. Set "
-                                       "sources.population and read the file again."), True),
+    "not_sticky": Reason(
+        "ignored",
+        N_(
+            "In this scenario each request comes from a new client, so persistence has no effect. Set "
+            "sources.population and read the file again."
+        ),
+        True,
+    ),
     "actions_dropped": Reason("ignored", N_("Actions on servers or balancers that the file does not have were removed: {count}."), True),
     "groups_dropped": Reason("ignored", N_("Request classes no longer go to their own server groups."), True),
     "client_retries": Reason("ignored", N_("The scenario's client retries were replaced by the proxy's retries."), True),
@@ -97,5 +134,6 @@ REASONS = {
 
 def finding(directive: str, reason: str, file: str = "", line: int | None = None, /, **values: int | str) -> Finding:
     """A row of the report."""
-    return Finding(directive=directive[:200], file=file, lines=[line] if line else [], status=REASONS[reason].status, reason=reason,
-                   values=values)
+    return Finding(
+        directive=directive[:200], file=file, lines=[line] if line else [], status=REASONS[reason].status, reason=reason, values=values
+    )

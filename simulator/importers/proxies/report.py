@@ -51,7 +51,7 @@ def condensed(findings: Iterable[Finding]) -> list[Finding]:
     merged = [found.model_copy(update={"lines": sorted(lines)[:MAX_DIRECTIVES]}) for found, lines in rows.values()]
     if len(merged) > MAX_FINDINGS:
         merged.sort(key=lambda found: (not REASONS[found.reason].warns, found.reason in ("server", "other_upstream", "same_route")))
-        merged[MAX_FINDINGS - 1:] = [finding("…", "truncated", count=len(merged) - MAX_FINDINGS + 1)]
+        merged[MAX_FINDINGS - 1 :] = [finding("…", "truncated", count=len(merged) - MAX_FINDINGS + 1)]
     return sorted(merged, key=lambda found: (not found.lines, found.file, found.lines[:1]))
 
 
@@ -66,11 +66,15 @@ def warnings_in(findings: Sequence[Finding]) -> list[Phrase]:
     warnings = []
     for found in (found for found in findings if found.reason in REASONS and REASONS[found.reason].warns):
         note = note_of(found)
-        warnings.append(Phrase(N_("{place}, {directive}: {note}"), place=place_of(found.file, found.lines[0]), directive=found.directive,
-                               note=note) if found.lines else note)
+        warnings.append(
+            Phrase(N_("{place}, {directive}: {note}"), place=place_of(found.file, found.lines[0]), directive=found.directive, note=note)
+            if found.lines
+            else note
+        )
     if len(warnings) > MAX_WARNINGS:
-        warnings[MAX_WARNINGS - 1:] = [Phrase(N_("The configuration report has {count} more warnings."),
-                                              count=len(warnings) - MAX_WARNINGS + 1)]
+        warnings[MAX_WARNINGS - 1 :] = [
+            Phrase(N_("The configuration report has {count} more warnings."), count=len(warnings) - MAX_WARNINGS + 1)
+        ]
     return warnings
 
 
@@ -86,15 +90,31 @@ def report_of(document: ScenarioDocument, render: Callable[[Phrase], Text]) -> R
 
 def report_on(origin: ProxyOrigin, render: Callable[[Phrase], Text]) -> Report[Text]:
     """The report with its sentences rendered."""
-    rows: list[Row[Text]] = [{"directive": found.directive, "file": found.file, "line": found.lines[0] if found.lines else None,
-                              "lines": found.lines, "status": found.status, "note": render(note_of(found))} for found in origin.report]
-    return {"product": origin.product, "product_name": PRODUCTS[origin.product].name, "upstream": origin.upstream,
-            "servers": origin.servers, "strategy": origin.strategy, "directives": rows,
-            "warnings": [render(warning) for warning in warnings_in(origin.report)]}
+    rows: list[Row[Text]] = [
+        {
+            "directive": found.directive,
+            "file": found.file,
+            "line": found.lines[0] if found.lines else None,
+            "lines": found.lines,
+            "status": found.status,
+            "note": render(note_of(found)),
+        }
+        for found in origin.report
+    ]
+    return {
+        "product": origin.product,
+        "product_name": PRODUCTS[origin.product].name,
+        "upstream": origin.upstream,
+        "servers": origin.servers,
+        "strategy": origin.strategy,
+        "directives": rows,
+        "warnings": [render(warning) for warning in warnings_in(origin.report)],
+    }
 
 
 def report_text(report: Report[str]) -> list[str]:
     """The report as lines for a terminal."""
+
     def place(row: Row[str]) -> str:
         lines = row["lines"]
         span = "-" if not lines else str(lines[0]) if len(lines) == 1 else f"{lines[0]}..{lines[-1]} (x{len(lines)})"

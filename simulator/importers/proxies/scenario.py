@@ -21,8 +21,25 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.strategies import strategies
 
-BALANCER_SIDE = ("strategy", "balancers", "retries", "hedging", "health", "outliers", "passive", "queue", "panic_share", "slow_start",
-                 "breakers", "rate_limit", "drain_limit_ms", "detection_ms", "equal_weights", "first_backup_only", "recorded_sources")
+BALANCER_SIDE = (
+    "strategy",
+    "balancers",
+    "retries",
+    "hedging",
+    "health",
+    "outliers",
+    "passive",
+    "queue",
+    "panic_share",
+    "slow_start",
+    "breakers",
+    "rate_limit",
+    "drain_limit_ms",
+    "detection_ms",
+    "equal_weights",
+    "first_backup_only",
+    "recorded_sources",
+)
 """The options that a configuration replaces. Those that it does not set are off."""
 
 EXAMPLE_SERVERS, EXAMPLE_LOAD, EXAMPLE_WORK_MS = 10, 0.7, 100
@@ -39,8 +56,10 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     document = parse(dict(scenario) if scenario is not None else _example(setup))
     old = document.options
     if not isinstance(old, Config):
-        raise Mistake("scenario", Phrase(N_("A proxy configuration applies only to load balancer scenarios, not to {system}."),
-                                         system=document.system))
+        raise Mistake(
+            "scenario",
+            Phrase(N_("A proxy configuration applies only to load balancer scenarios, not to {system}."), system=document.system),
+        )
     derived = setup.derive(old.sources.population)
     findings = [finding("traffic", "example_traffic")] if scenario is None else []
     config: Json = {name: value for name, value in document.config.items() if name not in BALANCER_SIDE} | nested(derived.options)
@@ -52,8 +71,12 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     actions = _actions(document, new, findings)
     canonical = new.model_dump(mode="json")
     options = {name: value for name, value in canonical.items() if name in (*BALANCER_SIDE, "servers", "timeout_ms")}
-    return bare(document.document()) | {"config": canonical, "actions": actions, "compare": _lanes(setup, derived, new),
-                                        "proxy": setup.origin(derived, options, findings).model_dump(mode="json")}
+    return bare(document.document()) | {
+        "config": canonical,
+        "actions": actions,
+        "compare": _lanes(setup, derived, new),
+        "proxy": setup.origin(derived, options, findings).model_dump(mode="json"),
+    }
 
 
 def config_of(options: Mapping[str, object]) -> Config:
@@ -68,15 +91,25 @@ def _example(setup: ProxySetup) -> Json:
     servers = setup.derive().servers or [Server()] * EXAMPLE_SERVERS
     active = [server for server in servers if server.is_active] or servers
     mean_weight = sum(server.weight for server in active) / len(active)
-    groups: list[JsonValue] = [{"count": len(list(run)), "speed": min(max(round(weight / mean_weight, 4), 0.001), 1000)}
-                               for weight, run in groupby(server.weight for server in servers)]
+    groups: list[JsonValue] = [
+        {"count": len(list(run)), "speed": min(max(round(weight / mean_weight, 4), 0.001), 1000)}
+        for weight, run in groupby(server.weight for server in servers)
+    ]
     _check_groups(len(groups))
     name = PRODUCTS[setup.product].name
-    return {"format": FORMAT, "system": "load_balancer", "title": {"en": f"{name} configuration", "zh-hans": f"{name} 配置"},
-            "duration_s": 120, "warm_up_s": 10,
-            "config": {"arrivals": {"law": "poisson", "rate_per_s": round(EXAMPLE_LOAD * len(active) * 1000 / EXAMPLE_WORK_MS, 3)},
-                       "service": {"law": "exponential", "mean_ms": EXAMPLE_WORK_MS}, "servers": groups,
-                       "sources": {"population": 10_000}}}
+    return {
+        "format": FORMAT,
+        "system": "load_balancer",
+        "title": {"en": f"{name} configuration", "zh-hans": f"{name} 配置"},
+        "duration_s": 120,
+        "warm_up_s": 10,
+        "config": {
+            "arrivals": {"law": "poisson", "rate_per_s": round(EXAMPLE_LOAD * len(active) * 1000 / EXAMPLE_WORK_MS, 3)},
+            "service": {"law": "exponential", "mean_ms": EXAMPLE_WORK_MS},
+            "servers": groups,
+            "sources": {"population": 10_000},
+        },
+    }
 
 
 def _check_groups(count: int) -> None:
@@ -91,9 +124,14 @@ def _groups(old: Config, servers: list[Server], has_actions: bool, findings: lis
     A log does not show backup and disabled servers, so its scenario is matched with the active ones if their number fits.
     """
     has_routing = any(request_class.group for request_class in old.classes)
-    machines = [(json.dumps(group.model_dump(mode="json", exclude={"count", *Server._fields})),
-                 index if has_routing or group.slowness.every_s else -1)
-                for index, group in enumerate(old.servers) for _ in range(group.count)]
+    machines = [
+        (
+            json.dumps(group.model_dump(mode="json", exclude={"count", *Server._fields})),
+            index if has_routing or group.slowness.every_s else -1,
+        )
+        for index, group in enumerate(old.servers)
+        for _ in range(group.count)
+    ]
     servers = servers or [Server()] * len(machines)
     places = list(accumulate((server.is_active for server in servers), initial=-1))[1:]
     if len(servers) > len(machines) == places[-1] + 1 and not has_actions:
@@ -103,8 +141,9 @@ def _groups(old: Config, servers: list[Server], has_actions: bool, findings: lis
         reason = "more_servers" if len(servers) > len(machines) else "fewer_servers"
         findings.append(finding("servers", reason, file=len(servers), scenario=len(machines)))
     pairs = [(machines[min(index, len(machines) - 1)], server) for index, server in enumerate(servers)]
-    groups: list[JsonValue] = [json.loads(capacity) | {"count": len(list(run))} | _settings(server)
-                               for ((capacity, _), server), run in groupby(pairs)]
+    groups: list[JsonValue] = [
+        json.loads(capacity) | {"count": len(list(run))} | _settings(server) for ((capacity, _), server), run in groupby(pairs)
+    ]
     _check_groups(len(groups))
     return groups
 
@@ -177,6 +216,7 @@ def _lanes(setup: ProxySetup, derived: Derived, config: Config) -> list[JsonValu
         if whole not in lanes.values() and title not in lanes and not is_refused:
             lanes[title] = whole
     titles: list[JsonValue] = [{"en": f"{derived.strategy} (current)", "zh-hans": f"{derived.strategy}（当前）"}, *list(lanes)[1:]]
-    compare: list[JsonValue] = [{"title": title, "config": {"strategy": strategy}}
-                                for title, strategy in zip(titles, lanes.values(), strict=True)]
+    compare: list[JsonValue] = [
+        {"title": title, "config": {"strategy": strategy}} for title, strategy in zip(titles, lanes.values(), strict=True)
+    ]
     return compare[:MAX_LANES]

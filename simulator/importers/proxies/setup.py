@@ -44,9 +44,15 @@ class ProxySetup:
 
     def origin(self, derived: Derived, options: Json | None = None, findings: Iterable[Finding] = ()) -> ProxyOrigin:
         """What a scenario keeps."""
-        return ProxyOrigin(product=self.product, upstream=self.selection.label, servers=len(derived.servers), strategy=derived.strategy,
-                           directives=self.selection.directives, options=options or {},
-                           report=condensed([*self.selection.findings, *derived.findings, *findings]))
+        return ProxyOrigin(
+            product=self.product,
+            upstream=self.selection.label,
+            servers=len(derived.servers),
+            strategy=derived.strategy,
+            directives=self.selection.directives,
+            options=options or {},
+            report=condensed([*self.selection.findings, *derived.findings, *findings]),
+        )
 
     def report(self, render: Callable[[Phrase], Text]) -> Report[Text]:
         """Each relevant directive as used, approximated or ignored."""
@@ -56,10 +62,15 @@ class ProxySetup:
         """What the configuration says about the setup that wrote a log: the servers that get requests while all are healthy."""
         derived = self.derive()
         active = [(server, address) for server, address in zip(derived.servers, self.selection.logged_as, strict=True) if server.is_active]
-        return CurrentSetup(servers=len(active) or None, strategy=name_of(derived.options["strategy"]), hash=derived.hash,
-                            weights=tuple(float(server.weight) for server, _ in active), addresses=tuple(address for _, address in active),
-                            log_formats=tuple(dict.fromkeys(self.selection.log_formats)),
-                            other_addresses=tuple(set(self.selection.others_logged_as) - set(self.selection.logged_as)))
+        return CurrentSetup(
+            servers=len(active) or None,
+            strategy=name_of(derived.options["strategy"]),
+            hash=derived.hash,
+            weights=tuple(float(server.weight) for server, _ in active),
+            addresses=tuple(address for _, address in active),
+            log_formats=tuple(dict.fromkeys(self.selection.log_formats)),
+            other_addresses=tuple(set(self.selection.others_logged_as) - set(self.selection.logged_as)),
+        )
 
 
 def read(file: BinaryIO, filename: str, upstream: str | None = None, include_root: Path | None = None) -> ProxySetup:

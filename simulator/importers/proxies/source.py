@@ -16,13 +16,21 @@ HEAD_LENGTH = 1 << 18
 _FENCE = re.compile(r"^```.*$", re.M)
 _COMMENT = re.compile(r"^[ \t]*#.*$", re.M)
 _SIGNS: dict[ProductKey, re.Pattern[str]] = {
-    "envoy": re.compile(r"""(?:^|[{,])[ \t-]{0,80}["']?(?:static_?resources|dynamic_?resources|load_?assignment|lb_?policy|lb_?endpoints
-        |filter_?chains)["']?[ \t]*:|type\.googleapis\.com/envoy\.(?:admin|api|config\.(?:cluster|listener))""", re.M | re.I | re.X),
-    "nginx": re.compile(r"""(?:^|[;{}])[ \t]{0,80}(?:upstream\s+[^\s{};]{1,200}\s*\{|(?:http|stream|events|server)\s*\{(?!\{)
+    "envoy": re.compile(
+        r"""(?:^|[{,])[ \t-]{0,80}["']?(?:static_?resources|dynamic_?resources|load_?assignment|lb_?policy|lb_?endpoints
+        |filter_?chains)["']?[ \t]*:|type\.googleapis\.com/envoy\.(?:admin|api|config\.(?:cluster|listener))""",
+        re.M | re.I | re.X,
+    ),
+    "nginx": re.compile(
+        r"""(?:^|[;{}])[ \t]{0,80}(?:upstream\s+[^\s{};]{1,200}\s*\{|(?:http|stream|events|server)\s*\{(?!\{)
         |location\s[^{};\n]{1,300}\{|(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass\s+[^\s;]{1,500}\s*;|worker_processes\s+\w+\s*;)""",
-                        re.M | re.I | re.X),
-    "haproxy": re.compile(r"""^[ \t]*(?:global|defaults(?:[ \t]+[\w.:-]+)?|(?:frontend|backend|listen)[ \t]+[\w."${}-][^\s;]*
-        (?:[ \t]+from[ \t]+\S+|[ \t]+[^\s;]*:\d+)?)[ \t]*(?:\#.*)?$""", re.M | re.I | re.X),
+        re.M | re.I | re.X,
+    ),
+    "haproxy": re.compile(
+        r"""^[ \t]*(?:global|defaults(?:[ \t]+[\w.:-]+)?|(?:frontend|backend|listen)[ \t]+[\w."${}-][^\s;]*
+        (?:[ \t]+from[ \t]+\S+|[ \t]+[^\s;]*:\d+)?)[ \t]*(?:\#.*)?$""",
+        re.M | re.I | re.X,
+    ),
 }
 _COMPOSE = re.compile(r"^services[ \t]*:", re.M)
 

@@ -7,7 +7,23 @@ from simulator.importers.traces.scenario import calibrated_scenario, calibration
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.steps import Call, Parallel, Step, Wait, Work, calls_in
 
-__all__ = ["Call", "CallGraph", "Endpoint", "LatencyComparison", "Parallel", "Span", "Step", "Traces", "Wait", "Work",
-           "calibrated_scenario", "calibration", "call_graph", "calls_in", "read_traces", "scenario_of_traces"]
+__all__ = [
+    "Call",
+    "CallGraph",
+    "Endpoint",
+    "LatencyComparison",
+    "Parallel",
+    "Span",
+    "Step",
+    "Traces",
+    "Wait",
+    "Work",
+    "calibrated_scenario",
+    "calibration",
+    "call_graph",
+    "calls_in",
+    "read_traces",
+    "scenario_of_traces",
+]
 
 Compared, Together = LatencyComparison, Parallel  # the released names

@@ -94,12 +94,13 @@ def _follows(per_visit: Iterable[list[Activity]]) -> Counter[Pair]:
 def _in_order(keys: list[EndpointKey], per_visit: Iterable[list[Activity]]) -> list[EndpointKey]:
     """Sort the keys by their majority start order."""
     included = set(keys)
-    patterns = Counter(tuple(dict.fromkeys(activity.key for activity in activities if activity.key in included))
-                       for activities in per_visit)
+    patterns = Counter(
+        tuple(dict.fromkeys(activity.key for activity in activities if activity.key in included)) for activities in per_visit
+    )
     before: Counter[Pair] = Counter()
     for pattern, count in sorted(patterns.items(), key=lambda item: (-item[1], item[0]))[:_PATTERNS]:
         for at, key in enumerate(pattern):
-            for after in pattern[at + 1:]:
+            for after in pattern[at + 1 :]:
                 before[key, after] += count
     first = {key: sum(before[other, key] > before[key, other] for other in keys) for key in keys}
     order = []

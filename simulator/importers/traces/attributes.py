@@ -27,8 +27,16 @@ _PATH = re.compile(r"(?:\w+://[^/?]*)?([^?#]*)")
 _NO_NAME = re.compile(r"[\d.]+|localhost|[^\[\]]*+[\[\]].*|", re.S)
 _THRESHOLD = re.compile(r"(?:^|,)\s*ot=(?:[^,;]*;)*?(?:th:([0-9a-f]{1,14})|p:(\d\d?))\s*(?:[,;]|$)", re.I)
 """OpenTelemetry's entry of a W3C tracestate: a rejection threshold, or in its earlier form the exponent of a power of 1/2."""
-_KINDS: dict[str, SpanKind] = {"client": "client", "server": "server", "producer": "producer", "consumer": "consumer",
-                               "2": "server", "3": "client", "4": "producer", "5": "consumer"}
+_KINDS: dict[str, SpanKind] = {
+    "client": "client",
+    "server": "server",
+    "producer": "producer",
+    "consumer": "consumer",
+    "2": "server",
+    "3": "client",
+    "4": "producer",
+    "5": "consumer",
+}
 
 
 class Attributes(NamedTuple):

@@ -10,11 +10,15 @@ _KNOWN = re.compile(
     r"|(?<!\d)\d{5,}+(?::|%3[Aa])[\w-]{20,}+"  # Telegram bot token
     r"|(?<![\w-])(?:[spr]k_(?:live|test)_|whsec_|xox[a-z]-|gh[pousr]_|github_pat_|glpat-|AKIA|AIza)[\w-]{8,}+"
     r"|(?<=://)[^/\s]+(?=@)"  # user and password of a URL
-    r"|(?<=(?<!\w)')(?:[^']|'')++(?=')", re.A)  # SQL string literal
+    r"|(?<=(?<!\w)')(?:[^']|'')++(?=')",
+    re.A,
+)  # SQL string literal
 _ASSIGNED = re.compile(r"((?:token|key|secret|password|passwd|pwd|signature)=|\bbearer )[^\s/&,]+", re.I)
 _AFTER_KEYWORD = re.compile(
     r"((?<![a-z])(?:token|(?:api)?key|secret|password|reset|invite|invitation|verify|confirm|activate|unsubscribe|(?:web)?hook)s?/)"
-    r"([\w.~%+=:-]{6,}+)", re.I | re.A)
+    r"([\w.~%+=:-]{6,}+)",
+    re.I | re.A,
+)
 _PIECE = re.compile(r"[\w~%+=-]{8,}", re.A)
 _RUN = re.compile(r"[A-Za-z0-9]{8,}")
 _HEX, _VERSION = re.compile(r"[0-9a-fA-F]+"), re.compile(r"[vV]\d{1,2}(?:(?:alpha|beta)\d?)?$|(?i:oauth)2")

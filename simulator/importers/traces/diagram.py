@@ -39,9 +39,11 @@ class Diagram:
         self.queueing: list[str] = []
         self.waiting: list[str] = []
         services = dict.fromkeys(service for service, _name in self.replay.steps)
-        self.components = [*map(self._service, services),
-                           *(self._datastore(name) for name in self.targets.components if not is_service(graph, name)),
-                           *(self._queue(target, consumer) for (_broker, consumer), target in self.targets.queues.items())]
+        self.components = [
+            *map(self._service, services),
+            *(self._datastore(name) for name in self.targets.components if not is_service(graph, name)),
+            *(self._queue(target, consumer) for (_broker, consumer), target in self.targets.queues.items()),
+        ]
 
     def _replay(self) -> Replay:
         for count in SAMPLE_COUNTS:
@@ -75,8 +77,14 @@ class Diagram:
         capacity, guessed = self._capacity(service, work)
         instances = ceil(capacity.cores / MAX_CORES)
         endpoints = [{"name": self.targets.of[key].endpoint, "steps": sequential(_steps(self.replay.steps[key], capacity))} for key in keys]
-        return {"kind": "service", "name": self.targets.components[service], "instances": instances,
-                "cores": ceil(capacity.cores / instances), "endpoints": endpoints, "guessed": guessed}
+        return {
+            "kind": "service",
+            "name": self.targets.components[service],
+            "instances": instances,
+            "cores": ceil(capacity.cores / instances),
+            "endpoints": endpoints,
+            "guessed": guessed,
+        }
 
     def _datastore(self, service: str) -> Json:
         """A database, or a cache that always hits: the traces already contain the callers' own database calls after a miss."""
@@ -93,8 +101,15 @@ class Diagram:
     def _queue(self, queue: Target, consumer: EndpointKey) -> Json:
         target, sends = self.targets.of[consumer], self._concurrency(queue)
         work = distribution(self._times(queue), min(1.0, QUEUE_CORES / 2 / sends) if sends else 1.0) or NO_TIME
-        return {"kind": "queue", "name": queue.part, "target": target.part, "endpoint": target.endpoint, "work": work,
-                "at_once": min(100_000, max(10, ceil(4 * self._concurrency(target)))), "guessed": ["at_once"]}
+        return {
+            "kind": "queue",
+            "name": queue.part,
+            "target": target.part,
+            "endpoint": target.endpoint,
+            "work": work,
+            "at_once": min(100_000, max(10, ceil(4 * self._concurrency(target)))),
+            "guessed": ["at_once"],
+        }
 
     def _times(self, target: Target) -> list[float]:
         return [float(self._graph.endpoints[sample.key].latency_ns[sample.visit]) * sample.scale for sample in self.replay.samples[target]]
@@ -106,8 +121,10 @@ class Diagram:
         """Links between all communicating components, without timeouts, which traces do not record. `entries` holds (clients, target)."""
         forwarded = [(str(part["name"]), str(part["target"])) for part in self.components if part.get("target")]
         delays = dict.fromkeys([*entries, *forwarded], 0) | self.replay.delays_ns
-        return [{"source": source, "target": target, "timeout_ms": None} | _delay(round_trip_ns)
-                for (source, target), round_trip_ns in delays.items()]
+        return [
+            {"source": source, "target": target, "timeout_ms": None} | _delay(round_trip_ns)
+            for (source, target), round_trip_ns in delays.items()
+        ]
 
 
 def _steps(planned: Iterable[Planned], capacity: Capacity) -> list[Json]:

@@ -17,8 +17,13 @@ _LONGEST_MS, _LONGEST_SAMPLE_MS = 3_600_000, 86_400_000
 def option_ms(time_ms: float) -> float:
     """A measured time as the option of a distribution. Raises Mistake if it is too long."""
     if time_ms > _LONGEST_MS:
-        raise Mistake("file", N_("A processing step in the traces takes more than an hour on average, which exceeds the limit. Remove "
-                                 "the affected spans from the file."))
+        raise Mistake(
+            "file",
+            N_(
+                "A processing step in the traces takes more than an hour on average, which exceeds the limit. Remove "
+                "the affected spans from the file."
+            ),
+        )
     return rounded(time_ms)
 
 

@@ -66,7 +66,7 @@ def _refuse(error: json.JSONDecodeError, line: int, found: int, remarks: list[Ph
     if not found and error.doc[_end(error.doc, 0)] not in "{[":
         raise Mistake("file", N_("The file is not JSON. Upload traces exported from Jaeger, Zipkin or OpenTelemetry.")) from None
     if not (error.pos >= len(error.doc.rstrip()) or error.msg.startswith("Unterminated string")):
-        near = error.doc[max(0, error.pos - 15):error.pos + 15].replace("\n", " ").strip()
+        near = error.doc[max(0, error.pos - 15) : error.pos + 15].replace("\n", " ").strip()
         sentence = N_("Invalid JSON at line {line:,}, near: {near}")
         raise Mistake("file", Phrase(sentence, line=line + error.lineno, near=near)) from None
     if not found:
@@ -85,8 +85,9 @@ def _pruned(found: dict[str, object]) -> dict[str, object] | None:
     for name in ("tags", "attributes"):
         tags = found.get(name)
         if isinstance(tags, list):
-            found[name] = {tag["key"]: _unwrapped(tag["value"])
-                           for tag in tags if isinstance(tag, dict) and "key" in tag and "value" in tag}
+            found[name] = {
+                tag["key"]: _unwrapped(tag["value"]) for tag in tags if isinstance(tag, dict) and "key" in tag and "value" in tag
+            }
         elif isinstance(tags, dict):
             found[name] = {key: value for key, value in tags.items() if key in READ}
     if "startTime" in found or "startTimeUnixNano" in found:

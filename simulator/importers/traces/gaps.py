@@ -52,8 +52,13 @@ def gaps_between(starts_ns: Samples) -> Gaps:
         if _is_traffic(gaps, ascending, kept):
             kept = len(gaps)
     kept_ns, usual_ns = float(ascending[:kept].sum()), float(ascending[:usual].sum())
-    return Gaps(len(gaps) - kept, float(ascending[kept:].sum()), kept_ns / kept, 1 - usual_ns / kept_ns,
-                kept_ns / kept * usual / usual_ns if usual_ns else 1.0)
+    return Gaps(
+        len(gaps) - kept,
+        float(ascending[kept:].sum()),
+        kept_ns / kept,
+        1 - usual_ns / kept_ns,
+        kept_ns / kept * usual / usual_ns if usual_ns else 1.0,
+    )
 
 
 def _usual_count(ascending: Times) -> int:

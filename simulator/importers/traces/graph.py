@@ -87,17 +87,28 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
     services = sorted({service for service, _name in endpoints})
     orphans = sum(bool(root.span.parent) for root in roots)
     sentence = N_("Spans with a missing parent, treated as root spans: {count:,}.")
-    return CallGraph(endpoints, {service: visits.kinds.get(service, "service") for service in services},
-                     roots[-1].start_ns - roots[0].start_ns if roots else 0,
-                     (Phrase(sentence, count=orphans),) if orphans else (),
-                     np.array([root.start_ns for root in roots], np.int64), frozenset(visits.kinds))
+    return CallGraph(
+        endpoints,
+        {service: visits.kinds.get(service, "service") for service in services},
+        roots[-1].start_ns - roots[0].start_ns if roots else 0,
+        (Phrase(sentence, count=orphans),) if orphans else (),
+        np.array([root.start_ns for root in roots], np.int64),
+        frozenset(visits.kinds),
+    )
 
 
 def _endpoint(key: EndpointKey, visits: list[Visit]) -> Endpoint:
-    return Endpoint(*key, len(visits), sum(visit.is_root for visit in visits), sum(visit.failed for visit in visits), steps(visits),
-                    _async_calls(visits), np.array([visit.end_ns - visit.start_ns for visit in visits], np.int64),
-                    {number: visit.sampling for number, visit in enumerate(visits) if visit.is_root},
-                    np.array([piece[:2] for visit in visits for piece in visit.work], np.int64).reshape(-1, 2))
+    return Endpoint(
+        *key,
+        len(visits),
+        sum(visit.is_root for visit in visits),
+        sum(visit.failed for visit in visits),
+        steps(visits),
+        _async_calls(visits),
+        np.array([visit.end_ns - visit.start_ns for visit in visits], np.int64),
+        {number: visit.sampling for number, visit in enumerate(visits) if visit.is_root},
+        np.array([piece[:2] for visit in visits for piece in visit.work], np.int64).reshape(-1, 2),
+    )
 
 
 def _async_calls(visits: list[Visit]) -> tuple[Call, ...]:
@@ -105,5 +116,7 @@ def _async_calls(visits: list[Visit]) -> tuple[Call, ...]:
     for number, visit in enumerate(visits):
         for call in sorted(visit.async_calls):
             made.setdefault(call.key, {}).setdefault(number, []).append(call)
-    return tuple(Call(*key, len(calls) / len(visits), sum(map(len, calls.values())) / len(calls), 1, np.zeros(0, np.int64), calls)
-                 for key, calls in sorted(made.items()))
+    return tuple(
+        Call(*key, len(calls) / len(visits), sum(map(len, calls.values())) / len(calls), 1, np.zeros(0, np.int64), calls)
+        for key, calls in sorted(made.items())
+    )

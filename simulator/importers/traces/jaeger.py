@@ -48,9 +48,21 @@ def _span(data: dict[str, object], process: dict[str, object]) -> Span:
     kind, trace = span_kind(tags.get("span.kind")), _id(data, "trace")
     parent, links = _references(data, trace)
     failed, route, peer = parse_attributes(tags, kind)
-    return Span(trace, _id(data, "span"), parent, name(process.get("serviceName")) or "unknown",
-                name(data.get("operationName")), kind, *interval(start, duration), failed, links, route, peer, sampling(tags),
-                route_template(tags))
+    return Span(
+        trace,
+        _id(data, "span"),
+        parent,
+        name(process.get("serviceName")) or "unknown",
+        name(data.get("operationName")),
+        kind,
+        *interval(start, duration),
+        failed,
+        links,
+        route,
+        peer,
+        sampling(tags),
+        route_template(tags),
+    )
 
 
 def _id(data: dict[str, object], of: str) -> str:
@@ -59,8 +71,10 @@ def _id(data: dict[str, object], of: str) -> str:
 
 def _references(data: dict[str, object], trace: str) -> tuple[str, tuple[tuple[str, str], ...]]:
     """The parent and the links. A span without a CHILD_OF reference uses its first FOLLOWS_FROM reference as the parent."""
-    named = [(reference.get("refType"), _id(reference, "trace") or trace, _id(reference, "span"))
-             for reference in dictionaries(data.get("references"))]
+    named = [
+        (reference.get("refType"), _id(reference, "trace") or trace, _id(reference, "span"))
+        for reference in dictionaries(data.get("references"))
+    ]
     links = tuple((other, id_) for kind, other, id_ in named if kind == "FOLLOWS_FROM" or other != trace)
     parents = [id_ for kind, other, id_ in named if kind != "FOLLOWS_FROM" and other == trace]
     parents += [hexadecimal(data.get("parentSpanID"))] + [id_ for other, id_ in links if other == trace]

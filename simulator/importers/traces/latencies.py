@@ -39,18 +39,27 @@ def compared(graph: CallGraph, document: ScenarioDocument, seconds: float | None
     duration_s = seconds or max(1e-6, document.duration_s * min(1.0, MAX_EVENTS / events))
     simulation = prepare(document.model_copy(update={"duration_s": duration_s}), keep=False)
     simulation.rush()
-    return {key: LatencyComparison(measured_ms(graph, key), {quantile: called["latency_ms"][quantile] for quantile in QUANTILES})
-            for key, called in zip(entries(graph), simulation.summary()["requests"], strict=True)}
+    return {
+        key: LatencyComparison(measured_ms(graph, key), {quantile: called["latency_ms"][quantile] for quantile in QUANTILES})
+        for key, called in zip(entries(graph), simulation.summary()["requests"], strict=True)
+    }
 
 
 def calibrated(graph: CallGraph, document: ScenarioDocument) -> TraceCalibration:
     """The calibration to store with the scenario. Of more than MAX_ENTRIES endpoints, those that deviate are kept first."""
-    found = [Entry(name=shortened(" ".join(key)), requests=(count := graph.endpoints[key].root_requests),
-                   measured=_figures(measured, count), simulated=_figures(simulated, count))
-             for key, (measured, simulated) in compared(graph, document).items()]
+    found = [
+        Entry(
+            name=shortened(" ".join(key)),
+            requests=(count := graph.endpoints[key].root_requests),
+            measured=_figures(measured, count),
+            simulated=_figures(simulated, count),
+        )
+        for key, (measured, simulated) in compared(graph, document).items()
+    ]
     kept = sorted(sorted(range(len(found)), key=lambda number: not found[number].deviates)[:MAX_ENTRIES])
-    return TraceCalibration(diagram=fingerprint(document.config), requests=sum(entry.requests for entry in found),
-                            entries=[found[number] for number in kept])
+    return TraceCalibration(
+        diagram=fingerprint(document.config), requests=sum(entry.requests for entry in found), entries=[found[number] for number in kept]
+    )
 
 
 def _figures(quantiles: Mapping[str, float | None], requests: int) -> Latencies:

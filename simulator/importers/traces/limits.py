@@ -55,8 +55,14 @@ def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
         calls += called + len({call.key for visit in requests for call in visit.async_calls})
         samples += called * len(requests)
     check_calls(calls)
-    _check(samples, MAX_SAMPLES, N_("The call graph is too large: requests × distinct downstream calls, summed over all endpoints, "
-                                    "exceeds {most:,}. Export fewer traces."))
+    _check(
+        samples,
+        MAX_SAMPLES,
+        N_(
+            "The call graph is too large: requests × distinct downstream calls, summed over all endpoints, "
+            "exceeds {most:,}. Export fewer traces."
+        ),
+    )
 
 
 def _check(count: int, limit: int, sentence: str) -> None:

@@ -76,6 +76,7 @@ def parse_sampling_rate(rate: SamplingRate) -> float | None:
         divisor = 100.0 if match[2] else float((match[3] or "1").replace(",", ""))
         fraction = float(match[1].replace(",", ".")) / divisor if divisor else 0.0
     if not MIN_SAMPLING_RATE <= fraction <= 1:
-        raise Mistake("sampling_rate", N_("The sampling rate must be a fraction from 0.000001 to 1, such as 0.1, or a percentage, such "
-                                          "as 10%."))
+        raise Mistake(
+            "sampling_rate", N_("The sampling rate must be a fraction from 0.000001 to 1, such as 0.1, or a percentage, such as 10%.")
+        )
     return fraction

@@ -30,6 +30,18 @@ def _span(data: dict[str, object], service: str) -> Span:
     failed, route, peer = parse_attributes(tags, kind)
     failed = failed or str(dictionary(data.get("status")).get("code")) in ("2", "2.0", "STATUS_CODE_ERROR")
     links = tuple((hexadecimal(link.get("traceId")), hexadecimal(link.get("spanId"))) for link in dictionaries(data.get("links")))
-    return Span(hexadecimal(data.get("traceId")), hexadecimal(data.get("spanId")), hexadecimal(data.get("parentSpanId")), service,
-                name(data.get("name")), kind, *interval(start, (end or 0) - (start or 0)), failed, links, route, peer,
-                sampling(tags, data.get("traceState")), route_template(tags))
+    return Span(
+        hexadecimal(data.get("traceId")),
+        hexadecimal(data.get("spanId")),
+        hexadecimal(data.get("parentSpanId")),
+        service,
+        name(data.get("name")),
+        kind,
+        *interval(start, (end or 0) - (start or 0)),
+        failed,
+        links,
+        route,
+        peer,
+        sampling(tags, data.get("traceState")),
+        route_template(tags),
+    )

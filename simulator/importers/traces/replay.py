@@ -170,8 +170,14 @@ class Replay:
         if not self._is_linked or not any(made):
             return self._unlinked(target, samples, call, wait)
         by_sample = [lanes(calls) for calls in made]
-        return [Branches([self._lane(target, samples, [found[number] if number < len(found) else Lane([], 0) for found in by_sample], wait)
-                          for number in range(max(map(len, by_sample)))])]
+        return [
+            Branches(
+                [
+                    self._lane(target, samples, [found[number] if number < len(found) else Lane([], 0) for found in by_sample], wait)
+                    for number in range(max(map(len, by_sample)))
+                ]
+            )
+        ]
 
     def _lane(self, target: Target, samples: list[Sample], by_sample: list[Lane], wait: bool) -> list[Planned]:
         """The lane's calls, after a pause for its network time and for the time that it waited for other lanes."""

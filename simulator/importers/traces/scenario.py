@@ -84,8 +84,9 @@ def _calibration(graph: CallGraph, document: ImportedScenario) -> TraceCalibrati
     return calibrated(graph, parsed)
 
 
-def _scenario(graph: CallGraph, name: str, cores: Cores, sampling_rate: SamplingRate,
-              infer_cores: bool) -> tuple[CalibratedScenario, Diagram]:
+def _scenario(
+    graph: CallGraph, name: str, cores: Cores, sampling_rate: SamplingRate, infer_cores: bool
+) -> tuple[CalibratedScenario, Diagram]:
     services = [service for service in graph.kinds if service not in graph.uninstrumented]
     others = [service for service, kind in graph.kinds.items() if service in graph.uninstrumented and kind != "queue"]
     given = cores_by_component(parse_cores(cores), services, others)
@@ -95,17 +96,23 @@ def _scenario(graph: CallGraph, name: str, cores: Cores, sampling_rate: Sampling
     components, links = [*client_specs, *diagram.components], diagram.links(called)
     check_diagram(components, links)
     return {
-        "format": FORMAT, "system": "architecture", "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
-        "text": localized(_SENTENCES, _text(graph, diagram, traffic, given)), "watch_for": _watch_for(graph, list(traffic.rates)),
-        "duration_s": _duration_s(graph, diagram, traffic), "config": {"parts": components, "links": links}}, diagram
+        "format": FORMAT,
+        "system": "architecture",
+        "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
+        "text": localized(_SENTENCES, _text(graph, diagram, traffic, given)),
+        "watch_for": _watch_for(graph, list(traffic.rates)),
+        "duration_s": _duration_s(graph, diagram, traffic),
+        "config": {"parts": components, "links": links},
+    }, diagram
 
 
 def _clients(diagram: Diagram, traffic: Traffic) -> tuple[list[Json], list[tuple[str, str]]]:
     """The client components, and their links."""
     specs = clients([(*diagram.targets.of[key], rate) for key, rate in traffic.rates.items()], traffic.per_s)
     blocks = ({"first_sample": first, "samples": count} for first, count in diagram.replay.blocks.values())
-    found: list[Json] = [{**spec, "asks": [{**ask, **next(blocks)} for ask in spec["asks"]], "guessed": ["arrivals"] * traffic.is_guessed}
-                         for spec in specs]
+    found: list[Json] = [
+        {**spec, "asks": [{**ask, **next(blocks)} for ask in spec["asks"]], "guessed": ["arrivals"] * traffic.is_guessed} for spec in specs
+    ]
     return found, [(spec["name"], ask["part"]) for spec in specs for ask in spec["asks"]]
 
 
@@ -130,8 +137,9 @@ def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[s
         "given cores": [targets.components[service] for service in given],
         "waiting": diagram.waiting,
         "external": external,
-        "guessed cores": [name for service, name in targets.components.items()
-                          if service not in given and name not in (*diagram.queueing, *external)],
+        "guessed cores": [
+            name for service, name in targets.components.items() if service not in given and name not in (*diagram.queueing, *external)
+        ],
         "queueing": diagram.queueing,
         "clipped": sorted(replay.clipped),
         "loops": [" ".join(target) for _source, target in sorted(replay.loops)],
@@ -150,8 +158,10 @@ def _gap_text(traffic: Traffic) -> Iterator[Sentence]:
     if gaps.excluded:
         yield "gaps", {"count": f"{gaps.excluded:,}", "time": format_duration(gaps.excluded_ns)}
     if gaps.burst_factor >= _NOTABLE_BURSTS:
-        yield "bursts", {"share": f"{min(99, round(100 * gaps.pause_share))}",
-                         "rate": f"{rounded(traffic.per_s * gaps.burst_factor, 3):,.10g}"}
+        yield (
+            "bursts",
+            {"share": f"{min(99, round(100 * gaps.pause_share))}", "rate": f"{rounded(traffic.per_s * gaps.burst_factor, 3):,.10g}"},
+        )
 
 
 def _watch_for(graph: CallGraph, entries: list[EndpointKey]) -> dict[str, list[str]]:

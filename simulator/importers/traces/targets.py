@@ -10,7 +10,8 @@ from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
 
 _WRITES = re.compile(
-    r"(?:^|[^a-z])(?:insert|update|upsert|delete|remove|replace|merge|create|drop|alter|put|set|hset|save|store|write|add|push)", re.I)
+    r"(?:^|[^a-z])(?:insert|update|upsert|delete|remove|replace|merge|create|drop|alter|put|set|hset|save|store|write|add|push)", re.I
+)
 """Operation names that indicate a database write: "INSERT orders", "PutObject"."""
 
 
@@ -33,17 +34,26 @@ class Targets:
     def __init__(self, graph: CallGraph):
         self._graph = graph
         names = Names("clients", *[f"clients_{number}" for number in range(2, 100)])
-        readers = {broker: sorted({consumer for key in graph.endpoints if key[0] == broker for consumer in consumers(graph, key)})
-                     for broker, kind in graph.kinds.items() if kind == "queue"}
+        readers = {
+            broker: sorted({consumer for key in graph.endpoints if key[0] == broker for consumer in consumers(graph, key)})
+            for broker, kind in graph.kinds.items()
+            if kind == "queue"
+        }
         self.components = {service: names.component(service) for service in graph.kinds if not readers.get(service)}
         check_components(len(self.components) + sum(map(len, readers.values())))
-        self.queues = {(broker, consumer): Target(names.component(broker if len(keys) == 1 else f"{broker} ({consumer[0]})"), "put")
-                       for broker, keys in readers.items() for consumer in keys}
+        self.queues = {
+            (broker, consumer): Target(names.component(broker if len(keys) == 1 else f"{broker} ({consumer[0]})"), "put")
+            for broker, keys in readers.items()
+            for consumer in keys
+        }
         links = graph.links()
         self.origins = {cache: origin for cache, kind in graph.kinds.items() if kind == "cache" and (origin := self._origin(cache, links))}
         endpoints = {service: Names(limit=80) for service in self.components}
-        self.of = {key: Target(self.components[key[0]], self._endpoint(key, endpoints[key[0]]))
-                   for key in graph.endpoints if key[0] in self.components}
+        self.of = {
+            key: Target(self.components[key[0]], self._endpoint(key, endpoints[key[0]]))
+            for key in graph.endpoints
+            if key[0] in self.components
+        }
 
     def _endpoint(self, key: EndpointKey, names: Names) -> str:
         kind = self._graph.kinds[key[0]]

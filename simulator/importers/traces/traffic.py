@@ -63,8 +63,10 @@ def traffic_of(graph: CallGraph, sampling_rate: float | None) -> Traffic:
     stated = [probability for visits in roots.values() for probability in visits.values() if probability]
     is_stated = 2 * len(stated) >= traced
     usual = len(stated) / sum(1 / probability for probability in stated) if is_stated else 1.0
-    requests = {key: sum(1 / (sampling_rate or (probability if is_stated else 0) or usual) for probability in visits.values())
-                for key, visits in roots.items()}
+    requests = {
+        key: sum(1 / (sampling_rate or (probability if is_stated else 0) or usual) for probability in visits.values())
+        for key, visits in roots.items()
+    }
     total = sum(requests.values())
     gaps = gaps_between(graph.starts_ns)
     duration_ns = gaps.mean_ns * (len(graph.starts_ns) - 1) if gaps.excluded else graph.duration_ns
@@ -72,5 +74,9 @@ def traffic_of(graph: CallGraph, sampling_rate: float | None) -> Traffic:
     if per_s > MAX_RATE_PER_S:
         sentence = N_("The traces imply more than {most:,} requests per second. Check the timestamp unit.")
         raise Mistake("file", Phrase(sentence, most=MAX_RATE_PER_S), status=413)
-    return Traffic({key: per_s * count / total for key, count in requests.items()}, traced / total,
-                   "given" if sampling_rate else "stated" if is_stated else "unknown", gaps)
+    return Traffic(
+        {key: per_s * count / total for key, count in requests.items()},
+        traced / total,
+        "given" if sampling_rate else "stated" if is_stated else "unknown",
+        gaps,
+    )

@@ -53,8 +53,12 @@ class Visits:
         self._inferred: dict[EndpointKey, list[Visit]] = {}
         self._unresolved: list[Visit] = []
         self._keys: dict[Node, EndpointKey] = {}
-        entries = [node for root in roots for node in subtree(root)
-                   if node is root or node.remote or (node.detached and not self._is_async_call(node))]
+        entries = [
+            node
+            for root in roots
+            for node in subtree(root)
+            if node is root or node.remote or (node.detached and not self._is_async_call(node))
+        ]
         self._instrumented = {node.span.service for node in entries}
         numbers: defaultdict[EndpointKey, count[int]] = defaultdict(count)
         self._numbers = {node: next(numbers[self._key(node)]) for node in entries}
@@ -90,8 +94,9 @@ class Visits:
 
     def _visit(self, entry: Node) -> Visit:
         """The visit that starts at `entry`, covering all of its descendants in the same service."""
-        visit = Visit(entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed,
-                      sampling=entry.span.sampling)
+        visit = Visit(
+            entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed, sampling=entry.span.sampling
+        )
         self._unresolved.append(visit)
         pending = [(entry, entry.start_ns, entry.end_ns)]
         while pending:
@@ -131,8 +136,9 @@ class Visits:
         elif node.span.peer:
             self.kinds[node.span.peer.name] = node.span.peer.kind
             key = self._names.key(node.span.peer.name, node.span, self._is_external(node))
-            peer_visit = Visit(start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))],
-                               pending_spans=inside.pending_spans)
+            peer_visit = Visit(
+                start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))], pending_spans=inside.pending_spans
+            )
             self._inferred.setdefault(key, []).append(peer_visit)
             self._unresolved.append(peer_visit)
             visit.calls.append(Activity(start, end, key, callee=-len(self._inferred[key])))

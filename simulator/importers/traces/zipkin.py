@@ -8,7 +8,11 @@ from simulator.importers.traces.span import Span, SpanKind
 
 _US = 1000
 _SIDES: dict[SpanKind, tuple[str, str, str]] = {
-    "client": ("cs", "cr", "sa"), "server": ("sr", "ss", "ca"), "producer": ("ms", "", "ma"), "consumer": ("mr", "", "ma")}
+    "client": ("cs", "cr", "sa"),
+    "server": ("sr", "ss", "ca"),
+    "producer": ("ms", "", "ma"),
+    "consumer": ("mr", "", "ma"),
+}
 """For each span kind: the start annotation, the end annotation and the annotation that names the peer."""
 
 
@@ -23,8 +27,15 @@ def span(data: dict[str, object]) -> Iterator[Span]:
         yield from _version_1(data)
     else:
         tags = dictionary(data.get("tags"))
-        yield _span(data, span_kind(data.get("kind")), dictionary(data.get("localEndpoint")), dictionary(data.get("remoteEndpoint")),
-                    tags, nanoseconds(data.get("timestamp"), _US), nanoseconds(data.get("duration"), _US))
+        yield _span(
+            data,
+            span_kind(data.get("kind")),
+            dictionary(data.get("localEndpoint")),
+            dictionary(data.get("remoteEndpoint")),
+            tags,
+            nanoseconds(data.get("timestamp"), _US),
+            nanoseconds(data.get("duration"), _US),
+        )
 
 
 def _version_1(data: dict[str, object]) -> Iterator[Span]:
@@ -46,9 +57,29 @@ def _version_1(data: dict[str, object]) -> Iterator[Span]:
         yield _span(data, "internal", next(filter(None, endpoints), {}), {}, tags, start, duration)
 
 
-def _span(data: dict[str, object], kind: SpanKind, local: dict[str, object], remote: dict[str, object], tags: dict[str, object],
-          start: int | None, duration: int | None) -> Span:
+def _span(
+    data: dict[str, object],
+    kind: SpanKind,
+    local: dict[str, object],
+    remote: dict[str, object],
+    tags: dict[str, object],
+    start: int | None,
+    duration: int | None,
+) -> Span:
     failed, route, peer = parse_attributes({"peer.service": remote.get("serviceName")} | tags, kind)
     service, operation = name(local.get("serviceName")) or "unknown", name(data.get("name"))
-    return Span(hexadecimal(data["traceId"]), hexadecimal(data["id"]), hexadecimal(data.get("parentId")), service, operation, kind,
-                *interval(start, duration), failed, (), route, peer, sampling(tags), route_template(tags))
+    return Span(
+        hexadecimal(data["traceId"]),
+        hexadecimal(data["id"]),
+        hexadecimal(data.get("parentId")),
+        service,
+        operation,
+        kind,
+        *interval(start, duration),
+        failed,
+        (),
+        route,
+        peer,
+        sampling(tags),
+        route_template(tags),
+    )

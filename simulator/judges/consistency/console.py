@@ -8,8 +8,10 @@ from collections.abc import Iterator
 
 from simulator.judges.consistency import edn
 
-LINE = re.compile(r"""(?<!\S)(-?\d{1,18}|:[\w.-]+|"[^"\n]{1,100}")[ \t]+:(invoke|ok|fail|info)[ \t]+"""
-                  r""":([^\s,;"()\[\]{}]+)(?:[ \t]+(\S.*))?""")
+LINE = re.compile(
+    r"""(?<!\S)(-?\d{1,18}|:[\w.-]+|"[^"\n]{1,100}")[ \t]+:(invoke|ok|fail|info)[ \t]+"""
+    r""":([^\s,;"()\[\]{}]+)(?:[ \t]+(\S.*))?"""
+)
 DIGITS = re.compile(r"-?\d+")
 
 
@@ -24,5 +26,12 @@ def values(text: str) -> Iterator[tuple[int, object]]:
         found = LINE.search(line)
         if found:
             process, kind, f, value = found.groups()
-            yield number, {"type": kind, "process": int(process) if DIGITS.fullmatch(process) else process.strip(':"'), "f": f,
-                           "value": None if value is None else edn.first(value, number)}
+            yield (
+                number,
+                {
+                    "type": kind,
+                    "process": int(process) if DIGITS.fullmatch(process) else process.strip(':"'),
+                    "f": f,
+                    "value": None if value is None else edn.first(value, number),
+                },
+            )

@@ -15,8 +15,11 @@ def with_initial(history: History, value: object) -> History:
     If that is not null and null is never written, a read of null is treated as having an unknown result, as in Knossos.
     """
     operations = history.operations
-    if value is not None and (history.kind or recognised(operations)) == REGISTER and not any(_wrote_null(operation)
-                                                                                              for operation in operations):
+    if (
+        value is not None
+        and (history.kind or recognised(operations)) == REGISTER
+        and not any(_wrote_null(operation) for operation in operations)
+    ):
         operations = tuple(replace(operation, f="nop") if _read_null(operation) else operation for operation in operations)
     return replace(history, operations=operations, initial=value, by_id={})
 
@@ -35,8 +38,9 @@ def inferred_initial(history: History) -> tuple[object] | None:
 
     Such a value was read before any write completed and before any write of it, even a failed one, was invoked.
     """
-    if (history.kind or recognised(history.operations)) != REGISTER or any(operation.f in ("append", "propose")
-                                                                           for operation in history.operations):
+    if (history.kind or recognised(history.operations)) != REGISTER or any(
+        operation.f in ("append", "propose") for operation in history.operations
+    ):
         return None
     found: dict[str, object] = {}
     for operations in keyed(history.operations).values():

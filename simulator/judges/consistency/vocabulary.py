@@ -1,10 +1,25 @@
 """Aliases of operation names, and their canonical forms."""
 
 ALIASES = {
-    "r": "read", "get": "read", "w": "write", "put": "write", "set": "write",
-    "compare-and-set": "cas", "compare_and_set": "cas", "compareAndSet": "cas", "compare-and-swap": "cas", "compare_and_swap": "cas",
-    "lock": "acquire", "unlock": "release", "broadcast": "add",
-    "inc": "add", "incr": "add", "increment": "add", "dec": "add", "decr": "add", "decrement": "add",
+    "r": "read",
+    "get": "read",
+    "w": "write",
+    "put": "write",
+    "set": "write",
+    "compare-and-set": "cas",
+    "compare_and_set": "cas",
+    "compareAndSet": "cas",
+    "compare-and-swap": "cas",
+    "compare_and_swap": "cas",
+    "lock": "acquire",
+    "unlock": "release",
+    "broadcast": "add",
+    "inc": "add",
+    "incr": "add",
+    "increment": "add",
+    "dec": "add",
+    "decr": "add",
+    "decrement": "add",
 }
 STEPS = {"inc": 1, "incr": 1, "increment": 1, "dec": -1, "decr": -1, "decrement": -1}
 """The sign of each counter operation, which is also its default amount."""

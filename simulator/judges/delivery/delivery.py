@@ -67,8 +67,7 @@ def _unread(partition: Partition, committed: dict[int, Read]) -> Iterator[Unread
         yield from sorted(found, key=lambda candidate: candidate.passed is None)[:1]
 
 
-def _appended_later(sending: Send, sibling: Read, own: tuple[Send, Read] | None,
-                    newest: tuple[Send, Read] | None) -> Read | None:
+def _appended_later(sending: Send, sibling: Read, own: tuple[Send, Read] | None, newest: tuple[Send, Read] | None) -> Read | None:
     """A read of a record that comes after one without an offset: later in its transaction, or sent after the commit had been observed."""
     if own is not None and own[0].step > sending.step:
         return own[1]

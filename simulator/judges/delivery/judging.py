@@ -23,8 +23,11 @@ from simulator.judges.delivery.origins import premature, read_cycle
 from simulator.judges.delivery.partition import Partition, Read, Send, partitions
 
 TITLES = {
-    "exactly_once": N_("Exactly once"), "at_least_once": N_("At least once"), "at_most_once": N_("At most once"),
-    "in_order": N_("Ordering"), "one_log": N_("Consistent log"),
+    "exactly_once": N_("Exactly once"),
+    "at_least_once": N_("At least once"),
+    "at_most_once": N_("At most once"),
+    "in_order": N_("Ordering"),
+    "one_log": N_("Consistent log"),
 }
 GUARANTEES = tuple(TITLES)
 SATISFIED = {
@@ -47,16 +50,20 @@ VIOLATIONS = {
     "thin-air-read": N_("{partition}: {client} read record {record} at offset {offset}, but it was never sent to this partition."),
     "future-read": N_("{partition}: {client} read record {record} at offset {offset} before it was sent."),
     "precommitted-read": N_("{partition}: {client} read record {record} at offset {offset} inside the transaction that sent it."),
-    "G1c": N_("{partition}: {client} read record {record} in a cycle of {count} transactions, each of which read a record written by "
-              "the next."),
+    "G1c": N_(
+        "{partition}: {client} read record {record} in a cycle of {count} transactions, each of which read a record written by the next."
+    ),
     "nonmonotonic-poll": N_("{partition}: {client} read offset {first} and then {second}."),
     "poll-skip": N_("{partition}: {client} read offset {first} and then {second}, skipping {between}."),
     "nonmonotonic-send": N_("{partition}: record {one} was sent before {other} but appears after it (at offset {second}, versus {first})."),
 }
-OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} but never read; {client} read record {other} at that "
-                 "offset instead.")
-TORN = N_("{partition}: torn transaction. Record {other} was read, so the transaction committed, but record {record} from the same "
-          "transaction was never read, although {client} read offset {last}.")
+OVERWRITTEN = N_(
+    "{partition}: record {record} was acknowledged at offset {offset} but never read; {client} read record {other} at that offset instead."
+)
+TORN = N_(
+    "{partition}: torn transaction. Record {other} was read, so the transaction committed, but record {record} from the same "
+    "transaction was never read, although {client} read offset {last}."
+)
 OVERTAKEN = N_("{partition}: record {record} was acknowledged and never read, but {client} read record {other}, which was sent after it.")
 COLLIDED = N_("{partition}: records {record} and {other} were both acknowledged at offset {offset} and never read, so one of them is lost.")
 UNREAD = N_("Undecided: no completed poll returned a record.")
@@ -83,16 +90,25 @@ def judge(history: History, guarantees: Sequence[str] = GUARANTEES, tolerated: C
     """
     found = partitions(history)
     missing = unread(found)
-    violations = {guarantee: [(partition.name, violation) for partition in found for violation in search(partition)
-                              if tolerated is None or not tolerated(violation)]
-                  for guarantee, search in SEARCHES.items()}
+    violations = {
+        guarantee: [
+            (partition.name, violation)
+            for partition in found
+            for violation in search(partition)
+            if tolerated is None or not tolerated(violation)
+        ]
+        for guarantee, search in SEARCHES.items()
+    }
     violations["one_log"] += _circular(found)
     violations["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]
     violations["at_least_once"] += _collided(missing)
     violations["exactly_once"] = violations["at_least_once"] + violations["at_most_once"]
     read, unseen = any(partition.reads for partition in found), sum(record.passed is None for record in missing)
-    return [_verdict(guarantee, violations[guarantee], len(history.operations), read, unseen)
-            for guarantee in GUARANTEES if guarantee in guarantees]
+    return [
+        _verdict(guarantee, violations[guarantee], len(history.operations), read, unseen)
+        for guarantee in GUARANTEES
+        if guarantee in guarantees
+    ]
 
 
 def as_queue(history: History) -> Verdict:
@@ -103,8 +119,11 @@ def as_queue(history: History) -> Verdict:
 
 def lost(history: History) -> dict[int, list[int]]:
     """The committed records that all consumers skipped: {ID of the send: IDs of the operations that prove the loss}."""
-    return {record.sending.operation.id: [operation.id for operation in _lost(record, record.passed).conflict]
-            for record in unread(partitions(history)) if record.passed is not None}
+    return {
+        record.sending.operation.id: [operation.id for operation in _lost(record, record.passed).conflict]
+        for record in unread(partitions(history))
+        if record.passed is not None
+    }
 
 
 def affected_sends(history: History) -> dict[str, list[int]]:
@@ -113,9 +132,15 @@ def affected_sends(history: History) -> dict[str, list[int]]:
     missing = unread(found)
     sends = {
         "lost": [record.sending for record in missing if record.passed is not None],
-        "duplicated": [sending for partition in found for violation in _repeated(partition) if violation.name == "duplicate"
-                       for sending in partition.senders.get(str(violation.values["record"]), ())],
-        "unseen": [record.sending for record in missing if record.passed is None]}
+        "duplicated": [
+            sending
+            for partition in found
+            for violation in _repeated(partition)
+            if violation.name == "duplicate"
+            for sending in partition.senders.get(str(violation.values["record"]), ())
+        ],
+        "unseen": [record.sending for record in missing if record.passed is None],
+    }
     return {kind: sorted({sending.operation.id: True for sending in group}) for kind, group in sends.items()}
 
 
@@ -129,8 +154,16 @@ def _verdict(guarantee: str, violations: list[tuple[str, Violation]], steps: int
     partition, first = violations[0]
     conflict = tuple(sorted(dict.fromkeys(operation.id for operation in first.conflict)))
     same = sum(violation.name == first.name for _partition, violation in violations)
-    return Verdict(guarantee, NO, first.template or VIOLATIONS[first.name], {"partition": partition, **first.values}, key=partition,
-                   conflict=conflict, steps=steps, more={"anomaly": first.name, "count": same, "unseen": unseen})
+    return Verdict(
+        guarantee,
+        NO,
+        first.template or VIOLATIONS[first.name],
+        {"partition": partition, **first.values},
+        key=partition,
+        conflict=conflict,
+        steps=steps,
+        more={"anomaly": first.name, "count": same, "unseen": unseen},
+    )
 
 
 def _lost(record: Unread, passed: Read) -> Violation:
@@ -215,8 +248,11 @@ def _disordered(partition: Partition) -> Iterator[Violation]:
 
 def _read_in_disorder(partition: Partition) -> Iterator[Violation]:
     rejected = _rejected(partition)
-    present = [(offset, next(iter(records.values()))) for offset, records in partition.records.items()
-               if any(record not in rejected for record in records)]
+    present = [
+        (offset, next(iter(records.values())))
+        for offset, records in partition.records.items()
+        if any(record not in rejected for record in records)
+    ]
     offsets = [offset for offset, _operation in present]
     for session in partition.sessions:
         for before, after in pairwise(session):
@@ -262,13 +298,18 @@ def _overtaken(sending: Send, other: Send) -> Violation:
 
 def _placed(partition: Partition) -> list[Send]:
     """One send per record, with the offset at which it was first read or, if it never was, the acknowledged offset."""
-    offsets = {sending.record: sending.offset
-               for sending in reversed(partition.sends) if sending.offset is not None and sending.operation.outcome == "ok"}
+    offsets = {
+        sending.record: sending.offset
+        for sending in reversed(partition.sends)
+        if sending.offset is not None and sending.operation.outcome == "ok"
+    }
     offsets |= {reading.record: reading.offset for reading in reversed(partition.reads)}
     first = {sending.record: sending for sending in reversed(partition.sends) if sending.operation.outcome != "fail"}
     return [send._replace(offset=offsets[record]) for record, send in first.items() if record in offsets]
 
 
 SEARCHES: dict[str, Callable[[Partition], Iterator[Violation]]] = {
-    "at_most_once": _repeated, "in_order": _disordered, "one_log": _inconsistent,
+    "at_most_once": _repeated,
+    "in_order": _disordered,
+    "one_log": _inconsistent,
 }

@@ -91,8 +91,11 @@ def flattened(f: str, key: str | None, value: object, result: object, group: obj
 
 def of_log(f: object, value: object) -> bool:
     """Whether an operation is on a log, by its name or its micro-operations."""
-    return f in ("send", "poll") or (f == "txn" and isinstance(value, list) and any(
-        isinstance(step, list) and step != [] and step[0] in ("send", "poll") for step in value))
+    return f in ("send", "poll") or (
+        f == "txn"
+        and isinstance(value, list)
+        and any(isinstance(step, list) and step != [] and step[0] in ("send", "poll") for step in value)
+    )
 
 
 def is_offset(value: object) -> TypeGuard[int]:

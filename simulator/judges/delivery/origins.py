@@ -42,4 +42,4 @@ def read_cycle(partitions: Sequence[Partition]) -> list[tuple[str, Read]]:
     while at not in path:
         following, path[at] = next(iter(sources[at].items()))
         at = following
-    return list(path.values())[list(path).index(at):]
+    return list(path.values())[list(path).index(at) :]

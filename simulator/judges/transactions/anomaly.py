@@ -41,7 +41,8 @@ TITLES = {
     "G2-item-realtime": N_("Real-time write skew"),
 }
 VIOLATED_LEVELS: dict[str, tuple[str, ...]] = {
-    "thin-air-read": MODELS, "G0": MODELS,
+    "thin-air-read": MODELS,
+    "G0": MODELS,
     **dict.fromkeys(("G1a", "G1b", "G1c", "duplicate-elements", "incompatible-order", "future-read"), ABOVE_UNCOMMITTED),
     "internal": (SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE),
     **dict.fromkeys(("lost-update", "G-single-item", "G-nonadjacent-item"), ABOVE_UNCOMMITTED[1:]),

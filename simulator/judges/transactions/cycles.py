@@ -38,10 +38,12 @@ ADJACENT = (Shape("G2-item", RW, _ADJACENT, (1,)),)
 """Cycles that snapshot isolation allows but serializability forbids."""
 SKEWED = (*NONADJACENT, *ADJACENT)
 REAL_TIME = (
-    Shape("G0-realtime", WW, _any(WW, RT), (0,)), Shape("G1c-realtime", WR, _any(WW, WR, RT), (0,)),
+    Shape("G0-realtime", WW, _any(WW, RT), (0,)),
+    Shape("G1c-realtime", WR, _any(WW, WR, RT), (0,)),
     Shape("G-single-item-realtime", RW, _any(WW, WR, RT), (0,)),
     Shape("G-nonadjacent-item-realtime", RW, _NONADJACENT | {(state, RT): _NONADJACENT[state, WR] for state in range(4)}, (3,)),
-    Shape("G2-item-realtime", RW, _ADJACENT | {(1, RT): 1}, (1,)))
+    Shape("G2-item-realtime", RW, _ADJACENT | {(1, RT): 1}, (1,)),
+)
 
 
 DEPTHS = (1, 2, 4, 16, 10**9)
@@ -85,15 +87,26 @@ class Graph:
             if edge.target < self.count:
                 yield edge
             elif edge.kind != RT:
-                yield from (Edge(source, further.target, edge.kind, edge.key) for further in self.after[edge.target]
-                            if (source, further.target) not in self.first)
+                yield from (
+                    Edge(source, further.target, edge.kind, edge.key)
+                    for further in self.after[edge.target]
+                    if (source, further.target) not in self.first
+                )
 
     def smallest(self, shape: Shape, budget: Budget) -> Cycle | None:
         """The shortest cycle of a shape; None if none exists or the budget ran out first."""
         components = self._components({shape.first: True} | {kind: True for _state, kind in shape.then})
         steps = (edge for source in range(self.count) if components[source] >= 0 for edge in self.steps(source))
-        firsts = list(islice((edge for edge in steps if edge.kind == shape.first and components[edge.target] == components[edge.source]
-                              and edge.target != edge.source), MAX_FIRST_EDGES))
+        firsts = list(
+            islice(
+                (
+                    edge
+                    for edge in steps
+                    if edge.kind == shape.first and components[edge.target] == components[edge.source] and edge.target != edge.source
+                ),
+                MAX_FIRST_EDGES,
+            )
+        )
         for depth in DEPTHS:  # short cycles are quickly found or ruled out
             best: tuple[Edge, ...] | None = None
             most = depth

@@ -16,23 +16,28 @@ MEANINGS = {
     "G0": N_("The write dependencies of these transactions form a cycle, so none of them can come first."),
     "G1c": N_("Each of these transactions read or overwrote another's write, forming a cycle, so none can have committed first."),
     "lost-update": N_("These transactions read the same version of a key and then both updated it, so one update ignores the other."),
-    "G-single-item": N_("One of these transactions missed another's write, although other dependencies show that it must come after the "
-                        "writer."),
+    "G-single-item": N_(
+        "One of these transactions missed another's write, although other dependencies show that it must come after the writer."
+    ),
     "G-nonadjacent-item": N_("At least two of these transactions each missed another's write, and their dependencies form a cycle."),
-    "G2-item": N_("At least two consecutive transactions in this cycle each missed a write by the next transaction, so no serial order "
-                  "exists."),
+    "G2-item": N_(
+        "At least two consecutive transactions in this cycle each missed a write by the next transaction, so no serial order exists."
+    ),
     "G0-realtime": N_("These writes took effect in an order that contradicts their real-time order."),
     "G1c-realtime": N_("The reads and writes of these transactions contradict their real-time order."),
     "G-single-item-realtime": N_("One of these transactions missed a write that had been committed before it began."),
     "G-nonadjacent-item-realtime": N_(
-        "At least two of these transactions each missed another's write, and no serial order respects real time."),
+        "At least two of these transactions each missed another's write, and no serial order respects real time."
+    ),
     "G2-item-realtime": N_(
         "At least two consecutive transactions in this cycle each missed a write by the next transaction, so no serial order respects "
-        "real time."),
+        "real time."
+    ),
 }
 REAL_TIME_SKEW = N_(
     "One of these transactions missed another's write, although other dependencies and real-time order show that it must come after the "
-    "writer.")
+    "writer."
+)
 """For G-single-item-realtime if the write was not known to be committed when the reader began, so that the read is not stale."""
 
 
@@ -76,18 +81,24 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
         values |= {"old": _read(observed, source, key, written), "value": _formatted(written[-1])}
         template = N_("{one} read {old} from {key} and did not see {value}, which {other} wrote.")
         if inferred and not _overwrote(observed, target, key, str(values["old"])):
-            template = N_("{one} read {old} from {key} and did not see {value}, which {other} wrote. No read shows directly that "
-                          "{value} is the later version, but the reverse order would also cause an anomaly.")
+            template = N_(
+                "{one} read {old} from {key} and did not see {value}, which {other} wrote. No read shows directly that "
+                "{value} is the later version, but the reverse order would also cause an anomaly."
+            )
         return Link(source, target, kind, key, template, values, inferred)
     before, after = _neighbours(observed, source, target, key)
     values |= {"old": _formatted(before), "value": _formatted(after)}
     if inferred:
-        template = N_("In {key}, {value} (written by {other}) follows {old} (written by {one}). No read shows this order directly, but "
-                      "reversing it would also cause an anomaly.")
+        template = N_(
+            "In {key}, {value} (written by {other}) follows {old} (written by {one}). No read shows this order directly, but "
+            "reversing it would also cause an anomaly."
+        )
         return Link(source, target, kind, key, template, values, True)
     if before not in observed.versions[key].shown:
-        template = N_("{one} read {key} without seeing {value} (written by {other}) and then wrote {old}. So {old} must be the earlier "
-                      "version; otherwise an update was lost.")
+        template = N_(
+            "{one} read {key} without seeing {value} (written by {other}) and then wrote {old}. So {old} must be the earlier "
+            "version; otherwise an update was lost."
+        )
         return Link(source, target, kind, key, template, values)
     return Link(source, target, kind, key, N_("In {key}, {value} (written by {other}) follows {old} (written by {one})."), values)
 
@@ -119,8 +130,9 @@ def _neighbours(observed: Observed, source: int, target: int, key: str) -> tuple
             return before, after
     earlier, later = _written(observed, source, key), _written(observed, target, key)
     shown = dict.fromkeys(versions.shown)
-    return next((element for element in reversed(earlier) if element in shown),
-                earlier[-1]), next((element for element in later if element not in shown), later[0])
+    return next((element for element in reversed(earlier) if element in shown), earlier[-1]), next(
+        (element for element in later if element not in shown), later[0]
+    )
 
 
 def _read(observed: Observed, index: int, key: str, unseen: list[Name]) -> str:

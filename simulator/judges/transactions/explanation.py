@@ -41,15 +41,24 @@ class Explanation:
                 if self._find(shapes, edges, size, [*found.settled, last]):
                     return
         ranks = {index: rank for rank, index in enumerate(weaker)}
-        pairs = [pair for versions in self.observed.versions.values() if weaker
-                 for pair in pairwise(sorted(versions.unordered, key=ranks.__getitem__))]
+        pairs = [
+            pair
+            for versions in self.observed.versions.values()
+            if weaker
+            for pair in pairwise(sorted(versions.unordered, key=ranks.__getitem__))
+        ]
         self._find(shapes, [*self.dependencies.edges, *more], size, pairs)
 
     def infer(self, shapes: Sequence[Shape], more: Sequence[Edge] = (), size: int = 0) -> bool:
         """Look for a cycle without a search, as Elle does: a transaction that read a version and wrote the key wrote a later version."""
         writes = self.dependencies.writes
-        pairs = [(writer, reader) for versions in self.observed.versions.values() for writer, readers in versions.readers.items()
-                 for reader in readers if writer != reader and all(versions.key in writes.get(index, ()) for index in (writer, reader))]
+        pairs = [
+            (writer, reader)
+            for versions in self.observed.versions.values()
+            for writer, readers in versions.readers.items()
+            for reader in readers
+            if writer != reader and all(versions.key in writes.get(index, ()) for index in (writer, reader))
+        ]
         return self._find(shapes, [*self.dependencies.edges, *more], size, pairs)
 
     def _updating(self) -> list[Edge]:
@@ -58,8 +67,10 @@ class Explanation:
         No other write of that key can come in between, unless an update was lost.
         """
         writes = self.dependencies.writes
-        return [edge._replace(kind=WW) if edge.kind == RW and all(edge.key in writes.get(index, ()) for index in edge[:2]) else edge
-                for edge in self.dependencies.edges]
+        return [
+            edge._replace(kind=WW) if edge.kind == RW and all(edge.key in writes.get(index, ()) for index in edge[:2]) else edge
+            for edge in self.dependencies.edges
+        ]
 
     def _find(self, shapes: Sequence[Shape], edges: Sequence[Edge], size: int = 0, inferred: Sequence[Pair] = ()) -> bool:
         """Record the shortest cycle of each shape, and return whether there was any.

@@ -36,8 +36,9 @@ STEPS = 200_000
 EXPLAINED = {
     STRICT_SERIALIZABLE: N_("A serial order of the transactions explains every read and respects real time."),
     SERIALIZABLE: N_("A serial order of the transactions explains every read."),
-    SNAPSHOT_ISOLATION: N_("Each transaction could have read from one snapshot and committed atomically, and no concurrent transactions "
-                           "wrote the same key."),
+    SNAPSHOT_ISOLATION: N_(
+        "Each transaction could have read from one snapshot and committed atomically, and no concurrent transactions wrote the same key."
+    ),
     REPEATABLE_READ: N_("A serial order of the transactions explains every read."),
     READ_COMMITTED: N_("No transaction read another's aborted or intermediate write, and there is no circular information flow."),
     READ_UNCOMMITTED: N_("The final writes of the transactions can be ordered without a cycle (no G0)."),
@@ -113,8 +114,9 @@ class _Checker:
         self.explanation.anomalies.sort(key=lambda candidate: (ranks[candidate.name], len(candidate.links)))
         ids = [transaction.id for transaction in self.observed.transactions]
         anomalies = [_with_ids(found, ids) for found in self.explanation.anomalies]
-        return CheckResult([self._verdict(model, anomalies, ids) for model in MODELS if model in models], anomalies,
-                           dict(self.observed.counts))
+        return CheckResult(
+            [self._verdict(model, anomalies, ids) for model in MODELS if model in models], anomalies, dict(self.observed.counts)
+        )
 
     def _reject_violated(self) -> None:
         for anomaly in self.explanation.anomalies:
@@ -186,12 +188,22 @@ class _Checker:
             return Verdict(model, UNKNOWN, template, {"steps": self.taken}, steps=self.taken)
         broken = next((anomaly for anomaly in anomalies if model in VIOLATED_LEVELS[anomaly.name]), None)
         if broken is None:
-            template = (N_("No serial order of the transactions explains every read and respects real time.")
-                        if model == STRICT_SERIALIZABLE
-                        else N_("No serial order of the transactions explains every read."))
+            template = (
+                N_("No serial order of the transactions explains every read and respects real time.")
+                if model == STRICT_SERIALIZABLE
+                else N_("No serial order of the transactions explains every read.")
+            )
             return Verdict(model, NO, template, steps=self.taken)
-        return Verdict(model, NO, broken.template, broken.values, conflict=broken.concerned, steps=self.taken, smallest=broken.smallest,
-                       more={"anomaly": broken.name})
+        return Verdict(
+            model,
+            NO,
+            broken.template,
+            broken.values,
+            conflict=broken.concerned,
+            steps=self.taken,
+            smallest=broken.smallest,
+            more={"anomaly": broken.name},
+        )
 
     def _undecidable(self, model: str) -> Verdict | None:
         """An "unknown" verdict if a read matches several writes, or if definitions of the model disagree about this history."""
@@ -201,8 +213,9 @@ class _Checker:
             return Verdict(model, UNKNOWN, template, {"key": key, "value": str(value)}, steps=self.taken)
         if self.observed.unseen and model in (READ_COMMITTED, REPEATABLE_READ):
             index, key = self.observed.unseen[0]
-            template = N_("{who} did not see its own write to {key}. Definitions of this isolation level disagree on whether that is "
-                          "allowed.")
+            template = N_(
+                "{who} did not see its own write to {key}. Definitions of this isolation level disagree on whether that is allowed."
+            )
             return Verdict(model, UNKNOWN, template, {"who": self.observed.name_of(index), "key": key}, steps=self.taken)
         return None
 

@@ -101,8 +101,9 @@ class _Walk:
             key = self.keys[step.key] = Key(step.key, isinstance(value, list))
         if value is None and self.silent and not key.is_list:
             return
-        elements = [named(element)
-                    for element in value] if key.is_list and isinstance(value, list) else [] if value is None else [named(value)]
+        elements = (
+            [named(element) for element in value] if key.is_list and isinstance(value, list) else [] if value is None else [named(value)]
+        )
         current = self._of_others(key, step, elements)
         if current is not None and elements != self.last.get(key.name):
             self.first.setdefault(key.name, current)
@@ -113,16 +114,19 @@ class _Walk:
         """The part of a read that other transactions wrote; None if it saw only its own write. Records internal inconsistencies."""
         own, before = self.own.get(key.name), self.first.get(key.name)
         text = str(named(step.value))
-        values: dict[str, object] = {"who": self.observed.name_of(self.index), "key": key.name,
-                                     "value": text if len(text) <= LONG else "[…" + text[-LONG:]}
-        if own and elements[-len(own):] != own:
+        values: dict[str, object] = {
+            "who": self.observed.name_of(self.index),
+            "key": key.name,
+            "value": text if len(text) <= LONG else "[…" + text[-LONG:],
+        }
+        if own and elements[-len(own) :] != own:
             self.observed.unseen.append((self.index, key.name))
             template = N_("{who} read {value} from {key}, which does not reflect its own earlier write.")
             self.observed.note("internal", template, values, (self.index,))
             return elements
         if own and not key.is_list:
             return None
-        current = elements[:len(elements) - len(own or ())]
+        current = elements[: len(elements) - len(own or ())]
         if before is not None and current != before:
             template = N_("{who} read {key} twice, and the second read returned a different value: {value}.")
             if own:

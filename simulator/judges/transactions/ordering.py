@@ -158,7 +158,7 @@ class _Search:
                 self._choose(writer, following, 0)
                 chosen = True
             for reader in readers.get(writer, ()):
-                for other in writers[index + 1:]:
+                for other in writers[index + 1 :]:
                     if position[other + shift] >= position[reader]:
                         break
                     if reader != other and position[writer + shift] < position[other + shift]:
@@ -220,7 +220,7 @@ class _Search:
     def _undo(self, culprit: Pair) -> None:
         """Undo a choice, all later choices and their consequences."""
         choices = list(self.decided)
-        gone = dict.fromkeys(choices[choices.index(culprit):])
+        gone = dict.fromkeys(choices[choices.index(culprit) :])
         for choice in gone:
             del self.decided[choice]
         lost = {pair: True for pair, because in self.reasons.items() if any(choice in gone for choice in because)}

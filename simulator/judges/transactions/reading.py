@@ -19,11 +19,15 @@ def transactional(found: Sequence[Entry]) -> list[Entry] | None:
     complete: list[Entry] = [(line, blank | entry if isinstance(entry, dict) else entry) for line, entry in found]
     if any(entry.get("type") == "invoke" for entry in maps):
         return complete
-    concurrent = [(line, entry | {"process": number} if isinstance(entry, dict) else entry)
-                  for number, (line, entry) in enumerate(complete)]
+    concurrent = [
+        (line, entry | {"process": number} if isinstance(entry, dict) else entry) for number, (line, entry) in enumerate(complete)
+    ]
     return [(line, entry | {"type": "invoke"} if isinstance(entry, dict) else entry) for line, entry in concurrent] + concurrent
 
 
 def _steps(value: object) -> bool:
-    return isinstance(value, list) and value != [] and all(
-        isinstance(step, list) and len(step) == 3 and isinstance(step[0], str) and step[0] in KINDS for step in value)
+    return (
+        isinstance(value, list)
+        and value != []
+        and all(isinstance(step, list) and len(step) == 3 and isinstance(step[0], str) and step[0] in KINDS for step in value)
+    )

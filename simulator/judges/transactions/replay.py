@@ -27,9 +27,14 @@ class _Replay:
 
     def __init__(self, observed: Observed, initial: object, timed: bool, budget: Budget):
         listed = observed.transactions
-        self.indices = sorted((index for index, transaction in enumerate(listed)
-                               if transaction.outcome == "ok" or (transaction.outcome == "info" and transaction.steps)),
-                              key=lambda index: listed[index].begins)
+        self.indices = sorted(
+            (
+                index
+                for index, transaction in enumerate(listed)
+                if transaction.outcome == "ok" or (transaction.outcome == "info" and transaction.steps)
+            ),
+            key=lambda index: listed[index].begins,
+        )
         self.replayed: Sequence[Transaction] = [listed[index] for index in self.indices]
         self.keys = {key: number for number, key in enumerate(observed.versions)}
         self.initial, self.timed, self.budget = initial, timed, budget
@@ -67,8 +72,10 @@ class _Replay:
                 found.append(number)
                 if transaction.ends is not None:
                     limit = min(limit, transaction.ends)
-        return sorted((number for number in found if not self.timed or self.replayed[number].begins <= limit),
-                      key=lambda number: -(self.replayed[number].ends or self.last))
+        return sorted(
+            (number for number in found if not self.timed or self.replayed[number].begins <= limit),
+            key=lambda number: -(self.replayed[number].ends or self.last),
+        )
 
     def _apply(self, transaction: Transaction, state: State) -> State | None:
         """The state after a transaction; None if its reads do not match."""

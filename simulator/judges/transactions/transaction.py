@@ -68,8 +68,14 @@ def _transaction(operation: Operation, unsupported: dict[str, bool]) -> Transact
     else:
         steps = []
         unsupported[operation.f] = True
-    return Transaction(operation.id, operation.client, operation.outcome, tuple(step for step in steps if known or step.f != READ),
-                       operation.begins, operation.ends)
+    return Transaction(
+        operation.id,
+        operation.client,
+        operation.outcome,
+        tuple(step for step in steps if known or step.f != READ),
+        operation.begins,
+        operation.ends,
+    )
 
 
 def _steps(elements: Iterable[object], unsupported: dict[str, bool]) -> list[Step]:

@@ -12,7 +12,7 @@ def versions(observed: Observed, key: Key) -> Versions:
     witness = _witness(key)
     if key.is_list:
         shown = longest(key)
-        known.shown = shown[:_check_lists(observed, key, witness, shown)]
+        known.shown = shown[: _check_lists(observed, key, witness, shown)]
     indices = {value: index for index, value in reversed(list(enumerate(longest(key))))} if key.is_list else {}
     for reader, elements, others in key.reads:
         writer = _source(observed, key, reader, elements[others - 1], elements) if others else INITIAL
@@ -125,10 +125,11 @@ def _check_lists(observed: Observed, key: Key, witness: int, shown: list[Name]) 
     faulty = _check_elements(observed, key, witness, shown)
     indices = {value: index for index, value in enumerate(shown)}
     for reader, elements, _others in key.reads:
-        fits = elements == shown[:len(elements)]
+        fits = elements == shown[: len(elements)]
         if not fits:
-            agreed = next((index
-                for index, (element, other) in enumerate(zip(elements, shown[:agreed], strict=False)) if element != other), agreed)
+            agreed = next(
+                (index for index, (element, other) in enumerate(zip(elements, shown[:agreed], strict=False)) if element != other), agreed
+            )
             values: dict[str, object] = {"one": observed.name_of(reader), "other": observed.name_of(witness), "key": key.name}
             template = N_("{one} and {other} read incompatible lists from {key}: neither is a prefix of the other.")
             observed.note("incompatible-order", template, values, (reader, witness))

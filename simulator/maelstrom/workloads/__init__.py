@@ -25,9 +25,16 @@ INVARIANTS = {
 """What each workload checks. Reading it imports no checker."""
 
 _CLASSES = {
-    "echo": ("echo", "Echo"), "unique-ids": ("unique_ids", "UniqueIds"), "broadcast": ("sets", "Broadcast"), "g-set": ("sets", "GSet"),
-    "g-counter": ("counters", "GCounter"), "pn-counter": ("counters", "PnCounter"), "lin-kv": ("lin_kv", "LinKv"),
-    "kafka": ("kafka", "Kafka"), "txn-list-append": ("transactions", "ListAppend"), "txn-rw-register": ("transactions", "RwRegister"),
+    "echo": ("echo", "Echo"),
+    "unique-ids": ("unique_ids", "UniqueIds"),
+    "broadcast": ("sets", "Broadcast"),
+    "g-set": ("sets", "GSet"),
+    "g-counter": ("counters", "GCounter"),
+    "pn-counter": ("counters", "PnCounter"),
+    "lin-kv": ("lin_kv", "LinKv"),
+    "kafka": ("kafka", "Kafka"),
+    "txn-list-append": ("transactions", "ListAppend"),
+    "txn-rw-register": ("transactions", "RwRegister"),
 }
 
 

@@ -7,14 +7,22 @@ from simulator.judges.transactions import anomaly
 from simulator.maelstrom.values import excerpt
 
 ALIASES = {
-    "strong-serializable": anomaly.STRICT_SERIALIZABLE, "pl-ss": anomaly.STRICT_SERIALIZABLE,
-    "conflict-serializable": anomaly.SERIALIZABLE, "pl-3": anomaly.SERIALIZABLE, "pl-si": anomaly.SNAPSHOT_ISOLATION,
-    "pl-2.99": anomaly.REPEATABLE_READ, "pl-2": anomaly.READ_COMMITTED, "pl-1": anomaly.READ_UNCOMMITTED,
+    "strong-serializable": anomaly.STRICT_SERIALIZABLE,
+    "pl-ss": anomaly.STRICT_SERIALIZABLE,
+    "conflict-serializable": anomaly.SERIALIZABLE,
+    "pl-3": anomaly.SERIALIZABLE,
+    "pl-si": anomaly.SNAPSHOT_ISOLATION,
+    "pl-2.99": anomaly.REPEATABLE_READ,
+    "pl-2": anomaly.READ_COMMITTED,
+    "pl-1": anomaly.READ_UNCOMMITTED,
 }
 TITLES = {
-    anomaly.STRICT_SERIALIZABLE: N_("Strict serializable"), anomaly.SERIALIZABLE: N_("Serializable"),
-    anomaly.SNAPSHOT_ISOLATION: N_("Snapshot isolation"), anomaly.REPEATABLE_READ: N_("Repeatable read"),
-    anomaly.READ_COMMITTED: N_("Read committed"), anomaly.READ_UNCOMMITTED: N_("Read uncommitted"),
+    anomaly.STRICT_SERIALIZABLE: N_("Strict serializable"),
+    anomaly.SERIALIZABLE: N_("Serializable"),
+    anomaly.SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
+    anomaly.REPEATABLE_READ: N_("Repeatable read"),
+    anomaly.READ_COMMITTED: N_("Read committed"),
+    anomaly.READ_UNCOMMITTED: N_("Read uncommitted"),
 }
 
 

@@ -61,8 +61,11 @@ class PnCounter(Workload):
             verdict = Verdict(MODEL, YES, N_("Every final read returned a possible sum of the adds: {sums}."), {"sums": _written(sums)})
         else:
             verdict = Verdict(MODEL, UNKNOWN, N_("Undecided: no final read succeeded."))
-        figures: dict[str, Json] = {"acknowledged_sum": certain, "final_reads": [shortened(read.result) for read in reads],
-                                    "acceptable": [[low, high] for low, high in sums.ranges()[:MAX_RANGES]]}
+        figures: dict[str, Json] = {
+            "acknowledged_sum": certain,
+            "final_reads": [shortened(read.result) for read in reads],
+            "acceptable": [[low, high] for low, high in sums.ranges()[:MAX_RANGES]],
+        }
         return Checked([verdict], {MODEL: N_("Final counter value")}, figures)
 
 
@@ -86,13 +89,18 @@ def _read() -> Steps:
 
 
 def _violation(read: Record, certain: int, sums: Sums) -> Verdict:
-    template = N_("The final read on {node} returned {value}, but the acknowledged adds sum to {sum}.") if sums.mask == 1 else N_(
-        "The final read on {node} returned {value}, but the acknowledged adds sum to {sum}, and with the indeterminate adds only these "
-        "values are possible: {sums}.")
+    template = (
+        N_("The final read on {node} returned {value}, but the acknowledged adds sum to {sum}.")
+        if sums.mask == 1
+        else N_(
+            "The final read on {node} returned {value}, but the acknowledged adds sum to {sum}, and with the indeterminate adds only these "
+            "values are possible: {sums}."
+        )
+    )
     values = {"node": read.node, "value": excerpt(read.result), "sum": certain, "sums": _written(sums)}
     return Verdict(MODEL, NO, template, values, conflict=(read.id,))
 
 
 def _written(sums: Sums) -> str:
     parts = [str(low) if low == high else f"{low}..{high}" for low, high in sums.ranges()]
-    return ", ".join(parts if len(parts) <= MAX_RANGES else [*parts[:MAX_RANGES - 1], "…", parts[-1]])
+    return ", ".join(parts if len(parts) <= MAX_RANGES else [*parts[: MAX_RANGES - 1], "…", parts[-1]])

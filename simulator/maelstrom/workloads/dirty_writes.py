@@ -24,8 +24,13 @@ Overwrite = tuple[Edge, int, int]
 def write_cycle(history: History) -> Verdict | None:
     """The violation of read uncommitted with the shortest cycle, if there is one. Written values are integers, unique for their key."""
     listed, _unsupported = transactions(history)
-    writers = {(step.key, cast(int, step.value)): index for index, transaction in enumerate(listed) if transaction.outcome != "fail"
-               for step in transaction.steps if step.f != READ}
+    writers = {
+        (step.key, cast(int, step.value)): index
+        for index, transaction in enumerate(listed)
+        if transaction.outcome != "fail"
+        for step in transaction.steps
+        if step.f != READ
+    }
     values: dict[Edge, tuple[int, int]] = {}
     for index in range(len(listed)):
         for edge, earlier, later in _overwrites(listed, index, writers):
@@ -33,13 +38,30 @@ def write_cycle(history: History) -> Verdict | None:
     cycle = Graph(values, len(listed), listed).smallest(DIRTY[0], Budget(CYCLE_STEPS))
     if cycle is None:
         return None
-    links = [{"writer": f"T{listed[edge.target].id}", "other": f"T{listed[edge.source].id}", "key": edge.key,
-              "old": values[edge][0], "new": values[edge][1]} for edge in cycle.edges[:2]]
+    links = [
+        {
+            "writer": f"T{listed[edge.target].id}",
+            "other": f"T{listed[edge.source].id}",
+            "key": edge.key,
+            "old": values[edge][0],
+            "new": values[edge][1],
+        }
+        for edge in cycle.edges[:2]
+    ]
     first, second = ({"template": N_("{writer} overwrote {other}'s value {old} of key {key} with {new}"), "values": link} for link in links)
-    template = N_("Dirty write (G0): the writes of {count} transactions form a cycle, so none of them wrote first. Their reads show that "
-                  "{first}, and that {second}.")
-    return Verdict(READ_UNCOMMITTED, NO, template, {"count": len(cycle.edges), "first": first, "second": second},
-                   conflict=tuple(listed[edge.source].id for edge in cycle.edges), smallest=cycle.smallest, more={"anomaly": "G0"})
+    template = N_(
+        "Dirty write (G0): the writes of {count} transactions form a cycle, so none of them wrote first. Their reads show that "
+        "{first}, and that {second}."
+    )
+    return Verdict(
+        READ_UNCOMMITTED,
+        NO,
+        template,
+        {"count": len(cycle.edges), "first": first, "second": second},
+        conflict=tuple(listed[edge.source].id for edge in cycle.edges),
+        smallest=cycle.smallest,
+        more={"anomaly": "G0"},
+    )
 
 
 def _overwrites(listed: Sequence[Transaction], index: int, writers: dict[tuple[str, int], int]) -> Iterator[Overwrite]:

@@ -33,9 +33,24 @@ def history_of(records: Sequence[Record]) -> History:
     ends: dict[int, int] = {}
     for place, (_at_ns, _before, is_invocation, number) in enumerate(sorted(moments)):
         (begins if is_invocation else ends)[number] = place
-    return History(tuple(
-        Operation(record.id, record.client, record.f, record.key, record.value, record.result, begins[record.id], ends.get(record.id),
-                  record.outcome or "info", record.invoked_ns, record.completed_ns) for record in records))
+    return History(
+        tuple(
+            Operation(
+                record.id,
+                record.client,
+                record.f,
+                record.key,
+                record.value,
+                record.result,
+                begins[record.id],
+                ends.get(record.id),
+                record.outcome or "info",
+                record.invoked_ns,
+                record.completed_ns,
+            )
+            for record in records
+        )
+    )
 
 
 def completion(operation: Operation) -> int:
@@ -75,6 +90,7 @@ def call_notation(record: Record) -> str:
 
 def _with_nouns(template: str, values: Mapping[str, object]) -> dict[str, object]:
     """The checkers' sentences expect keys with names, but here they are bare numbers."""
+
     def named(name: str, value: object) -> object:
         if isinstance(value, dict) and "template" in value:
             return value | {"values": _with_nouns(value["template"], value["values"])}

@@ -64,9 +64,9 @@ class Kafka(Workload):
 
         It continues from the client's position where it has one, because no `assign` precedes it in the history.
         """
-        share = list(self._highest)[client::self.config.clients]
+        share = list(self._highest)[client :: self.config.clients]
         starts = {key: max(0, min(offsets)) for key, offsets in self._unread.items()}
-        starts |= dict.fromkeys(share[::1 + len(share) // KEYS_PER_FINAL_POLL], 0)
+        starts |= dict.fromkeys(share[:: 1 + len(share) // KEYS_PER_FINAL_POLL], 0)
         positions = [(key, self._positions[client].get(key, start)) for key, start in starts.items()]
         return Call("poll", None, [["poll"]], self._catch_up(positions))
 
@@ -113,7 +113,7 @@ class Kafka(Workload):
         """Poll a few keys at a time, so that no single request can take long. Returns all records as if from one poll."""
         found: Messages = {}
         for first in range(0, len(starts) or 1, KEYS_PER_FINAL_POLL):
-            positions = dict(starts[first:first + KEYS_PER_FINAL_POLL])
+            positions = dict(starts[first : first + KEYS_PER_FINAL_POLL])
             idle = 0
             for _ in range(sum(self._sends[key] for key in positions) + MAX_IDLE_POLLS):
                 messages = {key: pairs for key, pairs in (yield from _fetch(positions)).items() if key in positions}

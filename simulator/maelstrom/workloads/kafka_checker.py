@@ -15,7 +15,8 @@ from simulator.maelstrom.workloads.base import Checked, Record
 from simulator.maelstrom.workloads.histories import call_notation, history_of, with_operations
 
 TITLES = {guarantee: judging.TITLES[guarantee] for guarantee in ("one_log", "at_least_once", "in_order")} | {
-    "at_most_once": N_("No duplicates")}
+    "at_most_once": N_("No duplicates")
+}
 SATISFIED = {
     "at_most_once": N_("No record appears at two offsets."),
     "in_order": N_("No consumer moved backwards or skipped a record, and each producer's records appear in the order it sent them."),
@@ -34,8 +35,15 @@ def check_log(records: Sequence[Record]) -> Checked:
             found[guarantee] = replace(found[guarantee], template=template)
     verdicts = [with_operations(found[guarantee], records, call_notation) for guarantee in TITLES]
     acknowledged = sum(record.f == "send" and record.outcome == "ok" for record in records)
-    return Checked(verdicts, TITLES, {"acknowledged": acknowledged, "unseen": unseen,
-                                      "anomalies": [verdict.more["anomaly"] for verdict in verdicts if verdict.verdict == NO]})
+    return Checked(
+        verdicts,
+        TITLES,
+        {
+            "acknowledged": acknowledged,
+            "unseen": unseen,
+            "anomalies": [verdict.more["anomaly"] for verdict in verdicts if verdict.verdict == NO],
+        },
+    )
 
 
 def _is_tolerated(violation: judging.Violation) -> bool:
@@ -51,14 +59,27 @@ def _unseen(history: History, records: Sequence[Record], count: int) -> Verdict:
     final_polls = {record.node: record for record in records if record.final and record.outcome == "ok"}
     send = next((candidate for candidate in sends if candidate.node in final_polls), None)
     if send is None:
-        template = N_("Undecided: some acknowledged records were never read, but the final polls on their nodes did not succeed. Unread "
-                      "records: {count:,}.")
+        template = N_(
+            "Undecided: some acknowledged records were never read, but the final polls on their nodes did not succeed. Unread "
+            "records: {count:,}."
+        )
         return Verdict("at_least_once", UNKNOWN, template, {"count": count}, more={"unseen": count})
-    template = N_("{key}: {node} acknowledged record {record} at offset {offset}, but no poll returned it, not even the final ones. Unread "
-                  "records: {count:,}.")
+    template = N_(
+        "{key}: {node} acknowledged record {record} at offset {offset}, but no poll returned it, not even the final ones. Unread "
+        "records: {count:,}."
+    )
     if cast(int, send.result) < 0:
-        template = N_("{key}: {node} acknowledged record {record} at offset {offset}, where no poll finds it, because consumers start at "
-                      "offset 0. Unread records: {count:,}.")
+        template = N_(
+            "{key}: {node} acknowledged record {record} at offset {offset}, where no poll finds it, because consumers start at "
+            "offset 0. Unread records: {count:,}."
+        )
     values = {"key": send.key, "node": send.node, "record": excerpt(send.value), "offset": excerpt(send.result), "count": count}
-    return Verdict("at_least_once", NO, template, values, key=send.key, conflict=(send.id, final_polls[send.node].id),
-                   more={"anomaly": "unseen", "unseen": count})
+    return Verdict(
+        "at_least_once",
+        NO,
+        template,
+        values,
+        key=send.key,
+        conflict=(send.id, final_polls[send.node].id),
+        more={"anomaly": "unseen", "unseen": count},
+    )

@@ -67,11 +67,16 @@ class LinKv(Workload):
         if not any(record.outcome == "ok" for record in history):
             verdict = Verdict(by_key.MODEL, UNKNOWN, N_("Undecided: no request succeeded."))
         elif verdict.verdict == YES and denied:
-            template = N_("{sentence} Failed requests are not checked, but {node} replied that key {key} does not exist after a write to "
-                          "it had been acknowledged.")
+            template = N_(
+                "{sentence} Failed requests are not checked, but {node} replied that key {key} does not exist after a write to "
+                "it had been acknowledged."
+            )
             verdict = extended(verdict, template, node=denied[0].node, key=denied[0].key)
-        return Checked([verdict], {by_key.MODEL: TITLES[by_key.MODEL]},
-                       {"keys": len({record.key for record in history}), "written_keys_reported_missing": len(denied)})
+        return Checked(
+            [verdict],
+            {by_key.MODEL: TITLES[by_key.MODEL]},
+            {"keys": len({record.key for record in history}), "written_keys_reported_missing": len(denied)},
+        )
 
 
 def _denied_keys(converted: History, history: Sequence[Record]) -> list[Record]:
@@ -80,5 +85,8 @@ def _denied_keys(converted: History, history: Sequence[Record]) -> list[Record]:
     for operation in converted.operations:
         if operation.f == "write" and operation.outcome == "ok":
             written[operation.key] = min(completion(operation), written.get(operation.key, completion(operation)))
-    return [record for record, operation in zip(history, converted.operations, strict=True)
-            if record.error == KEY_DOES_NOT_EXIST and written.get(record.key, operation.begins) < operation.begins]
+    return [
+        record
+        for record, operation in zip(history, converted.operations, strict=True)
+        if record.error == KEY_DOES_NOT_EXIST and written.get(record.key, operation.begins) < operation.begins
+    ]

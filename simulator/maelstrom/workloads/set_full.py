@@ -70,10 +70,14 @@ class Analysis(NamedTuple):
 
 def analyse(operations: Sequence[Operation]) -> Analysis:
     """Analyse operations in invocation order, of which all but the reads add distinct integers. Takes time linear in the reads' size."""
-    timelines = {operation.value: Timeline(operation, operation if operation.outcome == "ok" else None)
-                 for operation in operations if operation.f != "read"}
-    reads = [Read(operation, integers_in(operation.result))
-             for operation in operations if operation.f == "read" and operation.outcome == "ok"]
+    timelines = {
+        operation.value: Timeline(operation, operation if operation.outcome == "ok" else None)
+        for operation in operations
+        if operation.f != "read"
+    }
+    reads = [
+        Read(operation, integers_in(operation.result)) for operation in operations if operation.f == "read" and operation.outcome == "ok"
+    ]
     unexpected, reads_with_duplicates = _follow_completions(timelines, reads)
     _follow_invocations_backwards(timelines, reads)
     return Analysis(timelines, reads, unexpected, reads_with_duplicates)

@@ -61,10 +61,16 @@ class GSet(Workload):
         for element in () if is_unfinished else lost:  # a read during the load may rightly miss a recent element
             missing.setdefault(element, cast(Operation, timelines[element].last_absent))
         figures: dict[str, Json] = {
-            "attempted": len(timelines), "stable": len(latencies_ms), "lost": len(lost),
-            "never_read": len(timelines) - len(latencies_ms) - len(lost), "stale": sum(latency_ms > 0 for latency_ms in latencies_ms),
-            "missing": len(missing), "missing_examples": [*sorted(missing)[:MAX_EXAMPLES]],
-            "reads_with_duplicates": analysis.reads_with_duplicates, "stable_latency_ms": quantiles(latencies_ms)}
+            "attempted": len(timelines),
+            "stable": len(latencies_ms),
+            "lost": len(lost),
+            "never_read": len(timelines) - len(latencies_ms) - len(lost),
+            "stale": sum(latency_ms > 0 for latency_ms in latencies_ms),
+            "missing": len(missing),
+            "missing_examples": [*sorted(missing)[:MAX_EXAMPLES]],
+            "reads_with_duplicates": analysis.reads_with_duplicates,
+            "stable_latency_ms": quantiles(latencies_ms),
+        }
         verdict = _verdict(analysis, missing, history)
         if is_unfinished and verdict.verdict != NO:
             verdict = Verdict(MODEL, UNKNOWN, N_("Undecided: no final read succeeded."))
@@ -95,15 +101,23 @@ class Broadcast(GSet):
 def _missing_from_final_reads(analysis: Analysis, history: Sequence[Record]) -> dict[int, Operation]:
     """The elements that a final read misses although they were known when it began, each with such a read."""
     added = frozenset(analysis.timelines)
-    return {element: read for read, integers in reversed(analysis.reads) if history[read.id].final
-            for element in sorted(added.difference(integers)) if analysis.timelines[element].known_before(read)}
+    return {
+        element: read
+        for read, integers in reversed(analysis.reads)
+        if history[read.id].final
+        for element in sorted(added.difference(integers))
+        if analysis.timelines[element].known_before(read)
+    }
 
 
 def _verdict(analysis: Analysis, missing: dict[int, Operation], history: Sequence[Record]) -> Verdict:
     if analysis.unexpected is not None:
         read, unexpected = analysis.unexpected
-        template = (N_("A read on {node} returned {element}, which no client had added.") if type(unexpected) is int
-                    else N_("A read on {node} returned {element}, which no client had added. Clients add only integers."))
+        template = (
+            N_("A read on {node} returned {element}, which no client had added.")
+            if type(unexpected) is int
+            else N_("A read on {node} returned {element}, which no client had added. Clients add only integers.")
+        )
         return Verdict(MODEL, NO, template, {"node": history[read.id].node, "element": excerpt(unexpected)}, conflict=(read.id,))
     if missing:
         element = min(missing)
@@ -113,8 +127,11 @@ def _verdict(analysis: Analysis, missing: dict[int, Operation], history: Sequenc
         return Verdict(MODEL, UNKNOWN, N_("Undecided: no element was both added and read."))
     verdict = Verdict(MODEL, YES, N_("No element was lost. Elements added and read: {count:,}."), {"count": stable})
     if analysis.reads_with_duplicates:
-        return extended(verdict, N_("{sentence} Reads that listed an element twice, which is tolerated: {count:,}."),
-                        count=analysis.reads_with_duplicates)
+        return extended(
+            verdict,
+            N_("{sentence} Reads that listed an element twice, which is tolerated: {count:,}."),
+            count=analysis.reads_with_duplicates,
+        )
     return verdict
 
 

@@ -10,8 +10,10 @@ BRANCHES = {"tree": 2, "tree2": 2, "tree3": 3, "tree4": 4}
 
 def neighbours(topology: Topology, nodes: Sequence[str]) -> dict[str, list[str]]:
     """Each node's neighbours, in Maelstrom's order. The graph is connected and its links are symmetric."""
-    return {node: [nodes[other] for other in _candidates(topology, index, len(nodes)) if 0 <= other < len(nodes)]
-            for index, node in enumerate(nodes)}
+    return {
+        node: [nodes[other] for other in _candidates(topology, index, len(nodes)) if 0 <= other < len(nodes)]
+        for index, node in enumerate(nodes)
+    }
 
 
 def _candidates(topology: Topology, index: int, count: int) -> list[int]:

@@ -43,16 +43,22 @@ class Transactions(Workload):
 
     def call(self, client: int) -> Call:
         """See Workload."""
-        txn: list[list[Json]] = [[self.write, *self._pool.write()] if self.random.below(2) else ["r", self._pool.key(), None]
-                                 for _ in range(1 + self.random.below(self.config.max_txn_length))]
+        txn: list[list[Json]] = [
+            [self.write, *self._pool.write()] if self.random.below(2) else ["r", self._pool.key(), None]
+            for _ in range(1 + self.random.below(self.config.max_txn_length))
+        ]
         return Call("txn", None, cast(Json, txn), self._execute(client, txn))
 
     def ended(self, client: int, record: Record) -> None:
         """Remember the first reply that does not match its request."""
         mismatch = self._mismatches.pop(client, None)
         if mismatch is not None and self._first_mismatch is None:
-            values = {"node": record.node, "request": excerpt(record.value), "reply": mismatch[0],
-                      "wanted": {"template": mismatch[1], "values": {}}}
+            values = {
+                "node": record.node,
+                "request": excerpt(record.value),
+                "reply": mismatch[0],
+                "wanted": {"template": mismatch[1], "values": {}},
+            }
             template = N_("{node} completed the transaction {request} as {reply}. The field txn of the reply must be {wanted}.")
             self._first_mismatch = Verdict(REPLIES, NO, template, values, conflict=(record.id,))
 
@@ -86,8 +92,9 @@ class Transactions(Workload):
         completed = (yield {"type": "txn", "txn": cast(Json, txn)}).get("txn")
         if not isinstance(completed, list) or len(completed) != len(txn) or not all(map(_completes, txn, completed)):
             wanted = SAME_OPERATIONS
-        elif self.write == "append" and not all(f != "r" or value is None or isinstance(value, list)
-                                                for f, _key, value in cast("list[list[Json]]", completed)):
+        elif self.write == "append" and not all(
+            f != "r" or value is None or isinstance(value, list) for f, _key, value in cast("list[list[Json]]", completed)
+        ):
             wanted = LIST_READS
         else:
             return completed
@@ -103,9 +110,18 @@ class ListAppend(Transactions):
 
     def _violation_of_all_levels(self, history: History, result: CheckResult) -> Verdict | None:
         """Elle allows a duplicated element at no level."""
-        return next((_named(Verdict(anomaly.READ_UNCOMMITTED, NO, found.template, found.values, conflict=found.concerned,
-                                    more={"anomaly": found.name}))
-                     for found in result.anomalies if found.name == "duplicate-elements"), None)
+        return next(
+            (
+                _named(
+                    Verdict(
+                        anomaly.READ_UNCOMMITTED, NO, found.template, found.values, conflict=found.concerned, more={"anomaly": found.name}
+                    )
+                )
+                for found in result.anomalies
+                if found.name == "duplicate-elements"
+            ),
+            None,
+        )
 
 
 class RwRegister(Transactions):
@@ -148,8 +164,9 @@ def _named(verdict: Verdict) -> Verdict:
     name = verdict.more.get("anomaly")
     if name is None:
         return verdict
-    values = {field: excerpt(value) if isinstance(value, str) and len(value) > MAX_TEXT else value
-              for field, value in verdict.values.items()}
+    values = {
+        field: excerpt(value) if isinstance(value, str) and len(value) > MAX_TEXT else value for field, value in verdict.values.items()
+    }
     return extended(replace(verdict, values=values), N_("Anomaly {name}: {sentence}"), name=name)
 
 

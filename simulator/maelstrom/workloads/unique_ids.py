@@ -30,13 +30,17 @@ class UniqueIds(Workload):
         duplicated = [records for records in by_id.values() if len(records) > 1]
         if duplicated:
             first, second = min(duplicated, key=lambda records: records[1].id)[:2]
-            template = (N_("{first} generated the ID {id} twice. Duplicated IDs: {count:,}.") if first.node == second.node
-                        else N_("{first} and {second} both generated the ID {id}. Duplicated IDs: {count:,}."))
+            template = (
+                N_("{first} generated the ID {id} twice. Duplicated IDs: {count:,}.")
+                if first.node == second.node
+                else N_("{first} and {second} both generated the ID {id}. Duplicated IDs: {count:,}.")
+            )
             values = {"first": first.node, "second": second.node, "id": excerpt(first.result), "count": len(duplicated)}
             verdict = Verdict(MODEL, NO, template, values, conflict=(first.id, second.id))
         elif generated:
             verdict = Verdict(MODEL, YES, N_("All IDs are distinct. IDs generated: {count:,}."), {"count": len(generated)})
         else:
             verdict = Verdict(MODEL, UNKNOWN, N_("Undecided: no request succeeded."))
-        return Checked([verdict], {MODEL: N_("Unique IDs")},
-                       {"attempted": len(history), "acknowledged": len(generated), "duplicated": len(duplicated)})
+        return Checked(
+            [verdict], {MODEL: N_("Unique IDs")}, {"attempted": len(history), "acknowledged": len(generated), "duplicated": len(duplicated)}
+        )

@@ -19,8 +19,18 @@ USED = (chance, random_numbers, distinct, hashing, outcomes, proxy_hashes, rende
 """The modules that a strategy may use besides its own."""
 
 make_jitable(distinct.another, forceinline=True)
-for _function in (hashing.hashed, hashing.successor, rendezvous.score, proxy_hashes.hash_of, proxy_hashes.is_among, proxy_hashes.next_among,
-                  proxy_hashes.nearest_point, proxy_hashes.avalanche, weighted_draw.least_loaded, weighted_draw.was_drawn):
+for _function in (
+    hashing.hashed,
+    hashing.successor,
+    rendezvous.score,
+    proxy_hashes.hash_of,
+    proxy_hashes.is_among,
+    proxy_hashes.next_among,
+    proxy_hashes.nearest_point,
+    proxy_hashes.avalanche,
+    weighted_draw.least_loaded,
+    weighted_draw.was_drawn,
+):
     make_jitable(_function)
 
 

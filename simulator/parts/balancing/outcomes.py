@@ -14,5 +14,18 @@ CANCELLED = 10
 DROPPED = 11
 LOST = 12
 
-OUTCOMES = ("in_system", "ok", "timeout", "crashed", "refused", "rejected", "no_server", "overflow", "limited", "shed",
-            "cancelled", "dropped", "lost")
+OUTCOMES = (
+    "in_system",
+    "ok",
+    "timeout",
+    "crashed",
+    "refused",
+    "rejected",
+    "no_server",
+    "overflow",
+    "limited",
+    "shed",
+    "cancelled",
+    "dropped",
+    "lost",
+)

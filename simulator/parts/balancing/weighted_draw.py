@@ -4,8 +4,9 @@ from simulator.engine.chance import uniform
 from simulator.parts.balancing.signatures import Cells, Floats, Integers
 
 
-def least_loaded(key: int, index: int, servers: Integers, count: int, in_flight: Integers, weight: Floats, drawn: Cells, choices: int,
-                 replacement: bool) -> int:
+def least_loaded(
+    key: int, index: int, servers: Integers, count: int, in_flight: Integers, weight: Floats, drawn: Cells, choices: int, replacement: bool
+) -> int:
     """Sample `choices` servers in proportion to their weights and return the one with the fewest requests per weight.
 
     The draws are index, index + 1, ... of the random stream `key`. `drawn` is scratch space.

@@ -142,9 +142,11 @@ def _fingerprint(modules: tuple[ModuleType, ...]) -> str:
 def _contents(module: ModuleType) -> list[tuple[str, object]]:
     """The constants, enumerations and functions of a module, in a form that is the same in every process."""
     values = {name: getattr(value, "py_func", value) for name, value in sorted(vars(module).items()) if name[:2] != "__"}
-    return [*((name, repr(value)) for name, value in values.items() if isinstance(value, (int, float, str, tuple, np.generic))),
-            *((name, repr(value.__members__)) for name, value in values.items() if isinstance(value, EnumType)),
-            *((name, _code(value.__code__)) for name, value in values.items() if isinstance(value, FunctionType))]
+    return [
+        *((name, repr(value)) for name, value in values.items() if isinstance(value, (int, float, str, tuple, np.generic))),
+        *((name, repr(value.__members__)) for name, value in values.items() if isinstance(value, EnumType)),
+        *((name, _code(value.__code__)) for name, value in values.items() if isinstance(value, FunctionType)),
+    ]
 
 
 def _code(code: CodeType) -> list[object]:

@@ -111,7 +111,7 @@ class _Translator(ast.NodeTransformer):
             assert isinstance(node.func, ast.Attribute)
             node.args, node.func = [node.func.value], ast.copy_location(ast.Name("sum", ast.Load()), node.func)
         if name == "before":  # priority_queues.before: events are ordered by (time, sequence)
-            left, right = (ast.copy_location(ast.Tuple(node.args[start:start + 2], ast.Load()), node) for start in (0, 2))
+            left, right = (ast.copy_location(ast.Tuple(node.args[start : start + 2], ast.Load()), node) for start in (0, 2))
             return self.visit(ast.copy_location(ast.Compare(left, [ast.Lt()], [right]), node))
         return self.generic_visit(node)
 
@@ -149,8 +149,11 @@ def _sources(module: str) -> dict[str, str]:
     """The source of each function of a module, padded with blank lines so that tracebacks show the right line numbers."""
     source = getsource(import_module(module))
     lines = source.splitlines()
-    return {node.name: "\n" * (node.lineno - 1) + "\n".join(lines[node.lineno - 1:node.end_lineno])
-            for node in ast.parse(source).body if isinstance(node, ast.FunctionDef)}
+    return {
+        node.name: "\n" * (node.lineno - 1) + "\n".join(lines[node.lineno - 1 : node.end_lineno])
+        for node in ast.parse(source).body
+        if isinstance(node, ast.FunctionDef)
+    }
 
 
 def _definition(function: FunctionType) -> ast.Module:

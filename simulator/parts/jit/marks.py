@@ -23,12 +23,14 @@ else:
         """Stand-in: only compiled code calls an intrinsic."""
         return function
 
+
 # mypy checks against the stand-ins: Numba's own stubs lack the private options that inner.py sets.
 if compiled.POSSIBLE and not TYPE_CHECKING:
     from numba import njit
     from numba.core.dispatcher import Dispatcher
     from numba.extending import overload, register_jitable
 else:
+
     class Dispatcher(Generic[P, R]):
         """A decorated function. interpretation.py runs its `py_func`."""
 

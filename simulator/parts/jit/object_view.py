@@ -139,7 +139,7 @@ class NodeList(list[TreeNode | HeapNode]):
         """Write all nodes back. They have to be loaded again before the next use."""
         if self.loaded:
             nodes = list(self)
-            self._array[:len(nodes)], self.loaded = nodes, False
+            self._array[: len(nodes)], self.loaded = nodes, False
 
 
 ArrayView = Rows | NodeList | Records | memoryview

@@ -21,8 +21,14 @@ def _rate(default: float, title: str) -> Any:
 
 
 def _mean_service(default: float = 10.0) -> Any:
-    return quantity(default, N_("Mean service time"), "ms", ge=0.000_1, le=86_400_000,
-                    about=N_("Mean time to process one request on a server with a speed of 1, excluding queueing."))
+    return quantity(
+        default,
+        N_("Mean service time"),
+        "ms",
+        ge=0.000_1,
+        le=86_400_000,
+        about=N_("Mean time to process one request on a server with a speed of 1, excluding queueing."),
+    )
 
 
 class Poisson(Option, title=N_("Poisson")):
@@ -60,20 +66,38 @@ class RecordedArrivals(Option, title=N_("Recorded")):
     __doc__ = N_("Replays the arrival times of an imported recording exactly, unless you scale up its traffic.")
 
     law: Literal["recorded"] = "recorded"
-    recording: str = Field(..., title=N_("Recording"), pattern="^[0-9a-f]{16}$",
-                           description=N_("The key of an imported recording: 16 hexadecimal digits."),
-                           json_schema_extra={"unit": "", "source": "", "input": "recording"})
-    speed_up: float = quantity(1.0, N_("Speed-up"), ge=0.001, le=1000,
-                               about=N_("A value of 2 replays the recording in half the time; service times are unchanged."))
+    recording: str = Field(
+        ...,
+        title=N_("Recording"),
+        pattern="^[0-9a-f]{16}$",
+        description=N_("The key of an imported recording: 16 hexadecimal digits."),
+        json_schema_extra={"unit": "", "source": "", "input": "recording"},
+    )
+    speed_up: float = quantity(
+        1.0,
+        N_("Speed-up"),
+        ge=0.001,
+        le=1000,
+        about=N_("A value of 2 replays the recording in half the time; service times are unchanged."),
+    )
     part: Literal["all", "peak_hour"] = quantity(
-        "all", N_("Time range"), about=N_("Replay the whole recording, or only its busiest hour."),
-        labels={"all": N_("Whole recording"), "peak_hour": N_("Peak hour")})
-    growth: float = quantity(1.0, N_("Traffic multiplier"), ge=0.01, le=100, about=N_(
-        "A value of 1.5 adds 50 % more requests, resampled from the recording."))
+        "all",
+        N_("Time range"),
+        about=N_("Replay the whole recording, or only its busiest hour."),
+        labels={"all": N_("Whole recording"), "peak_hour": N_("Peak hour")},
+    )
+    growth: float = quantity(
+        1.0, N_("Traffic multiplier"), ge=0.01, le=100, about=N_("A value of 1.5 adds 50 % more requests, resampled from the recording.")
+    )
     repeated: bool = quantity(False, N_("Loop"), about=N_("Restarts the recording when it ends, like a repeating daily cycle."))
-    resampled: bool = quantity(False, N_("Resample the day"), about=N_(
-        "Builds a different day of traffic for each seed by resampling blocks of the recording. Experiments always resample, regardless "
-        "of this setting."))
+    resampled: bool = quantity(
+        False,
+        N_("Resample the day"),
+        about=N_(
+            "Builds a different day of traffic for each seed by resampling blocks of the recording. Experiments always resample, regardless "
+            "of this setting."
+        ),
+    )
 
 
 class Curve(Option, title=N_("Custom curve")):
@@ -81,14 +105,24 @@ class Curve(Option, title=N_("Custom curve")):
 
     law: Literal["curve"] = "curve"
     points: list[Point] = Field(
-        [[0, 200], [20, 200], [30, 900], [40, 200], [60, 200]], title=N_("Points"), min_length=1, max_length=POINTS_AT_MOST,
+        [[0, 200], [20, 200], [30, 900], [40, 200], [60, 200]],
+        title=N_("Points"),
+        min_length=1,
+        max_length=POINTS_AT_MOST,
         description=N_("Pairs of [time in s, requests/s], sorted by time. The rate is constant before the first point and after the last."),
-        json_schema_extra={"unit": "", "source": CHOSEN, "input": "curve"})
+        json_schema_extra={"unit": "", "source": CHOSEN, "input": "curve"},
+    )
     shape: Literal["linear", "steps"] = quantity(
-        "linear", N_("Interpolation"), labels={"linear": N_("linear"), "steps": N_("step (hold until the next point)")})
+        "linear", N_("Interpolation"), labels={"linear": N_("linear"), "steps": N_("step (hold until the next point)")}
+    )
     repeat_s: float | None = quantity(
-        None, N_("Repeat every"), "s", ge=0.001, le=LONGEST_S,
-        about=N_("The curve restarts after this period, like a daily cycle. Empty: no repetition."))
+        None,
+        N_("Repeat every"),
+        "s",
+        ge=0.001,
+        le=LONGEST_S,
+        about=N_("The curve restarts after this period, like a daily cycle. Empty: no repetition."),
+    )
 
     @field_validator("points")
     @classmethod
@@ -115,15 +149,24 @@ CLOSED_RATE = N_("With closed-loop clients, the load is determined by the number
 
 
 class Closed(Option, title=N_("Closed-loop clients")):
-    __doc__ = N_("A fixed number of clients, each of which sends a request, waits for the response and pauses (the think time) before "
-                 "sending the next. Slow responses slow the clients down, so the queue length never exceeds the number of clients.")
+    __doc__ = N_(
+        "A fixed number of clients, each of which sends a request, waits for the response and pauses (the think time) before "
+        "sending the next. Slow responses slow the clients down, so the queue length never exceeds the number of clients."
+    )
 
     law: Literal["closed"] = "closed"
     clients: int = quantity(100, N_("Clients"), ge=1, le=100_000, source=KLEINROCK)
     think: Literal["exponential", "constant"] = quantity(
-        "exponential", N_("Think time"), labels={"exponential": N_("Exponential"), "constant": N_("Constant")})
-    think_ms: float = quantity(1000.0, N_("Mean think time"), "ms", ge=0, le=86_400_000,
-                               about=N_("How long a client waits after a response, error or timeout before sending its next request."))
+        "exponential", N_("Think time"), labels={"exponential": N_("Exponential"), "constant": N_("Constant")}
+    )
+    think_ms: float = quantity(
+        1000.0,
+        N_("Mean think time"),
+        "ms",
+        ge=0,
+        le=86_400_000,
+        about=N_("How long a client waits after a response, error or timeout before sending its next request."),
+    )
 
 
 class Exponential(Option, title=N_("Exponential")):
@@ -141,8 +184,10 @@ class DeterministicService(Option, title=N_("Constant")):
 
 
 class Erlang(Option, title=N_("Erlang")):
-    __doc__ = N_("The sum of several identical exponential stages. It varies less than an exponential distribution: the squared "
-                 "coefficient of variation is 1 divided by the number of stages.")
+    __doc__ = N_(
+        "The sum of several identical exponential stages. It varies less than an exponential distribution: the squared "
+        "coefficient of variation is 1 divided by the number of stages."
+    )
 
     law: Literal["erlang"] = "erlang"
     mean_ms: float = _mean_service()
@@ -154,9 +199,16 @@ class Hyperexponential(Option, title=N_("Hyperexponential")):
 
     law: Literal["hyperexponential"] = "hyperexponential"
     mean_ms: float = _mean_service()
-    scv: float = quantity(4.0, N_("Squared coefficient of variation"), ge=1, le=10_000,
-                          about=N_("The variance divided by the square of the mean. An exponential distribution has 1; larger values "
-                                   "mean more variable service times."))
+    scv: float = quantity(
+        4.0,
+        N_("Squared coefficient of variation"),
+        ge=1,
+        le=10_000,
+        about=N_(
+            "The variance divided by the square of the mean. An exponential distribution has 1; larger values "
+            "mean more variable service times."
+        ),
+    )
 
 
 class BoundedPareto(Option, title=N_("Bounded Pareto")):
@@ -165,9 +217,14 @@ class BoundedPareto(Option, title=N_("Bounded Pareto")):
     law: Literal["bounded_pareto"] = "bounded_pareto"
     minimum_ms: float = quantity(2.0, N_("Minimum"), "ms", ge=0.000_1, le=86_400_000)
     maximum_ms: float = quantity(2000.0, N_("Maximum"), "ms", ge=0.000_1, le=86_400_000)
-    shape: float = quantity(1.2, N_("Shape"), ge=0.05, le=20,
-                            about=N_("Smaller values give a heavier tail."),
-                            source="M. Harchol-Balter, Performance Modeling and Design of Computer Systems, 2013")
+    shape: float = quantity(
+        1.2,
+        N_("Shape"),
+        ge=0.05,
+        le=20,
+        about=N_("Smaller values give a heavier tail."),
+        source="M. Harchol-Balter, Performance Modeling and Design of Computer Systems, 2013",
+    )
 
     @field_validator("maximum_ms")
     @classmethod
@@ -222,11 +279,17 @@ class ExponentialDelay(Option, title=N_("Exponential")):
 class Sources(Option, title=N_("Sources")):
     __doc__ = N_("The client addresses that requests come from. Affects hash-based strategies and sessions.")
 
-    population: int = quantity(0, N_("Number of sources"), ge=0, le=1_000_000,
-                               about=N_("0: every request comes from a different source."))
-    skew: float = quantity(0.0, N_("Skew"), ge=0.0, le=5.0,
-                           about=N_("The Zipf exponent. At 0, all sources send at the same rate. At 1, the second source sends at half "
-                                    "the rate of the first, the third at one third of that rate, and so on."))
+    population: int = quantity(0, N_("Number of sources"), ge=0, le=1_000_000, about=N_("0: every request comes from a different source."))
+    skew: float = quantity(
+        0.0,
+        N_("Skew"),
+        ge=0.0,
+        le=5.0,
+        about=N_(
+            "The Zipf exponent. At 0, all sources send at the same rate. At 1, the second source sends at half "
+            "the rate of the first, the third at one third of that rate, and so on."
+        ),
+    )
 
 
 class Attack(Option, title=N_("Attacks")):
@@ -236,15 +299,23 @@ class Attack(Option, title=N_("Attacks")):
     start_s: float = quantity(20.0, N_("Start time"), "s", ge=0, le=LONGEST_S)
     length_s: float = quantity(10.0, N_("Duration"), "s", ge=0.001, le=LONGEST_S)
     rate_per_s: float = quantity(1000.0, N_("Rate"), "1/s", ge=0.001, le=10_000_000)
-    sources: int = quantity(1, N_("Sources"), ge=1, le=1_000_000, about=N_(
-        "Use 1 for an attack from a single machine (DoS), or a large number for a botnet (DDoS)."))
-    demand: float = quantity(1.0, N_("Work multiplier"), ge=0.000_1, le=10_000,
-                             about=N_("Multiplies the sampled service time of each attack request."))
-    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve requests with a higher "
-                                                                     "priority value first."))
+    sources: int = quantity(
+        1,
+        N_("Sources"),
+        ge=1,
+        le=1_000_000,
+        about=N_("Use 1 for an attack from a single machine (DoS), or a large number for a botnet (DDoS)."),
+    )
+    demand: float = quantity(
+        1.0, N_("Work multiplier"), ge=0.000_1, le=10_000, about=N_("Multiplies the sampled service time of each attack request.")
+    )
+    priority: int = quantity(
+        0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve requests with a higher priority value first.")
+    )
 
 
 Arrivals = Annotated[Poisson | Deterministic | Bursty | RecordedArrivals | Curve | Closed, Field(discriminator="law")]
-Service = Annotated[Exponential | DeterministicService | Erlang | Hyperexponential | BoundedPareto | RecordedService,
-                    Field(discriminator="law")]
+Service = Annotated[
+    Exponential | DeterministicService | Erlang | Hyperexponential | BoundedPareto | RecordedService, Field(discriminator="law")
+]
 Delay = Annotated[NoDelay | ConstantDelay | UniformDelay | ExponentialDelay, Field(discriminator="law")]

@@ -41,8 +41,13 @@ CHECK_S = 0.5
 LOOPBACK = re.compile(r"(127\.0\.0\.1|localhost):\d+", re.ASCII)
 VIEW = re.compile(r"(\d{1,9})/(live|finished)/(data|segments|verdicts|why|run\.html)", re.ASCII)
 VERB = re.compile(r"(\d{1,9})/(fault|branch|again|keep)", re.ASCII)
-HEADERS = {"Cache-Control": "no-store", "X-Content-Type-Options": "nosniff", "Referrer-Policy": "same-origin", "X-Frame-Options": "DENY",
-           "Cross-Origin-Resource-Policy": "same-origin"}
+HEADERS = {
+    "Cache-Control": "no-store",
+    "X-Content-Type-Options": "nosniff",
+    "Referrer-Policy": "same-origin",
+    "X-Frame-Options": "DENY",
+    "Cross-Origin-Resource-Policy": "same-origin",
+}
 HTML, JSON = "text/html; charset=utf-8", "application/json"
 
 
@@ -99,7 +104,7 @@ class _Handler(BaseHTTPRequestHandler):
         number, view, part = _matched(VIEW, route)
         test = self.server.session.test(int(number))
         if part == "segments":
-            return self._send("application/octet-stream", _joined(test.payloads(view)[_number(parameters, "from"):]))
+            return self._send("application/octet-stream", _joined(test.payloads(view)[_number(parameters, "from") :]))
         if part == "run.html":
             return self._send(HTML, test.html().encode())
         if part == "why":

@@ -106,7 +106,7 @@ class Channel(Generic[Sent, Received]):
         self._unsent += len(data).to_bytes(LENGTH_BYTES) + data
         try:
             while self._unsent:
-                del self._unsent[:self.socket.send(self._unsent[:CHUNK], 0 if wait else socket.MSG_DONTWAIT)]
+                del self._unsent[: self.socket.send(self._unsent[:CHUNK], 0 if wait else socket.MSG_DONTWAIT)]
         except BlockingIOError:
             pass
         except OSError:

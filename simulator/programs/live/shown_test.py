@@ -54,11 +54,22 @@ class ShownTest:
     def status(self) -> JsonObject:
         """A TEST of static/distviz/live/feed.js."""
         began, finished, progress = self._began, self._finished, self.progress
-        status: JsonObject = {"number": began.number, "parent": began.parent, "deterministic": began.config.deterministic,
-                              "folder": self.folder, "view": None, "phase": progress.phase}
+        status: JsonObject = {
+            "number": began.number,
+            "parent": began.parent,
+            "deterministic": began.config.deterministic,
+            "folder": self.folder,
+            "view": None,
+            "phase": progress.phase,
+        }
         if finished:
-            status |= {"phase": "finished", "error": finished.error, "valid": finished.valid, "repeatable": finished.repeatable,
-                       "differs_ns": finished.differs_ns}
+            status |= {
+                "phase": "finished",
+                "error": finished.error,
+                "valid": finished.valid,
+                "repeatable": finished.repeatable,
+                "differs_ns": finished.differs_ns,
+            }
         if finished and finished.lane:
             return status | {"view": "finished", "segments": len(finished.lane.payloads)}
         if self._live_plan:
@@ -73,9 +84,13 @@ class ShownTest:
         """The stage's data in the active language, as in an HTML file, with what makes the run a branch."""
         began, run = self._began, self._live_run() if view == "live" else self._run
         data = display.data(run, [run])
-        data["runs"][0] |= {"id": f"{began.number}/{view}", "can_act": True, "parent": began.parent and f"{began.parent}/finished",
-                            "journal": [action.document() for action in began.journal],
-                            "branch_at_ns": began.journal[-1].at_ns if began.journal else None}
+        data["runs"][0] |= {
+            "id": f"{began.number}/{view}",
+            "can_act": True,
+            "parent": began.parent and f"{began.parent}/finished",
+            "journal": [action.document() for action in began.journal],
+            "branch_at_ns": began.journal[-1].at_ns if began.journal else None,
+        }
         if began.journal:
             data["runs"][0]["actions"] = [action for action in run.document["actions"] if action not in data["runs"][0]["journal"]]
         return data | {"judged": view != "live" and self._lane.told is not None}
@@ -135,7 +150,15 @@ class ShownTest:
         if self._live_plan is None:
             raise Mistake("test", N_("A deterministic test has no live run."), status=404)
         document = self._scenario.document()
-        run = Run(created=EPOCH, state=State.RUNNING, document=document, seed=self._began.seed, engine_version=folder.engine_of(document),
-                  duration_ns=self._expected_ns, window_ns=self._live_plan.window_ns, sample_ns=self._live_plan.sample_ns)
+        run = Run(
+            created=EPOCH,
+            state=State.RUNNING,
+            document=document,
+            seed=self._began.seed,
+            engine_version=folder.engine_of(document),
+            duration_ns=self._expected_ns,
+            window_ns=self._live_plan.window_ns,
+            sample_ns=self._live_plan.sample_ns,
+        )
         stage_page.unredacted(run)
         return run

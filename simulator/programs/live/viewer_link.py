@@ -33,8 +33,9 @@ class ViewerLink:
             token, shared = secrets.token_urlsafe(18), (theirs.fileno(), listener.fileno())
             self.url = f"http://127.0.0.1:{listener.getsockname()[1]}/{token}/"
             command = [sys.executable, "-P", "-c", PROGRAM, *map(str, shared), *map(os.path.abspath, sys.path)]
-            self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, pass_fds=shared,
-                                             start_new_session=True)
+            self._process = subprocess.Popen(
+                command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, pass_fds=shared, start_new_session=True
+            )
         ours.sendall(f"{token}\n".encode())
         self.channel = Channel[ToViewer, ToCommand](ours)
         self.is_open: bool | None = None

@@ -34,7 +34,10 @@ def advice_for(run: Run, prediction: Prediction | None = None) -> dict[str, obje
     by_language = {}
     for language, _name in settings.LANGUAGES if warnings or changes or prediction else ():
         with translation.override(language):
-            parts = {"warnings": [said(warning) for warning in warnings], "changes": changes and changes.document(said),
-                     "prediction": prediction and prediction.document(said)}
+            parts = {
+                "warnings": [said(warning) for warning in warnings],
+                "changes": changes and changes.document(said),
+                "prediction": prediction and prediction.document(said),
+            }
         by_language[language] = {name: part for name, part in parts.items() if part}
     return {ADVICE: by_language} if by_language else {}

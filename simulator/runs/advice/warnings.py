@@ -41,8 +41,11 @@ def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:
     if document.facts.kernel != "traffic":
         return []
     axes, load = plan["axes"], load_axis(document, plan)
-    positions = {tuple(index if other == number else 0 for other in range(len(axes)))
-                 for number, axis in enumerate(axes) for index in range(1 if number == load else min(len(axis["values"]), MAX_VALUES))}
+    positions = {
+        tuple(index if other == number else 0 for other in range(len(axes)))
+        for number, axis in enumerate(axes)
+        for index in range(1 if number == load else min(len(axis["values"]), MAX_VALUES))
+    }
     documents = [cell_document(document, dict(plan), at) for at in sorted(positions)] or [document]
     return list(dict.fromkeys(warning for cell in documents for warning in scenario_warnings(cell)))
 

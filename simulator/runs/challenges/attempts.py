@@ -1,6 +1,5 @@
 """Attempts at challenges: one `Try` for each run, which can be checked any number of times."""
 
-
 from django.db.models import F, Sum
 
 from simulator.engine.words import N_
@@ -32,8 +31,9 @@ def check_run(challenge: Challenge, run: Run, who: Who, answer: str = "") -> Ver
     judgement = verdict(challenge, run, answer)
     if who.made(run):
         earlier = attempt_of(run)
-        record_verdict(challenge, run, who, answer, earlier.assignment if earlier and earlier.challenge_id == challenge.pk else None,
-                       judgement)
+        record_verdict(
+            challenge, run, who, answer, earlier.assignment if earlier and earlier.challenge_id == challenge.pk else None, judgement
+        )
     return verdict_json(judgement, parsed(challenge))
 
 

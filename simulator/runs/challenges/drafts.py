@@ -37,11 +37,18 @@ def draft(run: Run, who: Who) -> Draft:
     applied = {action.kind for action in evidence.journal}
     bugs = sorted(facts.twins.items()) if bug_goal(document.config) else []
     return {
-        "goals": [{"value": _text(goal.model_dump(exclude_none=True)), "sentence": describe_goal(goal, facts).say(gettext)}
-                  for goal in goals],
-        "actions": [{"kind": spec.kind, "title": gettext(spec.title), "chosen": bool(applied)
-                     and spec.kind in {*applied, *DEFAULT_FAULTS, *REPAIRS}}
-                    for spec in facts.actions if spec.role != "message" or spec.kind in applied],
+        "goals": [
+            {"value": _text(goal.model_dump(exclude_none=True)), "sentence": describe_goal(goal, facts).say(gettext)} for goal in goals
+        ],
+        "actions": [
+            {
+                "kind": spec.kind,
+                "title": gettext(spec.title),
+                "chosen": bool(applied) and spec.kind in {*applied, *DEFAULT_FAULTS, *REPAIRS},
+            }
+            for spec in facts.actions
+            if spec.role != "message" or spec.kind in applied
+        ],
         "faults": faults(facts, evidence.journal),
         "options": [{"value": _text(option.model_dump(exclude_none=True)), "title": gettext(option.title)} for option in free],
         "answers": [{"key": key, "sentence": gettext(sentence)} for key, sentence in bugs],
@@ -58,7 +65,10 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequenc
     if document.config.get("faulty", "none") != "none":
         solution["answer"] = document.config["faulty"]
     content = {
-        "format": FORMAT, **texts, "scenario": bare(base.document()) | {"seed": run.seed}, "goals": [_read(goal) for goal in goals],
+        "format": FORMAT,
+        **texts,
+        "scenario": bare(base.document()) | {"seed": run.seed},
+        "goals": [_read(goal) for goal in goals],
         "rules": {"actions": list(actions), "faults": most, "options": [option.model_dump(exclude_none=True) for option in free]},
         "solution": solution,
     }

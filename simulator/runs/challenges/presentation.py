@@ -1,6 +1,5 @@
 """JSON representations of challenges and verdicts, in the active language."""
 
-
 from django.utils.translation import get_language, gettext
 
 from simulator.runs.access import Who, can_change
@@ -22,12 +21,21 @@ def challenge_json(row: Challenge, who: Who) -> ChallengeJson:
     facts = document.facts
     titles = {spec.kind: gettext(spec.title) for spec in facts.actions}
     return {
-        "key": row.key, "title": texts["title"], "text": texts["text"], "hints": texts["hints"],
-        "level": document.level, "system": facts.key, "system_title": gettext(facts.title),
+        "key": row.key,
+        "title": texts["title"],
+        "text": texts["text"],
+        "hints": texts["hints"],
+        "level": document.level,
+        "system": facts.key,
+        "system_title": gettext(facts.title),
         "goals": [describe_goal(goal, facts).say(gettext) for goal in document.goals],
-        "actions": [titles[kind] for kind in document.rules.actions], "faults": document.rules.faults, "until_s": document.rules.until_s,
+        "actions": [titles[kind] for kind in document.rules.actions],
+        "faults": document.rules.faults,
+        "until_s": document.rules.until_s,
         "options": [_option(freedom, document, language) for freedom in document.rules.options],
-        "answers": _answers(document), "builtin": row.builtin, "mine": not row.builtin and can_change(who, row),
+        "answers": _answers(document),
+        "builtin": row.builtin,
+        "mine": not row.builtin and can_change(who, row),
     }
 
 
@@ -46,19 +54,29 @@ def verdict_json(judgement: Grade, document: ChallengeDocument) -> VerdictJson:
     """A verdict. It includes the lesson only if the challenge is solved."""
     language = (get_language() or "en").lower()
     return {
-        "met": judgement.met, "faults": judgement.faults, "untouched": judgement.untouched,
-        "findings": [{"about": finding.about, "met": finding.met, "sentence": finding.sentence.say(gettext)}
-                     for finding in judgement.findings],
+        "met": judgement.met,
+        "faults": judgement.faults,
+        "untouched": judgement.untouched,
+        "findings": [
+            {"about": finding.about, "met": finding.met, "sentence": finding.sentence.say(gettext)} for finding in judgement.findings
+        ],
         "lesson": document.localized(language)["lesson"] if judgement.met else "",
     }
 
 
 def _option(freedom: EditableOption, document: ChallengeDocument, language: str) -> OptionJson:
     choices: list[ChoiceJson] = [
-        {"value": choice.value, "title": gettext(in_language(choice.title, language))} for choice in freedom.choices or ()]
+        {"value": choice.value, "title": gettext(in_language(choice.title, language))} for choice in freedom.choices or ()
+    ]
     value = value_at(document.played.config, freedom.path)
-    return {"path": freedom.path, "title": gettext(in_language(freedom.title, language)), "choices": choices, "least": freedom.least,
-            "most": freedom.most, "value": int(value) if isinstance(value, float) and value.is_integer() else value}
+    return {
+        "path": freedom.path,
+        "title": gettext(in_language(freedom.title, language)),
+        "choices": choices,
+        "least": freedom.least,
+        "most": freedom.most,
+        "value": int(value) if isinstance(value, float) and value.is_integer() else value,
+    }
 
 
 def _answers(document: ChallengeDocument) -> list[AnswerJson]:

@@ -40,8 +40,9 @@ def load_builtin() -> int:
     with transaction.atomic():
         Challenge.objects.filter(builtin=True).exclude(key__in=documents).delete()
         for key, document in documents.items():
-            Challenge.objects.update_or_create(key=key, defaults={
-                "document": document.document(), "builtin": True, "visibility": Visibility.PUBLIC})
+            Challenge.objects.update_or_create(
+                key=key, defaults={"document": document.document(), "builtin": True, "visibility": Visibility.PUBLIC}
+            )
     return len(documents)
 
 

@@ -54,8 +54,9 @@ def delete_assignment(assignment: Assignment, who: Who) -> None:
     assignment.delete()
 
 
-def submit(assignment: Assignment, challenge: Challenge, run: Run, who: Who, name: str = "", answer: str = "",
-            confirmed: bool = False) -> HandIn:
+def submit(
+    assignment: Assignment, challenge: Challenge, run: Run, who: Who, name: str = "", answer: str = "", confirmed: bool = False
+) -> HandIn:
     """Check `run` and submit it, solved or not. Submitting the same run again has no effect.
 
     Raises Mistake (409) if it was already submitted under another name. A submission after the deadline is marked as late.
@@ -79,11 +80,18 @@ def submit(assignment: Assignment, challenge: Challenge, run: Run, who: Who, nam
     if mine(who, assignment.hand_ins.all()).filter(challenge=challenge).count() >= MAX_SUBMISSIONS:
         raise Mistake("run", Phrase(N_("At most {most} runs can be submitted per challenge."), most=MAX_SUBMISSIONS), status=429)
     record_verdict(challenge, run, who, answer, assignment, judgement)
-    fields = {"met": judgement.met, "faults": judgement.faults, "tries": max(1, attempt_count(challenge, who)), "late": is_late(assignment),
-             "findings": [{"met": finding.met, "sentence": kept(finding.sentence)} for finding in judgement.findings], "digest": run.digest,
-             "created": timezone.now()}
-    submission, _new = HandIn.objects.update_or_create(assignment=assignment, challenge=challenge, run=run,
-                                                 defaults=fields, create_defaults=fields | {"name": name, **who.marks()})
+    fields = {
+        "met": judgement.met,
+        "faults": judgement.faults,
+        "tries": max(1, attempt_count(challenge, who)),
+        "late": is_late(assignment),
+        "findings": [{"met": finding.met, "sentence": kept(finding.sentence)} for finding in judgement.findings],
+        "digest": run.digest,
+        "created": timezone.now(),
+    }
+    submission, _new = HandIn.objects.update_or_create(
+        assignment=assignment, challenge=challenge, run=run, defaults=fields, create_defaults=fields | {"name": name, **who.marks()}
+    )
     return submission
 
 

@@ -27,15 +27,20 @@ def assigned_now(course: Course | None) -> dict[UUID, Assigned]:
     """What is assigned, according to the database, to each class of `course` or of the site's course."""
     key = course.pk if course else None
     outlines = {None: course_outline(None), key: course_outline(Course.objects.filter(pk=key).first())}
-    return {row.pk: {chapter.key: frozenset(chapter.concepts) for chapter in outlines[row.course_id].chapters
-                     if chapter.key in row.assigned} for row in _classes(course)}
+    return {
+        row.pk: {chapter.key: frozenset(chapter.concepts) for chapter in outlines[row.course_id].chapters if chapter.key in row.assigned}
+        for row in _classes(course)
+    }
 
 
 def changed_classes(course: Course | None, before: Mapping[UUID, Assigned]) -> list[tuple[str, list[str]]]:
     """The title and the changed chapters of each class whose table differs from `before`, a result of `assigned_now`."""
     after = assigned_now(course)
-    changes = [(row.title, [key for key in row.assigned if before[row.pk].get(key) != after[row.pk].get(key)])
-               for row in _classes(course) if row.pk in before and row.pk in after]
+    changes = [
+        (row.title, [key for key in row.assigned if before[row.pk].get(key) != after[row.pk].get(key)])
+        for row in _classes(course)
+        if row.pk in before and row.pk in after
+    ]
     return [(title, chapters) for title, chapters in changes if chapters]
 
 

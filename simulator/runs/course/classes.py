@@ -27,8 +27,9 @@ def require_teacher(course_class: CourseClass, who: Who) -> None:
         raise Forbidden(N_("Only the teacher of this class can do this."))
 
 
-def save_class(who: Who, title: str, course: Course | None, assigned: Mapping[str, date | None],
-               existing: CourseClass | None = None) -> CourseClass:
+def save_class(
+    who: Who, title: str, course: Course | None, assigned: Mapping[str, date | None], existing: CourseClass | None = None
+) -> CourseClass:
     """Create a class, or change `existing`. `assigned` maps chapters of the course to their optional due dates."""
     needs_create(who)
     if existing:

@@ -69,8 +69,14 @@ def term(key: str) -> Term:
     """The glossary entry of a concept."""
     concept = concepts()[key]
     own, other = in_language(concept.terms, _language()), in_language(concept.terms, "en" if _language().startswith("zh") else "zh-hans")
-    return Term(key, own[0], other[0] if other[0] != own[0] else "", (*own[1:], *other[1:]), in_language(concept.definition, _language()),
-                library.chapter_keys()[key])
+    return Term(
+        key,
+        own[0],
+        other[0] if other[0] != own[0] else "",
+        (*own[1:], *other[1:]),
+        in_language(concept.definition, _language()),
+        library.chapter_keys()[key],
+    )
 
 
 def listed(key: str) -> Entry | Term:
@@ -104,10 +110,20 @@ def page(key: str) -> Page:
     found = library.page(key)
     asked = found.question
     texts = {name: in_language(getattr(asked, name), _language()) for name in ("caption", "ask", "context", "explanation")}
-    question = {**asked.model_dump(include={"from_ns", "pause_ns", "until_ns", "answer"}), **texts,
-                "choices": [{"key": choice.key, "label": in_language(choice.label, _language())} for choice in asked.choices]}
-    return Page(term(key), question, asked.scenario, tuple(map(scenario, found.scenarios)), challenge(found.challenge),
-                tuple(map(term, found.related)), found.reading)
+    question = {
+        **asked.model_dump(include={"from_ns", "pause_ns", "until_ns", "answer"}),
+        **texts,
+        "choices": [{"key": choice.key, "label": in_language(choice.label, _language())} for choice in asked.choices],
+    }
+    return Page(
+        term(key),
+        question,
+        asked.scenario,
+        tuple(map(scenario, found.scenarios)),
+        challenge(found.challenge),
+        tuple(map(term, found.related)),
+        found.reading,
+    )
 
 
 def question_lanes(key: str) -> list[dict[str, object]]:

@@ -15,8 +15,12 @@ from simulator.scenarios.content import Lines, Sentences, in_language
 from simulator.scenarios.exercises.library import Exercise, exercises
 from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, kit_files
 
-_STARTERS = {"python": ("Python", "starter.py"), "javascript": ("JavaScript", "starter.mjs"), "go": ("Go", "starter/main.go"),
-             "rust": ("Rust", "starter.rs")}
+_STARTERS = {
+    "python": ("Python", "starter.py"),
+    "javascript": ("JavaScript", "starter.mjs"),
+    "go": ("Go", "starter/main.go"),
+    "rust": ("Rust", "starter.rs"),
+}
 _kit_files = cache(kit_files)
 
 
@@ -80,18 +84,29 @@ def page(key: str) -> Page:
     found = exercise.page
     benchmarks = [_check(exercise, _text(benchmark.title), benchmark.flags) for benchmark in found.benchmarks]
     return Page(
-        title=_text(found.title), workload=exercise.step.workload, idea=[_text(paragraph) for paragraph in found.idea],
-        concepts=[content.term(concept) for concept in found.concepts], scenario=content.scenario(found.scenario),
+        title=_text(found.title),
+        workload=exercise.step.workload,
+        idea=[_text(paragraph) for paragraph in found.idea],
+        concepts=[content.term(concept) for concept in found.concepts],
+        scenario=content.scenario(found.scenario),
         messages=[(json.dumps(exchange.request), json.dumps(exchange.reply), _text(exchange.meaning)) for exchange in found.messages],
-        service=found.service, task=_text(found.task), requirement=_text(found.requirement),
-        starters=[_starter(language) for language in LANGUAGES], checks=[_check(exercise, "", exercise.flags), *benchmarks],
-        credit=(_text(found.credit.text), found.credit.url) if found.credit else None, bug=_bug(exercise))
+        service=found.service,
+        task=_text(found.task),
+        requirement=_text(found.requirement),
+        starters=[_starter(language) for language in LANGUAGES],
+        checks=[_check(exercise, "", exercise.flags), *benchmarks],
+        credit=(_text(found.credit.text), found.credit.url) if found.credit else None,
+        bug=_bug(exercise),
+    )
 
 
 def _check(exercise: Exercise, title: str, flags: str) -> Check:
     commands = {language: exercise.command(PROGRAM[language].format("starter"), flags) for language in LANGUAGES}
-    return Check(title, {language: f"{BUILD[language]} && {command}" if language in BUILD else command
-                         for language, command in commands.items()}, _targets(flags))
+    return Check(
+        title,
+        {language: f"{BUILD[language]} && {command}" if language in BUILD else command for language, command in commands.items()},
+        _targets(flags),
+    )
 
 
 def _targets(flags: str) -> list[tuple[str, str]]:
@@ -100,25 +115,41 @@ def _targets(flags: str) -> list[tuple[str, str]]:
     targets = []
     if share := given.get("--availability"):
         targets.append((_("Requests that succeed"), "100 %" if share == "total" else f"≥ {100 * float(share):g} %"))
-    limits = (("--max-msgs-per-op", _("Messages per operation"), ""), ("--max-median-latency", _("Median stable latency"), " ms"),
-              ("--max-latency", _("Maximum stable latency"), " ms"))
+    limits = (
+        ("--max-msgs-per-op", _("Messages per operation"), ""),
+        ("--max-median-latency", _("Median stable latency"), " ms"),
+        ("--max-latency", _("Maximum stable latency"), " ms"),
+    )
     return targets + [(measure, f"< {given[flag]}{unit}") for flag, measure, unit in limits if flag in given]
 
 
 @cache
 def _starter(language: str) -> Starter:
     name, file = _STARTERS[language]
-    return Starter(language, name, file, f"distviz maelstrom new kit-{language} --language {language} && cd kit-{language}",
-                   listing(_kit_files(language)[file], language))
+    return Starter(
+        language,
+        name,
+        file,
+        f"distviz maelstrom new kit-{language} --language {language} && cd kit-{language}",
+        listing(_kit_files(language)[file], language),
+    )
 
 
 def _bug(exercise: Exercise) -> Bug:
     question, files = exercise.page.question, _kit_files("python")
     file, solution_file = (f"{folder}/{exercise.step.name}.py" for folder in ("bugs", "solutions"))
     lines = listing(files[file], "python", {choice.key: choice.code for choice in question.choices})
-    return Bug(file, solution_file, exercise.bug_command(), lines, _text(question.ask),
-               {choice.key: _text(choice.label) for choice in question.choices}, question.answer, _text(question.explanation),
-               difference(files[file], files[solution_file]))
+    return Bug(
+        file,
+        solution_file,
+        exercise.bug_command(),
+        lines,
+        _text(question.ask),
+        {choice.key: _text(choice.label) for choice in question.choices},
+        question.answer,
+        _text(question.explanation),
+        difference(files[file], files[solution_file]),
+    )
 
 
 def _text(text: Lines | Sentences) -> str:

@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from difflib import unified_diff
 from itertools import islice
 
-_KEYWORDS = ("and|as|async|await|break|class|const|continue|def|elif|else|except|fn|for|from|func|if|import|in|lambda|let|mod|mut|not|"
-             "or|package|raise|return|struct|try|use|var|while")
+_KEYWORDS = (
+    "and|as|async|await|break|class|const|continue|def|elif|else|except|fn|for|from|func|if|import|in|lambda|let|mod|mut|not|"
+    "or|package|raise|return|struct|try|use|var|while"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,8 +32,10 @@ def listing(source: str, language: str, excerpts: Mapping[str, str] | None = Non
         lines[-1].append(first)
         lines += ([part] for part in rest)
     spans = {key: _line_span(source, excerpt) for key, excerpt in (excerpts or {}).items()}
-    return [Line(tuple(token for token in tokens if token[1]), tuple(key for key, span in spans.items() if index in span))
-            for index, tokens in enumerate(lines)]
+    return [
+        Line(tuple(token for token in tokens if token[1]), tuple(key for key, span in spans.items() if index in span))
+        for index, tokens in enumerate(lines)
+    ]
 
 
 def difference(old: str, new: str) -> list[tuple[str, str]]:

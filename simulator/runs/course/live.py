@@ -78,9 +78,12 @@ def recorded(scenario: str) -> Recorded:
     payloads = [codec.pack(segment) for segment in playing.segments()]
     run.summary, run.digest = worker.final_summary(run, playing), playing.digest()
     checked = document.facts.kernel == "actors" and not document.facts.unjudged
-    return Recorded(run, bundle_payloads(lambda: payloads, STAGE_BYTES).block,
-                    explanations_of_unsaved(run, [beat.at_ns for beat in document.beats or ()]),
-                    verdicts_on(of_rows(playing.told)) if checked else None)
+    return Recorded(
+        run,
+        bundle_payloads(lambda: payloads, STAGE_BYTES).block,
+        explanations_of_unsaved(run, [beat.at_ns for beat in document.beats or ()]),
+        verdicts_on(of_rows(playing.told)) if checked else None,
+    )
 
 
 def _unsaved(document: ScenarioDocument) -> Run:

@@ -19,8 +19,9 @@ class Course(models.Model):
     title = models.CharField(_("title"), max_length=200)
     chapters = models.JSONField(_("chapters"))
     is_default = models.BooleanField(_("site default"), default=False)
-    author = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, editable=False, related_name="+",
-                               verbose_name=_("creator"))
+    author = models.ForeignKey(
+        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, editable=False, related_name="+", verbose_name=_("creator")
+    )
     created = models.DateTimeField(_("created"), default=timezone.now, editable=False)
 
     class Meta:

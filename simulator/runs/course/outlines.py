@@ -55,8 +55,11 @@ def course_outline(course: Course | None) -> Outline:
     if course is None:
         return builtin_outline()
     known = library.chapters()
-    chapters = (OutlineChapter(entry["key"], _still_available(entry["key"], entry["concepts"]), known[entry["key"]].challenge)
-                for entry in course.chapters if entry["key"] in known)
+    chapters = (
+        OutlineChapter(entry["key"], _still_available(entry["key"], entry["concepts"]), known[entry["key"]].challenge)
+        for entry in course.chapters
+        if entry["key"] in known
+    )
     return Outline(course.title, tuple(chapter for chapter in chapters if chapter.concepts) or builtin_outline().chapters)
 
 
@@ -73,5 +76,6 @@ def _still_available(chapter: str, concepts: list[str]) -> tuple[str, ...]:
 
 def _with_assignment(chapter: OutlineChapter, assigned: Mapping[str, str | None]) -> OutlineChapter:
     due = assigned.get(chapter.key)
-    return OutlineChapter(chapter.key, chapter.concepts, chapter.challenge, chapter.key in assigned,
-                          date.fromisoformat(due) if due else None)
+    return OutlineChapter(
+        chapter.key, chapter.concepts, chapter.challenge, chapter.key in assigned, date.fromisoformat(due) if due else None
+    )

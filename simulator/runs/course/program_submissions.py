@@ -48,9 +48,17 @@ def submit_program_run(course_class: CourseClass, run_id: UUID, who: Who) -> Pro
             sentence = N_("You can submit at most {most} runs to a class. Withdraw one first.")
             raise Mistake("run", Phrase(sentence, most=MAX_SUBMISSIONS), status=429)
         failed = (check["title"] for wanted in (NO, UNKNOWN) for check in checks_of(run.summary) if check["verdict"] == wanted)
-        submission: ProgramSubmission = ProgramSubmission.objects.get_or_create(course_class=course_class, run=run, defaults={
-            "program": StoredRecording.objects.values_list("program", flat=True).get(run=run), "config": run.document["config"],
-            "faults": len(run.document["actions"]), "verdict": verdict_of(run.summary), "check_title": next(failed, "")})[0]
+        submission: ProgramSubmission = ProgramSubmission.objects.get_or_create(
+            course_class=course_class,
+            run=run,
+            defaults={
+                "program": StoredRecording.objects.values_list("program", flat=True).get(run=run),
+                "config": run.document["config"],
+                "faults": len(run.document["actions"]),
+                "verdict": verdict_of(run.summary),
+                "check_title": next(failed, ""),
+            },
+        )[0]
     return submission
 
 

@@ -72,6 +72,6 @@ def _in_concept(scenario: str, concept: str, course: Outline) -> Step:
 
 def _after_concept(concept: str, chapter: OutlineChapter) -> Step:
     """The next concept's page, not its first scenario, whose story would give away the answer to the page's question."""
-    later = chapter.concepts[chapter.concepts.index(concept) + 1:]
+    later = chapter.concepts[chapter.concepts.index(concept) + 1 :]
     assert chapter.challenge is not None
     return Step("concept", later[0]) if later else Step("challenge", chapter.challenge)

@@ -20,8 +20,9 @@ from simulator.scenarios.spelling import did_you_mean
 ADVICE = {".py": "Fix the file: nothing in it can run until it loads.", ".json": "The scenario was refused: update the file or delete it."}
 
 
-def check_folder(path: Path | None, keys: Sequence[str] = (), seeds: int | None = None,
-                 begin: Callable[[str], Progress | None] = lambda _key: None) -> list[Report]:
+def check_folder(
+    path: Path | None, keys: Sequence[str] = (), seeds: int | None = None, begin: Callable[[str], Progress | None] = lambda _key: None
+) -> list[Report]:
     """A report for each file that failed to load, then for each system and strategy in `keys`, or in the folder if there are no keys.
 
     `keys` may also name installed systems. `begin(key)` is called before each, and may return a progress callback.
@@ -34,8 +35,12 @@ def check_folder(path: Path | None, keys: Sequence[str] = (), seeds: int | None 
     own = [name for name in (*loaded.found.systems, *loaded.found.strategies) if name not in errors]
     names = list(dict.fromkeys(_resolve(key, loaded) for key in keys)) or own
     if not names and not errors:
-        raise Mistake("systems", f"{path} has no system or strategy. Generate one with: distviz new-system NAME --systems {path}"
-                      if path else "Name a folder with --systems DIR, or the key of an installed system.")
+        raise Mistake(
+            "systems",
+            f"{path} has no system or strategy. Generate one with: distviz new-system NAME --systems {path}"
+            if path
+            else "Name a folder with --systems DIR, or the key of an installed system.",
+        )
     selected = {name: error for name, error in errors.items() if _is_relevant(loaded, name, error, names if keys else None)}
     reports = [_file_report(loaded.path, error) for error in distinct_errors(selected)]
     for name in (name for name in names if name not in errors):

@@ -98,8 +98,13 @@ def _in_handler(error: BaseException, frames: list[FrameType]) -> Phrase:
         first = frame.f_code.co_varnames[:1]
         node = frame.f_locals.get(first[0]) if first else None
         if isinstance(node, Node) and hasattr(node, "cluster"):
-            return Phrase(N_("{error} Raised in {handler} on {node} at {time}."), error=error_message(error), handler=frame.f_code.co_name,
-                          node=node.id, time=text_s(node.cluster.now_ns))
+            return Phrase(
+                N_("{error} Raised in {handler} on {node} at {time}."),
+                error=error_message(error),
+                handler=frame.f_code.co_name,
+                node=node.id,
+                time=text_s(node.cluster.now_ns),
+            )
     return error_message(error)
 
 

@@ -140,8 +140,9 @@ def _validate(folder: Path, name: str, entry: System | Strategy, sources: dict[s
         return _guarded(folder, name, sources, lambda: _instantiate(entry))
     except Mistake as problem:
         option = problem.field.rpartition(".")[2]
-        return error_at(folder, file, line_of(file, option), problem.sentence if isinstance(problem.sentence, Phrase)
-                        else Phrase(problem.sentence))
+        return error_at(
+            folder, file, line_of(file, option), problem.sentence if isinstance(problem.sentence, Phrase) else Phrase(problem.sentence)
+        )
 
 
 def _instantiate(entry: System | Strategy) -> None:
@@ -164,6 +165,7 @@ def _guarded(folder: Path, name: str, sources: dict[str, list[str]], work: Calla
     except Mistake:
         raise
     except (Exception, SystemExit) as error:  # user code may raise anything
-        return locate_error(error, folder, sources, name) or error_at(folder, files.modules(folder)[name], 1, error_message(error),
-                                                                      module=name)
+        return locate_error(error, folder, sources, name) or error_at(
+            folder, files.modules(folder)[name], 1, error_message(error), module=name
+        )
     return None

@@ -72,8 +72,11 @@ class _Watch:
             self._file.write_text(str(sample), encoding="utf-8")
         if stalled_s >= WARN_AFTER_S:
             (self.findings / "warned").touch(exist_ok=False)  # raises in all processes but the first
-            what, advice = (("A call has not returned", "Check for an infinite loop") if is_same_call else
-                            ("Simulated time has not advanced", "Check for a timer or message that repeats with no delay"))
+            what, advice = (
+                ("A call has not returned", "Check for an infinite loop")
+                if is_same_call
+                else ("Simulated time has not advanced", "Check for a timer or message that repeats with no delay")
+            )
             warning = f"Warning: {what} for {WARN_AFTER_S:g} s of CPU time. {advice}; Ctrl-C stops the command.\n  {sample}\n"
             os.write(2, ("\n" * os.isatty(2) + warning).encode())  # the interrupted code may be inside sys.stderr
 
@@ -120,8 +123,14 @@ def _sample(stack: Iterable[tuple[FrameType, int]]) -> Sample | None:
     owners = (_first_argument(frame) for frame, _line in frames)
     clusters = (getattr(owner, "cluster", None) if isinstance(owner, Node) else owner for owner in owners)
     cluster = next((each for each in clusters if isinstance(each, Cluster) and hasattr(each, "now_ns")), None)
-    return Sample(call, innermost.f_code.co_filename, line or innermost.f_code.co_firstlineno,
-                  getattr(node, "id", "") if isinstance(node, Node) else "", cluster, cluster.now_ns if cluster else 0)
+    return Sample(
+        call,
+        innermost.f_code.co_filename,
+        line or innermost.f_code.co_firstlineno,
+        getattr(node, "id", "") if isinstance(node, Node) else "",
+        cluster,
+        cluster.now_ns if cluster else 0,
+    )
 
 
 def _first_argument(frame: FrameType) -> object:

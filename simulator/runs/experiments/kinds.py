@@ -35,8 +35,9 @@ class ExperimentKind(Protocol):
 
     # Execution
 
-    def replicate(self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording],
-                  beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
+    def replicate(
+        self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording], beat: Callable[[], None]
+    ) -> tuple[Mapping[str, object], Tail]:
         """Run the cell's scenario `document` with `seed` on the recordings `inputs`. Return its record and its latency histogram."""
 
     def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:

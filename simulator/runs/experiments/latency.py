@@ -32,11 +32,32 @@ if TYPE_CHECKING:
 CELL_FIELDS = (*RATES, "outcomes", "extras", "requests", "worst")
 """Statistics that the JSON of a cell contains unchanged."""
 
-REPLICATION_FIELDS = ("sent", "ok", "failed", *LATENCIES.values(), "throughput_per_s", "goodput_per_s", "offered_per_s", "utilisation",
-                      "server_hours", "worst_ns", "worst_in_system")
+REPLICATION_FIELDS = (
+    "sent",
+    "ok",
+    "failed",
+    *LATENCIES.values(),
+    "throughput_per_s",
+    "goodput_per_s",
+    "offered_per_s",
+    "utilisation",
+    "server_hours",
+    "worst_ns",
+    "worst_in_system",
+)
 
-NO_FACTS: LatencyFacts = {"done": 0, "unstable": 0, "stable": None, "stability": None, "requests": 0, "extras": {}, "worst": None,
-                          "latency_ms": None, "failure_share": None, "outcomes": {}}
+NO_FACTS: LatencyFacts = {
+    "done": 0,
+    "unstable": 0,
+    "stable": None,
+    "stability": None,
+    "requests": 0,
+    "extras": {},
+    "worst": None,
+    "latency_ms": None,
+    "failure_share": None,
+    "outcomes": {},
+}
 """The statistics of a cell before its first seed."""
 
 
@@ -60,8 +81,9 @@ class LatencyExperiment:
 
         return speed.expected()
 
-    def replicate(self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording],
-                  beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
+    def replicate(
+        self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording], beat: Callable[[], None]
+    ) -> tuple[Mapping[str, object], Tail]:
         """Measure the time after the cell's warm-up. A sizing's latency threshold replaces that of the scenario's SLO."""
         limit_ms = plan["sizing"]["below_ms"] if plan["sizing"] else None
         assert cell.warm_ns is not None, "the pilot run comes first"
@@ -112,9 +134,14 @@ class LatencyExperiment:
             "stability": told(cast(dict[str, object], facts["stability"])) if facts.get("stability") else None,
             "served": service and service.served,
             "service": service and gettext(service.template).format(**service.params),
-            "objective": result and {
-                "met": result.met, "sentence": gettext(result.template).format(**result.params), "late_budget": result.late_budget,
-                "failure_budget": result.failure_budget, "timely_share": facts["within"]},
+            "objective": result
+            and {
+                "met": result.met,
+                "sentence": gettext(result.template).format(**result.params),
+                "late_budget": result.late_budget,
+                "failure_budget": result.failure_budget,
+                "timely_share": facts["within"],
+            },
             "warm_up_s": _warm_up_s(cell),
             "latency_ms": facts.get("latency_ms"),
             **{name: facts.get(name) for name in CELL_FIELDS},
@@ -145,8 +172,10 @@ class LatencyExperiment:
 
 def _replications(cell: CellData) -> list[dict[str, object]]:
     """The replications of a cell. Values that were not measured are None."""
-    return [{"seed": record["seed"], "stable": record["stable"], **{name: record.get(name) for name in REPLICATION_FIELDS}}
-            for record in cell.records]
+    return [
+        {"seed": record["seed"], "stable": record["stable"], **{name: record.get(name) for name in REPLICATION_FIELDS}}
+        for record in cell.records
+    ]
 
 
 def _warm_up_s(cell: CellData) -> float | None:
@@ -158,8 +187,13 @@ def _cell_row(cell: CellData, extras: Sequence[str], outcomes: Sequence[str], sl
     latency, rates = facts["latency_ms"] or {}, cast(Mapping[str, Estimate | None], facts)
     service = verdicts.served(latency_facts(cell), slo)
     columns: dict[str, object] = {
-        "seeds": facts["done"], "unstable_seeds": facts["unstable"], "stable": facts["stable"], "served": service and service.served,
-        "warm_up_s": _warm_up_s(cell), "requests": facts["requests"] if cell.facts else None}
+        "seeds": facts["done"],
+        "unstable_seeds": facts["unstable"],
+        "stable": facts["stable"],
+        "served": service and service.served,
+        "warm_up_s": _warm_up_s(cell),
+        "requests": facts["requests"] if cell.facts else None,
+    }
     estimates = {LATENCIES[name]: latency.get(name) for name in LATENCIES} | {name: rates.get(name) for name in RATES}
     estimates |= {name: facts["extras"].get(name) for name in extras}
     for name, estimate in estimates.items():

@@ -37,8 +37,9 @@ class MetricExperiment:
     def pace(self) -> None:
         """Unknown: the workers measure their speed only for requests under load."""
 
-    def replicate(self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording],
-                  beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
+    def replicate(
+        self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording], beat: Callable[[], None]
+    ) -> tuple[Mapping[str, object], Tail]:
         """Measure a whole run. The latency histogram stays empty."""
         return metric_replication.record(document, seed, beat), Tail(NOTHING)
 
@@ -57,8 +58,10 @@ class MetricExperiment:
 
     def experiment_fields(self, row: ExperimentData, document: ScenarioDocument) -> dict[str, object]:
         """The metrics measured so far, and the compared axis."""
-        return {"metrics": [{**metric, "title": gettext(metric["title"])} for metric in _measured(row, document)],
-                "compared": compared_axis(document, row.plan)}
+        return {
+            "metrics": [{**metric, "title": gettext(metric["title"])} for metric in _measured(row, document)],
+            "compared": compared_axis(document, row.plan),
+        }
 
     def axis_unit(self, document: ScenarioDocument, path: str) -> str:
         """The option's unit. Pages would display "1/s" as requests per second, which these systems do not count."""
@@ -74,9 +77,12 @@ class MetricExperiment:
         facts = _facts(cell)
         invariants = {prop.key: gettext(prop.sentence) for prop in document.facts.properties if prop.key in facts["breaches"]}
         return {
-            "metrics": metric_replication.estimates(facts), "broken": facts["broken"], "worst": facts["worst"],
-            "breaches": [{"property": key, "sentence": invariants.get(key, key), "seeds": count}
-                         for key, count in sorted(facts["breaches"].items())],
+            "metrics": metric_replication.estimates(facts),
+            "broken": facts["broken"],
+            "worst": facts["worst"],
+            "breaches": [
+                {"property": key, "sentence": invariants.get(key, key), "seeds": count} for key, count in sorted(facts["breaches"].items())
+            ],
         }
 
     def cell_details(self, cell: CellData) -> dict[str, object]:
@@ -107,8 +113,13 @@ def _records(cell: CellData) -> list[MetricRecord]:
 
 
 def _replication_json(record: MetricRecord) -> dict[str, object]:
-    return {"seed": record["seed"], "events": record["events"], "metrics": metric_replication.values(record),
-            "breaches": record["breaches"], "worst_ns": record["worst_ns"]}
+    return {
+        "seed": record["seed"],
+        "events": record["events"],
+        "metrics": metric_replication.values(record),
+        "breaches": record["breaches"],
+        "worst_ns": record["worst_ns"],
+    }
 
 
 def _metric_keys(row: ExperimentData, document: ScenarioDocument) -> list[str]:
@@ -130,8 +141,13 @@ def _cell_row(facts: MetricFacts, keys: Sequence[str]) -> dict[str, object]:
 
 def _replication_row(record: MetricRecord, keys: Sequence[str]) -> dict[str, object]:
     values = metric_replication.values(record)
-    return {"seed": record["seed"], **{f"metrics.{key}": values.get(key) for key in keys}, "breaches": " ".join(record["breaches"]),
-            "worst_ns": record["worst_ns"], "events": record["events"]}
+    return {
+        "seed": record["seed"],
+        **{f"metrics.{key}": values.get(key) for key in keys},
+        "breaches": " ".join(record["breaches"]),
+        "worst_ns": record["worst_ns"],
+        "events": record["events"],
+    }
 
 
 def _measured(row: ExperimentData, document: ScenarioDocument) -> list[Metric]:

@@ -27,8 +27,20 @@ from simulator.scenarios.questions.trials import Trial, trial_document
 from simulator.systems.architecture.config import Config
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")
-SETUP_FIELDS = ("component", "disturbance", "slowdown", "mitigation", "load", "unit", "capacity", "loads", "lengths_s", "time_unit_s",
-                "horizon_s", "seeds")
+SETUP_FIELDS = (
+    "component",
+    "disturbance",
+    "slowdown",
+    "mitigation",
+    "load",
+    "unit",
+    "capacity",
+    "loads",
+    "lengths_s",
+    "time_unit_s",
+    "horizon_s",
+    "seeds",
+)
 NOT_YET = N_("This part of the answer has not been computed.")
 
 Results = Mapping[Task, object]
@@ -39,9 +51,13 @@ def question_json(row: Experiment, who: Who) -> dict[str, object]:
     entry, document, found = experiment_entry(row, who), parse(row.document), results(row)
     question, setup = row.plan["question"], cast(Setup | None, found.get(Task()))
     is_map = question["key"] == plan.RECOVERY
-    content = {"question": question["key"], "component": question["component"] or None, "heading": plan.title(question),
-               "answer": None if is_map else _answer(row, document, found),
-               "map": _map(row, document, setup, found) if is_map and setup else None}
+    content = {
+        "question": question["key"],
+        "component": question["component"] or None,
+        "heading": plan.title(question),
+        "answer": None if is_map else _answer(row, document, found),
+        "map": _map(row, document, setup, found) if is_map and setup else None,
+    }
     return {name: entry[name] for name in ENTRY_FIELDS} | redact(map_phrases(content, said), row, who)
 
 
@@ -70,16 +86,22 @@ def _rows(setup: Setup, found: Results, is_mitigated: bool) -> Rows:
 
 def _map(row: Experiment, document: ScenarioDocument, setup: Setup, found: Results) -> dict[str, object]:
     config, drawn, mitigated = cast(Config, document.options), _rows(setup, found, False), _rows(setup, found, True)
-    own = {task.variant: recovery_verdict.row_result(setup, cast(list[Cell], cells)) for task, cells in found.items()
-           if task.row == setup["loads"].index(setup["load"]) and not task.is_mitigated}
+    own = {
+        task.variant: recovery_verdict.row_result(setup, cast(list[Cell], cells))
+        for task, cells in found.items()
+        if task.row == setup["loads"].index(setup["load"]) and not task.is_mitigated
+    }
     titles = recovery_verdict.titles(config, setup)
     return {name: value for name, value in setup.items() if name in SETUP_FIELDS} | {
         "typical_length_s": TYPICAL_LENGTH * setup["time_unit_s"],
         "components": [part.name for part in config.parts if part.kind != "clients"],
         "mitigations": list(mitigations.MITIGATIONS if mitigations.unbudgeted(config) else [mitigations.LOAD_SHEDDING]),
-        "drawn": {"title": titles[0], "rows": drawn}, "mitigated": {"title": titles[1], "rows": mitigated},
-        "verdict": recovery_verdict.verdict(config, setup, drawn, mitigated), "guesses": _guesses(row, document, own),
-        "definitions": [{"term": term, "text": text} for term, text in recovery_verdict.definitions(setup)]}
+        "drawn": {"title": titles[0], "rows": drawn},
+        "mitigated": {"title": titles[1], "rows": mitigated},
+        "verdict": recovery_verdict.verdict(config, setup, drawn, mitigated),
+        "guesses": _guesses(row, document, own),
+        "definitions": [{"term": term, "text": text} for term, text in recovery_verdict.definitions(setup)],
+    }
 
 
 def question_rows(row: Experiment) -> list[dict[str, object]]:
@@ -89,11 +111,22 @@ def question_rows(row: Experiment) -> list[dict[str, object]]:
         cases = cast(Answer, found[Task()])["cases"] if Task() in found else []
         return [map_phrases({name: value for name, value in case.items() if name != "trial"}, said) for case in cases]
     load = "load_per_s" if setup["unit"] == "requests" else "users"
-    return [{"diagram": setup["mitigation"] if is_mitigated else "as_drawn", "component": setup["component"], load: level,
-             "disturbance_s": length_s, "state": cell["state"], "recovery_s": cell["recovery_s"], "seed": cell["seed"],
-             "seeds": setup["seeds"], "never_seeds": cell["never_seeds"]}
-            for is_mitigated in (False, True) for level, cells in zip(setup["loads"], _rows(setup, found, is_mitigated), strict=True)
-            for length_s, cell in zip(setup["lengths_s"], cells or (), strict=False)]
+    return [
+        {
+            "diagram": setup["mitigation"] if is_mitigated else "as_drawn",
+            "component": setup["component"],
+            load: level,
+            "disturbance_s": length_s,
+            "state": cell["state"],
+            "recovery_s": cell["recovery_s"],
+            "seed": cell["seed"],
+            "seeds": setup["seeds"],
+            "never_seeds": cell["never_seeds"],
+        }
+        for is_mitigated in (False, True)
+        for level, cells in zip(setup["loads"], _rows(setup, found, is_mitigated), strict=True)
+        for length_s, cell in zip(setup["lengths_s"], cells or (), strict=False)
+    ]
 
 
 def _main_answer(row: Experiment) -> Answer:
@@ -134,8 +167,10 @@ def compare_map_cell(row: Experiment, who: Who, load: float, length_s: float) ->
     """Both variants of a cell of a recovery map side by side, with the seed of the first."""
     drawn, mitigated = (_cell_trial(row, load, length_s, is_mitigated) for is_mitigated in (False, True))
     titles = recovery_verdict.titles(drawn.config, cast(Setup, setup_of(row)))
-    lanes = [{"title": said(title), "config": config}
-             for title, config in zip(titles, ({}, mitigated.config.model_dump(mode="json", include={"parts", "links"})), strict=True)]
+    lanes = [
+        {"title": said(title), "config": config}
+        for title, config in zip(titles, ({}, mitigated.config.model_dump(mode="json", include={"parts", "links"})), strict=True)
+    ]
     longer = replace(drawn, duration_s=max(drawn.duration_s or 0, mitigated.duration_s or 0))
     return create_comparison(trial_document(row.document, longer.overrides()), lanes, who)
 

@@ -37,8 +37,9 @@ def add_tasks(row: Experiment) -> list[int]:
         tasks = plan.map_tasks(document, question, setup)
     else:
         return []
-    ExperimentCell.objects.bulk_create([
-        ExperimentCell(experiment=row, number=number, at=list(task), stamp=row.stamp) for number, task in enumerate(tasks, count)])
+    ExperimentCell.objects.bulk_create(
+        [ExperimentCell(experiment=row, number=number, at=list(task), stamp=row.stamp) for number, task in enumerate(tasks, count)]
+    )
     return list(range(count, count + len(tasks)))
 
 

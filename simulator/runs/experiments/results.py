@@ -34,21 +34,39 @@ def settings_json(row: ExperimentData, document: ScenarioDocument) -> Json:
     """The scenario and the plan of an experiment, as REST lists them."""
     plan, stored = row.plan, row.document
     return {
-        "kind": plan["kind"], "title": in_language(cast(str, stored["title"])), "system": stored["system"], "config": stored["config"],
-        "duration_ns": ns_from_s(document.duration_s), "warm_up_s": plan["warm_up_s"], "first_seed": plan["first_seed"],
-        "seeds": plan["seeds"], "axes": axes_json(document, plan), "sizing": plan["sizing"], "objective": stored.get("objective"),
+        "kind": plan["kind"],
+        "title": in_language(cast(str, stored["title"])),
+        "system": stored["system"],
+        "config": stored["config"],
+        "duration_ns": ns_from_s(document.duration_s),
+        "warm_up_s": plan["warm_up_s"],
+        "first_seed": plan["first_seed"],
+        "seeds": plan["seeds"],
+        "axes": axes_json(document, plan),
+        "sizing": plan["sizing"],
+        "objective": stored.get("objective"),
     }
 
 
-def results_json(row: ExperimentData, document: ScenarioDocument, cells: Iterable[CellData], answer: Json | None,
-                 reading: Json | None, warnings: Sequence[Phrase]) -> Json:
+def results_json(
+    row: ExperimentData,
+    document: ScenarioDocument,
+    cells: Iterable[CellData],
+    answer: Json | None,
+    reading: Json | None,
+    warnings: Sequence[Phrase],
+) -> Json:
     """The results so far. `reading` is the translated provenance of the replayed log, and `warnings` are those of the configurations."""
     kind = kind_of(document)
     other_warnings = [*calibration_warnings(row.document), *guess_warnings(document), *map(said, warnings)]
     return {
-        **kind.experiment_fields(row, document), "cells": [_cell(row, document, cell) for cell in cells], "answer": answer,
+        **kind.experiment_fields(row, document),
+        "cells": [_cell(row, document, cell) for cell in cells],
+        "answer": answer,
         "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
-        "recording": reading, "calibration": calibration_of(row.document), "warnings": with_log_warnings(reading, other_warnings),
+        "recording": reading,
+        "calibration": calibration_of(row.document),
+        "warnings": with_log_warnings(reading, other_warnings),
         "changes": experiment_changes(row, document, answer),
     }
 
@@ -64,12 +82,23 @@ def whole_cell_json(row: ExperimentData, cell: CellData) -> Json:
 def axes_json(document: ScenarioDocument, plan: Plan) -> list[Json]:
     """The axes with their titles and the labels of their values."""
     load, kind = load_axis(document, plan), kind_of(document)
-    return [{
-        "path": axis["path"], "title": title_of(document, axis["path"]).say(gettext), "unit": kind.axis_unit(document, axis["path"]),
-        "load": number == load,
-        "values": [{"value": value, "label": label_of(document, axis["path"], value).say(gettext),
-                    **kind.value_fields(document, axis["path"], value)} for value in axis["values"]],
-    } for number, axis in enumerate(plan["axes"])]
+    return [
+        {
+            "path": axis["path"],
+            "title": title_of(document, axis["path"]).say(gettext),
+            "unit": kind.axis_unit(document, axis["path"]),
+            "load": number == load,
+            "values": [
+                {
+                    "value": value,
+                    "label": label_of(document, axis["path"], value).say(gettext),
+                    **kind.value_fields(document, axis["path"], value),
+                }
+                for value in axis["values"]
+            ],
+        }
+        for number, axis in enumerate(plan["axes"])
+    ]
 
 
 def grid_conclusion(row: ExperimentData) -> Conclusion | None:
@@ -93,9 +122,15 @@ def sizing_answer(row: ExperimentData, document: ScenarioDocument) -> Json:
     known, plan = probes(row), dict(row.plan)
     sizes = sizing.sizes(plan, known)
     pools = [pool_size(document, row.plan, size["at"], size["servers"]) for size in sizes]
-    rows = [{**size, **({"pool": pool} if pool else {}), "said": sizing.said(plan, size, pool).say(gettext),
-             "probes": [probe | _probe(row, known[tuple(size["at"])][probe["servers"]]) for probe in size["probes"]]}
-            for size, pool in zip(sizes, pools, strict=True)]
+    rows = [
+        {
+            **size,
+            **({"pool": pool} if pool else {}),
+            "said": sizing.said(plan, size, pool).say(gettext),
+            "probes": [probe | _probe(row, known[tuple(size["at"])][probe["servers"]]) for probe in size["probes"]],
+        }
+        for size, pool in zip(sizes, pools, strict=True)
+    ]
     return {"sizes": rows, "sentence": sizing.sentence(document, plan, sizes).say(gettext)}
 
 
@@ -106,8 +141,11 @@ def _probe(row: ExperimentData, probe: Json) -> Json:
     tail = unpacked(bytes(row.read_cell(number, "tail").tail))
     stable = bool(records) and all(record["stable"] for record in records)
     limit_ns = tail.quantile(target["percentile"], sum(record["failed"] for record in records)) if stable else None
-    return {"cell": number, "share": widened(estimate([record["within"] for record in records]), widening(records)),
-            "percentile_ms": None if limit_ns is None else limit_ns / MS}
+    return {
+        "cell": number,
+        "share": widened(estimate([record["within"] for record in records]), widening(records)),
+        "percentile_ms": None if limit_ns is None else limit_ns / MS,
+    }
 
 
 def _cell(row: ExperimentData, document: ScenarioDocument, cell: CellData) -> Json:

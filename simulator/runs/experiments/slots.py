@@ -29,8 +29,15 @@ class SlotResults:
         self.records.setdefault(number, []).append(record)
         self.tails.setdefault(number, []).append(tail)
 
-    def run(self, plan: Plan, cell: CellData, document: ScenarioDocument, seed_index: int, inputs: Mapping[str, Recording],
-            beat: Callable[[], None] = lambda: None) -> None:
+    def run(
+        self,
+        plan: Plan,
+        cell: CellData,
+        document: ScenarioDocument,
+        seed_index: int,
+        inputs: Mapping[str, Recording],
+        beat: Callable[[], None] = lambda: None,
+    ) -> None:
         """Run one slot of `cell`, whose scenario is `document`: its pilot if `seed_index` is PILOT, otherwise a replication."""
         if seed_index == PILOT:
             self.pilots[cell.number] = replication.pilot(document, plan["first_seed"] + plan["seeds"], inputs, beat)

@@ -43,8 +43,10 @@ class Pace:
 
 def measure() -> Pace | None:
     """Benchmark this process and publish the result for `expected`. None if no built-in scenario supports replications."""
-    document = next((scenario
-        for scenario in builtin().values() if scenario.facts.replicate and not scenario.recordings() and not scenario.actions), None)
+    document = next(
+        (scenario for scenario in builtin().values() if scenario.facts.replicate and not scenario.recordings() and not scenario.actions),
+        None,
+    )
     if document is None:
         return None
     few, short = _timed(document, SHORT_S)

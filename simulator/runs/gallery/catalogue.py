@@ -14,8 +14,15 @@ from simulator.runs.told import in_language
 
 SENTENCE = re.compile(r".*?(?:[.!?](?=\s|$)|[。！？])", re.DOTALL)
 LONGEST = 140
-FIELDS = {"title": "title", "summary": "summary", "text": "text", "system": "system", "place": "order",
-          "faulty": "config__faulty", "replays": "config__arrivals__recording"}
+FIELDS = {
+    "title": "title",
+    "summary": "summary",
+    "text": "text",
+    "system": "system",
+    "place": "order",
+    "faulty": "config__faulty",
+    "replays": "config__arrivals__recording",
+}
 """The fields of a line and their paths in the document."""
 
 
@@ -45,11 +52,21 @@ def lines(who: Who) -> list[Line]:
     rows = list(visible(who, Scenario.objects.defer("document").annotate(**extracted).order_by("created", "key")))
     keys = {row.replays for row in rows if row.replays}
     available = set(visible(who, Recording.objects.filter(key__in=keys)).values_list("key", flat=True)) if keys else set()
-    return [Line(
-        key=row.key, title=_redacted(_localized(row.title), row, who), about=_about(row, who),
-        system=row.system, place=int(row.place or 0), bug=(row.faulty or "none") != "none",
-        playable=not row.replays or row.replays in available, builtin=row.builtin, mine=not row.builtin and who.made(row),
-        public=row.builtin or row.visibility == Visibility.PUBLIC) for row in rows]
+    return [
+        Line(
+            key=row.key,
+            title=_redacted(_localized(row.title), row, who),
+            about=_about(row, who),
+            system=row.system,
+            place=int(row.place or 0),
+            bug=(row.faulty or "none") != "none",
+            playable=not row.replays or row.replays in available,
+            builtin=row.builtin,
+            mine=not row.builtin and who.made(row),
+            public=row.builtin or row.visibility == Visibility.PUBLIC,
+        )
+        for row in rows
+    ]
 
 
 def texts(who: Who) -> dict[str, str]:
@@ -57,9 +74,12 @@ def texts(who: Who) -> dict[str, str]:
     names = ("title", "text", "watch_for")
     extracted = {name: KT(f"document__{name}") for name in names}
     rows = Scenario.objects.defer("document").annotate(
-        replays=KT(f"document__{FIELDS['replays']}"), **{f"text_{name}": text for name, text in extracted.items()})
-    return {row.key: " ".join(_redacted(_localized(text), row, who) for name in names if (text := getattr(row, f"text_{name}")))
-            for row in visible(who, rows)}
+        replays=KT(f"document__{FIELDS['replays']}"), **{f"text_{name}": text for name, text in extracted.items()}
+    )
+    return {
+        row.key: " ".join(_redacted(_localized(text), row, who) for name in names if (text := getattr(row, f"text_{name}")))
+        for row in visible(who, rows)
+    }
 
 
 def _about(row: Scenario, who: Who) -> str:

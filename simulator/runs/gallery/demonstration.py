@@ -37,8 +37,12 @@ def recorded() -> Playback:
     """The playback (playback.py) of the demonstration, computed by the current engine."""
     chosen = home().demonstration
     document = builtin()[chosen.scenario]
-    return {"engine_version": ENGINE_VERSION, "scenario": chosen.scenario, "until_ns": ns_from_s(chosen.until_s),
-            "lanes": [_lane(document, (document.compare or [])[place], ns_from_s(chosen.until_s)) for place in chosen.lanes]}
+    return {
+        "engine_version": ENGINE_VERSION,
+        "scenario": chosen.scenario,
+        "until_ns": ns_from_s(chosen.until_s),
+        "lanes": [_lane(document, (document.compare or [])[place], ns_from_s(chosen.until_s)) for place in chosen.lanes],
+    }
 
 
 def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
@@ -56,9 +60,15 @@ def _lane(document: ScenarioDocument, lane: Lane, until_ns: int) -> PlaybackLane
     playing = prepare(with_config(document, lane.config))
     payloads = list(_payloads(playing.segments(), until_ns))
     summary = playing.summary()
-    return {"title": lane.model_dump(mode="json", by_alias=True)["title"], "system": document.system,
-            "duration_ns": playing.plan.duration_ns, "window_ns": playing.plan.window_ns, "sample_ns": playing.plan.sample_ns * SAMPLES,
-            "summary": {name: summary[name] for name in SUMMARY_FIELDS}, "segments": payloads}
+    return {
+        "title": lane.model_dump(mode="json", by_alias=True)["title"],
+        "system": document.system,
+        "duration_ns": playing.plan.duration_ns,
+        "window_ns": playing.plan.window_ns,
+        "sample_ns": playing.plan.sample_ns * SAMPLES,
+        "summary": {name: summary[name] for name in SUMMARY_FIELDS},
+        "segments": payloads,
+    }
 
 
 def _payloads(segments: Iterator[Segment], until_ns: int) -> Iterator[bytes]:
@@ -78,7 +88,9 @@ def thinned(segment: Segment) -> Segment:
     count = len(samples["t_ns"])
     first = np.arange(0, count, SAMPLES)
     last = np.minimum(first + SAMPLES, count) - 1
-    tables["samples"] = {name: np.add.reduceat(column, first).astype(column.dtype) if name in COUNTS else np.asarray(column)[last]
-                         for name, column in samples.items()}
+    tables["samples"] = {
+        name: np.add.reduceat(column, first).astype(column.dtype) if name in COUNTS else np.asarray(column)[last]
+        for name, column in samples.items()
+    }
     tables["servers"] = {name: np.asarray(column).reshape(count, -1)[last].ravel() for name, column in tables["servers"].items()}
     return replace(segment, tables=tables)

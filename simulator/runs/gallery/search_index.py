@@ -34,9 +34,16 @@ class ScenarioEntry(TypedDict):
 def concept_entries() -> dict[str, ConceptEntry]:
     """All concepts by key."""
     language = get_language() or "en"
-    return {key: {"title": in_language(concept.terms, language)[0], "definition": in_language(concept.definition, language),
-                  "terms": [*concept.terms.en, *concept.terms.zh_hans], "start": concept.start, "systems": list(concept.systems)}
-            for key, concept in concepts().items()}
+    return {
+        key: {
+            "title": in_language(concept.terms, language)[0],
+            "definition": in_language(concept.definition, language),
+            "terms": [*concept.terms.en, *concept.terms.zh_hans],
+            "start": concept.start,
+            "systems": list(concept.systems),
+        }
+        for key, concept in concepts().items()
+    }
 
 
 def scenario_entries(who: Who) -> list[ScenarioEntry]:

@@ -1,6 +1,5 @@
 """Version history of scenario documents and of the home page choice."""
 
-
 from simulator.runs.access import Who
 from simulator.runs.models import Scenario, Version
 

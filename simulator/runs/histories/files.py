@@ -26,9 +26,21 @@ HISTORIES = ("history.edn", "history.json", "history.jsonl", "history.ndjson", "
 NO_HISTORY = N_("No history found. A Jepsen store directory should contain history.edn, history.txt or jepsen.log.")
 SUFFIXES = (".edn", ".json", ".jsonl", ".ndjson", ".txt", ".log")
 COMPRESSIONS: tuple[tuple[bytes, Callable[[BytesIO], BufferedIOBase]], ...] = (
-    (b"\x1f\x8b", lambda file: gzip.GzipFile(fileobj=file)), (b"BZh", bz2.BZ2File), (b"\xfd7zXZ\x00", lzma.LZMAFile))
-ARCHIVE_ERRORS = (OSError, EOFError, zlib.error, lzma.LZMAError, tarfile.TarError, zipfile.BadZipFile, NotImplementedError,
-                  RuntimeError, ValueError)
+    (b"\x1f\x8b", lambda file: gzip.GzipFile(fileobj=file)),
+    (b"BZh", bz2.BZ2File),
+    (b"\xfd7zXZ\x00", lzma.LZMAFile),
+)
+ARCHIVE_ERRORS = (
+    OSError,
+    EOFError,
+    zlib.error,
+    lzma.LZMAError,
+    tarfile.TarError,
+    zipfile.BadZipFile,
+    NotImplementedError,
+    RuntimeError,
+    ValueError,
+)
 """The standard library's exceptions for corrupt or encrypted archives."""
 TAR_MARK = slice(257, 262)
 

@@ -21,8 +21,12 @@ from simulator.runs import Phrase
 from simulator.runs.histories.sentences import sentence
 
 LEVELS = {
-    STRICT_SERIALIZABLE: N_("Strict serializable"), SERIALIZABLE: N_("Serializable"), SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
-    REPEATABLE_READ: N_("Repeatable read"), READ_COMMITTED: N_("Read committed"), READ_UNCOMMITTED: N_("Read uncommitted"),
+    STRICT_SERIALIZABLE: N_("Strict serializable"),
+    SERIALIZABLE: N_("Serializable"),
+    SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
+    REPEATABLE_READ: N_("Repeatable read"),
+    READ_COMMITTED: N_("Read committed"),
+    READ_UNCOMMITTED: N_("Read uncommitted"),
 }
 
 
@@ -42,13 +46,23 @@ def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> 
 
 def anomaly_row(anomaly: Anomaly, count: int) -> dict[str, object]:
     """An anomaly that was found `count` times, with the steps of its cycle."""
-    return {"name": anomaly.name, "title": Phrase(anomaly.title or TITLES[anomaly.name]),
-            "sentence": sentence(anomaly.template, anomaly.values),
-            "count": max(1, count),
-            "transactions": list(dict.fromkeys(anomaly.concerned)), "steps": [_step(link) for link in anomaly.links],
-            "smallest": anomaly.smallest}
+    return {
+        "name": anomaly.name,
+        "title": Phrase(anomaly.title or TITLES[anomaly.name]),
+        "sentence": sentence(anomaly.template, anomaly.values),
+        "count": max(1, count),
+        "transactions": list(dict.fromkeys(anomaly.concerned)),
+        "steps": [_step(link) for link in anomaly.links],
+        "smallest": anomaly.smallest,
+    }
 
 
 def _step(link: Link) -> dict[str, object]:
-    return {"source": link.source, "target": link.target, "kind": link.kind, "key": link.key, "inferred": link.inferred,
-            "sentence": sentence(link.template, link.values)}
+    return {
+        "source": link.source,
+        "target": link.target,
+        "kind": link.kind,
+        "key": link.key,
+        "inferred": link.inferred,
+        "sentence": sentence(link.template, link.values),
+    }

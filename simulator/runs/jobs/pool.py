@@ -89,7 +89,8 @@ class ProcessPool:
     def _may_take_last(self, claim: Claim) -> bool:
         """False if the whole pool would then belong to one client, or to downloads."""
         return not self._holding or not (
-            self._held_by(claim) == len(self._holding) or (claim.download and all(other.download for other in self._holding)))
+            self._held_by(claim) == len(self._holding) or (claim.download and all(other.download for other in self._holding))
+        )
 
     def _held_by(self, claim: Claim) -> int:
         return sum(other.client == claim.client for other in self._holding)

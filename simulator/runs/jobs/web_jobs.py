@@ -129,12 +129,16 @@ def _abandon(items: Generator[object, None, None]) -> None:
         items.close()
 
 
-def _values(client: Client, function: Callable[..., object], arguments: tuple[object, ...],
-            allowed: limits.Limits, streamed: bool) -> Generator[object, None, None]:
+def _values(
+    client: Client, function: Callable[..., object], arguments: tuple[object, ...], allowed: limits.Limits, streamed: bool
+) -> Generator[object, None, None]:
     job = Job(_with_custom_systems, (pickle.dumps((function, arguments)),), allowed, translation.get_language(), streamed)
     try:
-        with (places.process(Claim(client.name, streamed), client.check, WAIT_S) as process, client.using(process),
-              closing(process.messages(job, client.check)) as messages):
+        with (
+            places.process(Claim(client.name, streamed), client.check, WAIT_S) as process,
+            client.using(process),
+            closing(process.messages(job, client.check)) as messages,
+        ):
             yield from (value for kind, value in messages if kind == (child.ITEM if streamed else child.RESULT))
     except Busy:
         raise Mistake("", N_("The server is busy with other uploads and exports. Try again in a few minutes."), status=503) from None

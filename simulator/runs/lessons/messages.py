@@ -11,8 +11,10 @@ from simulator.scenarios.checked import checked, loaded
 Name = Annotated[str, Field(max_length=200)]
 Time = Annotated[FiniteFloat, Field(ge=0, le=MAX_NS)]
 Pace = Annotated[FiniteFloat, Field(gt=0)]
-Selection = Annotated[dict[Annotated[str, Field(max_length=20)], Name | FiniteFloat | Annotated[list[Name], Field(max_length=100)] | None],
-                    Field(max_length=10)]
+Selection = Annotated[
+    dict[Annotated[str, Field(max_length=20)], Name | FiniteFloat | Annotated[list[Name], Field(max_length=100)] | None],
+    Field(max_length=10),
+]
 """An item on the stage, as the browser identifies it: {"node": "n2"}, {"message": 17, "t_ns": 4210000000, "lane": 0}."""
 
 

@@ -38,6 +38,7 @@ T = TypeVar("T")
 
 def fail_fast(function: Callable[P, T]) -> Callable[P, T]:
     """Circuit breaker for a function that uses Redis: it fails immediately after a recent failure."""
+
     @wraps(function)
     def guarded(*arguments: P.args, **named: P.kwargs) -> T:
         if silent():
@@ -118,8 +119,9 @@ def get(code: str) -> Lesson:
     """The lesson with this code, which may have ended. Raises Mistake if there is none."""
     lesson = find(code)
     if lesson is None:
-        raise Mistake("lesson", N_("No lesson was found for this code. The lesson may have ended, or the code may be mistyped."),
-                      status=404)
+        raise Mistake(
+            "lesson", N_("No lesson was found for this code. The lesson may have ended, or the code may be mistyped."), status=404
+        )
     return lesson
 
 

@@ -45,8 +45,9 @@ def _opened(names: list[str]) -> BinaryIO:
         return paths[0].open("rb") if paths[0].is_file() else BytesIO(paths[0].read_bytes())  # a pipe cannot seek
     kinds = {path: _kind(path) for path in paths if not path.is_dir()}
     if len(set(kinds.values())) > 1 or None in kinds.values():
-        listed = "; ".join(f"{path} is {NOUNS[kind] if kind else 'not recognised'}" for kind, path in {
-            kind: path for path, kind in kinds.items()}.items())
+        listed = "; ".join(
+            f"{path} is {NOUNS[kind] if kind else 'not recognised'}" for kind, path in {kind: path for path, kind in kinds.items()}.items()
+        )
         raise CommandError(f"The files must all be traces, all Compose files or all Kubernetes manifests: {listed}.")
     if "compose" in kinds.values():
         return deployments.joined([path.read_bytes() for path in paths])

@@ -13,8 +13,16 @@ from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.wiring import calls, programs, routes_of
 
 _KINDS = {"store": "database", "balancer": "load balancer"}
-_GUESSES = {"endpoints": "times and calls", "work": "times", "read": "times", "write": "times", "arrivals": "rate", "hit_share": "hit rate",
-            "call_mb": "memory per call", "at_once": "concurrency"}
+_GUESSES = {
+    "endpoints": "times and calls",
+    "work": "times",
+    "read": "times",
+    "write": "times",
+    "arrivals": "rate",
+    "hit_share": "hit rate",
+    "call_mb": "memory per call",
+    "at_once": "concurrency",
+}
 _SENTENCE_END = re.compile(r"(?<=\.) (?=[A-Z])")
 
 
@@ -35,10 +43,18 @@ def _calibration(calibration: TraceCalibration) -> list[str]:
     def milliseconds(value: float | None) -> str:
         return "-" if value is None else f"{rounded(value, 3):,.10g} ms"
 
-    rows = [("endpoint", "requests", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated", "verdict"),
-            *((entry.name, f"{entry.requests:,}", *map(milliseconds, (entry.measured.p50_ms, entry.simulated.p50_ms, entry.measured.p99_ms,
-                                                                     entry.simulated.p99_ms)), entry.verdict)
-              for entry in calibration.entries)]
+    rows = [
+        ("endpoint", "requests", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated", "verdict"),
+        *(
+            (
+                entry.name,
+                f"{entry.requests:,}",
+                *map(milliseconds, (entry.measured.p50_ms, entry.simulated.p50_ms, entry.measured.p99_ms, entry.simulated.p99_ms)),
+                entry.verdict,
+            )
+            for entry in calibration.entries
+        ),
+    ]
     verdict, sentence = calibration.judged()
     return [f"calibration: {verdict}. {sentence}", *_table(rows)]
 

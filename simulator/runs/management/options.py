@@ -17,8 +17,12 @@ def add_systems(parser: ArgumentParser) -> None:
 
 def add_own_folder(parser: ArgumentParser) -> None:
     """Let a command that writes files take --systems DIR."""
-    parser.add_argument("--systems", metavar="DIR", type=lambda text: Path(text).resolve(),
-                        help="write into this folder of custom systems, creating it if needed")
+    parser.add_argument(
+        "--systems",
+        metavar="DIR",
+        type=lambda text: Path(text).resolve(),
+        help="write into this folder of custom systems, creating it if needed",
+    )
 
 
 def command_hints(path: Path | None) -> tuple[str, str, str]:
@@ -36,8 +40,9 @@ def use_systems(path: Path | None, stderr: OutputWrapper) -> None:
     if path is None:
         return
     if not path.is_dir():
-        raise CommandError(f"{path} is a file: pass its folder, with --systems {path.parent}" if path.exists() else
-                           f"the folder {path} does not exist")
+        raise CommandError(
+            f"{path} is a file: pass its folder, with --systems {path.parent}" if path.exists() else f"the folder {path} does not exist"
+        )
     import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
     from simulator.runs.custom_systems import folder
 

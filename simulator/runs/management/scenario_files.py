@@ -59,8 +59,10 @@ def document_in(name: str) -> dict[str, object]:
         return {"scenario": default_scenario(system).document()}
     check_name(name, folder.scenarios())
     if name.endswith(".py") and Path(name).is_file():
-        raise command_error(f"{name} is a Python file, not a scenario. To run its system, pass its key and folder: "
-                            f"{Path(name).stem} --systems {Path(name).parent}")
+        raise command_error(
+            f"{name} is a Python file, not a scenario. To run its system, pass its key and folder: "
+            f"{Path(name).stem} --systems {Path(name).parent}"
+        )
     text = sys.stdin.buffer.read() if name == "-" else Path(name).read_bytes()
     if f'"{FORMAT}"'.encode() not in text:
         return {"scenario": loaded(text)}

@@ -16,12 +16,17 @@ if TYPE_CHECKING:  # only a load balancer's advice needs these, and they load Nu
     from simulator.systems.load_balancer.config import Config
 
 REFUSED_SHOWN = 3
-UNUSED_LOG = ("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
-              """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded.""")
+UNUSED_LOG = (
+    "The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
+    """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded."""
+)
 NOT_VALIDATED = "Not validated: the model of this product follows its documentation and was never measured against it."
 ONE_GROUP = "--set changed only one group of servers, so there are now {total} in total. To set the size of the whole pool, use --servers."
-FLAGS = {"servers_from": "--today N for the number of servers", "workers_from": "--workers N for the workers per server",
-         "strategy_from": "--today-strategy NAME for the strategy"}
+FLAGS = {
+    "servers_from": "--today N for the number of servers",
+    "workers_from": "--workers N for the workers per server",
+    "strategy_from": "--today-strategy NAME for the strategy",
+}
 FIGURES = ("p50_ms", "p99_ms", "mean_ms", "failed")
 
 
@@ -42,8 +47,14 @@ class Advice:
 
     def document(self, always_warnings: bool) -> dict[str, object]:
         """The keys that --json adds to the summary."""
-        parts = {"warnings": self.warnings, "prediction": self.prediction, "validation": self.validation,
-                 "proxy_config": self.proxy_config, "changes": self.changes, "calibration": self.traces}
+        parts = {
+            "warnings": self.warnings,
+            "prediction": self.prediction,
+            "validation": self.validation,
+            "proxy_config": self.proxy_config,
+            "changes": self.changes,
+            "calibration": self.traces,
+        }
         return {name: part for name, part in parts.items() if part or (name == "warnings" and always_warnings)}
 
     def beside_verdicts(self) -> Iterator[str]:
@@ -100,16 +111,28 @@ def _load_balancer_advice(inputs: Inputs, replayed: list[logs.Recording], warnin
     if prediction:
         sections.append(_summary_section(prediction, config, len(warnings)))
     product = report["product"] if report else inputs.preset
-    return Advice(warnings, calibration, prediction.document() if prediction else None,
-                  _validation(str(product).lower()) if product else None,
-                  dict(report) if report else None, dict(changes.document(str)) if changes else None, sections,
-                  _setup(config) if product or prediction else None, _hint(replayed) if prediction else None)
+    return Advice(
+        warnings,
+        calibration,
+        prediction.document() if prediction else None,
+        _validation(str(product).lower()) if product else None,
+        dict(report) if report else None,
+        dict(changes.document(str)) if changes else None,
+        sections,
+        _setup(config) if product or prediction else None,
+        _hint(replayed) if prediction else None,
+    )
 
 
 def _hint(replayed: list[logs.Recording]) -> str | None:
     """The options for those parts of today's setup that the fit had to guess or infer."""
-    open_parts = [flag for name, flag in FLAGS.items() for log in replayed if log.fitted
-                  if getattr(log.fitted, name) == "guessed" or (name == "workers_from" and log.fitted.workers_from == "log")]
+    open_parts = [
+        flag
+        for name, flag in FLAGS.items()
+        for log in replayed
+        if log.fitted
+        if getattr(log.fitted, name) == "guessed" or (name == "workers_from" and log.fitted.workers_from == "log")
+    ]
     return f"To describe the setup that wrote the log, add {'; '.join(dict.fromkeys(open_parts))}." if open_parts else None
 
 
@@ -126,8 +149,11 @@ def _setup(config: Config) -> str:
     """The strategy and the servers that were simulated, with the path by which --set changes each group."""
     groups = "; ".join(
         f"servers.{index}: count {group.count}, slots {group.slots}, speed {group.speed:.3g}"
-        + f", weight {group.weight or 1:g}" * (group.weight not in (None, 1)) + ", backup" * group.backup + ", disabled" * group.disabled
-        for index, group in enumerate(config.servers))
+        + f", weight {group.weight or 1:g}" * (group.weight not in (None, 1))
+        + ", backup" * group.backup
+        + ", disabled" * group.disabled
+        for index, group in enumerate(config.servers)
+    )
     return f"strategy {config.strategy.name}; servers in total: {sum(group.count for group in config.servers)} ({groups})"
 
 

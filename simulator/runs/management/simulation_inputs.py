@@ -108,8 +108,18 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
     if options.objective is not None:
         document = parse(document.document() | {"objective": parse_slo(options.objective, "--objective")})
     actions = checked_journal(document, [action.document() for action in before.journal])
-    return Inputs(document, recordings, actions, before.seed if options.seed is None else options.seed, log, setup,
-                  options.preset or before.preset, changed or before.overridden, one_group or before.one_group, before.programs)
+    return Inputs(
+        document,
+        recordings,
+        actions,
+        before.seed if options.seed is None else options.seed,
+        log,
+        setup,
+        options.preset or before.preset,
+        changed or before.overridden,
+        one_group or before.one_group,
+        before.programs,
+    )
 
 
 def named_inputs(name: str) -> Inputs:
@@ -151,8 +161,10 @@ def _check(options: Options) -> None:
         raise command_error("--upstream chooses among the upstreams of a configuration. Add --proxy-config FILE.")
     for flag, value in (("--workers", options.workers), ("--today-strategy", options.today_strategy)):
         if value is not None and not options.recording:
-            raise command_error(f"{flag} describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
-                                "--set, such as --set servers.0.slots=4 or --set strategy.name=least_connections.")
+            raise command_error(
+                f"{flag} describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
+                "--set, such as --set servers.0.slots=4 or --set strategy.name=least_connections."
+            )
     if options.scenario == options.proxy_config == "-":
         raise command_error("Only one of SCENARIO and --proxy-config can be read from standard input.")
 
@@ -175,9 +187,12 @@ def read_log(name: str, options: Options, setup: proxies.ProxySetup | None) -> l
 
     current = setup.current() if setup else logs.CurrentSetup()
     directive = strategy_for(options.today_strategy or "")
-    current = replace(current, servers=options.today or current.servers,
-                      strategy=str(directive["name"]) if directive else options.today_strategy or current.strategy,
-                      workers=current.workers if options.workers is None else options.workers)
+    current = replace(
+        current,
+        servers=options.today or current.servers,
+        strategy=str(directive["name"]) if directive else options.today_strategy or current.strategy,
+        workers=current.workers if options.workers is None else options.workers,
+    )
     mapping = loaded(options.mapping) if options.mapping else None
     if mapping is None:
         reject_other_kind(name, "log")

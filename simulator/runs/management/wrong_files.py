@@ -9,20 +9,31 @@ from simulator.runs import Mistake
 from simulator.runs.management.errors import command_error
 
 _ARCHITECTURES = ("traces", "compose", "kubernetes")
-NOUNS = {"log": "a request log", "proxy": "a proxy configuration", "scenario": "a scenario", "traces": "a trace export",
-         "compose": "a Compose file", "kubernetes": "a Kubernetes manifest",
-         "architecture": "traces, a Compose file or Kubernetes manifests"}
-_RIGHT_WAY = {"log": "Replay it with: distviz simulate --recording {name}", "proxy": "Pass it to: distviz simulate --proxy-config {name}",
-              "scenario": "Run it with: distviz simulate {name}",
-              **dict.fromkeys(_ARCHITECTURES, "Turn it into a scenario with: distviz import {name} -o scenario.json")}
+NOUNS = {
+    "log": "a request log",
+    "proxy": "a proxy configuration",
+    "scenario": "a scenario",
+    "traces": "a trace export",
+    "compose": "a Compose file",
+    "kubernetes": "a Kubernetes manifest",
+    "architecture": "traces, a Compose file or Kubernetes manifests",
+}
+_RIGHT_WAY = {
+    "log": "Replay it with: distviz simulate --recording {name}",
+    "proxy": "Pass it to: distviz simulate --proxy-config {name}",
+    "scenario": "Run it with: distviz simulate {name}",
+    **dict.fromkeys(_ARCHITECTURES, "Turn it into a scenario with: distviz import {name} -o scenario.json"),
+}
 _HEAD_BYTES = 4096
 
 
 def reject_other_kind(name: str, expected: str) -> None:
     """Raise CommandError if the file is recognisably of another kind than `expected`: "log", "proxy", "scenario" or "architecture"."""
     if expected == "log" and Path(name).is_dir():
-        raise command_error(f"{name} is a folder, not a request log. If it holds traces, a Compose file or Kubernetes manifests, turn it "
-                            f"into a scenario with: distviz import {shlex.quote(name)} -o scenario.json")
+        raise command_error(
+            f"{name} is a folder, not a request log. If it holds traces, a Compose file or Kubernetes manifests, turn it "
+            f"into a scenario with: distviz import {shlex.quote(name)} -o scenario.json"
+        )
     _reject(name, _kind(Path(name)), expected)
 
 

@@ -36,24 +36,56 @@ def deletion_warning(item: Owned, who: Who) -> Phrase | None:
     if isinstance(item, Recording):
         names = _named(_replaying(item), who)
         if names:
-            return Phrase(N_("This recording is used by: {names}. These items will be kept, but branching, event explanations and full "
-                             "exports will no longer be available for them."), names=names)
+            return Phrase(
+                N_(
+                    "This recording is used by: {names}. These items will be kept, but branching, event explanations and full "
+                    "exports will no longer be available for them."
+                ),
+                names=names,
+            )
     return None
 
 
 def account_deletion_warnings(user: AbstractBaseUser, who: Who) -> list[Phrase]:
     """The objects deleted with an account, and the effect on other users' objects."""
-    counts = {kind._meta.verbose_name_plural: kind.objects.filter(owner=user).count()
-              for kind in (Scenario, Recording, Run, Comparison, Hunt, Experiment, Challenge, Assignment, HandIn,
-                           CourseClass, Membership, Answer, FinishedStory)}
+    counts = {
+        kind._meta.verbose_name_plural: kind.objects.filter(owner=user).count()
+        for kind in (
+            Scenario,
+            Recording,
+            Run,
+            Comparison,
+            Hunt,
+            Experiment,
+            Challenge,
+            Assignment,
+            HandIn,
+            CourseClass,
+            Membership,
+            Answer,
+            FinishedStory,
+        )
+    }
     branches = Run.objects.filter(parent__owner=user).exclude(owner=user).count()
     recordings = Recording.objects.filter(owner=user).defer("arrays")
     names = _named([item for recording in recordings for item in _replaying(recording) if item.owner_id != user.pk], who)
     return [
         *(Phrase(N_("{things}: {count}"), things=capfirst(items), count=count) for items, count in counts.items() if count),
         *([Phrase(N_("Branches created by other users: {count}. They will be kept."), count=branches)] if branches else []),
-        *([Phrase(N_("Items owned by other users depend on this account's recordings: {names}. These items will be kept, but branching, "
-                     "event explanations and full exports will no longer be available for them."), names=names)] if names else [])]
+        *(
+            [
+                Phrase(
+                    N_(
+                        "Items owned by other users depend on this account's recordings: {names}. These items will be kept, but branching, "
+                        "event explanations and full exports will no longer be available for them."
+                    ),
+                    names=names,
+                )
+            ]
+            if names
+            else []
+        ),
+    ]
 
 
 def sharing_warning(item: Owned, visibility: str) -> Phrase | None:
@@ -71,8 +103,11 @@ def disclosure_warning(item: Owned, already: Iterable[str] = ()) -> Phrase | Non
     if isinstance(item, Run | Comparison):  # a run can be exported with its requests
         return Phrase(N_("Sharing this reveals the requests and arrival times in these private recordings: {names}."), names=names)
     if isinstance(item, Scenario):
-        return Phrase(N_("Sharing this scenario reveals its key ({key}) and statistics from these private recordings: {names}."),
-                      key=item.key, names=names)
+        return Phrase(
+            N_("Sharing this scenario reveals its key ({key}) and statistics from these private recordings: {names}."),
+            key=item.key,
+            names=names,
+        )
     return Phrase(N_("Sharing this reveals statistics and results derived from these private recordings: {names}."), names=names)
 
 
@@ -89,8 +124,12 @@ def _replaying(recording: Recording) -> list[Run | Experiment]:
         return []
     other_owners = {(other.owner_id, other.session_key) for other in others}
     fields = ("document", "owner", "session_key", "visibility")
-    return [item for kind in (Run, Experiment) for item in kind.objects.filter(document__config__icontains=recording.key).only(*fields)
-            if (item.owner_id, item.session_key) not in other_owners]
+    return [
+        item
+        for kind in (Run, Experiment)
+        for item in kind.objects.filter(document__config__icontains=recording.key).only(*fields)
+        if (item.owner_id, item.session_key) not in other_owners
+    ]
 
 
 def _named(items: Iterable[Run | Experiment], who: Who) -> str:

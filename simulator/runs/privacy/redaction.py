@@ -125,8 +125,10 @@ def _redacted(value: object, hidden: Hidden, text: bool, key: str = "") -> objec
     if isinstance(value, dict):
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
-        return {name: _redacted(inner, hidden, text or name in TEXT_KEYS or _is_scenario_summary(name, inner), name)
-                for name, inner in value.items()}
+        return {
+            name: _redacted(inner, hidden, text or name in TEXT_KEYS or _is_scenario_summary(name, inner), name)
+            for name, inner in value.items()
+        }
     if isinstance(value, list):
         return [_redacted(inner, hidden, text, key) for inner in value]
     if not isinstance(value, str):

@@ -65,8 +65,10 @@ class ProgramCausality(Causality):
         conflict = next((check["conflict"] for check in self._checks if check["template"] == breach["template"]), None)
         wanted = sorted(cast(list[int], conflict or ()))[-MAX_OPERATIONS:]
         rows = [row for row in self.story.operations if row["id"] in wanted] if wanted else []
-        ends = (next((event for event in self._lines.get(row["client"], ()) if self.story.at_ns(event) == row["completed_ns"]), None)
-                for row in rows)
+        ends = (
+            next((event for event in self._lines.get(row["client"], ()) if self.story.at_ns(event) == row["completed_ns"]), None)
+            for row in rows
+        )
         return [event for event in ends if event is not None]
 
     @cached_property
@@ -81,8 +83,11 @@ class ProgramCausality(Causality):
         assert self._why is not None
         event = self.story.event(number)
         said = [self._opening(event)]
-        said += [(CHANGED, {"field": name, "value": told_news(before, after, name)})
-                 for name, before, after in self._why.news.of(number)[:MAX_LISTED] if self.story.nodes.get(event.node) == SERVER]
+        said += [
+            (CHANGED, {"field": name, "value": told_news(before, after, name)})
+            for name, before, after in self._why.news.of(number)[:MAX_LISTED]
+            if self.story.nodes.get(event.node) == SERVER
+        ]
         said += [(UNDELIVERED, {"message": _message(lost), "dst": lost.dst}) for lost in self._undelivered.get(number, ())[:MAX_LISTED]]
         said += [(LOGGED, note["values"]) for note in self.story.notes.get(number, ())[:MAX_LISTED]]
         return Reason(number, event.at_ns, event.node, event.src, event.what, said)

@@ -36,7 +36,7 @@ def checks_of(summary: Mapping[str, object] | None) -> list[Row]:
 
 
 def verdict_of(summary: Mapping[str, object] | None) -> str:
-    """"yes", "no" or "unknown". As in `distviz maelstrom test`, a deterministic run that was not repeatable cannot pass."""
+    """ "yes", "no" or "unknown". As in `distviz maelstrom test`, a deterministic run that was not repeatable cannot pass."""
     output = cast(Row, (summary or {}).get("output") or {})
     verdict = str(output.get("valid", UNKNOWN))
     return UNKNOWN if output.get("repeatable") is False and verdict != NO else verdict
@@ -55,8 +55,13 @@ def program_verdicts(workload: str, summary: Mapping[str, object], operations: O
     """{"verdict", "verdicts", "anomalies", "isolation", "workload"}. Titles and sentences are Phrases."""
     checks = checks_of(summary)
     levels = [check for check in checks if check["model"] in LEVELS]
-    return {"verdict": verdict_of(summary), "verdicts": [*map(_row, checks)], "anomalies": {"stale": [], "lost": [], "duplicated": []},
-            "isolation": _isolation(levels, operations) if levels else None, "workload": workload}
+    return {
+        "verdict": verdict_of(summary),
+        "verdicts": [*map(_row, checks)],
+        "anomalies": {"stale": [], "lost": [], "duplicated": []},
+        "isolation": _isolation(levels, operations) if levels else None,
+        "workload": workload,
+    }
 
 
 def program_flags(workload: str, summary: Mapping[str, object], operations: Operations) -> list[Row]:
@@ -81,8 +86,11 @@ def _isolation(levels: Sequence[Row], operations: Operations) -> list[Row]:
         return []
     history, named = _history(operations()), [check.get("anomaly") for check in levels]
     result = judge(history, [str(check["model"]) for check in levels], STEPS + STEPS_PER_TRANSACTION * len(history.operations), True)
-    return [anomaly_row(anomaly, result.counts.get(anomaly.name, 1)) for anomaly in result.anomalies
-            if anomaly.name in named or any(level in VIOLATED_LEVELS[anomaly.name] for level in violated)]
+    return [
+        anomaly_row(anomaly, result.counts.get(anomaly.name, 1))
+        for anomaly in result.anomalies
+        if anomaly.name in named or any(level in VIOLATED_LEVELS[anomaly.name] for level in violated)
+    ]
 
 
 def _history(rows: Sequence[Row]) -> History:

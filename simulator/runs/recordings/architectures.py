@@ -10,8 +10,10 @@ from simulator.importers.traces.options import Cores, SamplingRate
 from simulator.runs import Mistake, Phrase
 from simulator.runs.optional_django import translator
 
-WRONG_ENDPOINT = N_("This is a proxy configuration. Send it to /api/recordings/proxy-config/ to create a scenario from it, or as "
-                    "proxy_config together with a request log.")
+WRONG_ENDPOINT = N_(
+    "This is a proxy configuration. Send it to /api/recordings/proxy-config/ to create a scenario from it, or as "
+    "proxy_config together with a request log."
+)
 
 MAX_TEXT_LENGTH = 5000
 """The maximum length of a scenario's text."""
@@ -24,8 +26,9 @@ def with_remarks(document: ImportedScenario, remarks: tuple[Phrase, ...]) -> Imp
     return document
 
 
-def read_architecture(file: BinaryIO, filename: str, cores: Cores, sampling_rate: SamplingRate,
-                      rate_per_s: float | None) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
+def read_architecture(
+    file: BinaryIO, filename: str, cores: Cores, sampling_rate: SamplingRate, rate_per_s: float | None
+) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
     """The kind of the file, its scenario and the remarks on it. Needs no database."""
     if is_proxy_config(file, filename):
         raise Mistake("file", WRONG_ENDPOINT, status=415)

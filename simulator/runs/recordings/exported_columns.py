@@ -23,8 +23,11 @@ def recording_from(raw: object, field: str) -> Recording:
     if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
         raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
     arrivals = _whole_numbers(raw.get("arrival_ns"), f"{field}.arrival_ns")
-    more = {name: _whole_numbers(raw[name], f"{field}.{name}") for name in ("demand_ns", "asked", "endpoint", "hashed")
-            if raw.get(name) is not None}
+    more = {
+        name: _whole_numbers(raw[name], f"{field}.{name}")
+        for name in ("demand_ns", "asked", "endpoint", "hashed")
+        if raw.get(name) is not None
+    }
     if arrivals[0] != 0 or (np.diff(arrivals) < 0).any():
         raise Mistake(f"{field}.arrival_ns", Phrase(N_("{field} must start at 0 and never decrease."), field=f"{field}.arrival_ns"))
     for name, column in more.items():
@@ -37,16 +40,27 @@ def recording_from(raw: object, field: str) -> Recording:
         sentence = N_("{field} must list every endpoint that the requests use (at most {most:,}).")
         raise Mistake(f"{field}.endpoints", Phrase(sentence, field=f"{field}.endpoints", most=ENDPOINTS_AT_MOST))
     fitted = imported_fit(raw.get("fitted"), f"{field}.fitted")
-    return Recording(raw.get("name", "")[:200], arrivals, more.get("demand_ns"), asked=more.get("asked"), endpoint=more.get("endpoint"),
-                     hashed=more.get("hashed"), endpoints=endpoints, fitted=fitted)
+    return Recording(
+        raw.get("name", "")[:200],
+        arrivals,
+        more.get("demand_ns"),
+        asked=more.get("asked"),
+        endpoint=more.get("endpoint"),
+        hashed=more.get("hashed"),
+        endpoints=endpoints,
+        fitted=fitted,
+    )
 
 
 def _whole_numbers(values: object, field: str) -> NDArray[np.int64]:
     if isinstance(values, np.ndarray):
         good = 0 < len(values) <= MAX_ROWS and values.min() >= 0 and values.max() <= MAX_NS
     else:
-        good = isinstance(values, list) and 0 < len(values) <= MAX_ROWS and all(
-            type(value) is int and 0 <= value <= MAX_NS for value in values)
+        good = (
+            isinstance(values, list)
+            and 0 < len(values) <= MAX_ROWS
+            and all(type(value) is int and 0 <= value <= MAX_NS for value in values)
+        )
     if not good:
         sentence = N_("{field} must be a list of 1 to {rows:,} integers between 0 and {most:,}.")
         raise Mistake(field, Phrase(sentence, field=field, rows=MAX_ROWS, most=MAX_NS))

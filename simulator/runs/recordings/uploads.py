@@ -35,37 +35,62 @@ _NO_LOG = {
     PROXY_CONFIG: proxy_config.WRONG_ENDPOINT,
     "traces": N_("The file contains traces, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
     "compose": N_("This is a Compose file, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
-    "kubernetes": N_("The file contains Kubernetes manifests, not a request log. Send it to /api/recordings/architecture/ to create a "
-                     "scenario from it."),
+    "kubernetes": N_(
+        "The file contains Kubernetes manifests, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."
+    ),
 }
 
 T = TypeVar("T")
 Arguments = TypeVarTuple("Arguments")
 
 
-def preview_recording(file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who,
-                      servers: int | None = None, setup: LogSetup = NO_SETUP) -> dict[str, object]:
+def preview_recording(
+    file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who, servers: int | None = None, setup: LogSetup = NO_SETUP
+) -> dict[str, object]:
     """Like storage.preview_recording. For a file of another kind, `send_to` names the endpoint to use instead."""
     needs_create(who)
     return _read(_preview, file, filename, mapping, who, servers, setup)
 
 
-def _preview(file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who, servers: int | None,
-             setup: LogSetup) -> dict[str, object]:
+def _preview(
+    file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who, servers: int | None, setup: LogSetup
+) -> dict[str, object]:
     if kind := _other_kind(file, filename, mapping):
-        return {"format": kind, "columns": [], "mapping": {}, "rows": 0, "span_ns": 0, "warnings": [gettext(_NO_LOG[kind])],
-                "send_to": proxy_config.ADDRESS if kind == PROXY_CONFIG else ADDRESS}
+        return {
+            "format": kind,
+            "columns": [],
+            "mapping": {},
+            "rows": 0,
+            "span_ns": 0,
+            "warnings": [gettext(_NO_LOG[kind])],
+            "send_to": proxy_config.ADDRESS if kind == PROXY_CONFIG else ADDRESS,
+        }
     return storage.preview_recording(file, filename, mapping, who, servers, setup)
 
 
-def store_recording(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who,
-                    visibility: str = "private", servers: int | None = None) -> Recording:
+def store_recording(
+    file: BinaryIO,
+    filename: str,
+    mapping: dict[str, object] | None,
+    name: str,
+    who: Who,
+    visibility: str = "private",
+    servers: int | None = None,
+) -> Recording:
     """Like storage.store_recording, with the arrays deferred. Raises Mistake (415) for a file of another kind."""
     return store_replay(file, filename, mapping, name, who, visibility, servers)[0]
 
 
-def store_replay(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who, visibility: str = "private",
-                 servers: int | None = None, setup: LogSetup = NO_SETUP) -> tuple[Recording, str | None]:
+def store_replay(
+    file: BinaryIO,
+    filename: str,
+    mapping: dict[str, object] | None,
+    name: str,
+    who: Who,
+    visibility: str = "private",
+    servers: int | None = None,
+    setup: LogSetup = NO_SETUP,
+) -> tuple[Recording, str | None]:
     """Like store_recording, with the key of the scenario that replays the log on `setup`. None if the user has deleted it."""
     pk, key = _read(_stored, file, filename, mapping, name, who, visibility, servers, setup)
     return Recording.objects.defer("arrays").get(pk=pk), key
@@ -76,8 +101,9 @@ def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str 
     return import_architecture(file, filename, who, visibility)[0]
 
 
-def import_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private", *, cores: Cores = None,
-                        sampling_rate: SamplingRate = None) -> tuple[Scenario, str]:
+def import_architecture(
+    file: BinaryIO, filename: str, who: Who, visibility: str = "private", *, cores: Cores = None, sampling_rate: SamplingRate = None
+) -> tuple[Scenario, str]:
     """Like store_architecture, with the kind of the file. `cores` and `sampling_rate` apply to the kinds in ACCEPTED_FIELDS."""
     needs_create(who)
     kind, document, remarks = _read(read_architecture, file, filename, cores, sampling_rate, None)
@@ -91,8 +117,16 @@ def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None
     return PROXY_CONFIG if is_proxy_config(file, filename) else uploads.kind_of_file(file, filename)
 
 
-def _stored(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who, visibility: str,
-            servers: int | None, setup: LogSetup) -> tuple[int, str | None]:
+def _stored(
+    file: BinaryIO,
+    filename: str,
+    mapping: dict[str, object] | None,
+    name: str,
+    who: Who,
+    visibility: str,
+    servers: int | None,
+    setup: LogSetup,
+) -> tuple[int, str | None]:
     if kind := _other_kind(file, filename, mapping):
         raise Mistake("file", _NO_LOG[kind], status=415)
     recording, scenario = storage.store_replay(file, filename, mapping, name, who, visibility, servers, setup)

@@ -51,8 +51,10 @@ def bundle_payloads(payloads: Callable[[], Iterable[bytes]], bytes_at_most: int,
             found, last = block, middle
     found = found or _packed(payloads(), STEPS[-1], LONGEST, level)
     if found is None:
-        sentence = N_("This run is too long to export as a single file, even if only some of its requests or messages are included. "
-                      "Reduce duration_s.")
+        sentence = N_(
+            "This run is too long to export as a single file, even if only some of its requests or messages are included. "
+            "Reduce duration_s."
+        )
         raise Mistake("run", sentence, status=413)
     return Bundle(found, STEPS[first][0])
 

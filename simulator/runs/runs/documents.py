@@ -67,5 +67,7 @@ def checked_journal(document: ScenarioDocument, journal: Iterable[dict[str, obje
     """Actions as documents, on top of the Scenario's own, as the engine takes them; Mistake names "journal.3.target"."""
     shaped = [checked(ScheduledAction, raw, f"journal.{number}").model_dump() for number, raw in enumerate(journal)]
     others = [*(action.model_dump() for action in document.actions), *shaped]
-    return [check_action(document.facts, document.options, raw, document.duration_ns, others, f"journal.{number}")
-            for number, raw in enumerate(shaped)]
+    return [
+        check_action(document.facts, document.options, raw, document.duration_ns, others, f"journal.{number}")
+        for number, raw in enumerate(shaped)
+    ]

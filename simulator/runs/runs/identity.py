@@ -39,7 +39,7 @@ def program() -> str:
         for path in _sources(root):
             with open(path, "rb") as file:
                 content = file.read()
-            found.update(f"{path[len(root):]} {len(content)}\n".encode() + content)
+            found.update(f"{path[len(root) :]} {len(content)}\n".encode() + content)
     return found.hexdigest()
 
 

@@ -33,8 +33,12 @@ def renew(run: Run) -> None:
 
 
 def came_from(
-        engine_version: str, digest: str | None = None, summary: dict[str, object] | None = None, config: dict[str, object] | None = None,
-        today: str = ENGINE_VERSION) -> OlderResult | None:
+    engine_version: str,
+    digest: str | None = None,
+    summary: dict[str, object] | None = None,
+    config: dict[str, object] | None = None,
+    today: str = ENGINE_VERSION,
+) -> OlderResult | None:
     """The value of `Run.older` for a run derived from one computed by `engine_version`, or None if that equals `today`.
 
     The old results are passed only when the same run is recomputed.

@@ -42,8 +42,9 @@ def share(run: Run) -> bool:
         run.state, run.follows, run.finished = State.DONE, None, now
         run.digest, run.summary = known.digest, summary_for(run, known.summary)
     else:
-        leader = others.filter(state=State.RUNNING, follows=None, lease_until__gt=now,
-                               budget_events__lte=run.budget_events, budget_bytes__lte=run.budget_bytes).first()
+        leader = others.filter(
+            state=State.RUNNING, follows=None, lease_until__gt=now, budget_events__lte=run.budget_events, budget_bytes__lte=run.budget_bytes
+        ).first()
         if leader is None:
             return False
         _attach(run, leader)

@@ -114,8 +114,15 @@ def ending_on_error(row: Run | Search, finish: Callable[[FinalState, Phrase], No
         finish(State.FAILED, own or Phrase(N_("An internal error occurred during the computation. It has been logged.")))
 
 
-def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Search], int],
-              queue: Callable[[UUID, int, int], None], too_long: Phrase, begin: Callable[[Search], None]) -> None:
+def take_step(
+    kind: type[Search],
+    key: UUID,
+    generation: int,
+    work: Callable[[Search], int],
+    queue: Callable[[UUID, int, int], None],
+    too_long: Phrase,
+    begin: Callable[[Search], None],
+) -> None:
     """Run one step of a hunt or an experiment. `work` returns the number of steps to queue next.
 
     Results from an older engine are discarded: `begin` resets the row, which is then requeued.
@@ -154,8 +161,13 @@ def finish_search(row: Search, state: FinalState, sentence: Phrase | str = "") -
         announce(row.pk, row.progress, str(state))
 
 
-def claim(row: Search, open_chunks: Callable[[], QuerySet], new_chunk: Callable[[], Chunk | None], left: Callable[[], int],
-          given_up: Callable[[Chunk], Phrase]) -> Chunk | None:
+def claim(
+    row: Search,
+    open_chunks: Callable[[], QuerySet],
+    new_chunk: Callable[[], Chunk | None],
+    left: Callable[[], int],
+    given_up: Callable[[Chunk], Phrase],
+) -> Chunk | None:
     """Claim a chunk with an expired lease, or else a new one. Returns None if all are taken.
 
     `open_chunks` returns those without a result. `new_chunk` returns None if it loses a race with another task.

@@ -99,8 +99,12 @@ class ChallengeDocument(Part):
 
     def localized(self, language: str) -> ChallengeTexts:
         """The title, text, lesson and hints in `language`."""
-        return {"title": in_language(self.title, language), "text": in_language(self.text, language),
-                "lesson": in_language(self.lesson, language), "hints": [in_language(hint, language) for hint in self.hints]}
+        return {
+            "title": in_language(self.title, language),
+            "text": in_language(self.text, language),
+            "lesson": in_language(self.lesson, language),
+            "hints": [in_language(hint, language) for hint in self.hints],
+        }
 
     def with_options(self, options: Mapping[str, object], field: str = "options") -> ScenarioDocument:
         """The scenario with a player's options applied. Raises Mistake, with a path below `field`, if a change is not allowed."""
@@ -125,8 +129,10 @@ def parse(raw: dict[str, Any] | str | bytes) -> ChallengeDocument:
     _check_rules(challenge)
     for number, goal in enumerate(challenge.goals):
         _check_goal(goal, scenario, f"goals.{number}")
-    for field, attempt in [("solution", challenge.solution),
-                           *((f"failures.{number}", failure) for number, failure in enumerate(challenge.failures))]:
+    for field, attempt in [
+        ("solution", challenge.solution),
+        *((f"failures.{number}", failure) for number, failure in enumerate(challenge.failures)),
+    ]:
         _check_attempt(challenge, attempt, field)
     return challenge
 

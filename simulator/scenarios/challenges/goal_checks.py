@@ -125,8 +125,11 @@ def _check_gauge(goal: GaugeGoal, evidence: Evidence) -> tuple[bool, Phrase]:
 
 @describe_goal.register
 def _describe_consistency(goal: ConsistencyGoal, _system: System) -> Phrase:
-    template = N_("The client history must violate this consistency model: {model}") if goal.broken else N_(
-        "The client history must satisfy this consistency model: {model}")
+    template = (
+        N_("The client history must violate this consistency model: {model}")
+        if goal.broken
+        else N_("The client history must satisfy this consistency model: {model}")
+    )
     return Phrase(template, model=Phrase(TITLES[goal.model]))
 
 

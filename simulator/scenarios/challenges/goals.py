@@ -6,8 +6,9 @@ from pydantic import Field
 
 from simulator.scenarios.content import Part
 
-Model = Literal["linearizable", "sequential", "causal", "read_your_writes", "monotonic_reads", "monotonic_writes", "writes_follow_reads",
-                "convergence"]
+Model = Literal[
+    "linearizable", "sequential", "causal", "read_your_writes", "monotonic_reads", "monotonic_writes", "writes_follow_reads", "convergence"
+]
 Key = Annotated[str, Field(max_length=80)]
 
 
@@ -85,4 +86,5 @@ class BugGoal(Part):
 
 Goal = Annotated[
     InvariantGoal | EventGoal | GaugeGoal | ConsistencyGoal | MeasureGoal | FailuresGoal | ObjectiveGoal | ServersGoal | BugGoal,
-    Field(discriminator="kind")]
+    Field(discriminator="kind"),
+]

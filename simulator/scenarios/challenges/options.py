@@ -76,5 +76,12 @@ def validated(option: EditableOption, value: object, field: str, language: str =
     title = in_language(option.title, language)
     if option.choices is not None:
         raise Mistake(field, Phrase(N_("{title} must be one of the listed values."), title=title))
-    raise Mistake(field, Phrase(N_("{title} must be a number from {least} to {most}."), title=title, least=figure(option.least or 0),
-                                most=figure(option.most or 0)))
+    raise Mistake(
+        field,
+        Phrase(
+            N_("{title} must be a number from {least} to {most}."),
+            title=title,
+            least=figure(option.least or 0),
+            most=figure(option.most or 0),
+        ),
+    )

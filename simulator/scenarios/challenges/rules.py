@@ -56,9 +56,15 @@ def check_rules(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) ->
             findings.append(_violation(Phrase(N_("Not allowed here: {action}"), action=Phrase(titles.get(kind, kind)))))
     late = [action for action in evidence.journal if rules.until_s is not None and action.at_ns >= rules.until_s * 1e9]
     if late:
-        findings.append(_violation(Phrase(N_("You applied an action at {time}, but actions are only allowed until {until}."),
-                                    time=at(late[0].at_ns),
-                                    until=at(round((rules.until_s or 0) * 1e9)))))
+        findings.append(
+            _violation(
+                Phrase(
+                    N_("You applied an action at {time}, but actions are only allowed until {until}."),
+                    time=at(late[0].at_ns),
+                    until=at(round((rules.until_s or 0) * 1e9)),
+                )
+            )
+        )
     if count > rules.faults:
         findings.append(_violation(Phrase(N_("Faults used: {count}; allowed: {most}."), count=count, most=rules.faults)))
     elif rules.faults:

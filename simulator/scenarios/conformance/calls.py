@@ -67,16 +67,22 @@ def call_arguments(subject: Subject) -> Iterator[Finding]:
     for method in methods(subject):
         for name, call in method.calls():
             if name in NOT_IN_BEGIN and method.definition.name == "begin":
-                yield failure(f"{method.role}.begin calls {name}, but it may only initialise fields.", "Move the call to on_start.",
-                              method.file.at(call))
+                yield failure(
+                    f"{method.role}.begin calls {name}, but it may only initialise fields.",
+                    "Move the call to on_start.",
+                    method.file.at(call),
+                )
             elif error := _call_error(subject, method, name, call):
                 yield from_node_error(error, method.file.at(call))
             elif name == "lacks" and isinstance(rule := method.file.value_of(argument(call, 0, "rule")), str):
                 option = subject.config.model_fields.get("faulty")
                 choices = [*subject.system.twins, *get_args(option and option.annotation)]
                 if rule not in choices:
-                    yield failure(f"lacks({rule!r}) names no planted bug, so it is never true.",
-                                  did_you_mean(rule, choices) or "Add it to the option faulty and to planted_bugs=.", method.file.at(call))
+                    yield failure(
+                        f"lacks({rule!r}) names no planted bug, so it is never true.",
+                        did_you_mean(rule, choices) or "Add it to the option faulty and to planted_bugs=.",
+                        method.file.at(call),
+                    )
 
 
 def misspelt_attributes(subject: Subject) -> Iterator[Finding]:
@@ -91,17 +97,24 @@ def misspelt_attributes(subject: Subject) -> Iterator[Finding]:
         for node in (node for node in method.nodes if isinstance(node, ast.Attribute)):
             name, owner = node.attr, dotted(node.value)
             if owner == "self.options" and not _has_option(subject.config, name):
-                yield failure(f"The config has no option {name}.", did_you_mean(name, subject.config.model_fields) or "Declare it there.",
-                              method.file.at(node))
+                yield failure(
+                    f"The config has no option {name}.",
+                    did_you_mean(name, subject.config.model_fields) or "Declare it there.",
+                    method.file.at(node),
+                )
             elif owner != "self" or name in texts or name in fields or method.has(name) or method.has("__getattr__"):
                 continue
             elif name not in assigned:
                 known = [*fields, *(other for other in dir(method.family[0]) if not other.startswith("__"))]
-                yield failure(f"{method.role} has no field or method {name}.", did_you_mean(name, known) or "Initialise it in begin().",
-                              method.file.at(node))
+                yield failure(
+                    f"{method.role} has no field or method {name}.",
+                    did_you_mean(name, known) or "Initialise it in begin().",
+                    method.file.at(node),
+                )
             elif name not in read and (hint := did_you_mean(name, fields)):
-                yield warning(f"{method.role}.{name} is assigned, but not initialised in begin() and never read.",
-                              hint, method.file.at(node))
+                yield warning(
+                    f"{method.role}.{name} is assigned, but not initialised in begin() and never read.", hint, method.file.at(node)
+                )
 
 
 def _call_error(subject: Subject, method: Method, name: str, call: ast.Call) -> NodeError | None:
@@ -127,10 +140,17 @@ def _call_error(subject: Subject, method: Method, name: str, call: ast.Call) -> 
 
 def _fields(method: Method, every: list[Method]) -> list[str]:
     """The fields that `begin` assigns in the method's class, its bases and its subclasses."""
-    begins = [other for other in every if other.definition.name == "begin"
-              and any(issubclass(role, other.family[0]) for role in method.family)]
-    return list(dict.fromkeys(node.attr for begin in begins for node in begin.nodes
-                              if isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store) and dotted(node.value) == "self"))
+    begins = [
+        other for other in every if other.definition.name == "begin" and any(issubclass(role, other.family[0]) for role in method.family)
+    ]
+    return list(
+        dict.fromkeys(
+            node.attr
+            for begin in begins
+            for node in begin.nodes
+            if isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store) and dotted(node.value) == "self"
+        )
+    )
 
 
 def _has_option(config: type[BaseModel], name: str) -> bool:

@@ -53,8 +53,14 @@ NEED_SETUPS = ("planted-bugs", "coverage")
 """For a built-in system these take setups and seeds that only the repository's tests have."""
 
 
-def check_system(key: str, scenarios: Mapping[str, ScenarioDocument] | None = None, *, seeds: int | None = None,
-                 only: Collection[str] | None = None, progress: Progress | None = None) -> Report:
+def check_system(
+    key: str,
+    scenarios: Mapping[str, ScenarioDocument] | None = None,
+    *,
+    seeds: int | None = None,
+    only: Collection[str] | None = None,
+    progress: Progress | None = None,
+) -> Report:
     """Run the conformance checks on a registered system. Needs no database, and takes a few seconds.
 
     `scenarios` are run besides the default one; None means those that are installed with the system. `seeds` fixes the number of seeds

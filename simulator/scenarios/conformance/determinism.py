@@ -38,12 +38,20 @@ def check_repeatability(subject: Subject) -> Iterator[Finding]:
     for case, seed in runs:
         first, second = fingerprint(subject, case, seed), fingerprint(subject, case, seed)
         if first != second:
-            yield _difference(subject, case, seed, first, second, "Two runs with the same seed differ.",
-                              "Look for a clock, a random number or id() from outside the engine, or for state that outlives a run.")
+            yield _difference(
+                subject,
+                case,
+                seed,
+                first,
+                second,
+                "Two runs with the same seed differ.",
+                "Look for a clock, a random number or id() from outside the engine, or for state that outlives a run.",
+            )
             return
         if (whole := fingerprint(subject, case, seed, first.until_ns)) != first:
-            yield _difference(subject, case, seed, first, whole, "The run depends on when it is observed.",
-                              "Gauges and metrics must not change anything.")
+            yield _difference(
+                subject, case, seed, first, whole, "The run depends on when it is observed.", "Gauges and metrics must not change anything."
+            )
             return
 
 
@@ -55,15 +63,17 @@ def check_hash_order(subject: Subject) -> Iterator[Finding]:
         with ThreadPoolExecutor(len(HASH_SEEDS)) as threads:
             first, *others = threads.map(partial(_in_process, _request(subject, runs)), HASH_SEEDS)
     except NoProcess as error:
-        yield warning(f"The system could not be run in another process: {error}", "Workers and parallel hunts need that.",
-                      subject.source.keyword(""))
+        yield warning(
+            f"The system could not be run in another process: {error}", "Workers and parallel hunts need that.", subject.source.keyword("")
+        )
         return
     for hash_seed, found in zip(HASH_SEEDS[1:], others, strict=True):
         for (case, seed), expected, actual in zip(runs, first, found, strict=True):
             if expected != actual:
                 message = f"The same seed gives different runs with PYTHONHASHSEED={HASH_SEEDS[0]} and PYTHONHASHSEED={hash_seed}."
-                yield _difference(subject, case, seed, expected, actual, message,
-                                  "Iterate over sorted(...) instead of a set, and avoid hash().")
+                yield _difference(
+                    subject, case, seed, expected, actual, message, "Iterate over sorted(...) instead of a set, and avoid hash()."
+                )
                 return
 
 
@@ -95,8 +105,14 @@ def _request(subject: Subject, runs: list[tuple[Case, int]]) -> bytes:
 def _in_process(request: bytes, hash_seed: str) -> list[Fingerprint]:
     command = [sys.executable, "-P", "-B", "-W", "ignore", "-c", START.format(__package__), *map(str, sys.path)]
     try:
-        done = subprocess.run(command, input=request, capture_output=True, timeout=PROCESS_TIMEOUT_S, check=False,
-                              env=os.environ | {"PYTHONHASHSEED": hash_seed, "OPENBLAS_NUM_THREADS": "1"})
+        done = subprocess.run(
+            command,
+            input=request,
+            capture_output=True,
+            timeout=PROCESS_TIMEOUT_S,
+            check=False,
+            env=os.environ | {"PYTHONHASHSEED": hash_seed, "OPENBLAS_NUM_THREADS": "1"},
+        )
     except (OSError, subprocess.TimeoutExpired) as error:
         raise NoProcess(f"{type(error).__name__}.") from None
     if done.returncode or not done.stdout:
@@ -120,6 +136,12 @@ def _suspect(subject: Subject, step: Step | None) -> Location | None:
     start = source.function(getattr(role, step.handler)) if role and step else None
     if start is None or not source.has(start.file):
         return lines[0] if lines else source.keyword("")
-    end = min((node.end_lineno or 0 for file, node in source.nodes()
-               if file.path == start.file and isinstance(node, ast.FunctionDef) and node.lineno >= start.line), default=0)
+    end = min(
+        (
+            node.end_lineno or 0
+            for file, node in source.nodes()
+            if file.path == start.file and isinstance(node, ast.FunctionDef) and node.lineno >= start.line
+        ),
+        default=0,
+    )
     return next((line for line in lines if line.file == start.file and start.line <= line.line <= end), start)

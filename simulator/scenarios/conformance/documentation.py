@@ -18,8 +18,16 @@ MODEL_DESCRIPTION = {"sources": "the papers that it follows", "modelled": "what 
 
 def check_documentation(subject: Subject) -> Iterator[Finding]:
     """All checks of this module."""
-    for check in (title_and_summary, model_description, message_docstrings, property_sentences, both_kinds_of_property, bug_sentences,
-                  action_titles, hue_fields):
+    for check in (
+        title_and_summary,
+        model_description,
+        message_docstrings,
+        property_sentences,
+        both_kinds_of_property,
+        bug_sentences,
+        action_titles,
+        hue_fields,
+    ):
         yield from check(subject)
     yield from option_descriptions(subject.config, subject.source)
 
@@ -41,8 +49,11 @@ def model_description(subject: Subject) -> Iterator[Finding]:
     for keyword, content in MODEL_DESCRIPTION.items():
         texts = getattr(subject.system, keyword)
         if not texts or isinstance(texts, str):
-            yield warning(f"{keyword}= is {'a string' if texts else 'empty'}.", f"List {content}, as a tuple of strings.",
-                          subject.source.keyword(keyword))
+            yield warning(
+                f"{keyword}= is {'a string' if texts else 'empty'}.",
+                f"List {content}, as a tuple of strings.",
+                subject.source.keyword(keyword),
+            )
 
 
 def message_docstrings(subject: Subject) -> Iterator[Finding]:
@@ -57,27 +68,37 @@ def property_sentences(subject: Subject) -> Iterator[Finding]:
     """Every property is described by a sentence."""
     for declared in subject.properties:
         if not declared.sentence.endswith(SENTENCE_ENDS):
-            yield warning(f"The description of {declared.key} is not a sentence.", "End it with a full stop.",
-                          subject.source.function(declared.check))
+            yield warning(
+                f"The description of {declared.key} is not a sentence.", "End it with a full stop.", subject.source.function(declared.check)
+            )
 
 
 def both_kinds_of_property(subject: Subject) -> Iterator[Finding]:
     """A protocol has an invariant and a coverage check."""
     kinds = {declared.always for declared in subject.properties}
     if subject.is_protocol and True not in kinds:
-        yield warning("The system has no invariant, so a hunt can find nothing.", "Write one with @always and add it to properties=.",
-                      subject.source.keyword("properties"))
+        yield warning(
+            "The system has no invariant, so a hunt can find nothing.",
+            "Write one with @always and add it to properties=.",
+            subject.source.keyword("properties"),
+        )
     if subject.is_protocol and False not in kinds:
-        yield warning("The system has no coverage check, so a run that does nothing would pass.",
-                      "Write one with @sometimes and add it to properties=.", subject.source.keyword("properties"))
+        yield warning(
+            "The system has no coverage check, so a run that does nothing would pass.",
+            "Write one with @sometimes and add it to properties=.",
+            subject.source.keyword("properties"),
+        )
 
 
 def bug_sentences(subject: Subject) -> Iterator[Finding]:
     """Every planted bug names the missing rule."""
     for bug, sentence in subject.system.twins.items():
         if not sentence.endswith(SENTENCE_ENDS):
-            yield warning(f"The description of the planted bug {bug} is not a sentence.", "Name the missing rule, with a full stop.",
-                          subject.source.keyword("planted_bugs"))
+            yield warning(
+                f"The description of the planted bug {bug} is not a sentence.",
+                "Name the missing rule, with a full stop.",
+                subject.source.keyword("planted_bugs"),
+            )
 
 
 def action_titles(subject: Subject) -> Iterator[Finding]:
@@ -87,16 +108,20 @@ def action_titles(subject: Subject) -> Iterator[Finding]:
     for spec in subject.system.actions if subject.is_protocol else ():
         missing = [name for name in ("title", "done", *(["otherwise"] if spec.states else [])) if not getattr(spec, name)]
         if missing:
-            yield warning(f"The action {spec.kind} has no {' and no '.join(missing)}.", "Add the text to its ActionSpec.",
-                          subject.source.keyword("actions"))
+            yield warning(
+                f"The action {spec.kind} has no {' and no '.join(missing)}.",
+                "Add the text to its ActionSpec.",
+                subject.source.keyword("actions"),
+            )
 
 
 def hue_fields(subject: Subject) -> Iterator[Finding]:
     """`hue` names a field of some message."""
     system = subject.system
     if system.hue and not any(name in system.hue for message in system.messages for name in getattr(message, "_fields", ())):
-        yield warning("No message has a field that hue= names.", "Name the field that holds the term or ballot.",
-                      subject.source.keyword("hue"))
+        yield warning(
+            "No message has a field that hue= names.", "Name the field that holds the term or ballot.", subject.source.keyword("hue")
+        )
 
 
 def option_descriptions(config: type[BaseModel], source: Source) -> Iterator[Finding]:
@@ -106,8 +131,11 @@ def option_descriptions(config: type[BaseModel], source: Source) -> Iterator[Fin
             yield warning(f"{model.__name__} accepts unknown options.", "Derive it from Option.", source.definition(model.__name__))
         for name, field in model.model_fields.items():
             if not (get_args(field.annotation) and name in DISCRIMINATORS) and (missing := _missing(field)):
-                yield warning(f"The option {model.__name__}.{name} has no {', '.join(missing)}.",
-                              "Declare it with quantity(default, title, unit, ge=..., le=...).", source.definition(name, model.__name__))
+                yield warning(
+                    f"The option {model.__name__}.{name} has no {', '.join(missing)}.",
+                    "Declare it with quantity(default, title, unit, ge=..., le=...).",
+                    source.definition(name, model.__name__),
+                )
 
 
 def models(annotation: object, found: list[type[BaseModel]] | None = None) -> list[type[BaseModel]]:

@@ -41,8 +41,8 @@ def from_node_error(error: NodeError, location: Location | None) -> Finding:
     cuts = [index for index in (text.find(": "), text.find(". ")) if index > 0]
     if not cuts:
         return failure(text, "", location)
-    advice = text[min(cuts) + 2:]
-    return failure(f"{text[:min(cuts)]}.", advice[0].upper() + advice[1:], location)
+    advice = text[min(cuts) + 2 :]
+    return failure(f"{text[: min(cuts)]}.", advice[0].upper() + advice[1:], location)
 
 
 def explain_stuck(source: Source, error: BaseException, halfway: tuple[int, int] | None, cluster: Cluster[object] | None) -> Finding:
@@ -50,13 +50,22 @@ def explain_stuck(source: Source, error: BaseException, halfway: tuple[int, int]
     function, location = _outermost(source, error)[0] or "The run", source.raised_at(error) or source.keyword("")
     limit = f"{watchdog.LIMIT_S:g} s of CPU time"
     if cluster is None or halfway is None or halfway == (cluster.now_ns, cluster.event):
-        return failure(f"{function} did not return within {limit}.",
-                       "Check for an infinite loop. A handler cannot wait: set a timer and return.", location)
+        return failure(
+            f"{function} did not return within {limit}.",
+            "Check for an infinite loop. A handler cannot wait: set a timer and return.",
+            location,
+        )
     if halfway[0] == cluster.now_ns:
-        return failure(f"Simulated time stopped advancing: {function} is called again and again at the same instant.",
-                       "Give the timer a delay above 0. A message from a node to itself has no delay either.", location)
-    return failure(f"A short slice of the run took more than {limit}, last in {function}.",
-                   "Check for a message storm or a very slow handler.", location)
+        return failure(
+            f"Simulated time stopped advancing: {function} is called again and again at the same instant.",
+            "Give the timer a delay above 0. A message from a node to itself has no delay either.",
+            location,
+        )
+    return failure(
+        f"A short slice of the run took more than {limit}, last in {function}.",
+        "Check for a message storm or a very slow handler.",
+        location,
+    )
 
 
 def _outermost(source: Source, error: BaseException) -> tuple[str, Node | None]:

@@ -50,7 +50,7 @@ def single_action(subject: Subject, spec: ActionSpec) -> Iterator[Finding]:
         with running(subject, case, 1, keep=True, cut=CUT) as run, suppress(ActionRefused):  # its own actions may have preconditions
             found = targets(run, spec)
             index, count, was_correct = index + 1, len(found), not run.cluster.telling.breaches
-            for target in found[index - 1:index]:
+            for target in found[index - 1 : index]:
                 prepare(run, spec, target)
                 inject(run, spec, target)
                 run_on(run)

@@ -60,8 +60,9 @@ def fingerprint(subject: Subject, case: Case, seed: int, until_ns: int | None = 
                 return method(node, *arguments, **keywords)
             finally:
                 changed = [value for field, value in vars(node).items() if field[0] != "_" and before.get(field) is not value]
-                steps.append(Step(node.cluster.now_ns, node.id, type(node).__name__, handling.pop(),
-                                  _checksum(arguments if is_request else changed)))
+                steps.append(
+                    Step(node.cluster.now_ns, node.id, type(node).__name__, handling.pop(), _checksum(arguments if is_request else changed))
+                )
 
         return recorded
 

@@ -22,8 +22,10 @@ def check_invariants(subject: Subject) -> Iterator[Finding]:
     cases = subject.cases[:1] if subject.is_built_in else [case for case in subject.cases if case.key not in subject.violating]
     for case, seed, run, violations in _hunt(subject, _variants(subject, cases, "none"), 1):
         for key, sentence in violations:
-            advice = ("Fix the protocol or the invariant. If it is not meant to tolerate a kind of fault, add that to refuses=."
-                      + " The command prints a minimal fault schedule." * case.repeatable)
+            advice = (
+                "Fix the protocol or the invariant. If it is not meant to tolerate a kind of fault, add that to refuses=."
+                + " The command prints a minimal fault schedule." * case.repeatable
+            )
             finding = failure(f"The invariant {key} is violated without a planted bug. {sentence}", advice, location_of(subject, key))
             yield in_run(finding, case, seed, run, when=False)
         if violations:
@@ -38,12 +40,18 @@ def check_planted_bugs(subject: Subject) -> Iterator[Finding]:
         if any(violations for _case, _seed, _run, violations in _hunt(subject, _variants(subject, cases, bug), BUG_FACTOR)):
             found += 1
         else:
-            yield warning(f"No hunt found the planted bug {bug} in {subject.detail}.",
-                          "Check that an invariant covers it and that nemesis.faults can trigger it, add a scenario that exposes it, or "
-                          "try more seeds.", _lacks_call(subject, bug) or subject.source.keyword("planted_bugs"))
+            yield warning(
+                f"No hunt found the planted bug {bug} in {subject.detail}.",
+                "Check that an invariant covers it and that nemesis.faults can trigger it, add a scenario that exposes it, or "
+                "try more seeds.",
+                _lacks_call(subject, bug) or subject.source.keyword("planted_bugs"),
+            )
         if _lacks_call(subject, bug) is None:
-            yield warning(f"The planted bug {bug} does not use lacks(), so Why? cannot trace a violation back to it.",
-                          f'Write self.lacks("{bug}") where the rule would prevent a step.', _comparison(subject, bug))
+            yield warning(
+                f"The planted bug {bug} does not use lacks(), so Why? cannot trace a violation back to it.",
+                f'Write self.lacks("{bug}") where the rule would prevent a step.',
+                _comparison(subject, bug),
+            )
     subject.detail = f"{found} of {len(subject.system.twins)} found"
 
 
@@ -54,11 +62,15 @@ def check_coverage(subject: Subject) -> Iterator[Finding]:
     for declared in subject.properties:
         location = subject.source.function(declared.check)
         if not any(declared.applies(case.options) for case in subject.cases):
-            yield warning(f"{declared.key} applies to no scenario, so it was never checked.",
-                          "Add a scenario that meets its when=.", location)
+            yield warning(
+                f"{declared.key} applies to no scenario, so it was never checked.", "Add a scenario that meets its when=.", location
+            )
         elif not declared.always and declared.key not in subject.reached:
-            yield warning(f"The coverage check {declared.key} was not reached in {counted(subject.runs, 'run')}.",
-                          "Check its condition and its watch=, or add a scenario that gets there.", location)
+            yield warning(
+                f"The coverage check {declared.key} was not reached in {counted(subject.runs, 'run')}.",
+                "Check its condition and its watch=, or add a scenario that gets there.",
+                location,
+            )
 
 
 def _variants(subject: Subject, cases: list[Case], bug: str) -> list[Case]:
@@ -94,13 +106,19 @@ def _hunt(subject: Subject, cases: list[Case], factor: int) -> Iterator[tuple[Ca
 
 def _lacks_call(subject: Subject, bug: str) -> Location | None:
     """A call of `lacks` with this bug, or else with a computed argument, which may be this bug."""
-    calls = [(file, node, file.value_of(argument(node, 0, "rule"))) for file, node in subject.source.nodes()
-             if isinstance(node, ast.Call) and last_name(node.func) == "lacks"]
+    calls = [
+        (file, node, file.value_of(argument(node, 0, "rule")))
+        for file, node in subject.source.nodes()
+        if isinstance(node, ast.Call) and last_name(node.func) == "lacks"
+    ]
     return next((file.at(node) for wanted in (bug, None) for file, node, rule in calls if rule == wanted), None)
 
 
 def _comparison(subject: Subject, bug: str) -> Location | None:
     """Where the code compares something with the bug's name."""
-    found = (file.at(node) for file, node in subject.source.nodes() if isinstance(node, ast.Compare)
-             and any(isinstance(part, ast.Constant) and part.value == bug for part in ast.walk(node)))
+    found = (
+        file.at(node)
+        for file, node in subject.source.nodes()
+        if isinstance(node, ast.Compare) and any(isinstance(part, ast.Constant) and part.value == bug for part in ast.walk(node))
+    )
     return next(found, None) or subject.source.keyword("planted_bugs")

@@ -45,8 +45,17 @@ class Finding:
     def document(self) -> dict[str, object]:
         """The finding as JSON."""
         file, line, text = self.location or (None, None, None)
-        return {"severity": self.severity, "message": self.message, "advice": self.advice, "file": file, "line": line, "source": text,
-                "context": self.context or None, "seed": self.seed, "command": list(self.command) or None}
+        return {
+            "severity": self.severity,
+            "message": self.message,
+            "advice": self.advice,
+            "file": file,
+            "line": line,
+            "source": text,
+            "context": self.context or None,
+            "seed": self.seed,
+            "command": list(self.command) or None,
+        }
 
 
 @dataclass(frozen=True)
@@ -68,8 +77,13 @@ class CheckResult:
 
     def document(self) -> dict[str, object]:
         """The result as JSON."""
-        return {"name": self.name, "title": self.title, "status": self.status, "detail": self.detail,
-                "findings": [finding.document() for finding in self.findings]}
+        return {
+            "name": self.name,
+            "title": self.title,
+            "status": self.status,
+            "detail": self.detail,
+            "findings": [finding.document() for finding in self.findings],
+        }
 
 
 @dataclass(frozen=True, repr=False)
@@ -107,8 +121,14 @@ class Report:
 
     def document(self) -> dict[str, object]:
         """The report as JSON."""
-        return {"key": self.key, "kind": self.kind, "ok": self.ok, "failures": len(self.failures), "warnings": len(self.warnings),
-                "checks": [check.document() for check in self.checks]}
+        return {
+            "key": self.key,
+            "kind": self.kind,
+            "ok": self.ok,
+            "failures": len(self.failures),
+            "warnings": len(self.warnings),
+            "checks": [check.document() for check in self.checks],
+        }
 
     def lines(self, more_arguments: tuple[str, ...] = ()) -> Iterator[str]:
         """A line for each finding, then one for each check. `more_arguments` are added to every command."""

@@ -31,8 +31,9 @@ class Failed(Exception):
 class Run:
     """One execution of a scenario, which advances in slices of a few hundred events."""
 
-    def __init__(self, document: ScenarioDocument, seed: int, keep: bool, cut: Plan | None = None,
-                 alive: Callable[[], None] = lambda: None) -> None:
+    def __init__(
+        self, document: ScenarioDocument, seed: int, keep: bool, cut: Plan | None = None, alive: Callable[[], None] = lambda: None
+    ) -> None:
         self.duration_ns = document.duration_ns
         self.protocol = cast("Protocol", document.facts.build(document.options, seed, cut or plan(self.duration_ns), {}, {}, keep))
         self.cluster, self.alive = self.protocol.cluster, alive

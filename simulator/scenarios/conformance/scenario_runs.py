@@ -67,11 +67,15 @@ def _run(subject: Subject, case: Case, max_events: int) -> Iterator[Finding]:
     in_flight = 2 * messages["sent"] - sum(messages.values())
     if in_flight > max(STORM_MESSAGES + 10 * len(run.cluster.nodes) ** 2, run.protocol.events / 4):
         advice = "Check for a message storm, such as a broadcast in reply to a broadcast."
-        yield in_run(warning(f"Too many messages are in flight: {in_flight:,}.", advice, subject.source.keyword("messages")),
-                     case, seed, run)
+        yield in_run(
+            warning(f"Too many messages are in flight: {in_flight:,}.", advice, subject.source.keyword("messages")), case, seed, run
+        )
     if violations and case.faulty == "none" and case.key != subject.cases[0].key:
         subject.violating.add(case.key)
         for key, sentence in () if subject.is_built_in else violations:  # the repository lists those of its own scenarios
-            finding = warning(f"The scenario violates the invariant {key} without a planted bug. {sentence}",
-                              "Ignore this if the scenario is meant to show a limit of the protocol.", location_of(subject, key))
+            finding = warning(
+                f"The scenario violates the invariant {key} without a planted bug. {sentence}",
+                "Ignore this if the scenario is meant to show a limit of the protocol.",
+                location_of(subject, key),
+            )
             yield in_run(finding, case, seed, run, when=False)

@@ -33,7 +33,8 @@ class SharedState:
 
 def _bindings(functions: list[FunctionType], roles: list[type]) -> Iterator[tuple[Mapping[str, object], str, object]]:
     namespaces: dict[tuple[int, str], Mapping[str, object]] = {
-        (id(function.__globals__), name): function.__globals__ for function in functions for name in names_in(function.__code__)}
+        (id(function.__globals__), name): function.__globals__ for function in functions for name in names_in(function.__code__)
+    }
     namespaces |= {(id(role), name): vars(role) for role in roles for name in vars(role)}
     for (_owner, name), namespace in namespaces.items():
         value = namespace.get(name, MISSING)
@@ -45,7 +46,7 @@ def _hidden_values(functions: list[FunctionType]) -> Iterator[tuple[str, object]
     """Default arguments, and the variables of enclosing functions."""
     for function in functions:
         code = function.__code__
-        yield from zip(reversed(code.co_varnames[:code.co_argcount]), reversed(function.__defaults__ or ()), strict=False)
+        yield from zip(reversed(code.co_varnames[: code.co_argcount]), reversed(function.__defaults__ or ()), strict=False)
         yield from (function.__kwdefaults__ or {}).items()
         for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
             try:

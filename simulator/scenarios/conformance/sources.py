@@ -15,8 +15,25 @@ from types import CodeType, FunctionType
 from simulator.scenarios.conformance.report import Location
 from simulator.scenarios.conformance.syntax import dotted, last_name, walk
 
-MUTATORS = frozenset({"append", "appendleft", "add", "clear", "discard", "extend", "insert", "pop", "popitem", "popleft", "remove",
-                      "reverse", "setdefault", "sort", "update"})
+MUTATORS = frozenset(
+    {
+        "append",
+        "appendleft",
+        "add",
+        "clear",
+        "discard",
+        "extend",
+        "insert",
+        "pop",
+        "popitem",
+        "popleft",
+        "remove",
+        "reverse",
+        "setdefault",
+        "sort",
+        "update",
+    }
+)
 DEFINITIONS = (ast.ClassDef, ast.FunctionDef)
 
 
@@ -80,8 +97,13 @@ class Source:
         """The imported modules of `package`, and the files beside it that they import."""
         names = _modules_of(package)
         for name in names if _is_in_a_folder(package) else ():  # the list grows during iteration
-            names += [other for top in _imports(_file_of(name)) if _root(top) == _root(package)
-                      for other in _modules_of(top) if other not in names]
+            names += [
+                other
+                for top in _imports(_file_of(name))
+                if _root(top) == _root(package)
+                for other in _modules_of(top)
+                if other not in names
+            ]
         return cls(entry, [_file_of(name) for name in names])
 
     @classmethod
@@ -120,8 +142,13 @@ class Source:
         if start is None or not self.has(start.file):
             return start
         file = self._by_path[start.file]
-        calls = [call for node in file.nodes if isinstance(node, ast.FunctionDef) and node.name == self.entry.__name__
-                 for call in node.decorator_list if isinstance(call, ast.Call)]
+        calls = [
+            call
+            for node in file.nodes
+            if isinstance(node, ast.FunctionDef) and node.name == self.entry.__name__
+            for call in node.decorator_list
+            if isinstance(call, ast.Call)
+        ]
         return next((file.at(word) for call in calls for word in call.keywords if word.arg == name), start)
 
     def definition(self, name: str, owner: str = "") -> Location | None:
@@ -164,8 +191,11 @@ def names_in(code: CodeType) -> Iterator[str]:
 
 
 def _modules_of(package: str) -> list[str]:
-    return [name for name, module in sorted(sys.modules.items())
-            if f"{name}.".startswith(f"{package}.") and str(getattr(module, "__file__", "")).endswith(".py")]
+    return [
+        name
+        for name, module in sorted(sys.modules.items())
+        if f"{name}.".startswith(f"{package}.") and str(getattr(module, "__file__", "")).endswith(".py")
+    ]
 
 
 def _file_of(module: str) -> SourceFile:
@@ -222,8 +252,10 @@ def _defines(node: ast.AST, name: str) -> bool:
 def _assigns_collection(node: ast.AST, name: str) -> bool:
     if not isinstance(node, (ast.Assign, ast.AnnAssign)) or not any(_defines(part, name) for part in walk(node)):
         return False
-    return any(isinstance(part, (ast.List, ast.ListComp, ast.Set, ast.SetComp)) or last_name(part) in ("list", "set", "sorted")
-               for part in (walk(node.value) if node.value else ()))
+    return any(
+        isinstance(part, (ast.List, ast.ListComp, ast.Set, ast.SetComp)) or last_name(part) in ("list", "set", "sorted")
+        for part in (walk(node.value) if node.value else ())
+    )
 
 
 def _mutates(node: ast.AST, name: str) -> bool:

@@ -64,12 +64,24 @@ def check_picks(strategy: Strategy, source: Source) -> Iterator[Finding]:
         return
     for eligible, picked in first[-1:]:
         if not _is_eligible(picked, eligible):
-            yield replace(failure(f"pick returned {picked} when the eligible servers were {', '.join(map(str, eligible))}.",
-                                  "Return servers[i] for an i below count, not i itself.", source.function(strategy.pick)), seed=SEED)
+            yield replace(
+                failure(
+                    f"pick returned {picked} when the eligible servers were {', '.join(map(str, eligible))}.",
+                    "Return servers[i] for an i below count, not i itself.",
+                    source.function(strategy.pick),
+                ),
+                seed=SEED,
+            )
             return
     if first != second:
-        yield replace(failure("The same requests gave different picks the second time.", "Keep all state in memory and shared.",
-                              source.function(strategy.pick)), seed=SEED)
+        yield replace(
+            failure(
+                "The same requests gave different picks the second time.",
+                "Keep all state in memory and shared.",
+                source.function(strategy.pick),
+            ),
+            seed=SEED,
+        )
 
 
 def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
@@ -84,13 +96,19 @@ def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
         compiled_strategy(strategy, state)
     except Exception as error:  # Numba's errors have no common base class
         text = re.sub(r"\x1b\[\d*m", "", str(error))
-        places = [source.at(own.path, int(line)) for path, line in COMPILER_LOCATION.findall(text) for own in source.files
-                  if own.path.endswith(path.lstrip("./"))]
+        places = [
+            source.at(own.path, int(line))
+            for path, line in COMPILER_LOCATION.findall(text)
+            for own in source.files
+            if own.path.endswith(path.lstrip("./"))
+        ]
         reasons = [line.strip() for line in text.partition("File ")[0].splitlines() if line.strip()]
         reason = next((line for line in reversed(reasons) if not line.startswith(("During", "raised from"))), type(error).__name__)
-        yield failure(f"Numba cannot compile the strategy: {reason.rstrip('.')}.",
-                      "Use only numbers, loops, the given arrays and functions of the same file: no lists, dicts or new arrays.",
-                      places[0] if places else source.function(strategy.pick))
+        yield failure(
+            f"Numba cannot compile the strategy: {reason.rstrip('.')}.",
+            "Use only numbers, loops, the given arrays and functions of the same file: no lists, dicts or new arrays.",
+            places[0] if places else source.function(strategy.pick),
+        )
 
 
 def check_texts(strategy: Strategy, source: Source) -> Iterator[Finding]:
@@ -123,8 +141,22 @@ def _picks(strategy: Strategy, numbers: list[float]) -> Iterator[tuple[tuple[int
             listed = np.arange(SERVERS) if strategy.table_use == "fixed" else servers
             table = np.asarray(strategy.build(listed, weight, params, key), np.int64)
         for k in range(phase * PICKS, (phase + 1) * PICKS):
-            picked = call(strategy.pick, k, k * MS, k % CLIENTS, servers, len(servers), in_flight, weight, truth,
-                          table, memory[0], shared, params, key)
+            picked = call(
+                strategy.pick,
+                k,
+                k * MS,
+                k % CLIENTS,
+                servers,
+                len(servers),
+                in_flight,
+                weight,
+                truth,
+                table,
+                memory[0],
+                shared,
+                params,
+                key,
+            )
             yield eligible, picked
             if not _is_eligible(picked, eligible):
                 return

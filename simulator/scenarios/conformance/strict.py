@@ -22,8 +22,9 @@ Wrap = Callable[[Handler, type[Node], str], Handler]
 class RuleBroken(AssertionError):
     """`field` is the name of the value, and `role` the class whose handler broke the rule."""
 
-    def __init__(self, rule: Literal["in place", "type", "other node", "shared"], message: str, role: type[Node], field: str,
-                 handler: Handler) -> None:
+    def __init__(
+        self, rule: Literal["in place", "type", "other node", "shared"], message: str, role: type[Node], field: str, handler: Handler
+    ) -> None:
         super().__init__(message)
         self.rule, self.role, self.field, self.handler = rule, role, field, handler
 
@@ -59,8 +60,12 @@ def strictly(system: System, roles: Iterable[type[Node]], private: bool = True) 
 
     def wrap(handler: Handler, role: type[Node], name: str) -> Handler:
         def parts_of(node: Node) -> list[tuple[str, object]]:
-            found = [(field, part) for field, value in vars(node).items() if not isinstance(value, SCALARS) and (private or field[0] != "_")
-                     for part in _mutable_parts(value, known)]
+            found = [
+                (field, part)
+                for field, value in vars(node).items()
+                if not isinstance(value, SCALARS) and (private or field[0] != "_")
+                for part in _mutable_parts(value, known)
+            ]
             for field, part in found:
                 if not isinstance(part, (dict, Log)) and (private or not is_dataclass(part)):
                     message = f"{role.__name__}.{name} left a {type(part).__name__} in {field} of {node.id}, which can be changed in place"
@@ -83,6 +88,7 @@ def strictly(system: System, roles: Iterable[type[Node]], private: bool = True) 
 
 def isolated(system: System, roles: Iterable[type[Node]], shared: SharedState, other_nodes: bool) -> AbstractContextManager[None]:
     """RuleBroken if a handler changes shared state, or, with `other_nodes`, a field of another node."""
+
     def wrap(handler: Handler, role: type[Node], name: str) -> Handler:
         def watched(node: Node, *arguments: object, **keywords: object) -> object:
             others = [(other, vars(other).copy()) for other in node.cluster.ordered if other is not node] if other_nodes else []

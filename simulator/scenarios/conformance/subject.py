@@ -54,8 +54,12 @@ class Case:
         """The beginning of the scenario."""
         actions = [action.document() for action in self.document.deeds() if action.at_ns < duration_s * 1e9]
         document = parse(bare(self.document.document()) | {"duration_s": duration_s, "warm_up_s": 0, "actions": actions})
-        return replace(self, document=document, settings=(*self.settings, f"duration_s={duration_s:g}"),
-                       repeatable=len(actions) == len(self.document.actions) and not self.document.warm_up_s)
+        return replace(
+            self,
+            document=document,
+            settings=(*self.settings, f"duration_s={duration_s:g}"),
+            repeatable=len(actions) == len(self.document.actions) and not self.document.warm_up_s,
+        )
 
     def hunted(self) -> "Case":
         """The same with the nemesis on, as `distviz hunt` runs it."""
@@ -121,8 +125,16 @@ class Subject:
     @cached_property
     def roles(self) -> list[type[Node]]:
         """Every node class, base classes included."""
-        defined = [] if self.is_inline else [value for file in self.source.files for value in file.namespace.values()
-                                             if isinstance(value, type) and issubclass(value, Node)]
+        defined = (
+            []
+            if self.is_inline
+            else [
+                value
+                for file in self.source.files
+                for value in file.namespace.values()
+                if isinstance(value, type) and issubclass(value, Node)
+            ]
+        )
         every = [base for role in (*self._cast_roles, *defined) for base in role.__mro__ if issubclass(base, Node)]
         return [role for role in dict.fromkeys(every) if not role.__module__.startswith("simulator.engine.")]
 
@@ -134,10 +146,14 @@ class Subject:
     @cached_property
     def cases(self) -> list[Case]:
         """The default scenario, then the others that are small enough."""
-        default = Case(self.system.key.replace("_", "-"), default_scenario(self.system),
-                       repeatable=not (self.is_inline or self.is_built_in))
-        others = [Case(key, document, repeatable=not self.is_inline) for key, document in self.scenarios.items()
-                  if document.document() != default.document.document()]
+        default = Case(
+            self.system.key.replace("_", "-"), default_scenario(self.system), repeatable=not (self.is_inline or self.is_built_in)
+        )
+        others = [
+            Case(key, document, repeatable=not self.is_inline)
+            for key, document in self.scenarios.items()
+            if document.document() != default.document.document()
+        ]
         if default.key in [case.key for case in others]:  # a file has taken the name
             default = replace(default, key=self.system.key, repeatable=default.repeatable and self.system.key not in self.scenarios)
         return [default, *(case for case in others if len(self.nodes_of(case)) <= MAX_NODES)]

@@ -41,8 +41,11 @@ def kit_files(language: str) -> dict[str, str]:
     if language not in LANGUAGES:
         raise ValueError(f"There is no kit for {language!r}. Choose one of {', '.join(LANGUAGES)}.")
     root = KIT / language
-    files = {file.relative_to(root).as_posix(): file.read_text(encoding="utf-8")
-             for file in sorted(root.rglob("*")) if file.suffix in _SOURCE_SUFFIXES}
+    files = {
+        file.relative_to(root).as_posix(): file.read_text(encoding="utf-8")
+        for file in sorted(root.rglob("*"))
+        if file.suffix in _SOURCE_SUFFIXES
+    }
     if language == "python":
         for step in STEPS:
             solution = files[f"solutions/{step.name}.py"] = files[step.source or f"solutions/{step.name}.py"]
@@ -50,7 +53,8 @@ def kit_files(language: str) -> dict[str, str]:
         # Python looks for imports in the script's own folder.
         files |= {f"{folder}/{_PYTHON_ADAPTER}": files[_PYTHON_ADAPTER] for folder in ("solutions", "bugs")}
         files["solutions/README.md"] = "# The planted bugs\n" + "".join(
-            f"\n## {exercise.step.name}\n\n{exercise.page.question.explanation.en}\n" for exercise in exercises().values())
+            f"\n## {exercise.step.name}\n\n{exercise.page.question.explanation.en}\n" for exercise in exercises().values()
+        )
     return files | {"README.md": _readme(language)}
 
 
@@ -61,14 +65,20 @@ def _planted(step: Step, solution: str) -> str:
 
 def _readme(language: str) -> str:
     starter, example = (PROGRAM[language].format(name) for name in ("starter", "broadcast"))
-    commands = [*([BUILD[language]] if language in BUILD else []),
-                f"distviz maelstrom test -w echo --bin {starter} --node-count 1 --time-limit 5 --deterministic",
-                f"distviz maelstrom test -w broadcast --bin {example} --node-count 5 --time-limit 20 --nemesis partition --deterministic"]
-    text = ("# Your own node\n\nEdit the starter node; its comments say what to build next. The broadcast example shows retries.\n"
-            "Without `--deterministic` the same programs run in real time, and they also run under Maelstrom.\n\n" + _shell(commands))
+    commands = [
+        *([BUILD[language]] if language in BUILD else []),
+        f"distviz maelstrom test -w echo --bin {starter} --node-count 1 --time-limit 5 --deterministic",
+        f"distviz maelstrom test -w broadcast --bin {example} --node-count 5 --time-limit 20 --nemesis partition --deterministic",
+    ]
+    text = (
+        "# Your own node\n\nEdit the starter node; its comments say what to build next. The broadcast example shows retries.\n"
+        "Without `--deterministic` the same programs run in real time, and they also run under Maelstrom.\n\n" + _shell(commands)
+    )
     if language == "python":
-        text += ("\n## Find the bug\n\nEach node in `bugs/` has one planted bug, which its command below exposes. Add `--open` to see "
-                 "the run.\n`solutions/` has the correct nodes, and its README explains the bugs.\n\n")
+        text += (
+            "\n## Find the bug\n\nEach node in `bugs/` has one planted bug, which its command below exposes. Add `--open` to see "
+            "the run.\n`solutions/` has the correct nodes, and its README explains the bugs.\n\n"
+        )
         text += _shell([exercise.bug_command() for exercise in exercises().values()])
     return text
 

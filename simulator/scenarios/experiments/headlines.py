@@ -43,16 +43,25 @@ NOT_WITH = N_("This load cannot be sustained with {names}.")
 LEADS = N_("{name} has the lowest {measure} ({best}), significantly below all others; {last} has the highest ({worst}).")
 TIED = N_("{names} tie for the lowest {measure} ({best} to {level}, no significant difference); {last} has the highest ({worst}).")
 NO_DIFFERENCE = N_("No significant difference in {measure}: {best} with {name}, {worst} with {last}.")
-LEADS_SERVED = N_("{name} has the lowest {measure} ({best}), significantly below all others that sustain the load; "
-                  "{last} has the highest ({worst}).")
-WINS = N_("{name} has a significantly lower {measure} than all others that sustain the load, "
-          "for {count} of the {points} settings of the other options.")
-SHARED_WINS = N_("{names} each have a significantly lower {measure} than all others that sustain the load, "
-                 "for {count} of the {points} settings of the other options.")
-NO_WINS = N_("No configuration has a significantly lower {measure} than all others that sustain the load, "
-             "for any of the {points} settings of the other options.")
-NO_WINS_WHERE_CONTESTED = N_("Where several configurations sustain the load ({count} of the {points} settings of the other options), "
-                             "none has a significantly lower {measure} than all others.")
+LEADS_SERVED = N_(
+    "{name} has the lowest {measure} ({best}), significantly below all others that sustain the load; {last} has the highest ({worst})."
+)
+WINS = N_(
+    "{name} has a significantly lower {measure} than all others that sustain the load, "
+    "for {count} of the {points} settings of the other options."
+)
+SHARED_WINS = N_(
+    "{names} each have a significantly lower {measure} than all others that sustain the load, "
+    "for {count} of the {points} settings of the other options."
+)
+NO_WINS = N_(
+    "No configuration has a significantly lower {measure} than all others that sustain the load, "
+    "for any of the {points} settings of the other options."
+)
+NO_WINS_WHERE_CONTESTED = N_(
+    "Where several configurations sustain the load ({count} of the {points} settings of the other options), "
+    "none has a significantly lower {measure} than all others."
+)
 UNSTABLE = N_("The system is unstable with {names}, so there is no latency to compare.")
 ALWAYS_ONLY = N_("Only {name} can sustain this load.")
 SOMETIMES_ONLY = N_("Only {name} can sustain the load for {count} of the {points} settings of the other options.")
@@ -112,8 +121,9 @@ def _names(document: ScenarioDocument, plan: Plan, compared: int) -> Callable[[i
 # Against the current strategy
 
 
-def _against_current(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cells: Sequence[LatencyCell],
-                     measure: LatencyMetric) -> list[Phrase]:
+def _against_current(
+    document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cells: Sequence[LatencyCell], measure: LatencyMetric
+) -> list[Phrase]:
     """Whether another strategy beats that of the proxy configuration. Empty if the grid does not compare them on the scenario's setup."""
     if not answer["points"] or answer["compared"] is None:
         return []
@@ -122,8 +132,11 @@ def _against_current(document: ScenarioDocument, plan: Plan, answer: LatencyAnsw
     if current is None or (found := _current_point(document, plan, answer)) is None:
         return []
     point, load = found
-    latencies = {index: latency[measure.removesuffix("_ms")]["mean"]
-                 for index in point["served"] if (latency := cells[point["cells"][index]]["facts"]["latency_ms"])}
+    latencies = {
+        index: latency[measure.removesuffix("_ms")]["mean"]
+        for index in point["served"]
+        if (latency := cells[point["cells"][index]]["facts"]["latency_ms"])
+    }
     ranked = sorted(latencies, key=latencies.__getitem__)
     if not ranked:
         return [Phrase(ALL_OVERLOADED, load=load)]
@@ -192,8 +205,9 @@ def _highest_load(document: ScenarioDocument, plan: Plan, limits: Sequence[LoadL
 
 
 def _point_name(document: ScenarioDocument, plan: Plan, at: Sequence[int | None]) -> Phrase:
-    labels = [name_of(document, axis["path"], axis["values"][index])
-              for axis, index in zip(plan["axes"], at, strict=True) if index is not None]
+    labels = [
+        name_of(document, axis["path"], axis["values"][index]) for axis, index in zip(plan["axes"], at, strict=True) if index is not None
+    ]
     return joined(labels, AND)
 
 
@@ -203,8 +217,9 @@ def _point_name(document: ScenarioDocument, plan: Plan, at: Sequence[int | None]
 def _one_point(point: LatencyPoint, cells: Sequence[LatencyCell], measure: LatencyMetric, name: Callable[[int], Phrase]) -> list[Phrase]:
     """Sentences for a grid with one point: the configurations that cannot serve the load, then the latencies of the others."""
     facts = [cells[number]["facts"] for number in point["cells"]]
-    latencies = {index: latency[measure.removesuffix("_ms")]["mean"]
-                 for index in point["served"] if (latency := facts[index]["latency_ms"])}
+    latencies = {
+        index: latency[measure.removesuffix("_ms")]["mean"] for index in point["served"] if (latency := facts[index]["latency_ms"])
+    }
     if not latencies:
         return [_lowest_error_rate(facts, name)]
     first, last = min(latencies, key=latencies.__getitem__), max(latencies, key=latencies.__getitem__)

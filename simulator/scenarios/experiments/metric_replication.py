@@ -28,10 +28,19 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
     reported = {metric["key"]: metric for metric in summary["metrics"]}
     better = {measure.at: measure.better for measure in document.facts.measures}
     return {
-        "seed": seed, "events": summary["events"],
-        "metrics": [{"key": key, "title": reported[key]["title"], "unit": reported[key]["unit"], "value": _number(reported[key]["value"]),
-                     "better": better.get(OF_SYSTEM + key, 0)}
-                    for key in document.facts.experiment_metrics if key in reported],
+        "seed": seed,
+        "events": summary["events"],
+        "metrics": [
+            {
+                "key": key,
+                "title": reported[key]["title"],
+                "unit": reported[key]["unit"],
+                "value": _number(reported[key]["value"]),
+                "better": better.get(OF_SYSTEM + key, 0),
+            }
+            for key in document.facts.experiment_metrics
+            if key in reported
+        ],
         "breaches": sorted(violation["property"] for violation in summary["breaches"]),
         "worst_ns": min((violation["at_ns"] for violation in summary["breaches"]), default=None),
     }

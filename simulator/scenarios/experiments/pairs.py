@@ -15,7 +15,6 @@ Column = Mapping[int, float]
 Pair = tuple[int, int]
 
 
-
 class PackedColumn:
     """A Column stored in 16 bytes per seed, because a grid may have a million replications."""
 
@@ -73,11 +72,19 @@ def _paired(columns: Sequence[Column], pairs: Sequence[Pair], widening: float) -
     if pairs and all(shared == seeds[0] for shared in seeds):
         table = [[column.get(seed, 0.0) for seed in seeds[0]] for column in columns]
         return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=widening)
-    return [differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=widening)[0]
-            for (a, b), common in zip(pairs, seeds, strict=True)]
+    return [
+        differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=widening)[0]
+        for (a, b), common in zip(pairs, seeds, strict=True)
+    ]
 
 
 def _diff(difference: Difference, significant: bool) -> PairedDifference:
     lower: Literal["a", "b"] | None = None if not significant else "b" if difference.mean < 0 else "a"
-    return {"difference": difference.mean, "half": difference.half, "count": difference.count, "p": difference.p,
-            "significant": significant, "lower": lower}
+    return {
+        "difference": difference.mean,
+        "half": difference.half,
+        "count": difference.count,
+        "p": difference.p,
+        "significant": significant,
+        "lower": lower,
+    }

@@ -63,16 +63,22 @@ def conclusion(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCe
     cells, compare_all = [_packed(cell) for cell in stored], all_pairs(document, plan)
     compared, metrics = compared_axis(document, plan), metric_replication.metrics(document, [cell.facts for cell in cells])
     points = [] if compared is None else [_point(at, numbers, cells, metrics, compare_all) for at, numbers in lines(plan, compared)]
-    result: MetricAnswer = {"compared": compared, "measures": [metric["key"] for metric in metrics], "points": points,
-                            "broken": sum(cell.facts["broken"] for cell in cells)}
+    result: MetricAnswer = {
+        "compared": compared,
+        "measures": [metric["key"] for metric in metrics],
+        "points": points,
+        "broken": sum(cell.facts["broken"] for cell in cells),
+    }
     if compared is None:
         names, sentences = [], {metric["key"]: [_mean_sentence(metric, cells[0])] for metric in metrics}
     else:
         axis = plan["axes"][compared]
         names = [_name(document, axis["path"], value) for value in axis["values"]]
         places = [_point_name(document, plan, point["at"]) for point in points]
-        sentences = {metric["key"]: _ranking_sentences(metric, points, places, names, cells) + _other_metrics(metric, metrics, points)
-                     for metric in metrics}
+        sentences = {
+            metric["key"]: _ranking_sentences(metric, points, places, names, cells) + _other_metrics(metric, metrics, points)
+            for metric in metrics
+        }
     return result, {key: joined([*parts, *_violations(result, names, cells)]) for key, parts in sentences.items()}
 
 
@@ -94,8 +100,10 @@ def _point(at: Position, numbers: list[int], cells: Sequence[PackedCell], metric
 
 
 def _pair_differences(line: Sequence[PackedCell], pairs: Sequence[Pair], metrics: Sequence[Metric]) -> list[MetricPair]:
-    differences = {key: diffs([cell.columns[key].unpacked() if key in cell.columns else {} for cell in line], pairs)
-                   for key in (metric["key"] for metric in metrics)}
+    differences = {
+        key: diffs([cell.columns[key].unpacked() if key in cell.columns else {} for cell in line], pairs)
+        for key in (metric["key"] for metric in metrics)
+    }
     return [{"a": a, "b": b, "metrics": {key: differences[key][index] for key in differences}} for index, (a, b) in enumerate(pairs)]
 
 
@@ -107,15 +115,19 @@ def _rank(metric: Metric, line: Sequence[PackedCell], rows: Sequence[MetricPair]
     """Rank by mean. A cell with a missing value is not ranked: the mean of the jobs that finished hides those that did not."""
     key, sign = metric["key"], metric["better"] or 1
     estimates = [_estimate(cell, key) for cell in line]
-    means = {index: estimate["mean"]
-             for index, estimate in enumerate(estimates) if estimate and estimate["count"] == line[index].facts["done"]}
+    means = {
+        index: estimate["mean"] for index, estimate in enumerate(estimates) if estimate and estimate["count"] == line[index].facts["done"]
+    }
     decided = [(row, row["metrics"][key]) for row in rows if row["a"] in means and row["b"] in means]
     beaten = {row["a" if sign * diff["difference"] > 0 else "b"] for row, diff in decided if diff and diff["significant"]}
     order = sorted(means, key=lambda index: -sign * means[index])
     best = list(takewhile(lambda index: index not in beaten, order))
-    return {"best": best, "behind": [index for index in order if index in beaten],
-            "undecided": [index for index in order[len(best):] if index not in beaten],
-            "lacking": [index for index in range(len(line)) if index not in means]}
+    return {
+        "best": best,
+        "behind": [index for index in order if index in beaten],
+        "undecided": [index for index in order[len(best) :] if index not in beaten],
+        "lacking": [index for index in range(len(line)) if index not in means],
+    }
 
 
 def _estimate(cell: PackedCell, key: str) -> Estimate | None:
@@ -133,8 +145,9 @@ def _mean_sentence(metric: Metric, cell: PackedCell) -> Phrase:
     return Phrase(MEAN, subject=subject, mean=_format_mean(estimate["mean"], metric["unit"]))
 
 
-def _ranking_sentences(metric: Metric, points: Sequence[MetricPoint], places: Sequence[Name], names: Sequence[Name],
-                       cells: Sequence[PackedCell]) -> list[Phrase]:
+def _ranking_sentences(
+    metric: Metric, points: Sequence[MetricPoint], places: Sequence[Name], names: Sequence[Name], cells: Sequence[PackedCell]
+) -> list[Phrase]:
     """Points with the same ranking share a sentence. A point with a unique ranking is reported with its means."""
     key, title = metric["key"], Phrase(metric["title"])
     by_ranking: dict[tuple[frozenset[int], ...], list[int]] = {}
@@ -172,15 +185,20 @@ def _verdict(metric: Metric, subject: Phrase, rank: Rank, names: Sequence[Name])
         sentence = Phrase(NO_DIFFERENCE, subject=subject, count=len(best))
     else:
         return [Phrase(ONLY, subject=subject, best=best[0].first)]
-    return [sentence, *(Phrase(template, names=_listed([names[index] for index in rank[part]]))
-                        for part, template in UNRANKED.items() if rank[part])]
+    return [
+        sentence,
+        *(Phrase(template, names=_listed([names[index] for index in rank[part]])) for part, template in UNRANKED.items() if rank[part]),
+    ]
 
 
 def _other_metrics(metric: Metric, metrics: Sequence[Metric], points: Sequence[MetricPoint]) -> list[Phrase]:
     """If this metric shows no significant difference, name the metrics that do."""
     significant = [other for other in metrics if any(point["ranks"][other["key"]]["behind"] for point in points)]
-    return [Phrase(OTHERS,
-                   metrics=listed([Phrase(other["title"]) for other in significant]))] if significant and metric not in significant else []
+    return (
+        [Phrase(OTHERS, metrics=listed([Phrase(other["title"]) for other in significant]))]
+        if significant and metric not in significant
+        else []
+    )
 
 
 def _violations(result: MetricAnswer, names: Sequence[Name], cells: Sequence[PackedCell]) -> list[Phrase]:
@@ -188,8 +206,9 @@ def _violations(result: MetricAnswer, names: Sequence[Name], cells: Sequence[Pac
     if not result["broken"]:
         return []
     counts = {"broken": result["broken"], "count": sum(cell.facts["done"] for cell in cells)}
-    violating = [name
-                 for index, name in enumerate(names) if any(cells[point["cells"][index]].facts["broken"] for point in result["points"])]
+    violating = [
+        name for index, name in enumerate(names) if any(cells[point["cells"][index]].facts["broken"] for point in result["points"])
+    ]
     return [Phrase(VIOLATED_WITH, names=_listed(violating), **counts) if violating else Phrase(VIOLATED, **counts)]
 
 
@@ -200,8 +219,11 @@ def _name(document: ScenarioDocument, path: str, value: object) -> Name:
 
 def _point_name(document: ScenarioDocument, plan: Plan, at: Sequence[int | None]) -> Name:
     """Name a point by its values on the other axes that have more than one value."""
-    names = [_name(document, axis["path"], axis["values"][index])
-             for axis, index in zip(plan["axes"], at, strict=True) if index is not None and len(axis["values"]) > 1]
+    names = [
+        _name(document, axis["path"], axis["values"][index])
+        for axis, index in zip(plan["axes"], at, strict=True)
+        if index is not None and len(axis["values"]) > 1
+    ]
     if len(names) == 1:
         return names[0]
     combined = joined([name.first for name in names] or [Phrase("")], "{this} · {that}")

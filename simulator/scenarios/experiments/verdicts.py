@@ -18,8 +18,11 @@ def objective_of(document: ScenarioDocument, plan: Plan) -> Objective | None:
     if sizing is None:
         return document.objective
     max_error_rate = sizing.get("failure_share")
-    return Objective(percentile=float(sizing["percentile"]), below_ms=float(sizing["below_ms"]),
-                     failure_share=MAX_ERROR_RATE if max_error_rate is None else float(max_error_rate))
+    return Objective(
+        percentile=float(sizing["percentile"]),
+        below_ms=float(sizing["below_ms"]),
+        failure_share=MAX_ERROR_RATE if max_error_rate is None else float(max_error_rate),
+    )
 
 
 def _request_counts(facts: LatencyFacts) -> tuple[int, int]:
@@ -37,8 +40,9 @@ def served(facts: LatencyFacts | None, objective: Objective | None) -> LoadVerdi
     max_error_rate = objective.failure_share if objective else MAX_ERROR_RATE
     succeeded, failed = _request_counts(facts)
     requests = service.judge(facts["stable"], succeeded, failed, max_error_rate, unfinished=facts["requests"] - succeeded - failed)
-    return with_messages(service.with_users(requests, _users(facts), max_error_rate), facts.get("messages", {}), max_error_rate,
-                         facts["stable"])
+    return with_messages(
+        service.with_users(requests, _users(facts), max_error_rate), facts.get("messages", {}), max_error_rate, facts["stable"]
+    )
 
 
 def check_slo(facts: LatencyFacts | None, objective: Objective | None) -> SloResult | None:

@@ -69,8 +69,15 @@ class Tested(NamedTuple):
     def case(self, title: str) -> Case:
         """Its row of the table."""
         found = self.measured
-        return Case(title=title, stable=found.stable, meets_slo=found.meets_slo, p99_ms=found.p99_ms, errors=found.errors,
-                    cost_per_h=found.cost_per_h, trial=self.trial.overrides())
+        return Case(
+            title=title,
+            stable=found.stable,
+            meets_slo=found.meets_slo,
+            p99_ms=found.p99_ms,
+            errors=found.errors,
+            cost_per_h=found.cost_per_h,
+            trial=self.trial.overrides(),
+        )
 
     def diagnosis(self) -> list[str]:
         """The sentence about what is saturated, if anything is."""
@@ -94,6 +101,9 @@ def assumptions(lab: Lab, now: Tested, more: Sequence[str] = ()) -> list[str]:
     if len(lasting) < len(lab.document.actions) or cast(Config, lab.document.options).nemesis.rate_per_s:
         about_faults.append(Phrase(N_("Temporary faults are left out.")))
     return [
-        Phrase(slo, slo=slo_text(now.trial.slo)), Phrase(N_("Load: {load}."), load=load_text(*load_of(now.trial.config, now.measured))),
-        *(about_faults or [Phrase(N_("No faults from the scenario."))]), *more,
-        Phrase(N_("One seed, {time} measured."), time=seconds(now.measured.span_s))]
+        Phrase(slo, slo=slo_text(now.trial.slo)),
+        Phrase(N_("Load: {load}."), load=load_text(*load_of(now.trial.config, now.measured))),
+        *(about_faults or [Phrase(N_("No faults from the scenario."))]),
+        *more,
+        Phrase(N_("One seed, {time} measured."), time=seconds(now.measured.span_s)),
+    ]

@@ -69,9 +69,15 @@ def capacity(lab: Lab, trial: Trial, _name: str) -> Answer:
     now = tested(lab, trial)
     found, (load, unit) = find_capacity(lab, trial, now), load_of(trial.config, now.measured)
     if found.passed is None:
-        return Answer(sentence=Phrase(N_("The system misses the SLO at any load.")), tone="bad", cases=[now.case(NOW)],
-                      result=Result(text=Phrase(N_("no load meets the SLO")), kind="none", value=0), change=None,
-                      notes=(found.failed or now).diagnosis(), assumptions=assumptions(lab, now))
+        return Answer(
+            sentence=Phrase(N_("The system misses the SLO at any load.")),
+            tone="bad",
+            cases=[now.case(NOW)],
+            result=Result(text=Phrase(N_("no load meets the SLO")), kind="none", value=0),
+            change=None,
+            notes=(found.failed or now).diagnosis(),
+            assumptions=assumptions(lab, now),
+        )
     most = _rounded_down(load * found.factor) if unit == "requests" else load_of(found.passed.trial.config, found.passed.measured)[0]
     most = max(most, load) if found.factor >= 1 else most
     if found.failed is None:
@@ -81,10 +87,15 @@ def capacity(lab: Lab, trial: Trial, _name: str) -> Answer:
     amount = load_text(most, unit)
     cases = [now.case(NOW), *([found.passed.case(amount)] if found.passed is not now else [])]
     factor = number(most / load, 3 if 1 < most / load < 1.1 else 2)
-    return Answer(sentence=Phrase(sentence, load=amount, factor=factor, name=found.first_to_saturate),
-                  tone="bad" if found.factor < 1 else "warning" if found.factor < 1.25 else "good",
-                  result=Result(text=amount if found.failed else Phrase(N_("at least {load}"), load=amount), kind="load", value=most),
-                  cases=cases, notes=[], assumptions=assumptions(lab, now), change=None)
+    return Answer(
+        sentence=Phrase(sentence, load=amount, factor=factor, name=found.first_to_saturate),
+        tone="bad" if found.factor < 1 else "warning" if found.factor < 1.25 else "good",
+        result=Result(text=amount if found.failed else Phrase(N_("at least {load}"), load=amount), kind="load", value=most),
+        cases=cases,
+        notes=[],
+        assumptions=assumptions(lab, now),
+        change=None,
+    )
 
 
 def _rounded_down(value: float) -> float:

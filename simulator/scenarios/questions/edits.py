@@ -52,6 +52,7 @@ def with_load(config: Config, factor: float, hostile: bool = False) -> Config:
 
 def scaled(arrivals: Arrivals, factor: float) -> Arrivals:
     """`factor` times as many requests, or users of a closed loop, within the limits of the options."""
+
     def rate(per_s: float) -> float:
         return min(MAX_RATE, max(0.001, float(f"{per_s * factor:.9g}")))
 

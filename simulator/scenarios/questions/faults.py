@@ -15,14 +15,30 @@ LOADS = ("rate", "attack")
 LASTING = ("crash", "pause", "slower", "deploy", "zone_fails", *LOADS, "isolate", "cut", "delay_link", "lose", "partition")
 """Other actions either repair one of these or, like a cache flush, have only a temporary effect."""
 
-REPAIRS = {"restart": ("crash",), "restart_wiped": ("crash",), "resume": ("pause",), "crash": ("pause",), "slower": ("slower",),
-           "mend": ("cut", "delay_link", "lose"), "rate": ("rate",), "attack": ("attack",)}
+REPAIRS = {
+    "restart": ("crash",),
+    "restart_wiped": ("crash",),
+    "resume": ("pause",),
+    "crash": ("pause",),
+    "slower": ("slower",),
+    "mend": ("cut", "delay_link", "lose"),
+    "rate": ("rate",),
+    "attack": ("attack",),
+}
 """The kinds of action that an action on the same target ends or replaces."""
 
-TEXTS = {"crash": N_("{target} is down"), "pause": N_("{target} is paused"), "slower": N_("{target} is {factor}× slower"),
-         "zone_fails": N_("zone {zone} is down"), "isolate": N_("{target} is isolated"), "partition": N_("a network partition"),
-         "cut": N_("link {target} is down"), "delay_link": N_("link {target} is delayed"), "lose": N_("link {target} drops messages"),
-         "deploy": N_("the new version of {name} is {factor}× slower")}
+TEXTS = {
+    "crash": N_("{target} is down"),
+    "pause": N_("{target} is paused"),
+    "slower": N_("{target} is {factor}× slower"),
+    "zone_fails": N_("zone {zone} is down"),
+    "isolate": N_("{target} is isolated"),
+    "partition": N_("a network partition"),
+    "cut": N_("link {target} is down"),
+    "delay_link": N_("link {target} is delayed"),
+    "lose": N_("link {target} drops messages"),
+    "deploy": N_("the new version of {name} is {factor}× slower"),
+}
 
 
 def in_force(actions: Iterable[Action]) -> list[Action]:
@@ -58,6 +74,14 @@ def _repairs_a_part(action: Action, earlier: list[Action]) -> bool:
 
 def describe(faults: Iterable[Action]) -> list[Phrase]:
     """A phrase for each fault."""
-    return [Phrase(TEXTS[fault.kind], target=fault.target, name=component_of(fault), zone=fault.params.get("zone", 0),
-                   factor=number(fault.params.get("factor", 1)))
-            for fault in faults if fault.kind in TEXTS]
+    return [
+        Phrase(
+            TEXTS[fault.kind],
+            target=fault.target,
+            name=component_of(fault),
+            zone=fault.params.get("zone", 0),
+            factor=number(fault.params.get("factor", 1)),
+        )
+        for fault in faults
+        if fault.kind in TEXTS
+    ]

@@ -16,8 +16,19 @@ AS_DRAWN, WORSE, BETTER = range(3)
 AGREEMENT = 0.1
 """Two results that differ by less than this share are the same answer. Counts must be equal."""
 
-KINDS = {"cores": "cores", "instances": "instances", "threads": "pool", "connections": "pool", "at_once": "pool", "arrivals": "load",
-         "endpoints": "work", "steps": "work", "work": "work", "read": "work", "write": "work"}
+KINDS = {
+    "cores": "cores",
+    "instances": "instances",
+    "threads": "pool",
+    "connections": "pool",
+    "at_once": "pool",
+    "arrivals": "load",
+    "endpoints": "work",
+    "steps": "work",
+    "work": "work",
+    "read": "work",
+    "write": "work",
+}
 """The options that are varied, and the kind of guess that each is."""
 FACTORS = {"cores": (0.5, 4.0), "instances": (0.5, 4.0), "pool": (0.5, 4.0), "work": (2.0, 0.5), "load": (2.0, 0.5)}
 TEXTS = {
@@ -40,10 +51,16 @@ def guessed(config: Config, first: str = "", ignored: tuple[str, ...] = ()) -> l
     """
     found: list[Guess] = []
     for part in sorted(config.parts, key=lambda part: part.name != first):
-        options = [option for option in part.guessed if option in KINDS and getattr(part, option, None)
-                   and not (option in ignored and first in ("", part.name))]
-        by_kind = {KINDS[option]: option for option in options
-                   if option != "instances" or not ("cores" in options or getattr(part, "autoscaling", None))}
+        options = [
+            option
+            for option in part.guessed
+            if option in KINDS and getattr(part, option, None) and not (option in ignored and first in ("", part.name))
+        ]
+        by_kind = {
+            KINDS[option]: option
+            for option in options
+            if option != "instances" or not ("cores" in options or getattr(part, "autoscaling", None))
+        }
         found += [(part.name, option) for option in by_kind.values()]
     return found
 
@@ -78,8 +95,12 @@ def range_sentence(guesses: list[Guess], results: Mapping[int, Result] | None) -
     if all(_agree(results[AS_DRAWN], result) for result in results.values()):
         return Phrase(N_("The answer does not depend on the guessed values ({guesses})."), guesses=names)
     ends = [Phrase(N_("With {change}: {result}."), change=changes[variant], result=results[variant]["text"]) for variant in sorted(changes)]
-    return Phrase(N_("The answer depends on guessed values: {guesses}. {worse} {better}"), guesses=names, worse=ends[0],
-                  better=ends[1] if ends[1:] else "")
+    return Phrase(
+        N_("The answer depends on guessed values: {guesses}. {worse} {better}"),
+        guesses=names,
+        worse=ends[0],
+        better=ends[1] if ends[1:] else "",
+    )
 
 
 def _agree(first: Result, second: Result) -> bool:

@@ -17,10 +17,21 @@ from simulator.scenarios.questions.trials import Lab, Trial, situation
 from simulator.systems.architecture.config import Config
 
 RECOVERY = "recovery"
-TITLES = {"slower": N_("What if {name} is 2× slower?"), "down": N_("What if {name} is down?"), "size": N_("What size does {name} need?"),
-          "warm": N_("What if {name} is kept warm?"), "capacity": N_("How much load can it take?"), RECOVERY: N_("Will it recover?")}
+TITLES = {
+    "slower": N_("What if {name} is 2× slower?"),
+    "down": N_("What if {name} is down?"),
+    "size": N_("What size does {name} need?"),
+    "warm": N_("What if {name} is kept warm?"),
+    "capacity": N_("How much load can it take?"),
+    RECOVERY: N_("Will it recover?"),
+}
 ANSWERS: dict[str, Callable[[Lab, Trial, str], Answer]] = {
-    "slower": what_if.slower, "down": what_if.down, "warm": what_if.warm, "size": size, "capacity": capacity}
+    "slower": what_if.slower,
+    "down": what_if.down,
+    "warm": what_if.warm,
+    "size": size,
+    "capacity": capacity,
+}
 
 
 class Question(TypedDict):
@@ -87,8 +98,11 @@ def first_tasks(document: ScenarioDocument, question: Question) -> list[Task]:
 def map_tasks(document: ScenarioDocument, question: Question, setup: Setup) -> list[Task]:
     """The rows of a recovery map, starting with those that decide the verdict."""
     own = setup["loads"].index(setup["load"])
-    rows = [Task(row=row, is_mitigated=is_mitigated) for row in sorted(range(len(setup["loads"])), key=lambda row: abs(row - own))
-            for is_mitigated in (False, True)]
+    rows = [
+        Task(row=row, is_mitigated=is_mitigated)
+        for row in sorted(range(len(setup["loads"])), key=lambda row: abs(row - own))
+        for is_mitigated in (False, True)
+    ]
     return [*rows[:2], *(Task(variant, own) for variant in variants(document, question)), *rows[2:]]
 
 

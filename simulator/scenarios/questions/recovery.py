@@ -92,8 +92,16 @@ def _undisturbed(lab: Lab, trial: Trial, setup: Setup, rate: float) -> tuple[Nor
     samples = [probe.sample(start_s + span_s * step / 50) for step in range(51)]
     lab.count(probe)
     first, middle, last = samples[0], samples[25], samples[-1]
-    cell = Cell(state="unstable", recovery_s=None, observed_s=span_s, seed=trial.seed, never_seeds=0, queue=_chart(samples, start_s),
-                amplified=None, retrying=False)
+    cell = Cell(
+        state="unstable",
+        recovery_s=None,
+        observed_s=span_s,
+        seed=trial.seed,
+        never_seeds=0,
+        queue=_chart(samples, start_s),
+        amplified=None,
+        retrying=False,
+    )
     lengths = sorted(sample.queued for sample in samples)
     grows = min(sample.queued for sample in samples[40:]) - first.queued > 2 * sqrt(1 + last.sent - first.sent)
     if grows or _success(middle, last) < GOODPUT - setup["error_share"]:
@@ -123,8 +131,16 @@ def _disturbed(lab: Lab, trial: Trial, setup: Setup, length_s: float, rate: floa
         elif now.at_s >= end_s + trend_s + 2 * unit_s and _is_stuck(after, trend_s, normal, adapts):
             state = "never"
     lab.count(probe)
-    cell = Cell(state=state, recovery_s=round(after[candidate].at_s - end_s, 2) if state == "recovers" else None, seed=trial.seed,
-                observed_s=after[-1].at_s - end_s, never_seeds=0, queue=_chart([*during, *after], start_s), amplified=None, retrying=False)
+    cell = Cell(
+        state=state,
+        recovery_s=round(after[candidate].at_s - end_s, 2) if state == "recovers" else None,
+        seed=trial.seed,
+        observed_s=after[-1].at_s - end_s,
+        never_seeds=0,
+        queue=_chart([*during, *after], start_s),
+        amplified=None,
+        retrying=False,
+    )
     return _with_cause(cell, trial, _before(after, trend_s / 2), after[-1], normal) if state == "never" else cell
 
 
@@ -155,8 +171,11 @@ def _is_stuck(samples: list[Sample], trend_s: float, normal: Normal, adapts: boo
 def _with_cause(cell: Cell, trial: Trial, before: Sample, now: Sample, normal: Normal) -> Cell:
     span_s = now.at_s - before.at_s
     rates = [(after - earlier) / span_s for earlier, after in zip(before.calls, now.calls, strict=True)]
-    ratios = [(part.name, round(rate / usual, 1)) for part, rate, usual in zip(trial.config.parts, rates, normal.calls_per_s, strict=True)
-              if usual > 0.01 * max(normal.calls_per_s)]
+    ratios = [
+        (part.name, round(rate / usual, 1))
+        for part, rate, usual in zip(trial.config.parts, rates, normal.calls_per_s, strict=True)
+        if usual > 0.01 * max(normal.calls_per_s)
+    ]
     cell["amplified"] = max(ratios, key=lambda ratio: ratio[1], default=None)
     cell["retrying"] = now.retries - before.retries > 0.2 * (now.sent - before.sent)
     return cell

@@ -103,13 +103,25 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str) -> Setup:
     disturbance, slowdown = _disturbance(found.passed, component, min(1.0, 1 / found.factor))
     start_s = max(10 * time_unit_s, lab.document.warm_up_s, AUTOSCALING_WARM_UP_S * edits.autoscales(trial.config))
     return Setup(
-        component=component, disturbance=disturbance, slowdown=slowdown, limits=mitigations.queue_limits(trial.config, busy),
+        component=component,
+        disturbance=disturbance,
+        slowdown=slowdown,
+        limits=mitigations.queue_limits(trial.config, busy),
         mitigation=mitigation or (mitigations.RETRY_BUDGET if mitigations.unbudgeted(trial.config) else mitigations.LOAD_SHEDDING),
-        load=load, unit=unit, capacity=significant(capacity, 2) if found.failed else None, loads=loads,
-        lengths_s=[length * time_unit_s for length in LENGTHS[lengths]], time_unit_s=time_unit_s, start_s=ceil(start_s), seeds=seeds,
+        load=load,
+        unit=unit,
+        capacity=significant(capacity, 2) if found.failed else None,
+        loads=loads,
+        lengths_s=[length * time_unit_s for length in LENGTHS[lengths]],
+        time_unit_s=time_unit_s,
+        start_s=ceil(start_s),
+        seeds=seeds,
         horizon_s=round_up(min(3600, max(200 * time_unit_s, 2 * TREND_REQUESTS / (TOP * capacity * requests_per_load))), LOAD_STEPS),
-        rates=rates, requests_per_load=requests_per_load, error_share=busy.errors,
-        busy_cores_per_load={name: cores / (load * found.factor) for name, cores in lab.busy_cores(found.passed.trial).items()})
+        rates=rates,
+        requests_per_load=requests_per_load,
+        error_share=busy.errors,
+        busy_cores_per_load={name: cores / (load * found.factor) for name, cores in lab.busy_cores(found.passed.trial).items()},
+    )
 
 
 def _disturbance(busy: Tested, component: str, own_load: float) -> tuple[str, float]:
@@ -133,7 +145,7 @@ def _grid(load: float, top: float, unit: str, cell_events_per_load: float) -> tu
         step = round_up(top / (rows + 2), LOAD_STEPS)
         step = ceil(step) if unit == "users" else step
         loads = [significant(step * row, 4) for row in range(1, int(top / step) + 1)]
-        loads = sorted([*[other for other in loads if abs(other - load) > 0.4 * step][1 - rows:], load])
+        loads = sorted([*[other for other in loads if abs(other - load) > 0.4 * step][1 - rows :], load])
         if 2 * lengths * seeds * sum(loads) * cell_events_per_load <= MAX_EVENTS / seeds:  # further seeds only where they are cheap
             break
     return loads, lengths, seeds
@@ -149,6 +161,10 @@ def cell_trial(trial: Trial, setup: Setup, load: float, length_s: float, is_miti
     repair = {"crash": "restart", "pause": "resume"}.get(kind, kind)
     steps = [(start_ns, kind, setup["slowdown"]), (start_ns + round(length_s * S), repair, 1.0)] if length_s else []
     usual = {action.target: action.params["factor"] for action in trial.actions}  # a variant of the guesses may slow it down for good
-    actions = [Action(at_ns, step, node, {"factor": factor * usual.get(node, 1.0)} if step == "slower" else {})
-               for at_ns, step, factor in steps for node, role in config.instance_roles.items() if role == setup["component"]]
+    actions = [
+        Action(at_ns, step, node, {"factor": factor * usual.get(node, 1.0)} if step == "slower" else {})
+        for at_ns, step, factor in steps
+        for node, role in config.instance_roles.items()
+        if role == setup["component"]
+    ]
     return Trial(config, [*trial.actions, *actions], trial.seed, trial.slo, setup["start_s"] + length_s + setup["horizon_s"])

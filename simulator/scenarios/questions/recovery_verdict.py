@@ -14,8 +14,11 @@ from simulator.systems.architecture.config import Config
 Rows = list[list[Cell] | None]
 """By load: the cells, or None while they are being computed."""
 
-DISTURBANCES = {"slower": N_("the capacity of {name} falls to {share} %."), "pause": N_("{name} stalls."),
-                "crash": N_("{name} crashes and restarts empty.")}
+DISTURBANCES = {
+    "slower": N_("the capacity of {name} falls to {share} %."),
+    "pause": N_("{name} stalls."),
+    "crash": N_("{name} crashes and restarts empty."),
+}
 EFFECTS = {
     mitigations.RETRY_BUDGET: (N_("With a retry budget it recovers within {time}."), N_("A retry budget does not prevent this.")),
     mitigations.LOAD_SHEDDING: (N_("With load shedding it recovers within {time}."), N_("Load shedding does not prevent this.")),
@@ -58,19 +61,27 @@ def verdict(config: Config, setup: Setup, drawn: Rows, mitigated: Rows) -> Verdi
     row, other, load = drawn[own], mitigated[own], load_text(setup["load"], setup["unit"])
     if row is None:
         return None
-    helps = any(before["state"] == "never" and after["state"] == "recovers" for first, second in zip(drawn, mitigated, strict=True)
-                for before, after in zip(first or (), second or (), strict=False))
+    helps = any(
+        before["state"] == "never" and after["state"] == "recovers"
+        for first, second in zip(drawn, mitigated, strict=True)
+        for before, after in zip(first or (), second or (), strict=False)
+    )
     result, capacity = row_result(setup, row), setup["capacity"]
     details: list[str] = [Phrase(N_("The capacity is about {load}."), load=load_text(capacity, setup["unit"]))] if capacity else []
     if result["kind"] == "unstable":
         sentence = Phrase(N_("At your load of {load}, the system is overloaded even without a disturbance."), load=load)
         return Verdict(word=Phrase(N_("No.")), sentence=sentence, details=details, tone="bad", helps=helps)
     if result["kind"] == "never":
-        failed = row[setup["lengths_s"].index(result["value"]):]
+        failed = row[setup["lengths_s"].index(result["value"]) :]
         if other:
             details.append(Phrase(EFFECTS[setup["mitigation"]][not _recovers(other)], time=_longest(other)))
-        return Verdict(word=Phrase(N_("No.")), sentence=Phrase(_failure(failed), load=load, length=seconds(result["value"])),
-                       details=[_cause(failed[0]), *details], tone="bad", helps=helps)
+        return Verdict(
+            word=Phrase(N_("No.")),
+            sentence=Phrase(_failure(failed), load=load, length=seconds(result["value"])),
+            details=[_cause(failed[0]), *details],
+            tone="bad",
+            helps=helps,
+        )
     details += _elsewhere(config, setup, drawn)
     values = {"load": load, "length": seconds(setup["lengths_s"][-1]), "time": _longest(row), "horizon": seconds(setup["horizon_s"])}
     if not _recovers(row):
@@ -91,8 +102,11 @@ def _cause(cell: Cell) -> Phrase:
     name, factor = cell["amplified"] or ("", 1.0)
     if factor < 1.2:
         return Phrase(N_("Goodput stays low although the load is back to normal."))
-    sentence = N_("Retries keep the load on {name} at {factor}× its normal level.") if cell["retrying"] else N_(
-        "The load on {name} stays at {factor}× its normal level.")
+    sentence = (
+        N_("Retries keep the load on {name} at {factor}× its normal level.")
+        if cell["retrying"]
+        else N_("The load on {name} stays at {factor}× its normal level.")
+    )
     return Phrase(sentence, name=name, factor=number(factor))
 
 
@@ -118,16 +132,32 @@ def titles(config: Config, setup: Setup) -> tuple[Phrase, Phrase]:
 def definitions(setup: Setup) -> list[tuple[str, str]]:
     """(term, explanation) of everything that a reader needs to interpret the map."""
     disturbance = Phrase(DISTURBANCES[setup["disturbance"]], name=setup["component"], share=percent(1 / setup["slowdown"]))
-    load = N_("constant, at the mean of your varying load; your faults are left out.") if setup["rates"] else N_(
-        "constant; your faults are left out.")
+    load = (
+        N_("constant, at the mean of your varying load; your faults are left out.")
+        if setup["rates"]
+        else N_("constant; your faults are left out.")
+    )
     seeds = N_("the median of {count} seeds.") if setup["seeds"] > 1 else N_("one seed.")
     return [
-        (Phrase(N_("Disturbance:")), disturbance), (Phrase(N_("Load:")), Phrase(load)),
-        (Phrase(N_("Recovered:")), Phrase(N_("queues are back to normal and goodput stays above {share} % of normal."),
-                                          share=percent(GOODPUT))),
-        (Phrase(N_("Never:")), Phrase(N_("not within {horizon}, and the backlog is not shrinking; a run stops early once goodput has "
-                                         "collapsed with no sign of improvement."), horizon=seconds(setup["horizon_s"]))),
-        _mitigation(setup), (Phrase(N_("Each cell:")), Phrase(seeds, count=setup["seeds"]))]
+        (Phrase(N_("Disturbance:")), disturbance),
+        (Phrase(N_("Load:")), Phrase(load)),
+        (
+            Phrase(N_("Recovered:")),
+            Phrase(N_("queues are back to normal and goodput stays above {share} % of normal."), share=percent(GOODPUT)),
+        ),
+        (
+            Phrase(N_("Never:")),
+            Phrase(
+                N_(
+                    "not within {horizon}, and the backlog is not shrinking; a run stops early once goodput has "
+                    "collapsed with no sign of improvement."
+                ),
+                horizon=seconds(setup["horizon_s"]),
+            ),
+        ),
+        _mitigation(setup),
+        (Phrase(N_("Each cell:")), Phrase(seeds, count=setup["seeds"])),
+    ]
 
 
 def _mitigation(setup: Setup) -> tuple[str, str]:
@@ -135,6 +165,9 @@ def _mitigation(setup: Setup) -> tuple[str, str]:
         text = N_("as in gRPC, {tokens} tokens and {ratio} per success on every link that retries.")
         return Phrase(N_("Retry budget:")), Phrase(text, tokens=mitigations.TOKENS, ratio=number(mitigations.TOKEN_RATIO))
     limits = [f"{name} {sum(options.values()):,}" for name, options in setup["limits"].items()]
-    text = Phrase(N_("an instance rejects calls beyond a limit ({limits})."), limits=listed(limits)) if limits else Phrase(
-        N_("no service or database needs a lower limit than it has."))
+    text = (
+        Phrase(N_("an instance rejects calls beyond a limit ({limits})."), limits=listed(limits))
+        if limits
+        else Phrase(N_("no service or database needs a lower limit than it has."))
+    )
     return Phrase(N_("Load shedding:")), text

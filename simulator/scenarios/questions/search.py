@@ -3,8 +3,9 @@
 from collections.abc import Callable
 
 
-def smallest(is_enough: Callable[[int], bool], start: int, low: int, high: int,
-             is_hopeless: Callable[[int], bool] = lambda _count: False) -> int | None:
+def smallest(
+    is_enough: Callable[[int], bool], start: int, low: int, high: int, is_hopeless: Callable[[int], bool] = lambda _count: False
+) -> int | None:
     """The smallest count from `low` to `high` that is enough, or None. It stops doubling at a count that `is_hopeless`."""
     too_few, count = low - 1, min(high, max(low, start))
     while not is_enough(count):

@@ -21,11 +21,18 @@ IDLE = 0.25
 """Below this utilisation, more of a component cannot help unless one of its own limits is the bottleneck."""
 MAX_REPLICAS, MAX_CORES, MAX_CONCURRENCY = 16, 1000, 100_000
 
-AMOUNTS = {"instances": (N_("1 instance"), N_("{count} instances")), "cores": (N_("1 core"), N_("{count} cores")),
-           "limit": (N_("a concurrency limit of 1"), N_("a concurrency limit of {count}")),
-           "at_once": (N_("1 concurrent delivery"), N_("{count} concurrent deliveries"))}
-HELPED = {"instances": ("cores", "threads", "connections", "memory", "rate_limit", "down"), "cores": ("cores",),
-          "limit": ("concurrency",), "at_once": ("deliveries",)}
+AMOUNTS = {
+    "instances": (N_("1 instance"), N_("{count} instances")),
+    "cores": (N_("1 core"), N_("{count} cores")),
+    "limit": (N_("a concurrency limit of 1"), N_("a concurrency limit of {count}")),
+    "at_once": (N_("1 concurrent delivery"), N_("{count} concurrent deliveries")),
+}
+HELPED = {
+    "instances": ("cores", "threads", "connections", "memory", "rate_limit", "down"),
+    "cores": ("cores",),
+    "limit": ("concurrency",),
+    "at_once": ("deliveries",),
+}
 """The resources of a component that grow with each option."""
 
 
@@ -55,8 +62,13 @@ class Sizer:
 
     def fewest(self) -> int | None:
         """The smallest value that meets the SLO with headroom."""
-        return smallest(lambda count: self.test(count).measured.meets_slo and self.has_headroom(count), self._start(), self.low, self.high,
-                        lambda count: self._utilisation(count) < IDLE and not self._limits(count))
+        return smallest(
+            lambda count: self.test(count).measured.meets_slo and self.has_headroom(count),
+            self._start(),
+            self.low,
+            self.high,
+            lambda count: self._utilisation(count) < IDLE and not self._limits(count),
+        )
 
     def _start(self) -> int:
         """A limit of 1,000 of which 5 are in use needs no bisection from 1,000."""
@@ -130,9 +142,15 @@ def _solved(sizer: Sizer, now: Tested, count: int) -> Answer:
         sentence = N_("{name} needs only {amount}; it has {current}.")
     else:
         sentence = N_("{name} needs {amount}, as it has now.")
-    return Answer(sentence=Phrase(sentence, name=sizer.name, amount=sizer.amount(count), current=f"{sizer.current:,}"),
-                  tone="warning" if count > sizer.current else "good", result=Result(text=sizer.amount(count), kind="count", value=count),
-                  cases=[now.case(NOW)], notes=[], assumptions=[], change=None)
+    return Answer(
+        sentence=Phrase(sentence, name=sizer.name, amount=sizer.amount(count), current=f"{sizer.current:,}"),
+        tone="warning" if count > sizer.current else "good",
+        result=Result(text=sizer.amount(count), kind="count", value=count),
+        cases=[now.case(NOW)],
+        notes=[],
+        assumptions=[],
+        change=None,
+    )
 
 
 def _unsolved(sizer: Sizer, now: Tested) -> Answer:
@@ -146,8 +164,15 @@ def _unsolved(sizer: Sizer, now: Tested) -> Answer:
     else:
         sentence = N_("Scaling {name} will not help: the bottleneck is {other}.") if other else N_("No size of {name} meets the SLO.")
     result = Result(text=Phrase(N_("no size is enough")), kind="none", value=count if count > sizer.current else 0)
-    return Answer(sentence=Phrase(sentence, name=sizer.name, amount=sizer.amount(count), other=other), tone="bad", result=result,
-                  cases=[now.case(NOW)], notes=best.diagnosis(), assumptions=[], change=None)
+    return Answer(
+        sentence=Phrase(sentence, name=sizer.name, amount=sizer.amount(count), other=other),
+        tone="bad",
+        result=result,
+        cases=[now.case(NOW)],
+        notes=best.diagnosis(),
+        assumptions=[],
+        change=None,
+    )
 
 
 def _add_replicas(answer: Answer, replicas: Sizer) -> None:

@@ -54,8 +54,14 @@ class Trial:
 
     def overrides(self) -> dict[str, JsonValue]:
         """The fields in which its scenario document differs from the user's."""
-        return {"config": self.config.model_dump(mode="json"), "actions": [action.document() for action in self.actions], "seed": self.seed,
-                "objective": self.slo.model_dump() if self.slo else None, "duration_s": self.duration_s, "warm_up_s": self.warm_up_s}
+        return {
+            "config": self.config.model_dump(mode="json"),
+            "actions": [action.document() for action in self.actions],
+            "seed": self.seed,
+            "objective": self.slo.model_dump() if self.slo else None,
+            "duration_s": self.duration_s,
+            "warm_up_s": self.warm_up_s,
+        }
 
 
 def trial_document(document: Mapping[str, JsonValue], overrides: Mapping[str, JsonValue]) -> dict[str, JsonValue]:
@@ -190,6 +196,9 @@ def _settling_s(trial: Trial) -> float:
         return 0.0
     crashed = {component_of(action) for action in trial.actions if action.kind == "crash"}
     zone_fails = any(action.kind == "zone_fails" for action in trial.actions)
-    failovers = [part.failover_s for part in trial.config.parts
-                 if part.kind == "store" and part.instances > 1 and (zone_fails or part.name in crashed)]
+    failovers = [
+        part.failover_s
+        for part in trial.config.parts
+        if part.kind == "store" and part.instances > 1 and (zone_fails or part.name in crashed)
+    ]
     return min(MAX_SPAN_S, trial.config.detection_ms / 1000 + max(failovers, default=0.0) + 1)

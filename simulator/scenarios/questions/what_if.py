@@ -16,8 +16,13 @@ from simulator.systems.architecture.config import Config
 
 MAX_COLD_SHARE = 0.001
 
-RESULTS = {"failing": N_("{errors} % errors"), "unprocessed": N_("unprocessed messages"), "unstable": N_("overloaded"),
-           "late": N_("p99 {after}"), "met": N_("p99 {after}")}
+RESULTS = {
+    "failing": N_("{errors} % errors"),
+    "unprocessed": N_("unprocessed messages"),
+    "unstable": N_("overloaded"),
+    "late": N_("p99 {after}"),
+    "met": N_("p99 {after}"),
+}
 SLOWER = {
     "failing": N_("If {name} is 2× slower, {errors} % of requests fail."),
     "unprocessed": N_("If {name} is 2× slower, requests succeed but messages are left unprocessed."),
@@ -57,8 +62,14 @@ def down(lab: Lab, trial: Trial, name: str) -> Answer:
     if len(running) > 1:
         single = tested(lab, _crashed(trial, running[:1]))
         answer["cases"].insert(1, single.case(Phrase(N_("One down"))))
-        answer["notes"].append(Phrase(N_("With one of its {count} instances down, the SLO is met.") if single.measured.meets_slo else
-                                      N_("With one of its {count} instances down, the SLO is missed."), count=len(running)))
+        answer["notes"].append(
+            Phrase(
+                N_("With one of its {count} instances down, the SLO is met.")
+                if single.measured.meets_slo
+                else N_("With one of its {count} instances down, the SLO is missed."),
+                count=len(running),
+            )
+        )
     return answer
 
 
@@ -89,8 +100,15 @@ def _compared(lab: Lab, sentences: dict[str, str], name: str, now: Tested, chang
         notes.append(Phrase(N_("The SLO is already missed without this change.")))
     value = found.errors if kind == "failing" else found.p99_ms or 0.0
     result = Result(text=Phrase(RESULTS[kind], **values), kind=kind, value=value)
-    return Answer(sentence=Phrase(sentences[kind], **values), tone=tone, result=result,
-                  cases=[now.case(NOW), changed.case(title)], notes=notes, assumptions=assumptions(lab, now), change=None)
+    return Answer(
+        sentence=Phrase(sentences[kind], **values),
+        tone=tone,
+        result=result,
+        cases=[now.case(NOW), changed.case(title)],
+        notes=notes,
+        assumptions=assumptions(lab, now),
+        change=None,
+    )
 
 
 def warm(lab: Lab, trial: Trial, name: str) -> Answer:
@@ -107,14 +125,26 @@ def warm(lab: Lab, trial: Trial, name: str) -> Answer:
     count = smallest(lambda count: provisioned(count).measured.cold_share[name] <= MAX_COLD_SHARE, start, low, max(low, limit)) or limit
     before, after = now.measured, provisioned(count).measured
     sentence = Phrase(
-        N_("With a provisioned concurrency of {count}, cold starts go from {cold} % to {still} % of invocations and p99 from {before} to "
-           "{after}. The hourly cost goes from {cost} to {new_cost}."),
-        count=count, cold=percent(before.cold_share[name]), still=percent(after.cold_share[name]), before=latency(before.p99_ms),
-        after=latency(after.p99_ms), cost=number(before.cost_per_h), new_cost=number(after.cost_per_h))
+        N_(
+            "With a provisioned concurrency of {count}, cold starts go from {cold} % to {still} % of invocations and p99 from {before} to "
+            "{after}. The hourly cost goes from {cost} to {new_cost}."
+        ),
+        count=count,
+        cold=percent(before.cold_share[name]),
+        still=percent(after.cold_share[name]),
+        before=latency(before.p99_ms),
+        after=latency(after.p99_ms),
+        cost=number(before.cost_per_h),
+        new_cost=number(after.cost_per_h),
+    )
     config = edits.edited(cast(Config, lab.document.options), name, provisioned=count)
     change = Change(title=Phrase(N_("Set provisioned concurrency to {count}"), count=count), config=config.model_dump(mode="json"))
     return Answer(
-        sentence=sentence, tone="good" if after.meets_slo else "warning",
+        sentence=sentence,
+        tone="good" if after.meets_slo else "warning",
         result=Result(text=Phrase(N_("provisioned concurrency {count}"), count=count), kind="count", value=count),
-        cases=[now.case(NOW), provisioned(count).case(Phrase(N_("Warm")))], notes=provisioned(count).diagnosis(),
-        assumptions=assumptions(lab, now), change=change if count != function.provisioned else None)
+        cases=[now.case(NOW), provisioned(count).case(Phrase(N_("Warm")))],
+        notes=provisioned(count).diagnosis(),
+        assumptions=assumptions(lab, now),
+        change=change if count != function.provisioned else None,
+    )

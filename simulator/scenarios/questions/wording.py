@@ -54,8 +54,12 @@ def slo_text(slo: Objective) -> Phrase:
     most = number(100 * slo.failure_share)
     if slo.below_ms is None:
         return Phrase(N_("at most {most} % errors"), most=most)
-    return Phrase(N_("p{share} ≤ {below} ms, at most {most} % errors"), share=number(100 * slo.percentile, 6),
-                  below=number(slo.below_ms, 6), most=most)
+    return Phrase(
+        N_("p{share} ≤ {below} ms, at most {most} % errors"),
+        share=number(100 * slo.percentile, 6),
+        below=number(slo.below_ms, 6),
+        most=most,
+    )
 
 
 def listed(items: Sequence[str], most: int = 3) -> str:

@@ -85,7 +85,8 @@ class _Fitter:
         self._log, self._current, self._windows, self._window, self._members = log, current, windows, window, members
         self._count = len(log.servers)
         self._rotating = window.visits.drift() < MAX_DRIFT and (
-            current.strategy is None or family(current.strategy) == "round_robin" or window.visits.rotation() is not None)
+            current.strategy is None or family(current.strategy) == "round_robin" or window.visits.rotation() is not None
+        )
         self._rates = server_traits.shares(window.visits, self._count)
         self._notes: list[Phrase] = []
         self._steps = int(np.clip(STEP_BUDGET // len(windows.rows), MIN_STEPS, MAX_STEPS))
@@ -97,8 +98,9 @@ class _Fitter:
             windows.deduct_transit()
             self._window = window = windows.busiest()
         self._visits, work = self._reconstructed(window, self._steps)
-        self._speeds = np.ones(self._count) if is_hashing(current.strategy) else server_traits.speeds(
-            window.visits.server, work, self._count)
+        self._speeds = (
+            np.ones(self._count) if is_hashing(current.strategy) else server_traits.speeds(window.visits.server, work, self._count)
+        )
         self._work = work * self._speeds[window.visits.server]
 
     def result(self, named: bool) -> ServerFit:
@@ -121,12 +123,23 @@ class _Fitter:
         weights = self._configured_weights() if is_hashing(strategy) else pool.weights  # popular keys are not weights
         fitted = Fitted(
             groups=server_traits.groups(replace(pool, weights=weights)),
-            strategy=strategy or pool.strategy, servers_from="log", workers_from=self._workers_from,
-            strategy_from=strategy_from, named=named, total_workers=total, overhead_ms=round(overhead / MS, 3), unsure=unsure,
-            work_error=self._work_error(pool, unsure, disturbed, named), explanations=self._explanations(),
-            verdict=calibration.verdict, disturbed=disturbed, coarse=window.ticks is not None, max_connections=self._limit,
+            strategy=strategy or pool.strategy,
+            servers_from="log",
+            workers_from=self._workers_from,
+            strategy_from=strategy_from,
+            named=named,
+            total_workers=total,
+            overhead_ms=round(overhead / MS, 3),
+            unsure=unsure,
+            work_error=self._work_error(pool, unsure, disturbed, named),
+            explanations=self._explanations(),
+            verdict=calibration.verdict,
+            disturbed=disturbed,
+            coarse=window.ticks is not None,
+            max_connections=self._limit,
             foreign=current.foreign(names) if named else 0,
-            transfer_ms=transfer_times(response, (outside - np.median(outside)).clip(0)[order]))
+            transfer_ms=transfer_times(response, (outside - np.median(outside)).clip(0)[order]),
+        )
         if fitted.foreign:
             self._notes.append(Phrase(fit_notes.FOREIGN_SERVERS, count=fitted.foreign))
         elif current.addresses and not set(names) <= set(current.addresses) and (np.ptp(pool.speeds) or np.ptp(pool.workers)):
@@ -190,10 +203,14 @@ class _Fitter:
             best, origin = in_turn, _FROM_LOG
         else:
             capacity = aware.speeds * aware.workers
-            pools += [replace(pool, weights=capacity / capacity.min()) for pool in pools
-                      if pool.strategy in server_traits.LOAD_AWARE and np.ptp(capacity) and not (named and np.ptp(weights))]
-            scores = [server_traits.misfit(self._visits, self._window.lead, self._work, pool, self._window.ticks is not None)
-                      for pool in pools]
+            pools += [
+                replace(pool, weights=capacity / capacity.min())
+                for pool in pools
+                if pool.strategy in server_traits.LOAD_AWARE and np.ptp(capacity) and not (named and np.ptp(weights))
+            ]
+            scores = [
+                server_traits.misfit(self._visits, self._window.lead, self._work, pool, self._window.ticks is not None) for pool in pools
+            ]
             if named:
                 score, place = min((scores[at], at) for at, pool in enumerate(pools) if pool.strategy == given)
                 if score < 2 * min(scores) + 2:

@@ -25,8 +25,11 @@ BATCHES = 10
 """The number of batches used to estimate sampling error."""
 
 STRATEGIES = {
-    "power_of_two": N_("power of two choices"), "least_connections": N_("least connections"), "round_robin": N_("round robin"),
-    "random": N_("random selection")}
+    "power_of_two": N_("power of two choices"),
+    "least_connections": N_("least connections"),
+    "round_robin": N_("round robin"),
+    "random": N_("random selection"),
+}
 
 MAX_ALLOWANCE = 0.5
 DRAWS = 6
@@ -39,28 +42,41 @@ _ONE_SERVER = N_("A replay on one server")
 _ONE_WITH_WORKERS = N_("A replay on one server of {workers} workers")
 _ONE_FOUND = N_("The best fit for the log is one server. A replay on that setup")
 VERDICTS = {
-    "good": N_("{replay} matches latencies that it was not fitted to: {errors}. This checks the current setup only; each prediction "
-               "has its own interval."),
-    "rough": N_("{replay} only roughly matches latencies that it was not fitted to: {errors}. Use this model to rank strategies, not to "
-                "predict latencies."),
+    "good": N_(
+        "{replay} matches latencies that it was not fitted to: {errors}. This checks the current setup only; each prediction "
+        "has its own interval."
+    ),
+    "rough": N_(
+        "{replay} only roughly matches latencies that it was not fitted to: {errors}. Use this model to rank strategies, not to "
+        "predict latencies."
+    ),
     "poor": N_("{replay} does not match the log: {errors}. Latencies from this model are unreliable."),
-    "unhurried": N_("{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
-                    "unreliable. If each server handles several requests concurrently, enter the number of workers per server."),
+    "unhurried": N_(
+        "{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
+        "unreliable. If each server handles several requests concurrently, enter the number of workers per server."
+    ),
 }
 _ERRORS = N_("p50 is off by {p50} % and p99 by {p99} %, of which sampling error can explain {p50_allowed} % and {p99_allowed} %")
 _MORE_ERRORS = N_("{errors}, but the mean is off by {mean} % and p90 by {p90} %")
-_UNCONFIRMED = N_("{replay} matches latencies that it was not fitted to: {errors}. That does not confirm the setup, because other numbers "
-                  "of workers may match as well. Use this model to rank strategies, not to predict latencies.")
-_OTHER_SLOWDOWN = N_("{replay} has about the logged latencies ({errors}), but they depend on the load in another way than in the log. "
-                     "Check the number of workers per server before you rely on this model.")
+_UNCONFIRMED = N_(
+    "{replay} matches latencies that it was not fitted to: {errors}. That does not confirm the setup, because other numbers "
+    "of workers may match as well. Use this model to rank strategies, not to predict latencies."
+)
+_OTHER_SLOWDOWN = N_(
+    "{replay} has about the logged latencies ({errors}), but they depend on the load in another way than in the log. "
+    "Check the number of workers per server before you rely on this model."
+)
 
 STORED_ONLY = (
     N_("{replay} matches the logged latencies, including at peak load. The model is reliable."),
     N_("{replay} roughly matches the logged latencies. Use this model to rank strategies rather than to predict exact latencies."),
     N_("{replay} does not match the log. Latencies from this model are unreliable."),
-    N_("{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
-       "unreliable. If each server handles several requests concurrently, enter the total number of workers as the number "
-       "of servers."))
+    N_(
+        "{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
+        "unreliable. If each server handles several requests concurrently, enter the total number of workers as the number "
+        "of servers."
+    ),
+)
 """Verdicts that released versions stored. Listing them keeps their translations in the catalogue."""
 
 
@@ -119,26 +135,51 @@ class Calibration:
         return errors
 
     def _replay(self) -> Phrase:
-        several, single = ((_WITH_WORKERS, _ONE_WITH_WORKERS) if self.workers > 1 and not self.mixed else
-                           (_GIVEN, _ONE_SERVER) if self.given else (_FOUND, _ONE_FOUND))
-        return Phrase(several if self.servers > 1 else single, servers=self.servers, workers=self.workers,
-                      strategy=Phrase(STRATEGIES[self.strategy]))
+        several, single = (
+            (_WITH_WORKERS, _ONE_WITH_WORKERS)
+            if self.workers > 1 and not self.mixed
+            else (_GIVEN, _ONE_SERVER)
+            if self.given
+            else (_FOUND, _ONE_FOUND)
+        )
+        return Phrase(
+            several if self.servers > 1 else single, servers=self.servers, workers=self.workers, strategy=Phrase(STRATEGIES[self.strategy])
+        )
 
     def document(self, render: Callable[[str], object]) -> dict[str, object]:
         """The calibration as JSON. `render` converts the sentence."""
         return {
-            "servers": self.servers, "strategy": self.strategy, "given": self.given, "verdict": self.verdict, "trusted": self.trusted,
-            "sentence": render(self.sentence), "shares": list(SHARES), "workers": self.workers, "tolerance": GOOD[0],
+            "servers": self.servers,
+            "strategy": self.strategy,
+            "given": self.given,
+            "verdict": self.verdict,
+            "trusted": self.trusted,
+            "sentence": render(self.sentence),
+            "shares": list(SHARES),
+            "workers": self.workers,
+            "tolerance": GOOD[0],
             "allowance": dict(zip(("mean", *FIGURES), self.allowance, strict=True)),
-            **{name: _distribution(times, mean) for name, times, mean in (
-                ("log", self.log, self.log_mean), ("replay", self.replay, self.replay_mean))}}
+            **{
+                name: _distribution(times, mean)
+                for name, times, mean in (("log", self.log, self.log_mean), ("replay", self.replay, self.replay_mean))
+            },
+        }
 
 
 def compared(log: Sample, replay: Fit, given: bool) -> Calibration:
     """Compare `log` with a replay whose service times were logged, not fitted."""
     unrated = Calibration(
-        replay.servers, replay.strategy, given, "", np.quantile(log.response, SHARES), np.quantile(replay.response, SHARES),
-        float(log.response.mean()), float(replay.response.mean()), tuple(_sampling_error(log.response).tolist()), log.workers)
+        replay.servers,
+        replay.strategy,
+        given,
+        "",
+        np.quantile(log.response, SHARES),
+        np.quantile(replay.response, SHARES),
+        float(log.response.mean()),
+        float(replay.response.mean()),
+        tuple(_sampling_error(log.response).tolist()),
+        log.workers,
+    )
     return _rated(unrated, replay.steeper * float(log.concurrency.mean()))
 
 
@@ -174,9 +215,22 @@ def held_out(log: Estimated, pool: Pool, given: bool, slowdown: float) -> Calibr
     middle = np.median(replays, axis=0)
     spread = np.log(np.maximum(replays, 1.0)).std(axis=0, ddof=1)[[0, *(1 + SHARES.index(share) for share in FIGURES.values())]]
     allowance = np.minimum(2.5 * spread, MAX_ALLOWANCE)
-    return _rated(Calibration(len(pool.workers), pool.strategy, given, "", np.quantile(log.response, SHARES), middle[1:],
-                              float(log.response.mean()), float(middle[0]), tuple(allowance.tolist()),
-                              int(np.median(pool.workers)), mixed=bool(np.ptp(pool.workers))), slowdown)
+    return _rated(
+        Calibration(
+            len(pool.workers),
+            pool.strategy,
+            given,
+            "",
+            np.quantile(log.response, SHARES),
+            middle[1:],
+            float(log.response.mean()),
+            float(middle[0]),
+            tuple(allowance.tolist()),
+            int(np.median(pool.workers)),
+            mixed=bool(np.ptp(pool.workers)),
+        ),
+        slowdown,
+    )
 
 
 def _fold_scales(log: Estimated, pool: Pool, blocks: list[Indices]) -> Floats:
@@ -194,9 +248,10 @@ def _rated(calibration: Calibration, slowdown: float) -> Calibration:
 
 def _sampling_error(response: Floats) -> Floats:
     """The relative sampling error between two such logs, for the mean and FIGURES: two standard errors, estimated from batches."""
-    batches = np.array([[batch.mean(), *np.quantile(batch, list(FIGURES.values()))]
-                        for batch in np.array_split(response, BATCHES) if len(batch)])
-    errors = batches.std(axis=0, ddof=1) / len(batches)**0.5 if len(batches) > 1 else np.zeros(1 + len(FIGURES))
+    batches = np.array(
+        [[batch.mean(), *np.quantile(batch, list(FIGURES.values()))] for batch in np.array_split(response, BATCHES) if len(batch)]
+    )
+    errors = batches.std(axis=0, ddof=1) / len(batches) ** 0.5 if len(batches) > 1 else np.zeros(1 + len(FIGURES))
     noise: Floats = 2 * 2**0.5 * errors / np.maximum(batches.mean(axis=0), 1.0)
     return noise
 

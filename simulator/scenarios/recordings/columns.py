@@ -28,7 +28,7 @@ class Columns(dict[str, Column]):
                 self[name] = np.empty(0, column.dtype)
             if len(self[name]) < after:
                 self[name].resize(after + min(after, _STEP), refcheck=False)  # in place, if the allocator can
-            self[name][self.count:after] = column
+            self[name][self.count : after] = column
         self.count = after
 
     def end(self) -> None:
@@ -51,7 +51,7 @@ class Columns(dict[str, Column]):
             order = np.argsort(rows[name], kind="stable")
             ready = len(order) if least is None else int(np.searchsorted(rows[name], least, "right", sorter=order))
             for other, column in self.items():
-                column[done:done + ready] = rows[other][order[:ready]]
+                column[done : done + ready] = rows[other][order[:ready]]
                 waiting[other] = rows[other][order[ready:]]
             done += ready
 

@@ -87,8 +87,10 @@ class Difference(NamedTuple):
 def difference(concurrency: Counts, levels: Floats, other: Counts, other_levels: Floats) -> Difference:
     """Compare requests at equal concurrency, so that the distribution of concurrency does not matter."""
     most = int(max(concurrency.max(), other.max())) + 1
-    sums = [np.cumsum(np.bincount(key, weights, most)) for key, weights in (
-        (concurrency, None), (other, None), (concurrency, levels), (other, other_levels), (concurrency, concurrency))]
+    sums = [
+        np.cumsum(np.bincount(key, weights, most))
+        for key, weights in ((concurrency, None), (other, None), (concurrency, levels), (other, other_levels), (concurrency, concurrency))
+    ]
     rows, before = [], np.zeros(len(sums))
     for here in np.array(sums).T:
         count, count_other, total, total_other, concurrency_sum = here - before

@@ -118,7 +118,7 @@ def sample(start: Times, response: Times, clock: Clock, workers: int = 1) -> Sam
         indices = np.arange(len(start))
     starts, durations = start[indices].astype(float), response[indices].astype(float)
     if len(start) > REPLAYED:
-        gaps = starts[each::each] - starts[each - 1:-1:each] - durations.max()
+        gaps = starts[each::each] - starts[each - 1 : -1 : each] - durations.max()
         starts = starts - np.repeat(np.concatenate([[0.0], np.cumsum(np.maximum(gaps, 0.0))]), each)
     starts = starts - starts[0]
     return Sample(starts, durations, in_flight(starts, durations), clock, indices, workers)
@@ -178,8 +178,9 @@ class Shape:
         counts = np.cumsum(np.bincount(concurrency))
         self._edges = np.unique(np.searchsorted(counts, np.arange(least, counts[-1] - least + 1, least)))
         classes = np.searchsorted(self._edges, concurrency)
-        self._spreads = [np.quantile(response[classes == number], _LEVELS)
-                         for number in range(len(self._edges) + 1) if (classes == number).any()]
+        self._spreads = [
+            np.quantile(response[classes == number], _LEVELS) for number in range(len(self._edges) + 1) if (classes == number).any()
+        ]
         self._work = np.quantile(response[concurrency <= np.quantile(concurrency, 0.2)] if work is None else work, _LEVELS)
 
     def work(self, concurrency: Counts, response: Times) -> Floats:
@@ -259,8 +260,14 @@ def _compared(log: Sample, work: Floats, response: Floats, servers: int, strateg
     if reconstructs or log.clock.tick_ns > float(log.response.mean()):
         shown = log.served(work[np.argsort(draws("order", len(work)))], servers, strategy)
     concurrency, levels = in_flight_by(log.clock, log.start, shown), level(shown, float(log.response.mean()))
-    return Fit(servers, strategy, work, response, *difference(log.concurrency, log.levels, concurrency, levels),
-               exact=reconstructs and (strategy in DETERMINISTIC or servers == 1))
+    return Fit(
+        servers,
+        strategy,
+        work,
+        response,
+        *difference(log.concurrency, log.levels, concurrency, levels),
+        exact=reconstructs and (strategy in DETERMINISTIC or servers == 1),
+    )
 
 
 def _scaled(log: Sample, shape: Floats, servers: int, strategy: str) -> tuple[Floats, Floats]:
@@ -325,7 +332,9 @@ def _least_connections_counts(log: Sample) -> list[int]:
     """The server counts that are consistent with the log under least connections."""
     found = []
     for servers in range(1, min(MAX_SERVERS, int(log.concurrency.max()) + 2)):
-        if all(reconstructed(log.start[:first], log.response[:first], servers, "least_connections")[1] <= 2 * MAX_CONTRADICTIONS
-               for first in (500, 3000)):
+        if all(
+            reconstructed(log.start[:first], log.response[:first], servers, "least_connections")[1] <= 2 * MAX_CONTRADICTIONS
+            for first in (500, 3000)
+        ):
             found.append(servers)
     return found[:CANDIDATES]

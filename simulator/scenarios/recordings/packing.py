@@ -13,8 +13,9 @@ def packed(column: Column, rising: bool = False) -> tuple[Column, list[int]]:
     values = np.diff(column, prepend=column[:1]) if rising else column.astype(np.int64)
     lowest = int(values.min())
     values -= lowest
-    unit = next((unit
-                 for unit in UNITS if not np.any(values[:1000] % unit) and not any(np.any(chunk % unit) for chunk in slices(values))), 1)
+    unit = next(
+        (unit for unit in UNITS if not np.any(values[:1000] % unit) and not any(np.any(chunk % unit) for chunk in slices(values))), 1
+    )
     values //= unit
     most = int(values.max())
     kind = next((kind for kind in _TYPES if most <= np.iinfo(kind).max), np.int64)

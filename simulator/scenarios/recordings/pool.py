@@ -10,8 +10,10 @@ from simulator.scenarios.recordings.queues import Floats, draws
 from simulator.scenarios.recordings.visits import Indices, Visits
 
 _FAMILIES = (
-    (("round_robin",), "round_robin"), (("power_of_two", "least_request", "haproxy_random", "ewma", "prequal"), "power_of_two"),
-    (("least", "idle", "first"), "least_connections"))
+    (("round_robin",), "round_robin"),
+    (("power_of_two", "least_request", "haproxy_random", "ewma", "prequal"), "power_of_two"),
+    (("least", "idle", "first"), "least_connections"),
+)
 
 
 def family(strategy: str) -> str:

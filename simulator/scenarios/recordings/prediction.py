@@ -49,10 +49,14 @@ SEEDS, VARIATIONS, REQUEST_BUDGET = 3, 10, 1_500_000
 EXCERPT_BLOCKS, EXCERPT_REQUESTS = 10, 100_000
 """For a longer recording, the width of the interval is measured on evenly spaced blocks of it."""
 
-_TRUSTED = N_("This prediction can be trusted: p50 is {p50} ms ({p50_low} to {p50_high}) and p99 is {p99} ms ({p99_low} to {p99_high}) "
-              "for the logged traffic.")
-_UNSURE = N_("This prediction is only an indication: p50 is {p50} ms ({p50_low} to {p50_high}) and p99 is {p99} ms ({p99_low} to "
-             "{p99_high}) for the logged traffic.")
+_TRUSTED = N_(
+    "This prediction can be trusted: p50 is {p50} ms ({p50_low} to {p50_high}) and p99 is {p99} ms ({p99_low} to {p99_high}) "
+    "for the logged traffic."
+)
+_UNSURE = N_(
+    "This prediction is only an indication: p50 is {p50} ms ({p50_low} to {p50_high}) and p99 is {p99} ms ({p99_low} to "
+    "{p99_high}) for the logged traffic."
+)
 _UNANSWERED = N_("No request was answered, so there is no latency to predict.")
 _WIDE = N_("The interval extends more than 25 % from the prediction.")
 _SENSITIVE = N_("The result is sensitive to the fit: {more} % more work would raise p99 by {rise} %.")
@@ -63,8 +67,10 @@ _GUESSED_SERVERS = N_("The number of servers was guessed. Enter it or add the pr
 _GUESSED_WORKERS = N_("The number of workers per server was guessed. Enter it.")
 _GUESSED_STRATEGY = N_("The strategy was guessed. Enter it or add the proxy configuration.")
 _DISTRIBUTION_ONLY = N_("Only the distribution of service times could be estimated, not each request's own. {remedy}")
-_DISTURBED = N_("The log contains an outage, or requests that failed, were retried or reached no server. Use a period without faults, "
-                "and add the proxy configuration to leave out what the proxy answered itself.")
+_DISTURBED = N_(
+    "The log contains an outage, or requests that failed, were retried or reached no server. Use a period without faults, "
+    "and add the proxy configuration to leave out what the proxy answered itself."
+)
 _FAULTS = N_("The scenario has actions. The log says nothing about how the real servers would respond to them.")
 _MORE_WORKERS = N_("The scenario has more workers per server than today. They are assumed not to slow each other down.")
 _DRAWN_KEYS = N_("With this strategy, latency depends on which keys share a server. Use the proxy's own hash and the logged keys.")
@@ -108,8 +114,14 @@ class Prediction:
     def document(self, render: Callable[[str], object] = str) -> dict[str, object]:
         """The prediction as JSON. `render` converts each sentence."""
         figures = {name: {"value": found.value, "low": found.low, "high": found.high} for name, found in self.figures.items()}
-        return {**dict.fromkeys(LATENCIES), **figures, "trusted": self.trusted, "sentence": render(self.sentence),
-                "notes": [render(note) for note in self.notes], "logged": self.logged and dict(self.logged)}
+        return {
+            **dict.fromkeys(LATENCIES),
+            **figures,
+            "trusted": self.trusted,
+            "sentence": render(self.sentence),
+            "notes": [render(note) for note in self.notes],
+            "logged": self.logged and dict(self.logged),
+        }
 
 
 @dataclass(frozen=True)
@@ -153,8 +165,11 @@ def predict(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: i
         return Prediction(figures, False, ())
     for figure in LATENCIES:
         figures[figure] = _latency(figure, median(outcome.latencies[figure] for outcome in central), runs, fitted)
-    doubts = [*_doubts_about_fit(fitted, recording), *_doubts_about_scenario(document, fitted, recording),
-              *_doubts_about_result(figures, runs, fitted, whole)]
+    doubts = [
+        *_doubts_about_fit(fitted, recording),
+        *_doubts_about_scenario(document, fitted, recording),
+        *_doubts_about_result(figures, runs, fitted, whole),
+    ]
     notes = (*doubts, *[Phrase(fit_notes.CLOCK_FIELD)] * (bool(doubts) and fitted.coarse))
     return Prediction(figures, not doubts, notes, _logged(recording))
 
@@ -189,10 +204,14 @@ def _runs(document: ScenarioDocument, recording: Recording, name: str, seed: int
     step = exp(STANDARD_ERRORS * fitted.work_error)
     return _Runs(
         [_outcome(document, name, recording, seed + number) for number in range(SEEDS if affordable > 15 else 1)],
-        [_outcome(document, name, varied(recording, 1.0, seed + number), seed + SEEDS + number)
-         for number in range(min(max(affordable - 5, 0), VARIATIONS))],
-        _outcome(document, name, varied(recording, 1 / step), seed), _outcome(document, name, varied(recording, step), seed),
-        [_outcome(explained(document, recording, rival), name, varied(recording, rival.work), seed) for rival in rivals])
+        [
+            _outcome(document, name, varied(recording, 1.0, seed + number), seed + SEEDS + number)
+            for number in range(min(max(affordable - 5, 0), VARIATIONS))
+        ],
+        _outcome(document, name, varied(recording, 1 / step), seed),
+        _outcome(document, name, varied(recording, step), seed),
+        [_outcome(explained(document, recording, rival), name, varied(recording, rival.work), seed) for rival in rivals],
+    )
 
 
 def _excerpt(document: ScenarioDocument, recording: Recording) -> tuple[ScenarioDocument, Recording] | None:
@@ -221,8 +240,9 @@ def _latency(figure: str, value: float, runs: _Runs, fitted: Fitted) -> Figure:
 
     middle, base = median(map(logarithm, runs.plain + runs.exchanged * (fitted.unsure == 1.0))), logarithm(runs.plain[0])
     scatter = STANDARD_ERRORS * sqrt(fmean((logarithm(outcome) - middle) ** 2 for outcome in runs.exchanged or runs.plain))
-    model = hypot(MODEL_ERROR[figure], VERDICT_ERROR.get(fitted.verdict or "", OTHER_VERDICT_ERROR),
-                  SHAPE_ERROR[figure] * (fitted.unsure == 1.0))
+    model = hypot(
+        MODEL_ERROR[figure], VERDICT_ERROR.get(fitted.verdict or "", OTHER_VERDICT_ERROR), SHAPE_ERROR[figure] * (fitted.unsure == 1.0)
+    )
     rivals = [0.0, *(logarithm(outcome) - base for outcome in runs.rivals)]
     below = hypot(scatter, model, max(base - logarithm(runs.less), 0.0)) - min(rivals)
     above = hypot(scatter, model, max(logarithm(runs.more) - base, 0.0)) + max(rivals)

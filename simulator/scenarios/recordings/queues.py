@@ -73,7 +73,11 @@ def random(start: Floats, work: Floats, servers: int) -> Floats:
 
 
 STRATEGIES: dict[str, Callable[[Floats, Floats, int], Floats]] = {
-    "power_of_two": power_of_two, "least_connections": least_connections, "round_robin": round_robin, "random": random}
+    "power_of_two": power_of_two,
+    "least_connections": least_connections,
+    "round_robin": round_robin,
+    "random": random,
+}
 """Keyed by the load balancer's strategy names."""
 
 
@@ -96,7 +100,7 @@ def reconstructed(start: Floats, response: Floats, servers: int, strategy: str) 
     """
     end = start + response
     if strategy == "round_robin":
-        free = np.concatenate([np.full(servers, -1.0), end])[:len(end)]
+        free = np.concatenate([np.full(servers, -1.0), end])[: len(end)]
     else:
         free = np.array(_last_ends(start.tolist(), end.tolist(), servers, strategy))
     return np.maximum(end - np.maximum(start, free), 0.0), float(np.mean(free > end))

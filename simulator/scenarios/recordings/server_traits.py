@@ -42,7 +42,7 @@ def levels(values: Floats, errors: Floats, min_ratio: float) -> Floats:
         scores = gaps**2 * mass[:-1] * (mass[-1] - mass[:-1]) / mass[-1]
         at = int(np.argmax(scores)) if len(scores) else -1
         if at >= 0 and scores[at] > len(members) + 4 * (2 * len(members)) ** 0.5 + 4 and gaps[at] > np.log(min_ratio):
-            pending += [members[:at + 1], members[at + 1:]]
+            pending += [members[: at + 1], members[at + 1 :]]
         else:
             found[members] = np.average(values[members], weights=weights[members])
     return found
@@ -98,5 +98,6 @@ def groups(pool: Pool) -> tuple[Group, ...]:
     servers = list(zip(pool.workers.tolist(), pool.speeds.tolist(), pool.weights.round(2).tolist(), strict=True))
     if len(list(groupby(servers))) > MAX_GROUPS:
         servers.sort()
-    return tuple(Group(count=len(list(run)), workers=workers, speed=speed, weight=weight)
-                 for (workers, speed, weight), run in groupby(servers))
+    return tuple(
+        Group(count=len(list(run)), workers=workers, speed=speed, weight=weight) for (workers, speed, weight), run in groupby(servers)
+    )

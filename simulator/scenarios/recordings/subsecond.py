@@ -51,7 +51,7 @@ def sampled(visits: Visits, ticks: Ticks, workers: Indices, rotating: bool, step
         if step < noisy:
             size = scale * FIRST_STEP * (LAST_STEP / FIRST_STEP) ** (step / noisy) ** 2
             pull = _pull(visits.moved(start), arrivals, freeing, position >= lag, size)
-            start = start + size * noise[shifts[step]:shifts[step] + count] + pull
+            start = start + size * noise[shifts[step] : shifts[step] + count] + pull
         start = np.sort(start + ticks.until_logged) - ticks.until_logged
         start = np.minimum(np.maximum(start, 2 * ticks.earliest - start), 2 * ticks.latest - start).clip(ticks.earliest, ticks.latest)
         by_time = np.argsort(start)

@@ -15,26 +15,68 @@ from simulator.systems.architecture.zones import zones
 if TYPE_CHECKING:
     from simulator.systems.architecture.world import Instance, World
 
-STANDARD_FAULTS = ("crash", "restart", "restart_wiped", "pause", "resume", "isolate", "cut", "mend", "delay_link", "lose", "partition",
-                   "heal")
+STANDARD_FAULTS = (
+    "crash",
+    "restart",
+    "restart_wiped",
+    "pause",
+    "resume",
+    "isolate",
+    "cut",
+    "mend",
+    "delay_link",
+    "lose",
+    "partition",
+    "heal",
+)
 PRESENT = ("up", "paused", "down")
 ZONE = Param("zone", N_("Zone"), 1, 1, 16, integer=True)
 
 OWN_ACTIONS = (
-    ActionSpec("slower", N_("Slow down"), "node", (), "", (Param("factor", N_("Slowdown factor"), 4.0, 0.01, 1000.0),), "s",
-               N_("{target} now takes {factor}× as long")),
+    ActionSpec(
+        "slower",
+        N_("Slow down"),
+        "node",
+        (),
+        "",
+        (Param("factor", N_("Slowdown factor"), 4.0, 0.01, 1000.0),),
+        "s",
+        N_("{target} now takes {factor}× as long"),
+    ),
     ActionSpec("flush", N_("Flush caches"), "", (), "", (), "f", N_("all caches flushed")),
     ActionSpec("hand_over", N_("Fail over databases"), "", (), "", (), "", N_("databases failed over to new primaries")),
-    ActionSpec("attack", N_("Change the attack rate"), "", (), "",
-               (Param("factor", N_("Multiple of initial attack rate"), 2.0, 0.0, 1000.0),), "",
-               N_("attack traffic is now {factor}× the initial rate")),
-    ActionSpec("rate", N_("Change the load"), "", (), "", (Param("factor", N_("Multiple of initial load"), 2.0, 0.0, 1000.0),), "l",
-               N_("client traffic is now {factor}× the initial rate")),
+    ActionSpec(
+        "attack",
+        N_("Change the attack rate"),
+        "",
+        (),
+        "",
+        (Param("factor", N_("Multiple of initial attack rate"), 2.0, 0.0, 1000.0),),
+        "",
+        N_("attack traffic is now {factor}× the initial rate"),
+    ),
+    ActionSpec(
+        "rate",
+        N_("Change the load"),
+        "",
+        (),
+        "",
+        (Param("factor", N_("Multiple of initial load"), 2.0, 0.0, 1000.0),),
+        "l",
+        N_("client traffic is now {factor}× the initial rate"),
+    ),
     ActionSpec("zone_fails", N_("Crash a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is down")),
     ActionSpec("zone_returns", N_("Restart a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is back up")),
-    ActionSpec("deploy", N_("Deploy a new version"), "node", (), "",
-               (Param("factor", N_("Slowdown factor of the new version"), 1.0, 0.01, 1000.0),), "",
-               N_("began a rolling deploy of {service}")),
+    ActionSpec(
+        "deploy",
+        N_("Deploy a new version"),
+        "node",
+        (),
+        "",
+        (Param("factor", N_("Slowdown factor of the new version"), 1.0, 0.01, 1000.0),),
+        "",
+        N_("began a rolling deploy of {service}"),
+    ),
 )
 ACTIONS = (*OWN_ACTIONS, *[spec for spec in FAULTS if spec.kind in STANDARD_FAULTS])
 
@@ -114,13 +156,23 @@ def restart_zone(world: World, zone: int) -> None:
 def _in_zone(world: World, zone: int, *states: str, may_be_empty: bool = False) -> list[Instance]:
     """The zone's instances that are in one of these states. Clients belong to no zone here."""
     component_ids = world.run.state.nodes["component"].tolist()
-    nodes = [node for node, node_zone in zip(world.ordered, zones(world.options, component_ids), strict=True)
-             if node_zone == zone and node.state in states and world.run.program.components[node.role].kind != "clients"]
+    nodes = [
+        node
+        for node, node_zone in zip(world.ordered, zones(world.options, component_ids), strict=True)
+        if node_zone == zone and node.state in states and world.run.program.components[node.role].kind != "clients"
+    ]
     if not nodes and not may_be_empty:
         raise ActionRefused("params.zone", N_("This action does not apply to any instance in zone {zone}."), zone=zone)
     return nodes
 
 
 PERFORMS: dict[str, Callable[..., dict[str, str] | None]] = {  # each takes the parameters of its ActionSpec
-    "attack": scale_attack, "slower": slow_down, "flush": flush_caches, "rate": scale_load, "zone_fails": crash_zone,
-    "zone_returns": restart_zone, "hand_over": transfer_leadership, "deploy": deploy}
+    "attack": scale_attack,
+    "slower": slow_down,
+    "flush": flush_caches,
+    "rate": scale_load,
+    "zone_fails": crash_zone,
+    "zone_returns": restart_zone,
+    "hand_over": transfer_leadership,
+    "deploy": deploy,
+}

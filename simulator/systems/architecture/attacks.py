@@ -161,9 +161,14 @@ def emit_quorum_read(program: Program, database: str, probability: float, count:
 def threat_table(config: Config, seed: int) -> Table[Threat]:
     """The kernel's record of each ThreatKind. All have the same parameters."""
     theft, lying = config.threats.stolen, config.threats.lying
-    threat = Threat(byzantine_replicas=lying.count, quorum=1 if config.faulty == BUG_SKIPS_CHECKS else lying.equal,
-                    token_lifetime=laws.whole(theft.life_s * S), stolen_at=laws.whole(theft.at_s * S), key=key(seed, "tokens"),
-                    revoked_at=NEVER if theft.revoked_s is None else laws.whole((theft.at_s + theft.revoked_s) * S))
+    threat = Threat(
+        byzantine_replicas=lying.count,
+        quorum=1 if config.faulty == BUG_SKIPS_CHECKS else lying.equal,
+        token_lifetime=laws.whole(theft.life_s * S),
+        stolen_at=laws.whole(theft.at_s * S),
+        key=key(seed, "tokens"),
+        revoked_at=NEVER if theft.revoked_s is None else laws.whole((theft.at_s + theft.revoked_s) * S),
+    )
     return table_of(Threat, [threat] * len(ThreatKind))
 
 
@@ -183,8 +188,12 @@ def threat_metrics(config: Config, state: State, span_s: float) -> list[Metric]:
         return []
     is_honest = state.clients["hostile"][state.request_types["client"]] == 0
     succeeded = int(state.outcomes[is_honest, Outcome.OK].sum())
-    used = {"forged": threats.forged.source, "changed": threats.changed.source, "lying": threats.lying.store,
-            "stolen": threats.stolen.thieves}
+    used = {
+        "forged": threats.forged.source,
+        "changed": threats.changed.source,
+        "lying": threats.lying.store,
+        "stolen": threats.stolen.thieves,
+    }
     metrics = [metric("goodput", N_("Legitimate requests served"), succeeded / span_s if span_s else 0.0, "1/s")]
     metrics += [metric(name, title, int(state.threats["accepted"][kind])) for kind, (name, title) in THREAT_METRICS.items() if used[name]]
     if threats.replayed.source:

@@ -98,7 +98,10 @@ class Autoscaler:
         request_ns = (self._options.cpu_request or replicas.service.cores) * (now_ns - start_ns)
         pods = replicas.active()
         missing = sum(pod.node.state == "down" for pod in pods)
-        usage = [(busy[pod.node.index] - before[pod.node.index]) / request_ns
-                 for pod in pods if pod.ready_ns <= start_ns and pod.node.state != "down"]
+        usage = [
+            (busy[pod.node.index] - before[pod.node.index]) / request_ns
+            for pod in pods
+            if pod.ready_ns <= start_ns and pod.node.state != "down"
+        ]
         recommended = recommendation(self._options, replicas.desired, usage, len(pods) - len(usage) - missing, missing)
         replicas.scale(self._limits.decide(now_ns, replicas.desired, recommended))

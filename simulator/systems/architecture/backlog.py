@@ -86,8 +86,11 @@ def _hanging(state: State) -> Ints:
     roots = [rows[:0]]
     while len(rows):
         callers = tasks["parent"][rows]
-        is_awaited = (tasks["id"][callers] == tasks["parent_id"][rows]) & (tasks["timer"][callers] < 0) & (
-            (tasks["awaited_id"][callers] == tasks["id"][rows]) | (tasks["frame"][rows] != rows))
+        is_awaited = (
+            (tasks["id"][callers] == tasks["parent_id"][rows])
+            & (tasks["timer"][callers] < 0)
+            & ((tasks["awaited_id"][callers] == tasks["id"][rows]) | (tasks["frame"][rows] != rows))
+        )
         callers = np.unique(callers[is_awaited])
         roots.append(callers[tasks["parent"][callers] < 0])
         rows = callers[tasks["parent"][callers] >= 0]
@@ -160,7 +163,7 @@ def _frozen(state: State) -> Ints:
 
 def _used_tasks(state: State) -> Table[Task]:
     """The tasks without the rows that were never used, which are usually the majority."""
-    return state.tasks[:state.cells["used_rows"][0]]
+    return state.tasks[: state.cells["used_rows"][0]]
 
 
 def _count_by_node(state: State, rows: Ints) -> Ints:

@@ -14,8 +14,26 @@ from typing import NamedTuple
 from simulator.systems.architecture.failures import ASYNCHRONOUS, FAILING, MIN_FAILURES, Failures, Origin
 from simulator.systems.architecture.usage import POOLS, Call, Usage
 
-RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down",
-             "account", "memory", "streams", "single_flight", "slow", "errors", "network", "deadlock")
+RESOURCES = (
+    "cores",
+    "threads",
+    "connections",
+    "concurrency",
+    "deliveries",
+    "rate_limit",
+    "scaling",
+    "paused",
+    "unreachable",
+    "down",
+    "account",
+    "memory",
+    "streams",
+    "single_flight",
+    "slow",
+    "errors",
+    "network",
+    "deadlock",
+)
 """The resources that can limit a component. Traces store the index, so new ones are appended."""
 FAULTS = ("paused", "unreachable", "down", "deadlock")
 SATURATED = 0.95
@@ -73,8 +91,15 @@ class Diagnosis:
     optional: components whose refusals fail no request. deadlocked: those whose threads wait for each other (deadlock.py).
     """
 
-    def __init__(self, components: Sequence[Usage], calls: Sequence[Call], down: Collection[int], failed: int,
-                 optional: Collection[int] = (), deadlocked: Collection[int] = ()) -> None:
+    def __init__(
+        self,
+        components: Sequence[Usage],
+        calls: Sequence[Call],
+        down: Collection[int],
+        failed: int,
+        optional: Collection[int] = (),
+        deadlocked: Collection[int] = (),
+    ) -> None:
         self._optional, self._deadlocked = optional, deadlocked
         self._components, self._calls = components, calls
         self._down, self._failed = down, failed
@@ -115,8 +140,11 @@ class Diagnosis:
             return
         cores, pool, in_pool = used.cores, used.pool, used.waiting > 0 and used.pool.growth + used.deferred > used.cores.growth
         if (cores.utilisation >= SATURATED and cores.queued >= 1) or (grows and not in_pool):
-            yield Symptom(component_id, Cause(cores.utilisation, component_id, "cores"),
-                          max(0, cores.growth) + TIE_BREAK_WEIGHT * cores.queued + used.expired)
+            yield Symptom(
+                component_id,
+                Cause(cores.utilisation, component_id, "cores"),
+                max(0, cores.growth) + TIE_BREAK_WEIGHT * cores.queued + used.expired,
+            )
         is_full = max(pool.utilisation, used.account) >= SATURATED and pool.queued >= 1
         redelivers = used.kind == "queue" and used.deferred >= MIN_FAILURES
         is_blocked = in_pool and self._behind_pool(component_id, frozenset()).resource in FAULTS
@@ -225,8 +253,11 @@ class Diagnosis:
         if (source, target) not in self._shares:
             self._shares[source, target] = 0.0
             calls = self._callers[target]
-            own = sum(call.attempts * (1.0 if call.source == source else self._share(source, call.source)) for call in calls
-                       if call.source == source or self._components[call.source].kind not in ASYNCHRONOUS)
+            own = sum(
+                call.attempts * (1.0 if call.source == source else self._share(source, call.source))
+                for call in calls
+                if call.source == source or self._components[call.source].kind not in ASYNCHRONOUS
+            )
             self._shares[source, target] = own / (sum(call.attempts for call in calls) or 1.0)
         return self._shares[source, target]
 
@@ -250,12 +281,18 @@ class Diagnosis:
 
     def _follows(self, later: int, earlier: int) -> bool:
         """Whether most requests that `earlier` has served need `later` next."""
-        leads_to = [[(number, call) for number, call in enumerate(self._calls) if call.target == end or self._share(call.target, end)]
-                    for end in (earlier, later)]
+        leads_to = [
+            [(number, call) for number, call in enumerate(self._calls) if call.target == end or self._share(call.target, end)]
+            for end in (earlier, later)
+        ]
         return later != earlier and any(
-            first.in_order and first.source == second.source and before < after
+            first.in_order
+            and first.source == second.source
+            and before < after
             and 2 * second.attempts >= self._components[first.source].ended
-            for before, first in leads_to[0] for after, second in leads_to[1])
+            for before, first in leads_to[0]
+            for after, second in leads_to[1]
+        )
 
     def _described(self, symptoms: Sequence[Symptom]) -> Bottleneck:
         cause, components = max(symptoms, key=lambda symptom: symptom.excess).cause, self._components
@@ -263,8 +300,17 @@ class Diagnosis:
         longest = max(component_ids, key=lambda component_id: components[component_id].waiting)
         refusing = max(component_ids, key=lambda component_id: _refused_share(components[component_id]))
         queued, refused = components[longest].waiting, _refused_share(components[refusing])
-        found = Bottleneck(cause.component, cause.resource, self._utilisation(cause), True, longest if queued else -1, queued,
-                           sum(components[component_id].waiting for component_id in component_ids), refusing if refused else -1, refused)
+        found = Bottleneck(
+            cause.component,
+            cause.resource,
+            self._utilisation(cause),
+            True,
+            longest if queued else -1,
+            queued,
+            sum(components[component_id].waiting for component_id in component_ids),
+            refusing if refused else -1,
+            refused,
+        )
         origin = self._origin_at(cause)
         return replace(found, failing_at=origin.seen_at, failing_share=origin.share) if origin else found
 

@@ -14,8 +14,9 @@ UNSATURATED = {
     "concurrency": N_("No component is saturated. {part} would saturate first: it is at {share} % of its concurrency limit."),
     "deliveries": N_("No component is saturated. {part} would saturate first: it is at {share} % of its concurrent delivery limit."),
     "memory": N_("No component is saturated. {part} would saturate first: {share} % of its memory is in use."),
-    "account": N_("No component is saturated. The account concurrency limit would be reached first: {share} % of it is in use, mostly "
-                  "by {part}."),
+    "account": N_(
+        "No component is saturated. The account concurrency limit would be reached first: {share} % of it is in use, mostly by {part}."
+    ),
 }
 BUSIEST_INSTANCE = N_("No component is saturated. {part} would saturate first: its busiest instance is at {share} % CPU utilisation.")
 FULLY_USED = N_("{part} is the bottleneck at {share} % utilisation, although almost no requests are queued for it.")
@@ -44,20 +45,34 @@ REFUSED_BY_RESOURCE = {
     "streams": N_("{part} has reached its limit of concurrent streams per connection and rejects {share} % of its calls."),
     "rate_limit": N_("{part} has hit a rate limit and throttles {share} % of its calls."),
 }
-ACCOUNT_FULL = N_("The account concurrency limit has been reached, and {part} is using the largest share. As a result, {share} % of the "
-                  "invocations of {where} are throttled.")
+ACCOUNT_FULL = N_(
+    "The account concurrency limit has been reached, and {part} is using the largest share. As a result, {share} % of the "
+    "invocations of {where} are throttled."
+)
 FAULTY = {
-    "paused": (N_("{part} is not responding."), N_("{part} is not responding; {count} requests are waiting for it."),
-               N_("{part} is not responding; {count} messages are queued in {where}.")),
-    "unreachable": (N_("{part} is unreachable."), N_("{part} is unreachable; {count} requests are waiting for it."),
-                    N_("{part} is unreachable; {count} messages are queued in {where}.")),
-    "down": (N_("{part} is down."), N_("{part} is down; {count} requests are waiting for it."),
-             N_("{part} is down; {count} messages are queued in {where}.")),
+    "paused": (
+        N_("{part} is not responding."),
+        N_("{part} is not responding; {count} requests are waiting for it."),
+        N_("{part} is not responding; {count} messages are queued in {where}."),
+    ),
+    "unreachable": (
+        N_("{part} is unreachable."),
+        N_("{part} is unreachable; {count} requests are waiting for it."),
+        N_("{part} is unreachable; {count} messages are queued in {where}."),
+    ),
+    "down": (
+        N_("{part} is down."),
+        N_("{part} is down; {count} requests are waiting for it."),
+        N_("{part} is down; {count} messages are queued in {where}."),
+    ),
     "deadlock": (
         N_("Thread pool deadlock at {part}: its threads all wait for calls that need one of its threads."),
         N_("Thread pool deadlock at {part}: its threads all wait for calls that need one of its threads, and {count} requests are queued."),
-        N_("Thread pool deadlock at {part}: its threads all wait for calls that need one of its threads, and {count} messages are queued "
-           "in {where}.")),
+        N_(
+            "Thread pool deadlock at {part}: its threads all wait for calls that need one of its threads, and {count} messages are queued "
+            "in {where}."
+        ),
+    ),
 }
 """(without a queue, with requests, with messages)."""
 CUT_OFF = N_("{where} cannot reach {part}; {count} requests are waiting for it.")
@@ -67,15 +82,24 @@ FAILING = {
     "network": N_("Because of the network delay to {part}, {share} % of the calls to {failing} time out."),
 }
 FAILING_WITH_QUEUE = {
-    "slow": (N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} requests are queued at {where}."),
-             N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} messages are queued in {where}.")),
-    "errors": (N_("{part} returns errors for {share} % of its calls, and {count} requests are queued at {where}."),
-               N_("{part} returns errors for {share} % of its calls, and {count} messages are queued in {where}.")),
+    "slow": (
+        N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} requests are queued at {where}."),
+        N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} messages are queued in {where}."),
+    ),
+    "errors": (
+        N_("{part} returns errors for {share} % of its calls, and {count} requests are queued at {where}."),
+        N_("{part} returns errors for {share} % of its calls, and {count} messages are queued in {where}."),
+    ),
     "network": (
-        N_("Because of the network delay to {part}, {share} % of the calls to {failing} time out, and {count} requests are queued at "
-           "{where}."),
-        N_("Because of the network delay to {part}, {share} % of the calls to {failing} time out, and {count} messages are queued in "
-           "{where}.")),
+        N_(
+            "Because of the network delay to {part}, {share} % of the calls to {failing} time out, and {count} requests are queued at "
+            "{where}."
+        ),
+        N_(
+            "Because of the network delay to {part}, {share} % of the calls to {failing} time out, and {count} messages are queued in "
+            "{where}."
+        ),
+    ),
 }
 """(with requests, with messages)."""
 STORED = N_("Unstable: the load on {part} exceeds its capacity, so its queues grow without bound.")

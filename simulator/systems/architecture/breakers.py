@@ -28,9 +28,17 @@ def breaker_arrays(program: Program) -> BreakerArrays:
     breakers, slots = [], 0
     for ends in program.links:
         if options := by_ends.get(ends):
-            breakers.append(Breaker(state=BreakerState.CLOSED, window=options.window, min_calls=options.min_calls,
-                                    threshold=options.failure_threshold, open_duration=laws.whole(options.open_s * S),
-                                    trial_calls=options.half_open_calls, first_slot=slots))
+            breakers.append(
+                Breaker(
+                    state=BreakerState.CLOSED,
+                    window=options.window,
+                    min_calls=options.min_calls,
+                    threshold=options.failure_threshold,
+                    open_duration=laws.whole(options.open_s * S),
+                    trial_calls=options.half_open_calls,
+                    first_slot=slots,
+                )
+            )
             slots += max(options.window, options.half_open_calls)
         else:
             breakers.append(Breaker())
@@ -43,7 +51,10 @@ def breaker_metrics(state: State) -> list[Metric]:
     if not len(breakers):
         return []
     ongoing = (state.cells["now"][0] - breakers["since"])[breakers["state"] > BreakerState.CLOSED.value]
-    return [metric("breaker_openings", N_("Circuit breaker openings"), int(breakers["openings"].sum())),
-            metric("short_circuits", N_("Short-circuited calls"), int(breakers["short_circuits"].sum())),
-            metric("breaker_open_s", N_("Time with an open or half-open breaker"),
-                   int(breakers["time_not_closed"].sum() + ongoing.sum()) / S, "s")]
+    return [
+        metric("breaker_openings", N_("Circuit breaker openings"), int(breakers["openings"].sum())),
+        metric("short_circuits", N_("Short-circuited calls"), int(breakers["short_circuits"].sum())),
+        metric(
+            "breaker_open_s", N_("Time with an open or half-open breaker"), int(breakers["time_not_closed"].sum() + ongoing.sum()) / S, "s"
+        ),
+    ]

@@ -16,8 +16,21 @@ from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.steps import Step
 
 _OK, _LATE, _REJECTED, _LIMITED = Outcome.OK.value, Outcome.LATE.value, Outcome.REJECTED.value, Outcome.LIMITED.value
-_USED = ("request", "request_type", "endpoint", "attempt", "outcome", "link", "sent", "arrived", "began", "left", "done", "call_message",
-         "response_cause")
+_USED = (
+    "request",
+    "request_type",
+    "endpoint",
+    "attempt",
+    "outcome",
+    "link",
+    "sent",
+    "arrived",
+    "began",
+    "left",
+    "done",
+    "call_message",
+    "response_cause",
+)
 
 
 class Latencies(NamedTuple):
@@ -64,17 +77,23 @@ class CallTotals:
         is_served, is_user_request = has_run & is_ok & is_user, is_request & is_user
         types, groups = by(log["request_type"], self._types), component[is_served]
         increase = {
-            "logged": links.count(is_user_call), "rejected": links.count(is_user_call & is_refused),
+            "logged": links.count(is_user_call),
+            "rejected": links.count(is_user_call & is_refused),
             "in_time": links.count(is_user_call & is_ok & self._is_awaited(log, client, is_request)),
-            "attack": links.count(is_attack_call), "attack_retries": links.count(is_attack_call & (log["attempt"] > 0)),
-            "served": components.count(is_served), "begun": components.count(has_run & is_user & (log["began"] >= 0) & ~is_refused),
-            "timed": components.count(is_timed), "inside_ns": components.sum(is_timed, inside_ns),
+            "attack": links.count(is_attack_call),
+            "attack_retries": links.count(is_attack_call & (log["attempt"] > 0)),
+            "served": components.count(is_served),
+            "begun": components.count(has_run & is_user & (log["began"] >= 0) & ~is_refused),
+            "timed": components.count(is_timed),
+            "inside_ns": components.sum(is_timed, inside_ns),
             "entry_ns": components.sum(is_timed, np.where(log["began"] >= 0, log["began"] - log["arrived"], inside_ns)),
             "all_admitted": components.count(is_admitted := has_run & (is_ok | (inside_ns > 0)) & ~is_refused),
             "all_late": components.count(is_admitted & (log["outcome"] == _LATE)),
             "all_cpu_ns": components.sum(is_admitted, self._cpu_ns[log["endpoint"]]),
-            "type_ok": types.count(is_user_request & is_ok), "type_failed": types.count(is_user_request & ~is_ok),
-            "warm_up_outcomes": by(log["outcome"], OUTCOME_SLOTS).count(is_user_request & ~is_ok & (log["sent"] < self._warm_ns))}
+            "type_ok": types.count(is_user_request & is_ok),
+            "type_failed": types.count(is_user_request & ~is_ok),
+            "warm_up_outcomes": by(log["outcome"], OUTCOME_SLOTS).count(is_user_request & ~is_ok & (log["sent"] < self._warm_ns)),
+        }
         totals = {name: counts.cumsum(axis=0, dtype=float) + self._totals.get(name, 0.0) for name, counts in increase.items()}
         self._totals = {name: total[-1] for name, total in totals.items()}
         repeats = 1 + is_request[is_served]  # a request also counts for all users together
@@ -123,5 +142,6 @@ def _cpu_s(part: Drawn, endpoint: str) -> float:
 
 
 def _work_s(steps: Sequence[Step]) -> float:
-    return sum(mean_s(step.time) if step.do == "work" else sum(map(_work_s, step.branches)) if step.do == "together" else 0.0
-               for step in steps)
+    return sum(
+        mean_s(step.time) if step.do == "work" else sum(map(_work_s, step.branches)) if step.do == "together" else 0.0 for step in steps
+    )

@@ -106,8 +106,12 @@ def _per_key_and_user(config: Config, graph: CallGraph, clients: Mapping[int, Cl
 
 def _tables(config: Config, graph: CallGraph) -> Iterator[Cost]:
     """Every link has a row as long as the longest lookup table."""
-    tables = {(index, route.target): lookup_table(part.strategy, instance_count(graph.parts[route.target]))
-              for index, part in enumerate(config.parts) if part.kind == "balancer" for route in routes_of(part)}
+    tables = {
+        (index, route.target): lookup_table(part.strategy, instance_count(graph.parts[route.target]))
+        for index, part in enumerate(config.parts)
+        if part.kind == "balancer"
+        for route in routes_of(part)
+    }
     if tables:
         longest = max(tables, key=lambda link: tables[link][1])
         option, entries, _build_s = tables[longest]

@@ -53,7 +53,7 @@ def _may_deadlock(state: State) -> bool:
 
 def _queued(state: State) -> Ints:
     """The rows of the calls that are queued for a thread, except messages, for which no caller waits."""
-    tasks = state.tasks[:state.cells["used_rows"][0]]
+    tasks = state.tasks[: state.cells["used_rows"][0]]
     return np.flatnonzero((tasks["stage"] == Stage.QUEUED_FOR_THREAD.value) & (tasks["parent"] >= 0))
 
 
@@ -64,8 +64,11 @@ def _blocked_threads(state: State, forever: bool) -> tuple[Ints, Ints]:
     edges = [np.zeros((2, 0), np.int64)]
     while len(rows):
         callers = tasks["parent"][rows]
-        waits = (callers >= 0) & (tasks["id"][callers] == tasks["parent_id"][rows]) & (
-            (tasks["awaited_id"][callers] == tasks["id"][rows]) | (tasks["frame"][rows] != rows))
+        waits = (
+            (callers >= 0)
+            & (tasks["id"][callers] == tasks["parent_id"][rows])
+            & ((tasks["awaited_id"][callers] == tasks["id"][rows]) | (tasks["frame"][rows] != rows))
+        )
         if forever:
             waits &= tasks["timer"][callers] < 0
         rows, awaited = callers[waits], awaited[waits]

@@ -50,11 +50,22 @@ def bottleneck_report(run: Run, found: Bottleneck | None) -> BottleneckReport:
     names, (template, values) = [*run.program.names, None], describe(run, found)
     return {
         "bottleneck": names[found.component],
-        "bottleneck_details": {"component": names[found.component], "resource": found.resource, "utilisation": found.utilisation,
-                               "saturated": found.saturated, "queued_at": names[found.queued_at], "queued": found.queued,
-                               "refused_at": names[found.refused_at], "refused_share": found.refused_share,
-                               "failing_at": names[found.failing_at], "failing_share": found.failing_share},
-        "bottleneck_sentence": template.format(**values), "bottleneck_sentence_template": template, "bottleneck_sentence_values": values}
+        "bottleneck_details": {
+            "component": names[found.component],
+            "resource": found.resource,
+            "utilisation": found.utilisation,
+            "saturated": found.saturated,
+            "queued_at": names[found.queued_at],
+            "queued": found.queued,
+            "refused_at": names[found.refused_at],
+            "refused_share": found.refused_share,
+            "failing_at": names[found.failing_at],
+            "failing_share": found.failing_share,
+        },
+        "bottleneck_sentence": template.format(**values),
+        "bottleneck_sentence_template": template,
+        "bottleneck_sentence_values": values,
+    }
 
 
 def _stalled_instance(run: Run, found: Bottleneck) -> str:
@@ -70,8 +81,11 @@ def _stalled_instance(run: Run, found: Bottleneck) -> str:
 def _cut_off(run: Run) -> str:
     """The clients that are an end of every failed link, if there are such: the fault is then not that of what they call."""
     ends = np.argwhere(run.state.cut)
-    alone = [part.name for part, first in zip(run.config.parts, run.state.components["first_node"].tolist(), strict=True)
-             if part.kind == "clients" and len(ends) and (ends == first).any(axis=1).all()]
+    alone = [
+        part.name
+        for part, first in zip(run.config.parts, run.state.components["first_node"].tolist(), strict=True)
+        if part.kind == "clients" and len(ends) and (ends == first).any(axis=1).all()
+    ]
     return alone[0] if alone else ""
 
 

@@ -47,16 +47,24 @@ class Empirical(Option, title=N_("Empirical")):
     law: Literal["empirical"] = "empirical"
     mean_ms: float = quantity(1.0, N_("Mean time"), "ms", ge=0.000_1, le=_LONGEST_MS, about=N_("The samples are scaled to this mean."))
     samples: Annotated[str, AfterValidator(_check_times)] = quantity(
-        "1", N_("Samples"), max_length=MAX_TEXT_LENGTH, about=N_("Times in ms, separated by spaces."))
+        "1", N_("Samples"), max_length=MAX_TEXT_LENGTH, about=N_("Times in ms, separated by spaces.")
+    )
 
 
-Time = Annotated[Exponential | DeterministicService | Erlang | Hyperexponential | BoundedPareto | RecordedService | Empirical,
-                 Field(discriminator="law")]
+Time = Annotated[
+    Exponential | DeterministicService | Erlang | Hyperexponential | BoundedPareto | RecordedService | Empirical, Field(discriminator="law")
+]
 """The distribution of a duration within a call."""
 
 
 def first_sample() -> int:
     """The option with which a caller selects its callee's samples."""
-    field: int = quantity(0, N_("First sample"), ge=0, le=MAX_SAMPLE, only_set=True, about=N_(
-        "Position of the first of the callee's samples that these calls use."))
+    field: int = quantity(
+        0,
+        N_("First sample"),
+        ge=0,
+        le=MAX_SAMPLE,
+        only_set=True,
+        about=N_("Position of the first of the callee's samples that these calls use."),
+    )
     return field

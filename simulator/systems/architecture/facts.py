@@ -64,53 +64,97 @@ def has_steady_state(config: Config) -> bool:
 
 
 ARCHITECTURE = System(
-    key="architecture", build=build, replicate=replicate, lose_servers=lose_instances, settles=has_steady_state,
+    key="architecture",
+    build=build,
+    replicate=replicate,
+    lose_servers=lose_instances,
+    settles=has_steady_state,
     loads=tuple(f"parts.*.arrivals.{name}" for name in ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "clients")),
     title=N_("Architecture"),
     summary=N_("Your own diagram of services, caches, queues and databases that call each other."),
     default_axes={"strategy": ("round_robin", "power_of_two", "least_connections")},
-    config=Config, actions=ACTIONS, performs=PERFORMS, kernel="actors", compiled=True, cast=cast,
-    estimate=expected_events, parse_estimate=measures.legacy_estimate, costs=costs,
-    messages=(Call, Answer), properties=tuple(INVARIANTS.values()), twins=BUGS,
-    story=STORY, roles={}, presets=PRESETS, gauges=measures.GAUGES, hue=(), status=(), committed=(),
-    measures=(*MEASURES, Measure("metrics.retries", better=-1), Measure("metrics.hits", better=1),
-              Measure("metrics.unpublished", better=-1), Measure("metrics.unwritten", better=-1),
-              Measure("metrics.goodput", better=1),
-              *[Measure(f"metrics.{name}", better=-1) for name, _title in THREAT_METRICS.values()],
-              Measure("metrics.twice", better=-1),
-              Measure("metrics.cost_per_h", better=-1), Measure("stable", N_("No queue grows without bound"), "yes", 1)),
-    unjudged=N_("Clients request pages and place orders rather than reading and writing individual keys, so there is no history for a "
-                "consistency checker to analyse. Correctness is checked with invariants instead."),
-    sources=("gRPC, proposals A6 and A9", "H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987",
-             "L. Kleinrock, Queueing Systems, volume 1, 1975"),
+    config=Config,
+    actions=ACTIONS,
+    performs=PERFORMS,
+    kernel="actors",
+    compiled=True,
+    cast=cast,
+    estimate=expected_events,
+    parse_estimate=measures.legacy_estimate,
+    costs=costs,
+    messages=(Call, Answer),
+    properties=tuple(INVARIANTS.values()),
+    twins=BUGS,
+    story=STORY,
+    roles={},
+    presets=PRESETS,
+    gauges=measures.GAUGES,
+    hue=(),
+    status=(),
+    committed=(),
+    measures=(
+        *MEASURES,
+        Measure("metrics.retries", better=-1),
+        Measure("metrics.hits", better=1),
+        Measure("metrics.unpublished", better=-1),
+        Measure("metrics.unwritten", better=-1),
+        Measure("metrics.goodput", better=1),
+        *[Measure(f"metrics.{name}", better=-1) for name, _title in THREAT_METRICS.values()],
+        Measure("metrics.twice", better=-1),
+        Measure("metrics.cost_per_h", better=-1),
+        Measure("stable", N_("No queue grows without bound"), "yes", 1),
+    ),
+    unjudged=N_(
+        "Clients request pages and place orders rather than reading and writing individual keys, so there is no history for a "
+        "consistency checker to analyse. Correctness is checked with invariants instead."
+    ),
+    sources=(
+        "gRPC, proposals A6 and A9",
+        "H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987",
+        "L. Kleinrock, Queueing Systems, volume 1, 1975",
+    ),
     modelled=(
         N_("CPU cores, thread pools, backlogs and network delay; sequential, parallel and probabilistic calls."),
         N_("Per-attempt timeouts and deadline propagation. Work is cancelled when the client's deadline expires (this can be turned off)."),
         N_("Retries with exponential backoff and gRPC's retry budget. Full jitter by default, or gRPC's 20 % jitter."),
-        N_("Caches with per-key entries, a size limit, TTLs and request coalescing (single-flight); databases with a primary, "
-           "replication lag and failover."),
-        N_("Queues with redelivery; sagas that run their compensations even after the orchestrator crashes; side effects that must not "
-           "happen more than once."),
-        N_("Dual writes to a database and a queue, with or without a transactional outbox. Attacks and their mitigations: spoofed "
-           "responses, tampered and replayed messages, Byzantine replicas and stolen tokens."),
-        N_("Serverless functions with cold starts, scaling and concurrency limits, timeouts and list prices, including presets for "
-           "three cloud providers; redelivery of events."),
-        N_("Layer 4 and layer 7 load balancers. Gateways with TLS, authentication, load shedding, and limits per IP address, account "
-           "and connection."),
+        N_(
+            "Caches with per-key entries, a size limit, TTLs and request coalescing (single-flight); databases with a primary, "
+            "replication lag and failover."
+        ),
+        N_(
+            "Queues with redelivery; sagas that run their compensations even after the orchestrator crashes; side effects that must not "
+            "happen more than once."
+        ),
+        N_(
+            "Dual writes to a database and a queue, with or without a transactional outbox. Attacks and their mitigations: spoofed "
+            "responses, tampered and replayed messages, Byzantine replicas and stolen tokens."
+        ),
+        N_(
+            "Serverless functions with cold starts, scaling and concurrency limits, timeouts and list prices, including presets for "
+            "three cloud providers; redelivery of events."
+        ),
+        N_(
+            "Layer 4 and layer 7 load balancers. Gateways with TLS, authentication, load shedding, and limits per IP address, account "
+            "and connection."
+        ),
         N_("Per-instance memory, which limits the number of concurrent calls; group commit of disk writes."),
         N_("Autoscaling by CPU utilisation (Kubernetes HPA), rolling deploys with draining, and circuit breakers (Resilience4j)."),
         N_("Crashes, pauses, slow instances, link failures, message loss, availability zones and changing load."),
     ),
     left_out=(
-        N_("Status codes: in this model, any failure can be retried and counts against the retry budget. Real gRPC retries only the "
-           "configured status codes and has no per-attempt timeout."),
+        N_(
+            "Status codes: in this model, any failure can be retried and counts against the retry budget. Real gRPC retries only the "
+            "configured status codes and has no per-attempt timeout."
+        ),
         N_("Cancellation when an attempt times out: in this model, the server keeps processing the abandoned call."),
         N_("Free tiers, and the rounding of billed time and memory."),
         N_("Bandwidth and serialization cost."),
         N_("CPU cores of an execution environment: in this model, target utilisation is based on concurrent invocations, not CPU time."),
         N_("Out-of-memory kills, request priorities, and closing abusive connections."),
-        N_("Autoscaling on other metrics than CPU, the age of metrics, scale-down rate limits, node capacity, warm-up of new instances, "
-           "automatic restarts and rollbacks."),
+        N_(
+            "Autoscaling on other metrics than CPU, the age of metrics, scale-down rate limits, node capacity, warm-up of new instances, "
+            "automatic restarts and rollbacks."
+        ),
         N_("Circuit breakers for each calling instance, time-based windows and slow-call thresholds."),
         N_("The data itself: a database tracks the version of each key, not its value."),
     ),

@@ -10,8 +10,10 @@ from simulator.systems.architecture.run import Run
 
 REASONS = {
     "errors": ((Outcome.FAILED,), N_("{share} % of the failures are errors returned by {part}.")),
-    "down": ((Outcome.CRASHED, Outcome.REFUSED, Outcome.NO_INSTANCE),
-             N_("{share} % of the failures occurred while instances of {part} were down.")),
+    "down": (
+        (Outcome.CRASHED, Outcome.REFUSED, Outcome.NO_INSTANCE),
+        N_("{share} % of the failures occurred while instances of {part} were down."),
+    ),
     "timeouts": ((Outcome.TIMEOUT, Outcome.LATE), N_("{share} % of the failures are timeouts while waiting for {part}.")),
     "refusals": ((Outcome.REJECTED, Outcome.LIMITED), N_("{share} % of the failures are calls that {part} rejected or throttled.")),
     "circuit_open": ((Outcome.CIRCUIT_OPEN,), N_("{share} % of the failures are calls to {part} that an open circuit breaker rejected.")),
@@ -22,11 +24,15 @@ def failure_origins(run: Run, bottleneck: Bottleneck | None, served: bool) -> Fa
     """The origins, largest first. The largest gets a sentence if the load is not served and the bottleneck does not explain it."""
     table = run.state.failure_origins.reshape(-1, OUTCOME_SLOTS)
     counts = np.array([table[:, list(outcomes)].sum(axis=1) for outcomes, _sentence in REASONS.values()])
-    rows = sorted(((int(counts[reason, component_id]), component_id, [*REASONS][reason])
-                   for reason, component_id in np.argwhere(counts).tolist()), reverse=True)
+    rows = sorted(
+        ((int(counts[reason, component_id]), component_id, [*REASONS][reason]) for reason, component_id in np.argwhere(counts).tolist()),
+        reverse=True,
+    )
     report: FailureReport = {
-        "failure_origins": [{"component": run.program.names[component_id], "reason": reason, "count": count}
-                            for count, component_id, reason in rows]}
+        "failure_origins": [
+            {"component": run.program.names[component_id], "reason": reason, "count": count} for count, component_id, reason in rows
+        ]
+    }
     if served or not rows or _is_explained(rows[0][1], rows[0][2], bottleneck):
         return report
     count, component_id, reason = rows[0]

@@ -66,8 +66,12 @@ class Figures:
     def meta(self) -> dict[str, object]:
         """What the viewer needs to read the columns. slo_ms: the latency threshold of the run's SLO, if that is about the p99."""
         slo = self._run.objective
-        return {"links": self._links, "requests": self._requests, "outcomes": list(OUTCOME_NAMES),
-                "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None}
+        return {
+            "links": self._links,
+            "requests": self._requests,
+            "outcomes": list(OUTCOME_NAMES),
+            "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None,
+        }
 
     def add(self, samples: Samples, calls: Ints, sample_of_call: Ints, diagnoses: Columns) -> FigureTables:
         """The tables of a batch. sample_of_call: the first sample after each call. diagnoses: the columns of Recent."""
@@ -77,8 +81,13 @@ class Figures:
         p99_ms = self._window.p99(*latencies, np.column_stack([recent["served"], served])) / MS
         span = np.maximum(span_ns, 1)[:, None]
         counts = self._traffic(samples, totals, recent) | self._levels(samples, recent)
-        means = {"p99_ms": p99_ms[:, :-1], "users_p99_ms": p99_ms[:, -1], **self._latency(recent), **self._use(samples, recent, span),
-                 **self._functions(samples, recent, span)}
+        means = {
+            "p99_ms": p99_ms[:, :-1],
+            "users_p99_ms": p99_ms[:, -1],
+            **self._latency(recent),
+            **self._use(samples, recent, span),
+            **self._functions(samples, recent, span),
+        }
         figures: Columns = {"t_ns": samples.t_ns.astype("f8"), "span_ns": span_ns.astype("f8")}
         for values, dtype in ((counts, "i4"), (means, "f4")):
             figures |= {name: column.astype(dtype).reshape(-1) for name, column in values.items() if column.any()}
@@ -86,8 +95,9 @@ class Figures:
             figures[name] = np.append(last, diagnoses[name]).astype("i4")
             self._last_diagnosis[name] = int(figures[name][-1])
         goodput = np.where(served + failed > 0, _ratio(served, served + failed), np.nan)
-        return FigureTables(figures, self._failures(recent),
-                            {"recent_p99_ms": p99_ms[1:, -1].astype("f4"), "recent_goodput": goodput[1:].astype("f4")})
+        return FigureTables(
+            figures, self._failures(recent), {"recent_p99_ms": p99_ms[1:, -1].astype("f4"), "recent_goodput": goodput[1:].astype("f4")}
+        )
 
     def _sum(self, by_node: Floats | Ints | Bools) -> Floats:
         """[sample, component] from [sample, node]."""
@@ -107,30 +117,48 @@ class Figures:
         cache_of = nodes["cache"][0]
         busy_s, provisioned_s, invocations = billed(state)
         return {
-            "sent": links["attempts"] - attack, "attack_sent": attack, "ended": links["ended"], "wait_ns": links["wait_time"],
+            "sent": links["attempts"] - attack,
+            "attack_sent": attack,
+            "ended": links["ended"],
+            "wait_ns": links["wait_time"],
             "retries": links["retries"] - logged["attack_retries"] - samples.attack_retries_open,
-            "requests": clients["sent"], "requests_failed": clients["failed"], "origins": state.failure_origins,
-            "busy_ns": busy_ns(state), "unready_ns": unready_ns(state),
+            "requests": clients["sent"],
+            "requests_failed": clients["failed"],
+            "origins": state.failure_origins,
+            "busy_ns": busy_ns(state),
+            "unready_ns": unready_ns(state),
             "core_queue_ns": nodes["core_queue_area"] + nodes["core_queue"] * now,
             "threads_ns": nodes["thread_area"] + (nodes["threads"] - nodes["free_threads"]) * now,
-            "thread_queue_ns": nodes["thread_queue_area"] + nodes["thread_queue"] * now, "responses": nodes["responses"],
-            "held": nodes["threads"] - nodes["free_threads"], "open": links["attempts"] - attack - logged["logged"],
+            "thread_queue_ns": nodes["thread_queue_area"] + nodes["thread_queue"] * now,
+            "responses": nodes["responses"],
+            "held": nodes["threads"] - nodes["free_threads"],
+            "open": links["attempts"] - attack - logged["logged"],
             **{name: self._sum(state.caches[name][:, cache_of] * (cache_of >= 0)) for name in ("hits", "misses")},
-            **{name: pools[name] for name in ("cold", "waited", "warm", "refused")}, "invoked_ns": functions_ns(state)[1],
-            "billed_s": busy_s, "provisioned_s": provisioned_s, "invocations": invocations}
+            **{name: pools[name] for name in ("cold", "waited", "warm", "refused")},
+            "invoked_ns": functions_ns(state)[1],
+            "billed_s": busy_s,
+            "provisioned_s": provisioned_s,
+            "invocations": invocations,
+        }
 
     def _traffic(self, samples: Samples, totals: dict[str, Floats], recent: dict[str, Floats]) -> Values:
         """Counts of calls. A link's `open` attempts are unfinished at the sample, and `waiting` were so at the window's start too."""
         open_now = samples.state.links["attempts"] - totals["attack"] - samples.attack_open - totals["logged"]
         return {
-            "link_sent": recent["sent"], "link_retries": recent["retries"], "link_attack": recent["attack_sent"],
-            "link_ended": recent["ended"], "link_failed": np.maximum(0, recent["ended"] - recent["in_time"]),
-            "link_rejected": recent["rejected"], "link_open": open_now, "link_waiting": np.minimum(open_now, open_now - recent["open"]),
+            "link_sent": recent["sent"],
+            "link_retries": recent["retries"],
+            "link_attack": recent["attack_sent"],
+            "link_ended": recent["ended"],
+            "link_failed": np.maximum(0, recent["ended"] - recent["in_time"]),
+            "link_rejected": recent["rejected"],
+            "link_open": open_now,
+            "link_waiting": np.minimum(open_now, open_now - recent["open"]),
             "requests": self._of(self._is_client, recent["requests"]),
             "requests_failed": self._of(self._is_client, recent["requests_failed"]),
             "ended": recent["all_admitted"],
             **{name: recent[name] for name in ("served", "begun", "hits", "misses", "type_ok", "type_failed")},
-            **{name: self._of(self._is_function, recent[name]) for name in ("cold", "waited", "warm", "refused")}}
+            **{name: self._of(self._is_function, recent[name]) for name in ("cold", "waited", "warm", "refused")},
+        }
 
     def _levels(self, samples: Samples, recent: dict[str, Floats]) -> Values:
         """The state at each sample. An instance hangs if all its threads were taken throughout the window and it responded to nothing."""
@@ -139,19 +167,26 @@ class Figures:
         has_pool = (nodes["threads"] >= 0) & (nodes["state"] != NodeState.DOWN.value)
         starting = self._sum(samples.starting)
         return {
-            "queued": self._sum(samples.queued), "queued_for_thread": self._sum(samples.queued_for_thread),
-            "queue_limit": np.minimum(self._sum(has_pool * np.maximum(nodes["backlog"], 0)), 2 ** 31 - 1),
+            "queued": self._sum(samples.queued),
+            "queued_for_thread": self._sum(samples.queued_for_thread),
+            "queue_limit": np.minimum(self._sum(has_pool * np.maximum(nodes["backlog"], 0)), 2**31 - 1),
             "threads": self._sum(has_pool * (nodes["threads"] - nodes["free_threads"])),
-            "thread_limit": np.minimum(self._sum(has_pool * nodes["threads"]), 2 ** 31 - 1),
-            "attack_threads": self._sum(samples.attack_threads), "outstanding": self._of(self._is_client, state.clients["outstanding"]),
+            "thread_limit": np.minimum(self._sum(has_pool * nodes["threads"]), 2**31 - 1),
+            "attack_threads": self._sum(samples.attack_threads),
+            "outstanding": self._of(self._is_client, state.clients["outstanding"]),
             "primary": (state.components["leader"] + 1) * self._is_database,  # 0: none
             "dead_letters": self._sum(nodes["dead_letters"]),
-            "threat_accepted": state.threats["accepted"], "duplicates": samples.duplicates @ self._applied_by,
+            "threat_accepted": state.threats["accepted"],
+            "duplicates": samples.duplicates @ self._applied_by,
             "backlog": self._sum(pending(nodes)),
-            "busy": self._of(self._is_function, pools["busy"]) - starting, "starting": starting,
-            "idle": self._of(self._is_function, pools["idle"]), "cold_starts": self._of(self._is_function, pools["cold"]),
-            "link_breaker": state.breakers["state"], "node_draining": nodes["phase"] == Phase.DRAINING.value,
-            "node_hangs": has_pool & (nodes["free_threads"] == 0) & (recent["held"] == 0) & (recent["responses"] == 0)}
+            "busy": self._of(self._is_function, pools["busy"]) - starting,
+            "starting": starting,
+            "idle": self._of(self._is_function, pools["idle"]),
+            "cold_starts": self._of(self._is_function, pools["cold"]),
+            "link_breaker": state.breakers["state"],
+            "node_draining": nodes["phase"] == Phase.DRAINING.value,
+            "node_hangs": has_pool & (nodes["free_threads"] == 0) & (recent["held"] == 0) & (recent["responses"] == 0),
+        }
 
     def _latency(self, recent: dict[str, Floats]) -> Values:
         """The mean latency of the calls that a component admitted, and its parts, which add up to it.
@@ -173,9 +208,15 @@ class Figures:
         """Utilisation, and `completed`: the calls of all clients that its work in the window amounts to, per second."""
         state, nodes = samples.state, samples.state.nodes
         cores, pool = (
-            component_utilisation(state, recent[used] / span / np.maximum(nodes[size], 1), recent[queue] / span, self._is_database,
-                                  recent["unready_ns"] / span)
-            for used, size, queue in (("busy_ns", "cores", "core_queue_ns"), ("threads_ns", "threads", "thread_queue_ns")))
+            component_utilisation(
+                state,
+                recent[used] / span / np.maximum(nodes[size], 1),
+                recent[queue] / span,
+                self._is_database,
+                recent["unready_ns"] / span,
+            )
+            for used, size, queue in (("busy_ns", "cores", "core_queue_ns"), ("threads_ns", "threads", "thread_queue_ns"))
+        )
         shares = function_shares(self._run.state, recent["billed_s"] * S / span, recent["invoked_ns"] / span)
         cores[:, self._is_function] = pool[:, self._is_function] = np.minimum(shares, 1.0)
         cores[:, self._is_client] = 0.0
@@ -188,9 +229,17 @@ class Figures:
         """The cost of functions since time 0, and per hour at the rate of the window."""
         if not self._is_function.any():
             return {}
-        prices = np.array([(part.memory_gb * part.price_gb_s, part.memory_gb * (part.price_ready_busy_gb_s - part.price_gb_s),
-                            part.price_per_million / 1e6, part.memory_gb * part.provisioned * part.price_ready_gb_s)
-                           for part in self._run.config.functions]).T[:, None, :]
+        prices = np.array(
+            [
+                (
+                    part.memory_gb * part.price_gb_s,
+                    part.memory_gb * (part.price_ready_busy_gb_s - part.price_gb_s),
+                    part.price_per_million / 1e6,
+                    part.memory_gb * part.provisioned * part.price_ready_gb_s,
+                )
+                for part in self._run.config.functions
+            ]
+        ).T[:, None, :]
         so_far = (prices[:3] * billed(samples.state)).sum(axis=0) + prices[3] * samples.t_ns[:, None] / S
         per_s = (prices[:3] * [recent["billed_s"], recent["provisioned_s"], recent["invocations"]]).sum(axis=0) * S / span + prices[3]
         return {"cost": self._of(self._is_function, so_far), "cost_per_h": self._of(self._is_function, 3600 * per_s)}
@@ -198,8 +247,12 @@ class Figures:
     def _failures(self, recent: dict[str, Floats]) -> Columns:
         counts = np.concatenate([recent["warm_up_outcomes"], recent["origins"] * self._is_origin], axis=1)
         rows, columns = counts.nonzero()
-        return {"row": rows.astype("i4"), "component": (columns // OUTCOME_SLOTS - 1).astype("i4"),
-                "outcome": (columns % OUTCOME_SLOTS).astype("u1"), "count": counts[rows, columns].astype("i4")}
+        return {
+            "row": rows.astype("i4"),
+            "component": (columns // OUTCOME_SLOTS - 1).astype("i4"),
+            "outcome": (columns % OUTCOME_SLOTS).astype("u1"),
+            "count": counts[rows, columns].astype("i4"),
+        }
 
 
 def _ratio(dividend: Floats, divisor: Floats) -> Floats:

@@ -71,8 +71,10 @@ class Flow:
         if part.kind == "service" and part.autoscaling:
             instances = max(instances, part.autoscaling.max_instances)
         cores = QUEUE_CORES if part.kind == "queue" else options.get("cores", inf)
-        limits = [_served(instances * cores, profile.work_s, self._duration_s),
-                  _served(instances * _concurrency(part, key[1]), profile.latency_s, self._duration_s)]
+        limits = [
+            _served(instances * cores, profile.work_s, self._duration_s),
+            _served(instances * _concurrency(part, key[1]), profile.latency_s, self._duration_s),
+        ]
         limits += [options[name] * self._duration_s + 1 for name in ("rate_per_s", "account_rate_per_s") if options.get(name)]
         if profile.once:
             limits.append(max(1.0, sum(self._sources.values())))

@@ -11,8 +11,9 @@ if TYPE_CHECKING:
     from simulator.systems.architecture.program import Program
 
 
-def emit_forward(program: Program, endpoint: str, probability: float = 1.0, retry: RetryMode = RetryMode.LINK_POLICY,
-                 operand: int = 0) -> list[int]:
+def emit_forward(
+    program: Program, endpoint: str, probability: float = 1.0, retry: RetryMode = RetryMode.LINK_POLICY, operand: int = 0
+) -> list[int]:
     """Emit a call over each of the current component's routes for `endpoint`, of which a task makes one. Returns the calls.
 
     With several routes, a ROUTE comes first, then a JUMP for each route, and then the calls, each followed by a JUMP to the end.
@@ -21,8 +22,10 @@ def emit_forward(program: Program, endpoint: str, probability: float = 1.0, retr
     if len(forwards) < 2:
         return [program.emit_call(target, name, probability, retry=retry, operand=operand) for target, name, _share in forwards]
     choice = program.emit(Op(code=Opcode.ROUTE, count=len(forwards)))
-    entries = [program.ops[program.emit(Op(code=Opcode.JUMP, probability=forward.share, operand=program.names.index(forward.target)))]
-               for forward in forwards]
+    entries = [
+        program.ops[program.emit(Op(code=Opcode.JUMP, probability=forward.share, operand=program.names.index(forward.target)))]
+        for forward in forwards
+    ]
     calls, exits = [], []
     for entry, forward in zip(entries, forwards, strict=True):
         entry.target = program.next_pc

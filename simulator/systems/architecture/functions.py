@@ -44,7 +44,7 @@ def function_arrays(config: Config, seed: int, keys: int) -> FunctionArrays:
     environments["next"] = np.arange(1, capacity + 1)
     for pool_id, function in enumerate(functions):
         parameters = laws.service_law(function.start)[1]
-        cold_starts[pool_id, :len(parameters)] = parameters
+        cold_starts[pool_id, : len(parameters)] = parameters
     histograms = (rows, per_pool, HISTOGRAM_MINUTES) if any(function.learns for function in functions) else (1, 1, 1)
     return FunctionArrays(
         pools=table_of(Pool, [_pool(config, function, seed) for function in functions]),
@@ -53,7 +53,8 @@ def function_arrays(config: Config, seed: int, keys: int) -> FunctionArrays:
         available=new_grid(Event, rows, 4 * in_heap),
         functions=new_grid(Function, rows, per_pool),
         idle_histograms=np.zeros(histograms, np.int64),
-        calls_area_history=np.zeros((rows, AUTOSCALER_TICKS), np.int64))
+        calls_area_history=np.zeros((rows, AUTOSCALER_TICKS), np.int64),
+    )
 
 
 def _pool(config: Config, function: FunctionPart, seed: int) -> Pool:
@@ -78,7 +79,8 @@ def _pool(config: Config, function: FunctionPart, seed: int) -> Pool:
         refill_rate=function.growth_per_s,
         tokens=function.burst,
         correct_tokens=function.burst,
-        target_utilisation=function.aim_share or 0.0)
+        target_utilisation=function.aim_share or 0.0,
+    )
 
 
 def _uses_lists(function: FunctionPart) -> bool:
@@ -95,7 +97,15 @@ def unreserved_limit(config: Config) -> int:
 
 def redelivery_table(config: Config) -> Table[RedeliveryPolicy]:
     """The redelivery policy of each queue. Only event queues use theirs."""
-    policies = [RedeliveryPolicy(max_retries=(queue.error_tries or 3) - 1, error_backoff=laws.whole((queue.error_pause_s or 60) * S),
-                                 throttle_backoff=S, max_throttle_backoff=300 * S, max_age=laws.whole((queue.age_s or 6 * 3600) * S))
-                for queue in config.parts if queue.kind == "queue"]
+    policies = [
+        RedeliveryPolicy(
+            max_retries=(queue.error_tries or 3) - 1,
+            error_backoff=laws.whole((queue.error_pause_s or 60) * S),
+            throttle_backoff=S,
+            max_throttle_backoff=300 * S,
+            max_age=laws.whole((queue.age_s or 6 * 3600) * S),
+        )
+        for queue in config.parts
+        if queue.kind == "queue"
+    ]
     return table_of(RedeliveryPolicy, policies or [RedeliveryPolicy()])

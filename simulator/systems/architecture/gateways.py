@@ -34,8 +34,13 @@ class RateLimit(NamedTuple):
 
 def rate_limits(config: Config) -> list[RateLimit]:
     """The rate limits of all gateways, in the order of `State.rate_limiters`."""
-    return [RateLimit(gateway, rate, by_key) for gateway in config.parts if gateway.kind == "gateway"
-            for rate, by_key in ((gateway.rate_per_s, False), (gateway.account_rate_per_s, True)) if rate]
+    return [
+        RateLimit(gateway, rate, by_key)
+        for gateway in config.parts
+        if gateway.kind == "gateway"
+        for rate, by_key in ((gateway.rate_per_s, False), (gateway.account_rate_per_s, True))
+        if rate
+    ]
 
 
 def emit_endpoint(program: Program, gateway: GatewayPart, name: str) -> None:
@@ -82,11 +87,19 @@ def _emit_stall(program: Program, gateway: GatewayPart) -> None:
 
 def rate_limiter_table(config: Config) -> Table[RateLimiter]:
     """The kernel's record of each rate limit."""
-    return table_of(RateLimiter, [
-        RateLimiter(rate=round(rate_per_s * 1000), burst=gateway.burst * 1000, by_key=by_key,
-                    delay_above=-1 if gateway.delay is None else gateway.delay * 1000,
-                    shared_bucket=not by_key and (not gateway.by_address or config.faulty == "one_limit_for_all"))
-        for gateway, rate_per_s, by_key in rate_limits(config)])
+    return table_of(
+        RateLimiter,
+        [
+            RateLimiter(
+                rate=round(rate_per_s * 1000),
+                burst=gateway.burst * 1000,
+                by_key=by_key,
+                delay_above=-1 if gateway.delay is None else gateway.delay * 1000,
+                shared_bucket=not by_key and (not gateway.by_address or config.faulty == "one_limit_for_all"),
+            )
+            for gateway, rate_per_s, by_key in rate_limits(config)
+        ],
+    )
 
 
 def tracks_connections(component: Drawn) -> bool:

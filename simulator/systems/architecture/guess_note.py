@@ -12,9 +12,13 @@ NOTE = N_("This rests on guessed values: {guesses}.")
 WITH_NOTE = N_("{verdict} {note}")
 _BOTH = N_("{first}; {rest}")
 _TIME, _POOL = N_("the service time of {names}"), N_("the pool size of {names}")
-_OPTIONS = {"cores": N_("the cores of {names}"), "instances": N_("the instances of {names}"), "arrivals": N_("the load from {names}"),
-            **dict.fromkeys(("threads", "connections", "at_once"), _POOL),
-            **dict.fromkeys(("endpoints", "steps", "work", "read", "write"), _TIME)}
+_OPTIONS = {
+    "cores": N_("the cores of {names}"),
+    "instances": N_("the instances of {names}"),
+    "arrivals": N_("the load from {names}"),
+    **dict.fromkeys(("threads", "connections", "at_once"), _POOL),
+    **dict.fromkeys(("endpoints", "steps", "work", "read", "write"), _TIME),
+}
 _OTHER = N_("other settings of {names}")
 _MAX_NAMES = 3
 
@@ -38,8 +42,13 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
         return verdicts
     note = NOTE.format(guesses=_english(found))
     noted = [name for name, applies in failed.items() if applies] + ["bottleneck_sentence"]
-    changed: dict[str, object] = {**verdicts, "guess_note": note, "guess_note_template": NOTE, "guess_note_values": {"guesses": found},
-                                  "guess_note_on": noted}
+    changed: dict[str, object] = {
+        **verdicts,
+        "guess_note": note,
+        "guess_note_template": NOTE,
+        "guess_note_values": {"guesses": found},
+        "guess_note_on": noted,
+    }
     changed |= {name: WITH_NOTE.format(verdict=changed[name], note=note) for name in noted if name != "objective"}
     if objective and failed["objective"]:
         changed["objective"] = objective | {"sentence": WITH_NOTE.format(verdict=objective["sentence"], note=note)}

@@ -20,36 +20,51 @@ def _invariant(key: str, sentence: str) -> Property:
 
 
 INVARIANTS = {
-    Invariant.NO_LATE_WORK: _invariant(
-        "no_late_work", N_("Deadline propagation: no work starts on a request after its deadline.")),
+    Invariant.NO_LATE_WORK: _invariant("no_late_work", N_("Deadline propagation: no work starts on a request after its deadline.")),
     Invariant.AT_MOST_ONCE: _invariant(
-        "once", N_("At-most-once execution: a side effect, such as a payment, happens at most once per request.")),
+        "once", N_("At-most-once execution: a side effect, such as a payment, happens at most once per request.")
+    ),
     Invariant.ATOMICITY: _invariant(
-        "all_or_nothing", N_("Saga atomicity: eventually every step commits, or all completed steps are compensated.")),
+        "all_or_nothing", N_("Saga atomicity: eventually every step commits, or all completed steps are compensated.")
+    ),
     Invariant.READ_YOUR_WRITES: _invariant(
-        "reads_own_writes", N_("Read-your-writes: a user never reads a value older than their own last write.")),
+        "reads_own_writes", N_("Read-your-writes: a user never reads a value older than their own last write.")
+    ),
     Invariant.SCALING_RATE: _invariant(
-        "starts_in_bounds", N_("Scaling limit: a function never starts execution environments faster than its provider allows.")),
+        "starts_in_bounds", N_("Scaling limit: a function never starts execution environments faster than its provider allows.")
+    ),
     Invariant.ENVIRONMENT_CONCURRENCY: _invariant(
-        "room", N_("Per-environment concurrency: no execution environment handles more concurrent invocations than its limit allows.")),
+        "room", N_("Per-environment concurrency: no execution environment handles more concurrent invocations than its limit allows.")
+    ),
     Invariant.ACCOUNT_LIMIT: _invariant(
-        "account", N_("Account concurrency: the number of busy execution environments across all functions never exceeds the account "
-                      "limit.")),
+        "account",
+        N_("Account concurrency: the number of busy execution environments across all functions never exceeds the account limit."),
+    ),
     Invariant.FUNCTION_TIMEOUT: _invariant(
-        "time_out", N_("Function timeout: no invocation occupies an execution environment for longer than the timeout.")),
+        "time_out", N_("Function timeout: no invocation occupies an execution environment for longer than the timeout.")
+    ),
     Invariant.NO_LOST_MESSAGES: _invariant(
-        "done_or_put_aside", N_("No message loss: every message a queue accepts is eventually processed or dead-lettered.")),
+        "done_or_put_aside", N_("No message loss: every message a queue accepts is eventually processed or dead-lettered.")
+    ),
     Invariant.TENANT_ISOLATION: _invariant(
-        "own_globals", N_("Function isolation: no function sees global state left behind by another function.")),
+        "own_globals", N_("Function isolation: no function sees global state left behind by another function.")
+    ),
     Invariant.INTEGRITY: _invariant(
-        "nothing_false", N_("Integrity: no forged or invalid response, message, value, token or cookie is accepted.")),
+        "nothing_false", N_("Integrity: no forged or invalid response, message, value, token or cookie is accepted.")
+    ),
     Invariant.FAIR_RATE_LIMIT: _invariant(
-        "fair_limits", N_("Fair rate limiting: a gateway never throttles a client that stays within its rate limit.")),
+        "fair_limits", N_("Fair rate limiting: a gateway never throttles a client that stays within its rate limit.")
+    ),
     Invariant.CHEAP_REFUSALS: _invariant(
-        "cheap_refusals", N_("Early rejection: a gateway applies its rate limit before doing any work on a request.")),
+        "cheap_refusals", N_("Early rejection: a gateway applies its rate limit before doing any work on a request.")
+    ),
     Invariant.PUBLISHED: _invariant(
-        "published", N_("Dual-write consistency: a message is eventually published for every row written, and every published message "
-                        "has a matching row.")),
+        "published",
+        N_(
+            "Dual-write consistency: a message is eventually published for every row written, and every published message "
+            "has a matching row."
+        ),
+    ),
 }
 VIOLATION_TEXTS = {
     Invariant.NO_LATE_WORK: N_("{node} started work on {about} for request {request} after the client had timed out."),
@@ -60,10 +75,12 @@ VIOLATION_TEXTS = {
     Invariant.FAIR_RATE_LIMIT: N_("{node} throttled request {request} although the client was within its rate limit."),
     Invariant.CHEAP_REFUSALS: N_("{node} throttled request {request} after already processing it."),
     Invariant.PUBLISHED: N_("{about} wrote a row for request {request}, but the message was never published."),
-    Invariant.ENVIRONMENT_CONCURRENCY: N_("An execution environment of {about} accepted request {request} although it was already at "
-                                          "its concurrency limit."),
-    Invariant.ACCOUNT_LIMIT: N_("{about} used an execution environment for request {request} although the account concurrency limit had "
-                                "been reached."),
+    Invariant.ENVIRONMENT_CONCURRENCY: N_(
+        "An execution environment of {about} accepted request {request} although it was already at its concurrency limit."
+    ),
+    Invariant.ACCOUNT_LIMIT: N_(
+        "{about} used an execution environment for request {request} although the account concurrency limit had been reached."
+    ),
     Invariant.FUNCTION_TIMEOUT: N_("Request {request} occupied an execution environment of {about} for longer than the function timeout."),
     Invariant.TENANT_ISOLATION: N_("Request {request} saw another function's global state in an execution environment of {about}."),
     Invariant.NO_LOST_MESSAGES: N_("{about} lost the message for request {request} after accepting it."),
@@ -76,8 +93,13 @@ INTEGRITY_TEXTS = {
     ThreatKind.STOLEN_TOKEN: N_("Request {request} from {node} was served although its stolen token was no longer valid."),
     ThreatKind.FORGED_COOKIE: N_("{node} accepted request {request} with a SYN cookie that was never issued."),
 }
-_ABOUT_POOLS = (Invariant.SCALING_RATE, Invariant.ENVIRONMENT_CONCURRENCY, Invariant.ACCOUNT_LIMIT, Invariant.FUNCTION_TIMEOUT,
-                Invariant.TENANT_ISOLATION)
+_ABOUT_POOLS = (
+    Invariant.SCALING_RATE,
+    Invariant.ENVIRONMENT_CONCURRENCY,
+    Invariant.ACCOUNT_LIMIT,
+    Invariant.FUNCTION_TIMEOUT,
+    Invariant.TENANT_ISOLATION,
+)
 
 
 def applicable_invariants(run: Run) -> list[str]:
@@ -110,7 +132,7 @@ def violations(run: Run) -> dict[str, ViolationReport]:
 
 def collect_violations(run: Run) -> None:
     """Take the new violations out of the kernel, and report the first of each invariant."""
-    reported, table = violations(run), run.state.violations[:int(run.cells.violations)]
+    reported, table = violations(run), run.state.violations[: int(run.cells.violations)]
     for row, (code, subject_id) in enumerate(zip(table["invariant"].tolist(), table["subject"].tolist(), strict=True)):
         invariant, template, subject = _describe(run, Invariant(code), subject_id)
         key = INVARIANTS[invariant].key
@@ -118,9 +140,14 @@ def collect_violations(run: Run) -> None:
             continue
         violation = table[row]
         node = run.cluster.ordered[violation.node].id
-        reported[key] = ViolationReport(at_ns=int(violation.time), property=key, template=template,
-                                        values={"node": node, "request": int(violation.request), "about": subject},
-                                        node=node, event=int(violation.event))
+        reported[key] = ViolationReport(
+            at_ns=int(violation.time),
+            property=key,
+            template=template,
+            values={"node": node, "request": int(violation.request), "about": subject},
+            node=node,
+            event=int(violation.event),
+        )
         if run.keep:
             run.trace.row("breaches", reported[key])
     run.cells.violations = 0

@@ -5,8 +5,10 @@ from simulator.systems.architecture.kernel.enums import Opcode, RetryMode
 from simulator.systems.architecture.program import Program
 from simulator.systems.architecture.result_types import UnusedLinkReport
 
-UNUSED = N_("The link from {source} to {target} has no effect, because these clients never call that component. Clients call only the "
-            "components listed in their requests (the “asks” field) or, by default, the first component.")
+UNUSED = N_(
+    "The link from {source} to {target} has no effect, because these clients never call that component. Clients call only the "
+    "components listed in their requests (the “asks” field) or, by default, the first component."
+)
 
 
 def unused_link(program: Program) -> UnusedLinkReport:
@@ -21,8 +23,11 @@ def unused_link(program: Program) -> UnusedLinkReport:
 def optional_components(program: Program) -> frozenset[int]:
     """The numbers of the components that no request or message needs: every path to them has an optional call."""
     ends = list(program.links)
-    calls = [(ends[op.link], op.otherwise == pc + 1 and op.retry == RetryMode.LINK_POLICY)
-             for pc, op in enumerate(program.ops) if op.code == Opcode.CALL]
+    calls = [
+        (ends[op.link], op.otherwise == pc + 1 and op.retry == RetryMode.LINK_POLICY)
+        for pc, op in enumerate(program.ops)
+        if op.code == Opcode.CALL
+    ]
     required = [link for link, is_optional in calls if not (is_optional and program.components[link[0]].kind in ("service", "function"))]
     needed = [name for name, part in program.components.items() if part.kind in ("clients", "queue")]
     for name in needed:

@@ -18,5 +18,5 @@ def valid_name(text: str, taken: Collection[str] = ()) -> str:
     number = 1
     while name in taken:
         number += 1
-        name = f"{stem[:MAX_NAME_LENGTH - len(str(number)) - 1].rstrip()} {number}"
+        name = f"{stem[: MAX_NAME_LENGTH - len(str(number)) - 1].rstrip()} {number}"
     return name

@@ -1,10 +1,10 @@
 """The life of an instance that an autoscaler or a deploy creates and removes. It follows that of a Kubernetes pod.
 
-    starting   billed, but not called
-    ready      callers know of it at once
-    draining   callers stop calling it after the propagation delay. After the preStop sleep it refuses new calls, and exits once it has
-               finished the others. At the end of the grace period it is killed.
-    off        its row of the kernel's nodes is free for another pod
+starting   billed, but not called
+ready      callers know of it at once
+draining   callers stop calling it after the propagation delay. After the preStop sleep it refuses new calls, and exits once it has
+           finished the others. At the end of the grace period it is killed.
+off        its row of the kernel's nodes is free for another pod
 """
 
 from collections.abc import Callable
@@ -74,7 +74,7 @@ class Pod:
             return
         state = self._run.state
         state.nodes["closed"][self.node.index] = True
-        tasks = state.tasks[:state.cells["used_rows"][0]]
+        tasks = state.tasks[: state.cells["used_rows"][0]]
         is_open = (tasks["id"] >= 0) & (tasks["frame_id"] == tasks["id"]) & (tasks["outcome"] == Outcome.OPEN.value)
         if self.node.state == "paused" or (is_open & (tasks["node"] == self.node.index) & (tasks["arrived"] >= 0)).any():
             self._run.call_later(DRAIN_CHECK_NS, self._stop_accepting)

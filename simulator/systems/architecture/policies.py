@@ -12,8 +12,14 @@ DEFAULT_ROLLOUT_SHARE = 0.25
 
 
 def _startup_s() -> float:
-    return quantity(30.0, N_("Startup time"), "s", ge=0, le=86_400, about=N_(
-        "Time from creating an instance until it is ready. It is billed during this time, but gets no calls."))
+    return quantity(
+        30.0,
+        N_("Startup time"),
+        "s",
+        ge=0,
+        le=86_400,
+        about=N_("Time from creating an instance until it is ready. It is billed during this time, but gets no calls."),
+    )
 
 
 class Autoscaling(Option, title=N_("Autoscaling")):
@@ -21,24 +27,69 @@ class Autoscaling(Option, title=N_("Autoscaling")):
 
     min_instances: int = quantity(1, N_("Minimum instances"), ge=1, le=1000, source=f"{HPA}, minReplicas")
     max_instances: int = quantity(10, N_("Maximum instances"), ge=1, le=1000, validate_default=True)
-    target_utilisation: float = quantity(0.8, N_("Target utilisation"), ge=0.01, le=100, source=f"{HPA}, averageUtilization", about=N_(
-        "Mean CPU usage as a fraction of the CPU request. Above 1 only makes sense if the request is lower than the cores."))
-    cpu_request: float | None = quantity(None, N_("CPU request"), ge=0.001, le=1000, about=N_(
-        "The number of cores per instance that counts as 100 % utilisation. Empty: all cores of the instance."))
+    target_utilisation: float = quantity(
+        0.8,
+        N_("Target utilisation"),
+        ge=0.01,
+        le=100,
+        source=f"{HPA}, averageUtilization",
+        about=N_("Mean CPU usage as a fraction of the CPU request. Above 1 only makes sense if the request is lower than the cores."),
+    )
+    cpu_request: float | None = quantity(
+        None,
+        N_("CPU request"),
+        ge=0.001,
+        le=1000,
+        about=N_("The number of cores per instance that counts as 100 % utilisation. Empty: all cores of the instance."),
+    )
     startup_s: float = _startup_s()
-    sync_s: float = quantity(15.0, N_("Sync period"), "s", ge=1, le=3600, source=f"{HPA}, sync-period", about=N_(
-        "Time between two decisions of the autoscaler."))
-    metric_window_s: float = quantity(15.0, N_("Metric window"), "s", ge=1, le=3600, source="Kubernetes, metrics-server", about=N_(
-        "CPU usage is averaged over this time. A new instance is measured once it has been ready for a whole window."))
-    tolerance: float = quantity(0.1, N_("Tolerance"), ge=0, le=1, source=f"{HPA}, tolerance", about=N_(
-        "Nothing changes while utilisation deviates from the target by at most this fraction of the target."))
+    sync_s: float = quantity(
+        15.0, N_("Sync period"), "s", ge=1, le=3600, source=f"{HPA}, sync-period", about=N_("Time between two decisions of the autoscaler.")
+    )
+    metric_window_s: float = quantity(
+        15.0,
+        N_("Metric window"),
+        "s",
+        ge=1,
+        le=3600,
+        source="Kubernetes, metrics-server",
+        about=N_("CPU usage is averaged over this time. A new instance is measured once it has been ready for a whole window."),
+    )
+    tolerance: float = quantity(
+        0.1,
+        N_("Tolerance"),
+        ge=0,
+        le=1,
+        source=f"{HPA}, tolerance",
+        about=N_("Nothing changes while utilisation deviates from the target by at most this fraction of the target."),
+    )
     stabilisation_s: float = quantity(
-        300.0, N_("Scale-down stabilisation window"), "s", ge=0, le=3600, source=f"{HPA}, stabilizationWindowSeconds", about=N_(
-            "The service scales down no further than to the highest recommendation within this time."))
-    scale_up_share: float = quantity(1.0, N_("Scale-up limit (fraction)"), ge=0, le=1000, source=f"{HPA}, behavior.scaleUp", about=N_(
-        "Instances that may be added per scale-up period, as a fraction of those at its start. The larger of the two limits applies."))
-    scale_up_instances: int = quantity(4, N_("Scale-up limit (instances)"), ge=0, le=1000, source=f"{HPA}, behavior.scaleUp", about=N_(
-        "Instances that may be added per scale-up period. The larger of the two limits applies."))
+        300.0,
+        N_("Scale-down stabilisation window"),
+        "s",
+        ge=0,
+        le=3600,
+        source=f"{HPA}, stabilizationWindowSeconds",
+        about=N_("The service scales down no further than to the highest recommendation within this time."),
+    )
+    scale_up_share: float = quantity(
+        1.0,
+        N_("Scale-up limit (fraction)"),
+        ge=0,
+        le=1000,
+        source=f"{HPA}, behavior.scaleUp",
+        about=N_(
+            "Instances that may be added per scale-up period, as a fraction of those at its start. The larger of the two limits applies."
+        ),
+    )
+    scale_up_instances: int = quantity(
+        4,
+        N_("Scale-up limit (instances)"),
+        ge=0,
+        le=1000,
+        source=f"{HPA}, behavior.scaleUp",
+        about=N_("Instances that may be added per scale-up period. The larger of the two limits applies."),
+    )
     scale_up_period_s: float = quantity(15.0, N_("Scale-up period"), "s", ge=1, le=1800, source=f"{HPA}, behavior.scaleUp")
 
     @field_validator("max_instances")
@@ -52,18 +103,52 @@ class Autoscaling(Option, title=N_("Autoscaling")):
 class Rollout(Option, title=N_("Rolling deploys")):
     __doc__ = N_("How a deploy replaces the instances of a service and how an instance shuts down, like a Kubernetes Deployment.")
 
-    max_surge: int | None = quantity(None, N_("Max surge"), ge=0, le=1000, source=f"{DEPLOYMENT}, maxSurge", about=N_(
-        "Additional instances during a deploy, not counting those that are draining. Empty: 25 %, rounded up."))
-    max_unavailable: int | None = quantity(None, N_("Max unavailable"), ge=0, le=1000, source=f"{DEPLOYMENT}, maxUnavailable", about=N_(
-        "How many fewer instances than desired may be ready during a deploy. Empty: 25 %, rounded down."))
+    max_surge: int | None = quantity(
+        None,
+        N_("Max surge"),
+        ge=0,
+        le=1000,
+        source=f"{DEPLOYMENT}, maxSurge",
+        about=N_("Additional instances during a deploy, not counting those that are draining. Empty: 25 %, rounded up."),
+    )
+    max_unavailable: int | None = quantity(
+        None,
+        N_("Max unavailable"),
+        ge=0,
+        le=1000,
+        source=f"{DEPLOYMENT}, maxUnavailable",
+        about=N_("How many fewer instances than desired may be ready during a deploy. Empty: 25 %, rounded down."),
+    )
     startup_s: float = _startup_s()
-    deregistration_s: float = quantity(1.0, N_("Endpoint propagation delay"), "s", ge=0, le=3600, about=N_(
-        "How long callers keep sending calls to an instance after it has started to shut down."))
-    pre_stop_s: float = quantity(0.0, N_("preStop sleep"), "s", ge=0, le=3600, source="Kubernetes, lifecycle.preStop", about=N_(
-        "How long an instance keeps accepting calls after it has started to shut down. If this is shorter than the endpoint propagation "
-        "delay, calls are refused."))
-    grace_s: float = quantity(30.0, N_("Termination grace period"), "s", ge=0, le=3600, source="Kubernetes, terminationGracePeriodSeconds",
-                              about=N_("Time to drain, including the preStop sleep. After it the instance is killed, and its calls fail."))
+    deregistration_s: float = quantity(
+        1.0,
+        N_("Endpoint propagation delay"),
+        "s",
+        ge=0,
+        le=3600,
+        about=N_("How long callers keep sending calls to an instance after it has started to shut down."),
+    )
+    pre_stop_s: float = quantity(
+        0.0,
+        N_("preStop sleep"),
+        "s",
+        ge=0,
+        le=3600,
+        source="Kubernetes, lifecycle.preStop",
+        about=N_(
+            "How long an instance keeps accepting calls after it has started to shut down. If this is shorter than the endpoint propagation "
+            "delay, calls are refused."
+        ),
+    )
+    grace_s: float = quantity(
+        30.0,
+        N_("Termination grace period"),
+        "s",
+        ge=0,
+        le=3600,
+        source="Kubernetes, terminationGracePeriodSeconds",
+        about=N_("Time to drain, including the preStop sleep. After it the instance is killed, and its calls fail."),
+    )
 
     @field_validator("max_unavailable")
     @classmethod
@@ -82,14 +167,44 @@ class Rollout(Option, title=N_("Rolling deploys")):
 class CircuitBreaker(Option, title=N_("Circuit breaker")):
     __doc__ = N_("Fails calls immediately while too many recent ones have failed. All instances of the caller share its state.")
 
-    window: int = quantity(100, N_("Sliding window"), ge=1, le=10_000, source=f"{RESILIENCE4J}, slidingWindowSize", about=N_(
-        "The failure rate is measured over this many of the latest attempts. Timeouts count as failures."))
-    min_calls: int = quantity(100, N_("Minimum calls"), ge=1, le=10_000, source=f"{RESILIENCE4J}, minimumNumberOfCalls", about=N_(
-        "The breaker does not open before this many attempts have finished, or a full window if that is fewer."))
-    failure_threshold: float = quantity(0.5, N_("Failure rate threshold"), ge=0.01, le=1, source=f"{RESILIENCE4J}, failureRateThreshold",
-                                        about=N_("The breaker opens when at least this fraction of attempts has failed."))
-    open_s: float = quantity(60.0, N_("Open duration"), "s", ge=0.001, le=86_400, source=f"{RESILIENCE4J}, waitDurationInOpenState",
-                             about=N_("The first call after this time makes the breaker half-open."))
+    window: int = quantity(
+        100,
+        N_("Sliding window"),
+        ge=1,
+        le=10_000,
+        source=f"{RESILIENCE4J}, slidingWindowSize",
+        about=N_("The failure rate is measured over this many of the latest attempts. Timeouts count as failures."),
+    )
+    min_calls: int = quantity(
+        100,
+        N_("Minimum calls"),
+        ge=1,
+        le=10_000,
+        source=f"{RESILIENCE4J}, minimumNumberOfCalls",
+        about=N_("The breaker does not open before this many attempts have finished, or a full window if that is fewer."),
+    )
+    failure_threshold: float = quantity(
+        0.5,
+        N_("Failure rate threshold"),
+        ge=0.01,
+        le=1,
+        source=f"{RESILIENCE4J}, failureRateThreshold",
+        about=N_("The breaker opens when at least this fraction of attempts has failed."),
+    )
+    open_s: float = quantity(
+        60.0,
+        N_("Open duration"),
+        "s",
+        ge=0.001,
+        le=86_400,
+        source=f"{RESILIENCE4J}, waitDurationInOpenState",
+        about=N_("The first call after this time makes the breaker half-open."),
+    )
     half_open_calls: int = quantity(
-        10, N_("Trial calls"), ge=1, le=10_000, source=f"{RESILIENCE4J}, permittedNumberOfCallsInHalfOpenState", about=N_(
-            "Calls that a half-open breaker lets through. Their failure rate decides whether it closes or opens again."))
+        10,
+        N_("Trial calls"),
+        ge=1,
+        le=10_000,
+        source=f"{RESILIENCE4J}, permittedNumberOfCallsInHalfOpenState",
+        about=N_("Calls that a half-open breaker lets through. Their failure rate decides whether it closes or opens again."),
+    )

@@ -23,8 +23,10 @@ LAMBDA_VALUES: Values = (
     ("timeout_s", 3.0, f"{LAMBDA}, function timeout: 3 s by default, 15 minutes at most"),
     ("start_timeout_s", 10.0, f"{LAMBDA}, execution environments: init phase, 10 s"),
     ("aim_share", None, f"{LAMBDA}, scaling behavior: an environment is started for a request"),
-    *((name, FunctionPart.model_fields[name].default, f"{LAMBDA}, pricing, US East")
-      for name in ("price_per_million", "price_gb_s", "price_ready_gb_s", "price_ready_busy_gb_s")),
+    *(
+        (name, FunctionPart.model_fields[name].default, f"{LAMBDA}, pricing, US East")
+        for name in ("price_per_million", "price_gb_s", "price_ready_gb_s", "price_ready_busy_gb_s")
+    ),
 )
 GOOGLE_VALUES: Values = (
     ("concurrency", None, f"{CLOUD_RUN}, concurrency: 1 for functions, up to 1,000"),
@@ -73,14 +75,31 @@ def _preset(key: str, title: str, about: str, values: Values) -> Preset:
 
 
 PRESETS = (
-    _preset("aws_lambda", "AWS Lambda", N_("Each execution environment handles one invocation at a time, and up to 1,000 environments "
-                                           "run concurrently. Excess invocations are throttled."),
-            LAMBDA_VALUES),
-    _preset("google_functions", "Google Cloud Run functions", N_("Invocations over the limit are queued for up to 10 s, then throttled."),
-            GOOGLE_VALUES),
-    _preset("azure_functions", N_("Azure Functions, Consumption plan, HTTP"),
-            N_("Adds one instance per second. Each instance handles many invocations concurrently, and excess invocations are queued."),
-            AZURE_VALUES),
-    _preset("azure_functions_queue", N_("Azure Functions, Consumption plan, queues"),
-            N_("Adds one instance every 30 s. Each handles many messages concurrently."), AZURE_QUEUE_VALUES),
+    _preset(
+        "aws_lambda",
+        "AWS Lambda",
+        N_(
+            "Each execution environment handles one invocation at a time, and up to 1,000 environments "
+            "run concurrently. Excess invocations are throttled."
+        ),
+        LAMBDA_VALUES,
+    ),
+    _preset(
+        "google_functions",
+        "Google Cloud Run functions",
+        N_("Invocations over the limit are queued for up to 10 s, then throttled."),
+        GOOGLE_VALUES,
+    ),
+    _preset(
+        "azure_functions",
+        N_("Azure Functions, Consumption plan, HTTP"),
+        N_("Adds one instance per second. Each instance handles many invocations concurrently, and excess invocations are queued."),
+        AZURE_VALUES,
+    ),
+    _preset(
+        "azure_functions_queue",
+        N_("Azure Functions, Consumption plan, queues"),
+        N_("Adds one instance every 30 s. Each handles many messages concurrently."),
+        AZURE_QUEUE_VALUES,
+    ),
 )

@@ -108,9 +108,15 @@ class Probe:
         self._advance(min(round(at_s * S), self._order.duration_ns))
         state, requests = self._run.state, Requests(self._run)
         calls = np.bincount(state.links["target"], state.links["attempts"], len(state.components))
-        return Sample(at_s, int(current_backlog(state).length.sum()), int(state.clients["sent"][state.clients["hostile"] == 0].sum()),
-                      requests.ok, requests.failed + int(state.nodes["dead_letters"].sum()), int(state.links["retries"].sum()),
-                      tuple(map(int, calls)))
+        return Sample(
+            at_s,
+            int(current_backlog(state).length.sum()),
+            int(state.clients["sent"][state.clients["hostile"] == 0].sum()),
+            requests.ok,
+            requests.failed + int(state.nodes["dead_letters"].sum()),
+            int(state.links["retries"].sum()),
+            tuple(map(int, calls)),
+        )
 
     def measure(self) -> Measurement:
         """Run to the end."""
@@ -131,14 +137,24 @@ class Probe:
         ended, latencies, names = requests.ok + requests.failed, requests.latencies(), [part.name for part in run.config.parts]
         missed = requests.failed + (result["overdue"] if result["stable"] or not requests.ok else 0)
         p99_ns = latencies.quantile(0.99) if latencies.count and result["stable"] else None
-        limiter = None if found is None else Limiter(names[found.component], found.resource, found.utilisation, found.saturated,
-                                                     *describe(run, found))
+        limiter = (
+            None
+            if found is None
+            else Limiter(names[found.component], found.resource, found.utilisation, found.saturated, *describe(run, found))
+        )
         return Measurement(
-            stable=result["stable"], meets_slo=result["served"] and (result["objective"] is None or bool(result["objective"]["met"])),
-            p99_ms=None if p99_ns is None else p99_ns / MS, errors=missed / max(1, requests.ok + missed),
-            cost_per_h=sum(cost_per_h(run, part) for part in run.config.parts), requests_per_s=(ended + result["overdue"]) / span_s,
-            span_s=span_s, usage=dict(zip(names, usage, strict=True)),
-            cold_share={function.name: int(pool.cold) / max(1, int(pool.cold + pool.waited + pool.warm))
-                        for function, pool in zip(run.config.functions, run.state.pools, strict=False)},
+            stable=result["stable"],
+            meets_slo=result["served"] and (result["objective"] is None or bool(result["objective"]["met"])),
+            p99_ms=None if p99_ns is None else p99_ns / MS,
+            errors=missed / max(1, requests.ok + missed),
+            cost_per_h=sum(cost_per_h(run, part) for part in run.config.parts),
+            requests_per_s=(ended + result["overdue"]) / span_s,
+            span_s=span_s,
+            usage=dict(zip(names, usage, strict=True)),
+            cold_share={
+                function.name: int(pool.cold) / max(1, int(pool.cold + pool.waited + pool.warm))
+                for function, pool in zip(run.config.functions, run.state.pools, strict=False)
+            },
             unprocessed=int((nodes["accepted"] - nodes["processed"]).sum()),
-            limiter=limiter)
+            limiter=limiter,
+        )

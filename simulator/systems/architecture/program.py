@@ -51,8 +51,11 @@ class Program:
         self.branches: list[int] = []
         self.links: dict[tuple[str, str], int] = {}  # by (source, target)
         self.effects: dict[str, int] = {}  # side effects by name
-        self.endpoints = {(component.name, name): Endpoint(component=number)
-                          for number, component in enumerate(config.parts) for name in self._endpoints_of(component)}
+        self.endpoints = {
+            (component.name, name): Endpoint(component=number)
+            for number, component in enumerate(config.parts)
+            for name in self._endpoints_of(component)
+        }
         self.current = "", ""  # (component, endpoint) that is being emitted
         self._endpoint_ids = {endpoint: number for number, endpoint in enumerate(self.endpoints)}
         self._pending_sagas: list[PendingSaga] = []
@@ -171,7 +174,7 @@ class Program:
             return self.emit(op)
         op.distribution, parameters = laws.service_law(time)
         pc = self.emit(op)
-        self.demands[pc][:len(parameters)] = parameters
+        self.demands[pc][: len(parameters)] = parameters
         return pc
 
     def emit_work(self, time: Time) -> int:
@@ -181,8 +184,15 @@ class Program:
             op.key, self._has_service_work = key(self.seed, "service"), True  # the same draws as in the load balancer system
         return self.emit_timed(op, time)
 
-    def emit_call(self, target: str, endpoint: str, probability: float = 1.0, count: int = 1, retry: RetryMode = RetryMode.LINK_POLICY,
-                  operand: int = 0) -> int:
+    def emit_call(
+        self,
+        target: str,
+        endpoint: str,
+        probability: float = 1.0,
+        count: int = 1,
+        retry: RetryMode = RetryMode.LINK_POLICY,
+        operand: int = 0,
+    ) -> int:
         """Append a call with the attacks on its link. Returns the operation whose `otherwise` handles a failure."""
         lying = self.threats.lying
         skip = attacks.emit_before_call(self, target, self._resolve(target, endpoint), probability)

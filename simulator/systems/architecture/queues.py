@@ -31,9 +31,16 @@ def queue_summaries(run: Run) -> list[QueueSummary]:
     for number, part in enumerate(run.config.parts):
         if part.kind == "queue":
             nodes = run.state.nodes[nodes_of(run.state, number)]
-            summaries.append(QueueSummary(
-                name=part.name, accepted=int(nodes["accepted"].sum()), processed=int(nodes["processed"].sum()),
-                dead_letters=int(nodes["dead_letters"].sum()), lost=int(nodes["lost"].sum()), pending=int(pending(nodes).sum())))
+            summaries.append(
+                QueueSummary(
+                    name=part.name,
+                    accepted=int(nodes["accepted"].sum()),
+                    processed=int(nodes["processed"].sum()),
+                    dead_letters=int(nodes["dead_letters"].sum()),
+                    lost=int(nodes["lost"].sum()),
+                    pending=int(pending(nodes).sum()),
+                )
+            )
     return summaries
 
 

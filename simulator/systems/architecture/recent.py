@@ -19,8 +19,16 @@ SAMPLES_PER_DIAGNOSIS = 5
 """A diagnosis costs as much as several samples. After an action there is one at the next sample."""
 SAMPLES_PER_CALM_DIAGNOSIS = 40
 """While nothing is saturated, a diagnosis only names what would saturate first, and the utilisation needs none."""
-COLUMNS = {"bottleneck": "i4", "bottleneck_resource": "u1", "bottleneck_utilisation": "f4", "saturated": "u1", "queued_at": "i4",
-           "queued": "u4", "refused_at": "i4", "refused_share": "f4"}
+COLUMNS = {
+    "bottleneck": "i4",
+    "bottleneck_resource": "u1",
+    "bottleneck_utilisation": "f4",
+    "saturated": "u1",
+    "queued_at": "i4",
+    "queued": "u4",
+    "refused_at": "i4",
+    "refused_share": "f4",
+}
 NONE = Bottleneck(-1, RESOURCES[0], nan, False)
 
 
@@ -47,8 +55,18 @@ class Recent:
         self._samples += 1
         bottleneck = self._bottleneck
         queued = int(backlog.total[nodes_of(run.state, bottleneck.queued_at)].sum()) if bottleneck.queued_at >= 0 else 0
-        self._rows.append((bottleneck.component, RESOURCES.index(bottleneck.resource), bottleneck.utilisation, bottleneck.saturated,
-                           bottleneck.queued_at, queued, bottleneck.refused_at, bottleneck.refused_share))
+        self._rows.append(
+            (
+                bottleneck.component,
+                RESOURCES.index(bottleneck.resource),
+                bottleneck.utilisation,
+                bottleneck.saturated,
+                bottleneck.queued_at,
+                queued,
+                bottleneck.refused_at,
+                bottleneck.refused_share,
+            )
+        )
         self._utilisations.append(self.utilisation)
 
     def take(self) -> dict[str, NDArray[np.number]]:

@@ -22,8 +22,9 @@ def recorded(config: Config, inputs: Mapping[str, object]) -> Ints:
     if not replayed:
         return np.zeros((3, 0), np.int64)
     if any(arrivals != replayed[0] for arrivals in replayed):
-        raise laws.InputMissing("config.parts", N_("All clients that replay a recording must use the same recording and the same replay "
-                                                   "settings."))
+        raise laws.InputMissing(
+            "config.parts", N_("All clients that replay a recording must use the same recording and the same replay settings.")
+        )
     recording = inputs.get(replayed[0].recording)
     work = "recorded" if getattr(recording, "demand_ns", None) is not None else "none"
     requests = laws.recorded_requests(SimpleNamespace(arrivals=replayed[0], service=SimpleNamespace(law=work)), dict(inputs))

@@ -26,7 +26,7 @@ class ReplicaSet:
         self._rollout = service.rollout or GRACEFUL
         self._zones = zones(run.config, [run.program.names.index(service.name)] * len(self.nodes))
         self._version, self._slowdown = 0, 1.0
-        self._pods = [Pod(run, node, 0, self.reconcile) for node in self.nodes[:service.instances]]  # oldest first
+        self._pods = [Pod(run, node, 0, self.reconcile) for node in self.nodes[: service.instances]]  # oldest first
         self._deploy_began_ns: int | None = None  # None: no deploy is in progress
         self._deploy_took_s: float | None = None
         self._scalings = 0
@@ -101,8 +101,10 @@ class ReplicaSet:
         name = self.service.name
         metrics = [metric(f"{name}_mean_instances", N_("Mean instances"), mean_instances)]
         if self.service.autoscaling:
-            metrics += [metric(f"{name}_peak_instances", N_("Peak desired instances"), self.peak),
-                        metric(f"{name}_scalings", N_("Scaling events"), self._scalings)]
+            metrics += [
+                metric(f"{name}_peak_instances", N_("Peak desired instances"), self.peak),
+                metric(f"{name}_scalings", N_("Scaling events"), self._scalings),
+            ]
         if self._version:
             metrics.append(metric(f"{name}_deploy_s", N_("Duration of the last deploy"), self._deploy_took_s, "s"))
         return metrics

@@ -74,8 +74,15 @@ def replicate(facts: System, config: Config, seed: int, order: Order) -> Replica
 
 def _counts(state: State) -> Counts:
     hits = int(state.caches["hits"].sum())
-    return Counts(int(state.clients["sent"][state.clients["hostile"] == 0].sum()), busy_ns(state).astype(float),
-                  int(state.links["retries"].sum()), hits + int(state.caches["misses"].sum()), hits, functions_ns(state), unready_ns(state))
+    return Counts(
+        int(state.clients["sent"][state.clients["hostile"] == 0].sum()),
+        busy_ns(state).astype(float),
+        int(state.links["retries"].sum()),
+        hits + int(state.caches["misses"].sum()),
+        hits,
+        functions_ns(state),
+        unready_ns(state),
+    )
 
 
 def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before: Counts) -> Replication:
@@ -83,16 +90,30 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
     assessment, now = assess(run, 0), _counts(run.state)
     stability, requests = assessment.stability, Requests(run, assessment.unfinished.open)
     span_ns, sent = run.now_ns - run.warm_ns, now.sent - before.sent
-    utilisations = _utilisations(run, (now.busy_ns - before.busy_ns) / span_ns, (now.functions_ns - before.functions_ns) / span_ns,
-                                 (now.unready_ns - before.unready_ns) / span_ns)
+    utilisations = _utilisations(
+        run,
+        (now.busy_ns - before.busy_ns) / span_ns,
+        (now.functions_ns - before.functions_ns) / span_ns,
+        (now.unready_ns - before.unready_ns) / span_ns,
+    )
     missed, latencies = unanswered(run, requests, assessment.unfinished), requests.latencies()
     first = int(times.searchsorted(order.warm_ns))
     worst = first + int(levels[first:].argmax())
     scalars: dict[str, object] = {
-        "sent": sent, "ok": requests.ok, "failed": requests.failed, "events": run.events, "span_s": span_ns / S,
-        "offered_per_s": sent / span_ns * S, "goodput_per_s": requests.ok / span_ns * S, "throughput_per_s": requests.ok / span_ns * S,
-        "utilisation": max(utilisations.values(), default=0.0), "server_hours": _mean_instances(run) * span_ns / HOUR_NS,
-        "worst_ns": int(times[worst]), "worst_in_system": int(levels[worst]), "unanswered": missed}
+        "sent": sent,
+        "ok": requests.ok,
+        "failed": requests.failed,
+        "events": run.events,
+        "span_s": span_ns / S,
+        "offered_per_s": sent / span_ns * S,
+        "goodput_per_s": requests.ok / span_ns * S,
+        "throughput_per_s": requests.ok / span_ns * S,
+        "utilisation": max(utilisations.values(), default=0.0),
+        "server_hours": _mean_instances(run) * span_ns / HOUR_NS,
+        "worst_ns": int(times[worst]),
+        "worst_in_system": int(levels[worst]),
+        "unanswered": missed,
+    }
     if messages := message_results(run, assessment):
         scalars["messages"] = messages
     if (users := hanging_users(run, assessment.unfinished)).users:
@@ -100,10 +121,24 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
     if order.objective is not None:
         slo = account(requests, order.objective, missed, latencies)
         scalars |= {"asked": slo.total, "timely": slo.timely}
-    failures = {OUTCOME_NAMES[outcome]: int(requests.outcomes[outcome]) for outcome in FAILURES
-                if outcome != Outcome.CIRCUIT_OPEN or len(run.state.breakers)}
-    return Replication(scalars, failures, _extras(run, requests, now, before, utilisations), stability.stable, stability.template,
-                       stability.params, latencies.rows, latencies.shortest, latencies.longest, times, levels)
+    failures = {
+        OUTCOME_NAMES[outcome]: int(requests.outcomes[outcome])
+        for outcome in FAILURES
+        if outcome != Outcome.CIRCUIT_OPEN or len(run.state.breakers)
+    }
+    return Replication(
+        scalars,
+        failures,
+        _extras(run, requests, now, before, utilisations),
+        stability.stable,
+        stability.template,
+        stability.params,
+        latencies.rows,
+        latencies.shortest,
+        latencies.longest,
+        times,
+        levels,
+    )
 
 
 def _utilisations(run: Architecture, cores: Floats, functions: Floats, unready: Floats) -> dict[str, float]:

@@ -9,8 +9,20 @@ from simulator.systems.architecture.backlog import Backlog
 from simulator.systems.architecture.kernel.enums import Stage
 from simulator.systems.architecture.kernel.layout import State
 
-COPIED = ("cells", "nodes", "components", "links", "breakers", "clients", "pools", "caches", "outcomes", "critical_path",
-          "failure_origins", "threats")
+COPIED = (
+    "cells",
+    "nodes",
+    "components",
+    "links",
+    "breakers",
+    "clients",
+    "pools",
+    "caches",
+    "outcomes",
+    "critical_path",
+    "failure_origins",
+    "threats",
+)
 _COLD_START = Stage.COLD_START.value
 
 
@@ -47,15 +59,26 @@ class SampleBuffer:
         """Take a sample. This runs up to 2,000 times a run, so it only copies."""
         self._copies.append([getattr(state, name).tobytes() for name in COPIED])
         starting = _starting(state) if len(state.pools) else None
-        self._rows.append((t_ns, logged, backlog.length, backlog.threads, self._no_starts if starting is None else starting,
-                           *(self._no_attack or _attack_traffic(state, self._is_hostile)), _duplicates(state)))
+        self._rows.append(
+            (
+                t_ns,
+                logged,
+                backlog.length,
+                backlog.threads,
+                self._no_starts if starting is None else starting,
+                *(self._no_attack or _attack_traffic(state, self._is_hostile)),
+                _duplicates(state),
+            )
+        )
 
     def take(self, state: State) -> Samples:
         """The samples so far, of which the last also begins the next batch."""
         copies, rows = self._copies, self._rows
         self._copies, self._rows = copies[-1:], rows[-1:]
-        stacked = {name: np.frombuffer(b"".join(parts), getattr(state, name).dtype).reshape(len(rows), *getattr(state, name).shape)
-                   for name, parts in zip(COPIED, zip(*copies, strict=True), strict=True)}
+        stacked = {
+            name: np.frombuffer(b"".join(parts), getattr(state, name).dtype).reshape(len(rows), *getattr(state, name).shape)
+            for name, parts in zip(COPIED, zip(*copies, strict=True), strict=True)
+        }
         stacked["cells"] = stacked["cells"][None]
         t_ns, *others = (np.array(column, np.int64) for column in zip(*rows, strict=True))
         return Samples(t_ns, State(**state._asdict() | stacked), *others)
@@ -63,7 +86,7 @@ class SampleBuffer:
 
 def _starting(state: State) -> Ints | None:
     """[node]: the environments that calls wait for; None if there are none. Several calls may wait for the same one."""
-    tasks = state.tasks[:state.cells["used_rows"][0]]
+    tasks = state.tasks[: state.cells["used_rows"][0]]
     rows = (tasks["stage"] == _COLD_START).nonzero()[0]
     if not len(rows):
         return None
@@ -83,10 +106,13 @@ def _duplicates(state: State) -> Ints:
 
 def _attack_traffic(state: State, is_hostile: Bools) -> tuple[Ints, Ints, Ints]:
     """The three `attack_` fields of Samples now."""
-    tasks = state.tasks[:state.cells["used_rows"][0]]
+    tasks = state.tasks[: state.cells["used_rows"][0]]
     rows = (tasks["id"] >= 0).nonzero()[0]
     rows = rows[is_hostile[tasks["request"][rows] % max(1, len(is_hostile))] & (tasks["frame"][rows] == rows)]
     calls = rows[(tasks["link"][rows] >= 0) & (tasks["call_message"][rows] >= 0)]
     links = tasks["link"][calls]
-    return (np.bincount(links, minlength=len(state.links)), np.bincount(links[tasks["attempt"][calls] > 0], minlength=len(state.links)),
-            np.bincount(tasks["node"][rows[tasks["holds_thread"][rows] > 0]], minlength=len(state.nodes)))
+    return (
+        np.bincount(links, minlength=len(state.links)),
+        np.bincount(links[tasks["attempt"][calls] > 0], minlength=len(state.links)),
+        np.bincount(tasks["node"][rows[tasks["holds_thread"][rows] > 0]], minlength=len(state.nodes)),
+    )

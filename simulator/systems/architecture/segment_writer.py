@@ -27,8 +27,16 @@ MAX_MESSAGES, MAX_REQUESTS = 800, 50
 CALL, RESPONSE = range(2)
 """The `kind` of a message: indexes of the system's `messages`."""
 NO_CALLS = np.zeros((0, len(LogColumn)), np.int64)
-TIMER_COLUMNS = (("id", "f8"), ("set_ns", "f8"), ("due_ns", "f8"), ("cause", "f8"), ("node", "u2"), ("kind", "u2"), ("fate", "u1"),
-                 ("end_ns", "f8"))
+TIMER_COLUMNS = (
+    ("id", "f8"),
+    ("set_ns", "f8"),
+    ("due_ns", "f8"),
+    ("cause", "f8"),
+    ("node", "u2"),
+    ("kind", "u2"),
+    ("fate", "u1"),
+    ("end_ns", "f8"),
+)
 """The table of timers is always empty."""
 LEVELS = ("busy", "waiting", "outside", "taken", "environments", "dead_letters", "pending")
 """The columns that every segment has for each instance and sample."""
@@ -112,9 +120,14 @@ class SegmentWriter:
 
     def open_calls(self) -> Ints:
         """The unfinished calls, as rows of the call log."""
-        tasks = self._run.state.tasks[:self._run.state.cells["used_rows"][0]]
-        calls = tasks[(tasks["id"] >= 0) & (tasks["frame_id"] == tasks["id"]) & (tasks["sent"] >= 0)
-                      & (tasks["link"] >= -1) & (tasks["call_message"] >= 0)]
+        tasks = self._run.state.tasks[: self._run.state.cells["used_rows"][0]]
+        calls = tasks[
+            (tasks["id"] >= 0)
+            & (tasks["frame_id"] == tasks["id"])
+            & (tasks["sent"] >= 0)
+            & (tasks["link"] >= -1)
+            & (tasks["call_message"] >= 0)
+        ]
         if not len(calls):
             return NO_CALLS
         rows = np.stack([calls[column.name.lower()] for column in LogColumn], axis=1)
@@ -126,14 +139,34 @@ class SegmentWriter:
     def keyframe(self) -> dict[str, object]:
         """The complete visible state, as JSON."""
         run, nodes = self._run, self._run.state.nodes
-        columns = {"busy": _busy(run.state), "cores": nodes["cores"], "waiting": current_backlog(run.state).length,
-                   "calls": run.state.in_flight.sum(axis=0), "answered": nodes["responses"] - nodes["failed"], "failed": nodes["failed"]}
+        columns = {
+            "busy": _busy(run.state),
+            "cores": nodes["cores"],
+            "waiting": current_backlog(run.state).length,
+            "calls": run.state.in_flight.sum(axis=0),
+            "answered": nodes["responses"] - nodes["failed"],
+            "failed": nodes["failed"],
+        }
         counters = [dict(zip(columns, values, strict=True)) for values in np.array([*columns.values()]).T.tolist()]
         return {
-            "nodes": [{"id": node.id, "role": node.role, "state": node.state, "slow_ms": 0.0, "skew_ms": 0.0, "drift_ppm": 0.0,
-                       "fsync_ms": 0.0, "durable": {}, "fields": self._fields(node.index, node.role, counters[node.index])}
-                      for node in run.cluster.ordered],
-            **run.cluster.network_faults(), "totals": message_totals(run.state), "open": []}
+            "nodes": [
+                {
+                    "id": node.id,
+                    "role": node.role,
+                    "state": node.state,
+                    "slow_ms": 0.0,
+                    "skew_ms": 0.0,
+                    "drift_ppm": 0.0,
+                    "fsync_ms": 0.0,
+                    "durable": {},
+                    "fields": self._fields(node.index, node.role, counters[node.index]),
+                }
+                for node in run.cluster.ordered
+            ],
+            **run.cluster.network_faults(),
+            "totals": message_totals(run.state),
+            "open": [],
+        }
 
     def _fields(self, node_id: int, role: str, counters: Mapping[str, int]) -> dict[str, object]:
         """The visible fields of an instance."""
@@ -150,8 +183,12 @@ class SegmentWriter:
             fields |= {"taken": threads - int(nodes["free_threads"][node_id]), "threads": threads}
         if part.kind == "function":
             pool = state.pools[int(nodes["pool"][node_id])]
-            fields |= {"environments": int(pool.environments), "idle": int(pool.idle), "refused": int(pool.refused),
-                       "limit": int(pool.limit)}
+            fields |= {
+                "environments": int(pool.environments),
+                "idle": int(pool.idle),
+                "refused": int(pool.refused),
+                "limit": int(pool.limit),
+            }
         elif part.kind == "queue":
             fields |= {"dead_letters": int(nodes["dead_letters"][node_id]), "pending": int(pending(nodes)[node_id])}
         elif part.kind == "store":
@@ -185,12 +222,18 @@ class SegmentWriter:
             "timers": {name: np.zeros(0, dtype) for name, dtype in TIMER_COLUMNS},
             "samples": counts | _latency_columns(sampled, sample_of_call, len(rows)) | self._gauge_columns(rows) | figures.timeline,
             "levels": self._level_columns(samples) | recent,
-            "figures": figures.figures, "failures": figures.failures,
+            "figures": figures.figures,
+            "failures": figures.failures,
             "operations": self._operations(calls, messages.stride),
-            "changes": [], "disk": [], "writes": [],
-            "meta": {"messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride},
-                     "figures": self._figures.meta()},
-            **{name: trace_rows.get(name, []) for name in TRACE_TABLES}}
+            "changes": [],
+            "disk": [],
+            "writes": [],
+            "meta": {
+                "messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride},
+                "figures": self._figures.meta(),
+            },
+            **{name: trace_rows.get(name, []) for name in TRACE_TABLES},
+        }
 
     def _sample_counts(self, samples: Samples, rows: list[tuple[float, ...]]) -> Columns:
         """Messages and requests since the previous sample. The `honest_` ones are those of non-hostile clients, with the warm-up."""
@@ -199,9 +242,17 @@ class SegmentWriter:
         sent, delivered, lost = totals.T
         clients, outcomes = samples.state.clients, samples.state.outcomes.sum(axis=1)
         honest_ok, honest_failed = ((clients[name] * (clients["hostile"] == 0)).sum(axis=1) for name in ("succeeded", "failed"))
-        counts = {"sent": np.diff(sent), "delivered": np.diff(delivered), "lost": np.diff(lost), "in_flight": (sent - delivered - lost)[1:],
-                  "ok": np.diff(outcomes[:, Outcome.OK]), "failed": np.diff(outcomes[:, Outcome.OK + 1:].sum(axis=1)),
-                  "unknown": np.zeros(len(rows)), "honest_ok": np.diff(honest_ok), "honest_failed": np.diff(honest_failed)}
+        counts = {
+            "sent": np.diff(sent),
+            "delivered": np.diff(delivered),
+            "lost": np.diff(lost),
+            "in_flight": (sent - delivered - lost)[1:],
+            "ok": np.diff(outcomes[:, Outcome.OK]),
+            "failed": np.diff(outcomes[:, Outcome.OK + 1 :].sum(axis=1)),
+            "unknown": np.zeros(len(rows)),
+            "honest_ok": np.diff(honest_ok),
+            "honest_failed": np.diff(honest_failed),
+        }
         return {"t_ns": samples.t_ns[1:].astype("f8")} | {name: column.astype("u4") for name, column in counts.items()}
 
     def _gauge_columns(self, rows: list[tuple[float, ...]]) -> Columns:
@@ -236,15 +287,18 @@ class SegmentWriter:
             stride *= 2
         is_kept = index & (stride - 1) == 0
         calls = calls[is_kept]
-        rows = np.concatenate([_message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT),
-                               _message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)])
+        rows = np.concatenate(
+            [_message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT), _message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)]
+        )
         rows = rows[np.concatenate([mask[is_kept] for mask in in_window])]
         rows = rows[np.argsort(rows[:, 0], kind="stable")]
         dtypes = {"id": "f8", "sent_ns": "f8", "arrive_ns": "f8", "cause": "f8", "src": "u2", "dst": "u2", "kind": "u2", "fate": "u1"}
         columns: Columns = {name: rows[:, column].astype(dtype) for column, (name, dtype) in enumerate(dtypes.items())}
         endpoints = [name for _component, name in self._run.program.endpoints]
-        bodies = [[request, endpoints[detail] if kind == CALL else OUTCOME_NAMES[detail], attempt + 1]
-                  for kind, request, detail, attempt in rows[:, [6, 8, 9, 10]].tolist()]
+        bodies = [
+            [request, endpoints[detail] if kind == CALL else OUTCOME_NAMES[detail], attempt + 1]
+            for kind, request, detail, attempt in rows[:, [6, 8, 9, 10]].tolist()
+        ]
         return SampledMessages(columns | {"hue": np.full(len(rows), -1, "i4")}, bodies, stride, int(count.sum()))
 
     def _index_at_client(self, calls: Ints) -> Ints:
@@ -259,10 +313,19 @@ class SegmentWriter:
         for row in requests.tolist():
             outcome = row[LogColumn.OUTCOME]
             is_open, is_ok = outcome == Outcome.OPEN, outcome == Outcome.OK
-            operations.append({
-                "id": row[LogColumn.REQUEST], "client": nodes[row[LogColumn.NODE]].id, "f": names[row[LogColumn.REQUEST_TYPE]],
-                "key": None, "value": None, "invoked_ns": row[LogColumn.SENT], "completed_ns": None if is_open else row[LogColumn.DONE],
-                "outcome": None if is_open else "ok" if is_ok else "fail", "result": None if is_open or is_ok else OUTCOME_NAMES[outcome]})
+            operations.append(
+                {
+                    "id": row[LogColumn.REQUEST],
+                    "client": nodes[row[LogColumn.NODE]].id,
+                    "f": names[row[LogColumn.REQUEST_TYPE]],
+                    "key": None,
+                    "value": None,
+                    "invoked_ns": row[LogColumn.SENT],
+                    "completed_ns": None if is_open else row[LogColumn.DONE],
+                    "outcome": None if is_open else "ok" if is_ok else "fail",
+                    "result": None if is_open or is_ok else OUTCOME_NAMES[outcome],
+                }
+            )
         return operations
 
     def columns(self, calls: Ints) -> dict[str, list[int | str | None]]:
@@ -277,7 +340,8 @@ class SegmentWriter:
             "endpoint": [endpoints[endpoint] for endpoint in calls[:, LogColumn.ENDPOINT].tolist()],
             "attempt": (calls[:, LogColumn.ATTEMPT] + 1).tolist(),
             "outcome": [OUTCOME_NAMES[outcome] for outcome in calls[:, LogColumn.OUTCOME].tolist()],
-            **{f"{column.name.lower()}_ns": [None if ns < 0 else ns for ns in calls[:, column].tolist()] for column in times}}
+            **{f"{column.name.lower()}_ns": [None if ns < 0 else ns for ns in calls[:, column].tolist()] for column in times},
+        }
 
 
 def message_totals(state: State) -> dict[str, int]:
@@ -316,15 +380,26 @@ def _message_rows(calls: Ints, direction: Direction, kind: int, detail: LogColum
     """(number, sent, arrives, cause, source, target, kind, fate, request, detail, attempt) of each call's message in this direction."""
     arrived = calls[:, direction.arrived]
     undelivered = np.where(arrived == Undelivered.LINK_DOWN.value, CUT, np.where(arrived == Undelivered.DROPPED.value, LOST, IN_FLIGHT))
-    return np.column_stack([
-        calls[:, direction.number], calls[:, direction.sent], np.where(arrived >= 0, arrived, calls[:, LogColumn.DUE]),
-        calls[:, direction.cause], calls[:, direction.source], calls[:, direction.target], np.full(len(calls), kind),
-        np.where(arrived >= 0, DELIVERED, undelivered), calls[:, LogColumn.REQUEST], calls[:, detail], calls[:, LogColumn.ATTEMPT]])
+    return np.column_stack(
+        [
+            calls[:, direction.number],
+            calls[:, direction.sent],
+            np.where(arrived >= 0, arrived, calls[:, LogColumn.DUE]),
+            calls[:, direction.cause],
+            calls[:, direction.source],
+            calls[:, direction.target],
+            np.full(len(calls), kind),
+            np.where(arrived >= 0, DELIVERED, undelivered),
+            calls[:, LogColumn.REQUEST],
+            calls[:, detail],
+            calls[:, LogColumn.ATTEMPT],
+        ]
+    )
 
 
 def _latency_columns(calls: Ints, sample_of_call: Ints, samples: int) -> Columns:
     """The mean and the p99 of the requests that succeeded since the previous sample; NaN without any."""
-    rows = ((calls[:, LogColumn.LINK] < 0) & (calls[:, LogColumn.REQUEST_TYPE] >= 0) & (calls[:, LogColumn.OUTCOME] == Outcome.OK.value))
+    rows = (calls[:, LogColumn.LINK] < 0) & (calls[:, LogColumn.REQUEST_TYPE] >= 0) & (calls[:, LogColumn.OUTCOME] == Outcome.OK.value)
     latencies, sample = calls[rows, LogColumn.DONE] - calls[rows, LogColumn.SENT], sample_of_call[rows] - 1
     counts, (mean, p99) = np.bincount(sample, minlength=samples), np.full((2, samples), np.nan)
     known = counts > 0

@@ -57,8 +57,9 @@ class Header(TypedDict, total=False):
 class Architecture:
     """One execution of a diagram. Without `keep`, no individual calls are traced: only violations and statistics are kept."""
 
-    def __init__(self, facts: System, config: Config, seed: int, cut: Plan, inputs: Mapping[str, object], header: Header,
-                 keep: bool = True) -> None:
+    def __init__(
+        self, facts: System, config: Config, seed: int, cut: Plan, inputs: Mapping[str, object], header: Header, keep: bool = True
+    ) -> None:
         self.facts, self.config = facts, config
         self.cut, self.keep = cut, keep
         self.trace = Trace(dict(header))
@@ -69,8 +70,11 @@ class Architecture:
         self._standstill = StandstillDetector(int(self.state.clients["closed_users"].sum()))
         self.interpreted = True
         self.budget = current_budget() if compiled.POSSIBLE else None  # for interpreting instead of compiling
-        self._deferred = bool(self.budget and not has_event_loop(self.state)
-                              and self.budget.spend(facts.estimate(config, cut.duration_ns, inputs) / MAX_INTERPRETED_EVENTS))
+        self._deferred = bool(
+            self.budget
+            and not has_event_loop(self.state)
+            and self.budget.spend(facts.estimate(config, cut.duration_ns, inputs) / MAX_INTERPRETED_EVENTS)
+        )
         self._switch_to_compiled_kernel()
         if self.interpreted:
             if compiled.POSSIBLE and facts.estimate(config, cut.duration_ns, inputs) > MAX_INTERPRETED_EVENTS:
@@ -88,8 +92,9 @@ class Architecture:
         self.evidence = Evidence(self.state)
         self._has_verdicts = True
         self.command(Command.START, 0)
-        self.replica_sets = {part.name: ReplicaSet(self, part) for part in config.parts
-                             if part.kind == "service" and (part.autoscaling or part.rollout)}
+        self.replica_sets = {
+            part.name: ReplicaSet(self, part) for part in config.parts if part.kind == "service" and (part.autoscaling or part.rollout)
+        }
         if self.warm_ns:
             self.call_later(self.warm_ns - 1, self._end_warm_up)
 
@@ -186,8 +191,9 @@ class Architecture:
         try:
             self._perform(action, "nemesis")
         except ActionRefused as refused:
-            self.cluster.report_action(action.document() | {
-                "refused": True, "said": str(refused), "values": refused.values, "by": "nemesis"})
+            self.cluster.report_action(
+                action.document() | {"refused": True, "said": str(refused), "values": refused.values, "by": "nemesis"}
+            )
 
     def detect(self, node: Instance, up: bool) -> None:
         """Let callers detect an instance's crash or restart after the detection time. A database without a leader elects one."""
@@ -212,7 +218,7 @@ class Architecture:
         state, node.is_registered = self.state, is_registered
         component_id = int(state.nodes["component"][node.index])
         component = state.components[component_id]
-        others = set((component.first_node + state.eligible[component_id, :component.eligible_count]).tolist()) - {node.index}
+        others = set((component.first_node + state.eligible[component_id, : component.eligible_count]).tolist()) - {node.index}
         self.state = with_eligible(state, self.program, component_id, sorted(others | {node.index} if is_registered else others))
 
     def _elect_leader(self, component_id: int) -> None:
@@ -290,7 +296,7 @@ class Architecture:
 
     def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for a response, requests that have failed so far)."""
-        return int(self.cells.in_system), int(self.state.outcomes[:, Outcome.OK + 1:].sum())
+        return int(self.cells.in_system), int(self.state.outcomes[:, Outcome.OK + 1 :].sum())
 
     def mark(self) -> span.Mark:
         """A snapshot of the counters, for `since`."""

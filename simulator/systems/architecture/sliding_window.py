@@ -43,7 +43,7 @@ class SlidingWindow:
         self._starts, self._ends = np.array(starts), np.arange(len(self._times) - len(t_ns), len(self._times))
         increase, column, by_name = now - np.array([self._totals[start] for start in starts]), 0, {}
         for name, total in totals.items():
-            by_name[name] = increase[:, column:column + total.shape[1]]
+            by_name[name] = increase[:, column : column + total.shape[1]]
             column += total.shape[1]
         return t_ns - np.array([self._times[start] for start in starts]), by_name
 

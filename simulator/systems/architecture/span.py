@@ -29,8 +29,16 @@ class Mark:
 def mark(run: Run) -> Mark:
     """A snapshot of the counters now."""
     state, hits = run.state, int(run.state.caches["hits"].sum())
-    return Mark(run.now_ns, state.outcomes.copy(), state.histogram.copy(), int(run.cells.sent), int(state.links["retries"].sum()),
-                hits, hits + int(state.caches["misses"].sum()), frozenset(violations(run)))
+    return Mark(
+        run.now_ns,
+        state.outcomes.copy(),
+        state.histogram.copy(),
+        int(run.cells.sent),
+        int(state.links["retries"].sum()),
+        hits,
+        hits + int(state.caches["misses"].sum()),
+        frozenset(violations(run)),
+    )
 
 
 def since(run: Run, before: Mark) -> SpanSummary:
@@ -38,7 +46,7 @@ def since(run: Run, before: Mark) -> SpanSummary:
     assert run.warm_ns == 0, "every request counts"
     now = mark(run)
     outcomes, latencies = now.outcomes - before.outcomes, now.latencies - before.latencies
-    ok, failed = outcomes[:, Outcome.OK], outcomes[:, Outcome.OK + 1:].sum(axis=1)
+    ok, failed = outcomes[:, Outcome.OK], outcomes[:, Outcome.OK + 1 :].sum(axis=1)
     lookups, longest = now.cache_lookups - before.cache_lookups, int(run.state.request_types["latency_max"].max(initial=0))
     values = {"retries": now.retries - before.retries, "hits": (now.cache_hits - before.cache_hits) / lookups if lookups else None}
     return {
@@ -47,11 +55,13 @@ def since(run: Run, before: Mark) -> SpanSummary:
         "latency_ms": _percentiles(latencies.sum(axis=0), longest),
         "messages": {"sent": now.messages - before.messages},
         "operations": {"ok": int(ok.sum()), "fail": int(failed.sum()), "open": int(run.cells.in_system)},
-        "metrics": [metric(row["key"], row["title"], values[row["key"]], row["unit"])
-                    for row in summary(run)["metrics"] if row["key"] in values],
-        "requests": [SpanRequests(name=name, ok=int(ok[type_id]), fail=int(failed[type_id]),
-                                  latency_ms=_percentiles(latencies[type_id], longest))
-                     for type_id, name in enumerate(run.program.request_names)],
+        "metrics": [
+            metric(row["key"], row["title"], values[row["key"]], row["unit"]) for row in summary(run)["metrics"] if row["key"] in values
+        ],
+        "requests": [
+            SpanRequests(name=name, ok=int(ok[type_id]), fail=int(failed[type_id]), latency_ms=_percentiles(latencies[type_id], longest))
+            for type_id, name in enumerate(run.program.request_names)
+        ],
     }
 
 

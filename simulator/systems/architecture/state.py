@@ -90,7 +90,8 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         **load,
         **breaker_arrays(program),
         **_balancing_arrays(program, seed, nodes, users),
-        **function_arrays(config, seed, keys))
+        **function_arrays(config, seed, keys),
+    )
     for component_id in range(len(components)):
         instances = nodes_of(state, component_id)
         ready = instances.start + np.flatnonzero(nodes["phase"][instances] == Phase.READY.value)
@@ -102,7 +103,7 @@ def with_eligible(state: State, program: Program, component_id: int, nodes: Sequ
     """The state in which calls of a component go to these nodes. Strategies with a lookup table rebuild it."""
     first = int(state.components["first_node"][component_id])
     instances = np.array(nodes, np.int64) - first
-    state.eligible[component_id, :len(nodes)] = instances
+    state.eligible[component_id, : len(nodes)] = instances
     state.components["eligible_count"][component_id] = len(nodes)
     for link_id, strategy in enumerate(program.strategies):
         if strategy.build is not None and nodes and state.links["target"][link_id] == component_id:
@@ -110,7 +111,7 @@ def with_eligible(state: State, program: Program, component_id: int, nodes: Sequ
             table = np.asarray(strategy.build(instances, state.weight[first:], state.params[link_id], pick_key), np.int64)
             if len(table) > state.table.shape[1]:
                 state = state._replace(table=np.pad(state.table, ((0, 0), (0, len(table) - state.table.shape[1]))))
-            state.table[link_id, :len(table)], state.links["table_size"][link_id] = table, len(table)
+            state.table[link_id, : len(table)], state.links["table_size"][link_id] = table, len(table)
     return state
 
 
@@ -152,7 +153,8 @@ def _cells(config: Config, warm_ns: int, logs_calls: bool, network_altered: bool
         bug_fresh_timeouts=config.faulty == "fresh_timeouts",
         bug_unbounded_burst=config.faulty == "saves_up_growth",
         bug_overcommit=config.faulty == "crowds_environments",
-        bug_timeout_ignores_init=config.faulty == "overlooks_slow_starts")
+        bug_timeout_ignores_init=config.faulty == "overlooks_slow_starts",
+    )
 
 
 def _may_defer(part: Drawn) -> bool:
@@ -168,8 +170,14 @@ def _may_defer(part: Drawn) -> bool:
 def _components(config: Config) -> Table[Component]:
     components, first_node, connection_row = [], 0, 0
     for part in config.parts:
-        components.append(Component(first_node=first_node, node_count=instance_count(part), leader=first_node,
-                                    connection_row=connection_row if tracks_connections(part) else 0))
+        components.append(
+            Component(
+                first_node=first_node,
+                node_count=instance_count(part),
+                leader=first_node,
+                connection_row=connection_row if tracks_connections(part) else 0,
+            )
+        )
         first_node += instance_count(part)
         connection_row += tracks_connections(part)
     return table_of(Component, components)
@@ -182,7 +190,7 @@ def _nodes(config: Config) -> Table[Node]:
         nodes[field][is_of_kind] = np.arange(is_of_kind.sum())
     for number, part in enumerate(config.parts):
         if part.kind == "service" and instance_count(part) > part.instances:
-            spare = np.flatnonzero(nodes["component"] == number)[part.instances:]
+            spare = np.flatnonzero(nodes["component"] == number)[part.instances :]
             nodes["state"][spare], nodes["phase"][spare] = NodeState.DOWN.value, Phase.OFF.value
     return nodes
 
@@ -210,8 +218,12 @@ def _node(component_id: int, part: Drawn) -> Node:
 
 
 def _cache(cache: CachePart) -> Cache:
-    return Cache(ttl=-1 if cache.ttl_s is None else laws.whole(cache.ttl_s * S), capacity=-1 if cache.capacity is None else cache.capacity,
-                 single_flight=cache.shared, hit_ratio=-1.0 if cache.hit_share is None else cache.hit_share)
+    return Cache(
+        ttl=-1 if cache.ttl_s is None else laws.whole(cache.ttl_s * S),
+        capacity=-1 if cache.capacity is None else cache.capacity,
+        single_flight=cache.shared,
+        hit_ratio=-1.0 if cache.hit_share is None else cache.hit_share,
+    )
 
 
 def _cross_zone_delays(config: Config, nodes: Table[Node]) -> Ints:
@@ -244,8 +256,8 @@ def _balancing_arrays(program: Program, seed: int, nodes: Table[Node], users: in
     links = [_link(program, seed, *ends, options.get(ends) or diagram.Link()) for ends in program.links]
     params, load_aware = np.zeros((len(links), 16)), list[int]()
     for link_id, (link, strategy) in enumerate(zip(links, program.strategies, strict=True)):
-        values = strategy.params(program.strategy_options[link_id])[:params.shape[1]]
-        params[link_id, :len(values)] = values
+        values = strategy.params(program.strategy_options[link_id])[: params.shape[1]]
+        params[link_id, : len(values)] = values
         link.calls_observe, link.calls_served = strategy.learns, strategy.serves
         link.table_size = users if strategy.cookies else 0
         if strategy.truthful:
@@ -266,7 +278,8 @@ def _balancing_arrays(program: Program, seed: int, nodes: Table[Node], users: in
         table=np.zeros((len(links), max((link.table_size for link in links), default=0)), np.int64),
         memory=np.zeros((len(links), len(nodes), MEMORY_COLUMNS)),
         shared=np.zeros((len(links), SHARED_CELLS)),
-        params=params)
+        params=params,
+    )
 
 
 def _link(program: Program, seed: int, source: str, target: str, options: diagram.Link) -> Link:
@@ -285,7 +298,8 @@ def _link(program: Program, seed: int, source: str, target: str, options: diagra
         has_breaker=options.circuit_breaker is not None,
         delay_key=key(seed, f"key/{source}->{target}"),
         backoff_key=key(seed, f"backoff_key/{source}->{target}"),
-        pick_key=key(seed, f"pick_key/{source}->{target}"))
+        pick_key=key(seed, f"pick_key/{source}->{target}"),
+    )
     link.delay_distribution, link.delay_a, link.delay_b = laws.delay_law(options.delay)
     caller = program.components[source]
     if caller.kind == "queue":
@@ -318,11 +332,15 @@ def _load_arrays(program: Program, seed: int) -> _LoadArrays:
     gaps, request_types = np.zeros((max(1, len(parts)), 8)), list[RequestType]()
     for client_id, (client, part) in enumerate(zip(clients, parts, strict=True)):
         client.arrival_distribution, parameters = laws.arrival_law(part.arrivals, client.arrival_key)
-        gaps[client_id, :len(parameters)] = parameters
+        gaps[client_id, : len(parameters)] = parameters
         client.first_request_type = len(request_types)
         shares = np.cumsum([ask.share for ask in part.asks] or [1.0])
-        request_types += [RequestType(endpoint=program.endpoint_id(part.name, str(number)), client=client_id,
-                                      cumulative_share=share / (shares[-1] or 1.0)) for number, share in enumerate(shares)]
+        request_types += [
+            RequestType(
+                endpoint=program.endpoint_id(part.name, str(number)), client=client_id, cumulative_share=share / (shares[-1] or 1.0)
+            )
+            for number, share in enumerate(shares)
+        ]
     curves = _rate_curves(parts, clients)
     return _LoadArrays(
         clients=table_of(Client, clients),
@@ -330,7 +348,8 @@ def _load_arrays(program: Program, seed: int) -> _LoadArrays:
         gaps=gaps,
         curves=curves,
         outcomes=np.zeros((len(request_types), OUTCOME_SLOTS), np.int64),
-        histogram=np.zeros((len(request_types), BUCKETS, 2), np.int64))
+        histogram=np.zeros((len(request_types), BUCKETS, 2), np.int64),
+    )
 
 
 def _client(program: Program, seed: int, client_id: int, part: Clients) -> Client:
@@ -350,7 +369,8 @@ def _client(program: Program, seed: int, client_id: int, part: Clients) -> Clien
         user_key=key(seed, "source" if client_id == 0 else f"source_key/{part.name}"),
         request_type_key=key(seed, f"ask_key/{part.name}"),
         item_key=key(seed, f"key_key/{part.name}"),
-        draw_key=key(seed, f"draw_key/{part.name}"))
+        draw_key=key(seed, f"draw_key/{part.name}"),
+    )
     if part.arrivals.law == "closed":
         client.closed_users, client.think = part.arrivals.clients, part.arrivals.think_ms * MS
         client.think_law, client.think_key = THINKING.index(part.arrivals.think), key(seed, f"think/{part.name}")
@@ -366,7 +386,7 @@ def _rate_curves(parts: list[Clients], clients: list[Client]) -> Floats:
     pieces = {client_id: cumulated(part.arrivals) for client_id, part in enumerate(parts) if part.arrivals.law == "curve"}
     curves = np.full((max(1, len(clients)), 4, max((curve.shape[1] for curve, *_period in pieces.values()), default=1)), np.inf)
     for client_id, (curve, period, requests) in pieces.items():
-        curves[client_id, :, :curve.shape[1]] = curve
+        curves[client_id, :, : curve.shape[1]] = curve
         client = clients[client_id]
         client.has_curve, client.curve_period, client.curve_requests = True, period, requests
     return curves

@@ -36,14 +36,31 @@ class Call(Option, title=N_("Call")):
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
     share: float = quantity(1.0, N_("Probability"), ge=0, le=1, about=N_("Probability that the call is made."))
     times: int = quantity(1, N_("Repeat count"), ge=1, le=1000, about=N_("Number of sequential calls, for example one per item."))
-    needed: bool = quantity(True, N_("Required"), about=N_("If this call fails, the caller fails too. Off: the caller continues without "
-                                                         "the response."))
-    cache: str = quantity("", N_("Cache-aside"), max_length=40, only_set=True, about=N_(
-        "A cache without a backend. A read looks there first, and fills it after a miss. A write invalidates the entry. Empty: no cache."))
-    wait: bool = quantity(True, N_("Wait for the response"), omit_default=True, about=N_(
-        "Off: the call is asynchronous (fire and forget). The caller continues at once, and a failure is ignored."))
-    counts: Counts = quantity("", N_("Calls per sample"), max_length=MAX_TEXT_LENGTH, only_set=True, about=N_(
-        "For each of the caller's samples, the number of calls, separated by spaces. It multiplies the repeat count."))
+    needed: bool = quantity(
+        True, N_("Required"), about=N_("If this call fails, the caller fails too. Off: the caller continues without the response.")
+    )
+    cache: str = quantity(
+        "",
+        N_("Cache-aside"),
+        max_length=40,
+        only_set=True,
+        about=N_(
+            "A cache without a backend. A read looks there first, and fills it after a miss. A write invalidates the entry. Empty: no cache."
+        ),
+    )
+    wait: bool = quantity(
+        True,
+        N_("Wait for the response"),
+        omit_default=True,
+        about=N_("Off: the call is asynchronous (fire and forget). The caller continues at once, and a failure is ignored."),
+    )
+    counts: Counts = quantity(
+        "",
+        N_("Calls per sample"),
+        max_length=MAX_TEXT_LENGTH,
+        only_set=True,
+        about=N_("For each of the caller's samples, the number of calls, separated by spaces. It multiplies the repeat count."),
+    )
     first_sample: int = first_sample()
 
     @property
@@ -65,13 +82,19 @@ class Part(Option, title=N_("Saga step")):
 
     part: str = quantity("", N_("Component"), max_length=40)
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
-    undo: str = quantity("", N_("Compensation"), max_length=80, about=N_("The endpoint of the same component that reverses this step. "
-                                                                      "Empty: no compensation."))
+    undo: str = quantity(
+        "",
+        N_("Compensation"),
+        max_length=80,
+        about=N_("The endpoint of the same component that reverses this step. Empty: no compensation."),
+    )
 
 
 class Saga(Option, title=N_("Saga")):
-    __doc__ = N_("An all-or-nothing sequence of calls. If a call fails, the earlier calls are compensated, and each compensation is "
-                 "retried until it succeeds. Intermediate states are visible to other requests.")
+    __doc__ = N_(
+        "An all-or-nothing sequence of calls. If a call fails, the earlier calls are compensated, and each compensation is "
+        "retried until it succeeds. Intermediate states are visible to other requests."
+    )
 
     do: Literal["saga"] = "saga"
     steps: list[Part] = quantity([], N_("Steps"), max_length=10)
@@ -84,12 +107,23 @@ class Publish(Option, title=N_("Write and publish")):
     part: str = quantity("", N_("Database"), max_length=40)
     queue: str = quantity("", N_("Queue"), max_length=40)
     way: Literal["write_first", "publish_first", "outbox"] = quantity(
-        "write_first", N_("Pattern"), source="C. Richardson, Microservices Patterns, 2018, 3.3.7",
-        labels={"write_first": N_("Write, then publish"), "publish_first": N_("Publish, then write"), "outbox": N_("Outbox")}, about=N_(
+        "write_first",
+        N_("Pattern"),
+        source="C. Richardson, Microservices Patterns, 2018, 3.3.7",
+        labels={"write_first": N_("Write, then publish"), "publish_first": N_("Publish, then write"), "outbox": N_("Outbox")},
+        about=N_(
             "With a transactional outbox, the database stores the message in the same transaction as the row. The message is then sent "
-            "to the queue and retried until it is acknowledged."))
-    within_s: float = quantity(5.0, N_("Grace period"), "s", ge=0.001, le=86_400, about=N_(
-        "Consistency is checked once the system has been healthy for this long."))
+            "to the queue and retried until it is acknowledged."
+        ),
+    )
+    within_s: float = quantity(
+        5.0,
+        N_("Grace period"),
+        "s",
+        ge=0.001,
+        le=86_400,
+        about=N_("Consistency is checked once the system has been healthy for this long."),
+    )
 
 
 Step = Annotated[Work | Pause | Call | Together | Saga | Publish, Field(discriminator="do")]

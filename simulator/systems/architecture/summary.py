@@ -37,7 +37,7 @@ def summary(run: Run) -> Summary:
     """The results so far. Latencies are those of successful requests that were sent after the warm-up."""
     state = run.state
     outcomes, span_s = state.outcomes.sum(axis=0), max(0, run.now_ns - run.warm_ns) / S
-    ok, failed = int(outcomes[Outcome.OK]), int(outcomes[Outcome.OK + 1:].sum())
+    ok, failed = int(outcomes[Outcome.OK]), int(outcomes[Outcome.OK + 1 :].sum())
     components, queues = _components(run, span_s), queue_summaries(run)
     slowest = max(components, key=lambda row: row["share"] or 0.0, default=None)
     busiest = max((row for row in components if row["kind"] != "clients"), key=lambda row: row["utilisation"], default=None)
@@ -78,7 +78,7 @@ def _users(state: State) -> UsersReport:
     if is_user.all():
         return {}
     outcomes = state.outcomes[is_user].sum(axis=0)
-    failed = int(outcomes[Outcome.OK + 1:].sum())
+    failed = int(outcomes[Outcome.OK + 1 :].sum())
     return {"users": {"ok": int(outcomes[Outcome.OK]), "fail": failed, "p99": _latency(state, is_user)["p99"]}}
 
 
@@ -91,8 +91,12 @@ def _latency(state: State, type_ids: slice | Bools) -> Latency:
 
 def _request_type(state: State, type_id: int, name: str) -> RequestSummary:
     outcomes = state.outcomes[type_id]
-    return RequestSummary(name=name, ok=int(outcomes[Outcome.OK]), failed=int(outcomes[Outcome.OK + 1:].sum()),
-                          latency_ms=_latency(state, slice(type_id, type_id + 1)))
+    return RequestSummary(
+        name=name,
+        ok=int(outcomes[Outcome.OK]),
+        failed=int(outcomes[Outcome.OK + 1 :].sum()),
+        latency_ms=_latency(state, slice(type_id, type_id + 1)),
+    )
 
 
 def _components(run: Run, span_s: float) -> list[ComponentSummary]:
@@ -104,20 +108,23 @@ def _components(run: Run, span_s: float) -> list[ComponentSummary]:
     for number, part in enumerate(run.config.parts):
         instances = nodes_of(state, number)
         nodes, mean_ms = state.nodes[instances], [float(ns) / ok / MS if ok else None for ns in paths[number]]
-        rows.append(ComponentSummary(
-            name=part.name,
-            kind=part.kind,
-            instances=int((nodes["phase"] != Phase.OFF.value).sum()),
-            utilisation=float(utilisations[instances].sum() / weights[instances].sum()),
-            answered=int((nodes["responses"] - nodes["failed"]).sum()),
-            failed=int(nodes["failed"].sum()),
-            longest_queue=int(longest[instances].max()),
-            share=float(paths[number].sum()) / total if total else None,
-            waited_ms=mean_ms[TimeUse.WAITING],
-            worked_ms=mean_ms[TimeUse.WORK],
-            travelled_ms=mean_ms[TimeUse.NETWORK],
-            in_vain_ms=mean_ms[TimeUse.WASTED],
-            cost=cost_per_h(run, part) * span_s / 3600))
+        rows.append(
+            ComponentSummary(
+                name=part.name,
+                kind=part.kind,
+                instances=int((nodes["phase"] != Phase.OFF.value).sum()),
+                utilisation=float(utilisations[instances].sum() / weights[instances].sum()),
+                answered=int((nodes["responses"] - nodes["failed"]).sum()),
+                failed=int(nodes["failed"].sum()),
+                longest_queue=int(longest[instances].max()),
+                share=float(paths[number].sum()) / total if total else None,
+                waited_ms=mean_ms[TimeUse.WAITING],
+                worked_ms=mean_ms[TimeUse.WORK],
+                travelled_ms=mean_ms[TimeUse.NETWORK],
+                in_vain_ms=mean_ms[TimeUse.WASTED],
+                cost=cost_per_h(run, part) * span_s / 3600,
+            )
+        )
     return rows
 
 

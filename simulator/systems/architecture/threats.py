@@ -23,8 +23,9 @@ class Forgery(Option, title=N_("Spoofed responses")):
     source: str = _component(N_("From"))
     target: str = _component(N_("To"))
     share: float = _share()
-    authenticated: bool = quantity(False, N_("Authenticate responses"), about=N_(
-        "The caller rejects a spoofed response and gets the genuine response instead."))
+    authenticated: bool = quantity(
+        False, N_("Authenticate responses"), about=N_("The caller rejects a spoofed response and gets the genuine response instead.")
+    )
     check_ms: float = quantity(0.05, N_("Verification time"), "ms", ge=0, le=60_000, about=N_("Per call."))
 
 
@@ -34,10 +35,12 @@ class Alteration(Option, title=N_("Message tampering")):
     source: str = _component(N_("From"))
     target: str = _component(N_("To"))
     share: float = _share()
-    coded: bool = quantity(False, N_("Sign messages (HMAC)"), about=N_(
-        "A tampered message fails verification. The receiver rejects it, and it is resent."))
-    check_ms: float = quantity(0.05, N_("CPU time per verification"), "ms", ge=0, le=60_000,
-                               about=N_("CPU time that the receiver spends verifying each call."))
+    coded: bool = quantity(
+        False, N_("Sign messages (HMAC)"), about=N_("A tampered message fails verification. The receiver rejects it, and it is resent.")
+    )
+    check_ms: float = quantity(
+        0.05, N_("CPU time per verification"), "ms", ge=0, le=60_000, about=N_("CPU time that the receiver spends verifying each call.")
+    )
 
 
 class Replay(Option, title=N_("Replay attack")):
@@ -53,12 +56,19 @@ class Liars(Option, title=N_("Byzantine replicas")):
     __doc__ = N_("Some database replicas return the same forged value for every read.")
 
     store: str = quantity("", N_("Database"), max_length=40)
-    count: int = quantity(0, N_("Count"), ge=0, le=1000, about=N_("Number of Byzantine replicas, chosen from the highest-numbered "
-                                                                  "instances. 0: none."))
-    asked: int = quantity(1, N_("Replicas queried per read"), ge=1, le=16, about=N_(
-        "Replicas are queried in parallel. Querying 2f + 1 is enough to tolerate f Byzantine replicas."))
-    equal: int = quantity(1, N_("Matching replies required"), ge=1, le=16, about=N_(
-        "Tolerating f Byzantine replicas requires f + 1 matching replies."))
+    count: int = quantity(
+        0, N_("Count"), ge=0, le=1000, about=N_("Number of Byzantine replicas, chosen from the highest-numbered instances. 0: none.")
+    )
+    asked: int = quantity(
+        1,
+        N_("Replicas queried per read"),
+        ge=1,
+        le=16,
+        about=N_("Replicas are queried in parallel. Querying 2f + 1 is enough to tolerate f Byzantine replicas."),
+    )
+    equal: int = quantity(
+        1, N_("Matching replies required"), ge=1, le=16, about=N_("Tolerating f Byzantine replicas requires f + 1 matching replies.")
+    )
 
 
 class Theft(Option, title=N_("Stolen tokens")):
@@ -66,12 +76,21 @@ class Theft(Option, title=N_("Stolen tokens")):
 
     thieves: str = quantity("", N_("Attacking clients"), max_length=40, about=N_("Empty: no attack."))
     at_s: float = quantity(10.0, N_("Stolen at"), "s", ge=0, le=86_400 * 90)
-    life_s: float = quantity(3600.0, N_("Token lifetime"), "s", ge=0.001, le=86_400 * 90,
-                             about=N_("When a token expires, its owner gets a new token."))
+    life_s: float = quantity(
+        3600.0, N_("Token lifetime"), "s", ge=0.001, le=86_400 * 90, about=N_("When a token expires, its owner gets a new token.")
+    )
     refresh_ms: float = quantity(5.0, N_("Cost of a token refresh"), "ms", ge=0, le=60_000)
-    revoked_s: float | None = quantity(None, N_("Revoked after"), "s", ge=0, le=86_400 * 90, about=N_(
-        "How long after the theft the tokens are added to a revocation list. The list is checked on every request. Empty: no revocation "
-        "list."))
+    revoked_s: float | None = quantity(
+        None,
+        N_("Revoked after"),
+        "s",
+        ge=0,
+        le=86_400 * 90,
+        about=N_(
+            "How long after the theft the tokens are added to a revocation list. The list is checked on every request. Empty: no revocation "
+            "list."
+        ),
+    )
     look_ms: float = quantity(0.1, N_("Cost of a revocation check"), "ms", ge=0, le=60_000)
 
 
@@ -114,5 +133,9 @@ def check_threats(threats: Threats, parts: Sequence[Drawn]) -> None:
         raise ValueError(N_("Only database instances can be Byzantine replicas."))
     instances = next(part.instances for part in parts if part.kind == "store" and part.name == lying.store)
     if not max(lying.count, lying.asked) <= instances or lying.equal > lying.asked:
-        raise ValueError(N_("Neither the number of Byzantine replicas nor the number of replicas queried may exceed the number of "
-                            "instances. A read also cannot require more matching replies than the number of replicas it queries."))
+        raise ValueError(
+            N_(
+                "Neither the number of Byzantine replicas nor the number of replicas queried may exceed the number of "
+                "instances. A read also cannot require more matching replies than the number of replicas it queries."
+            )
+        )

@@ -14,8 +14,17 @@ from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.kernel.enums import NodeState, Phase
 from simulator.systems.architecture.kernel.layout import State
 
-COUNTS = ("responses", "refusals", "honest_responses", "rejected", "throttled", "throttled_by_scaling", "throttled_by_streams", "expired",
-          "errors")
+COUNTS = (
+    "responses",
+    "refusals",
+    "honest_responses",
+    "rejected",
+    "throttled",
+    "throttled_by_scaling",
+    "throttled_by_streams",
+    "expired",
+    "errors",
+)
 """The fields of Node that are rows of `Snapshot.counts`."""
 LINK_COUNTS = ("attempts", "retries", "ended", "failures", "timeouts", "wait_time", "wasted_time", "network_time")
 """The fields of Link that are rows of `Snapshot.links`."""
@@ -166,13 +175,17 @@ def billed(state: State) -> Floats:
 def snapshot(state: State, backlog: Backlog) -> Snapshot:
     """The counters now."""
     nodes, pools, now = state.nodes, state.pools, state.cells["now"][0]
-    areas = np.array([
-        busy_ns(state),
-        nodes["core_queue_area"] + nodes["core_queue"] * now,
-        nodes["thread_area"] + (nodes["threads"] - nodes["free_threads"]) * now,
-        nodes["thread_queue_area"] + nodes["thread_queue"] * now,
-        nodes["residence"],
-        unready_ns(state)], float)
+    areas = np.array(
+        [
+            busy_ns(state),
+            nodes["core_queue_area"] + nodes["core_queue"] * now,
+            nodes["thread_area"] + (nodes["threads"] - nodes["free_threads"]) * now,
+            nodes["thread_queue_area"] + nodes["thread_queue"] * now,
+            nodes["residence"],
+            unready_ns(state),
+        ],
+        float,
+    )
     if len(pools):
         functions = nodes["pool"] >= 0
         areas[Area.BUSY_CORES, functions], areas[Area.BUSY_THREADS, functions] = functions_ns(state)
@@ -186,8 +199,17 @@ def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
     """The use of each link between the two snapshots."""
     change, sources = now.links - before.links, state.links["source"].tolist()
     in_order = [_has_one_endpoint(parts[source]) for source in sources]
-    return list(map(Call, sources, state.links["target"].tolist(), in_order, (change[0] + EARLIER_CALLS * before.links[0]).tolist(),
-                    *change[2:5].tolist(), *(change[5:] / max(1, now.at_ns - before.at_ns)).tolist()))
+    return list(
+        map(
+            Call,
+            sources,
+            state.links["target"].tolist(),
+            in_order,
+            (change[0] + EARLIER_CALLS * before.links[0]).tolist(),
+            *change[2:5].tolist(),
+            *(change[5:] / max(1, now.at_ns - before.at_ns)).tolist(),
+        )
+    )
 
 
 def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Usage]:
@@ -201,22 +223,51 @@ def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
     may_grow = np.zeros(len(parts), bool)
     may_grow[nodes["pool"][first] >= 0] = state.pools["environments"] < state.pools["limit"]
     backlog, earlier = now.backlog, before.backlog
-    counts = np.add.reduceat(np.array([backlog.cores - earlier.cores, backlog.threads - earlier.threads, *(now.counts - before.counts),
-                                       backlog.total, backlog.deferred, backlog.paused, backlog.unreachable], np.int64),
-                             first, axis=1).tolist()
+    counts = np.add.reduceat(
+        np.array(
+            [
+                backlog.cores - earlier.cores,
+                backlog.threads - earlier.threads,
+                *(now.counts - before.counts),
+                backlog.total,
+                backlog.deferred,
+                backlog.paused,
+                backlog.unreachable,
+            ],
+            np.int64,
+        ),
+        first,
+        axis=1,
+    ).tolist()
     means, accounts = np.add.reduceat(mean, first, axis=1).tolist(), _account_shares(state, mean[Area.BUSY_CORES])[first].tolist()
     core_use = map(Resource, cores.tolist(), means[Area.BUSY_CORES], means[Area.CORE_QUEUE], counts[0])
     pool_use = map(Resource, pools.tolist(), means[Area.BUSY_THREADS], means[Area.THREAD_QUEUE], counts[1])
-    return list(map(Usage, [part.kind for part in parts], map(_pool_name, parts), core_use, pool_use, means[Area.CALLS_IN_PROGRESS],
-                    accounts, may_grow.tolist(), *np.array(sent, np.int64).tolist(), *counts[2:]))
+    return list(
+        map(
+            Usage,
+            [part.kind for part in parts],
+            map(_pool_name, parts),
+            core_use,
+            pool_use,
+            means[Area.CALLS_IN_PROGRESS],
+            accounts,
+            may_grow.tolist(),
+            *np.array(sent, np.int64).tolist(),
+            *counts[2:],
+        )
+    )
 
 
 def calm_utilisations(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> Floats | None:
     """Usage.utilisation of each component if nothing can be saturated, because no call failed or was held up for long; else None."""
     mean, backlog = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns), now.backlog
     queued = np.add.reduceat(mean[Area.CORE_QUEUE] + mean[Area.THREAD_QUEUE], state.components["first_node"])
-    if (queued.max() >= 1 or state.cells["degraded"][0] or (backlog.deferred + backlog.unreachable).any()
-            or (now.links[FAILED_ATTEMPTS] != before.links[FAILED_ATTEMPTS]).any()):
+    if (
+        queued.max() >= 1
+        or state.cells["degraded"][0]
+        or (backlog.deferred + backlog.unreachable).any()
+        or (now.links[FAILED_ATTEMPTS] != before.links[FAILED_ATTEMPTS]).any()
+    ):
         return None
     shares = np.where(state.nodes["pool"] >= 0, _pool_shares(state, mean), mean[Area.BUSY_CORES] / state.nodes["cores"])
     is_database = np.array([part.kind == "store" for part in parts])

@@ -27,19 +27,29 @@ def check_names(components: Sequence[Drawn]) -> None:
     for index, component in enumerate(components):
         name = component.name
         if name != valid_name(name):
-            raise OptionError((index, "name"), N_(
-                "A name cannot contain “,”, “|”, “->” or control characters, or start or end with a space. Rename this component, for "
-                "example to “{name}”."), name=valid_name(name))
+            raise OptionError(
+                (index, "name"),
+                N_(
+                    "A name cannot contain “,”, “|”, “->” or control characters, or start or end with a space. Rename this component, for "
+                    "example to “{name}”."
+                ),
+                name=valid_name(name),
+            )
         if name in names[:index]:
             raise OptionError((index, "name"), N_("Two components are named “{name}”. Rename one of them."), name=name)
         endpoints = [endpoint for endpoint, _path, _steps in programs(component)]
         for number, endpoint in enumerate(endpoints):
             if endpoint in endpoints[:number]:
-                raise OptionError((index, "endpoints", number, "name"), N_(
-                    "“{name}” has two endpoints named “{endpoint}”. Rename one of them."), name=name, endpoint=endpoint)
+                raise OptionError(
+                    (index, "endpoints", number, "name"),
+                    N_("“{name}” has two endpoints named “{endpoint}”. Rename one of them."),
+                    name=name,
+                    endpoint=endpoint,
+                )
     if all(component.kind == "clients" for component in components):
-        raise OptionError((0,), N_("“{name}” has nothing to call: the diagram has only clients. Add a service or a database."),
-                          name=names[0])
+        raise OptionError(
+            (0,), N_("“{name}” has nothing to call: the diagram has only clients. Add a service or a database."), name=names[0]
+        )
 
 
 def check_total(components: Sequence[Drawn], option: str, counts: Sequence[int], limit: int, template: str) -> None:
@@ -54,9 +64,16 @@ def check_links(links: Sequence[Link], names: Collection[str]) -> None:
     for index, link in enumerate(links):
         for end, name in (("source", link.source), ("target", link.target)):
             if name not in names:
-                raise OptionError((index, end), N_(
-                    "The link from “{source}” to “{target}” refers to “{name}”, which does not exist. Remove the link or add the "
-                    "component."), source=link.source, target=link.target, name=name)
+                raise OptionError(
+                    (index, end),
+                    N_(
+                        "The link from “{source}” to “{target}” refers to “{name}”, which does not exist. Remove the link or add the "
+                        "component."
+                    ),
+                    source=link.source,
+                    target=link.target,
+                    name=name,
+                )
 
 
 def check_calls(components: Sequence[Drawn]) -> None:
@@ -82,37 +99,61 @@ class _Checker:
 
     def check_options(self, component: Drawn) -> None:
         if is_look_aside(component) and component.shared:
-            raise self._error(component, ("shared",), N_(
-                "“{name}” is a look-aside cache, so it fetches nothing that it could coalesce. Turn off single-flight, or give the cache "
-                "a backend to make it read-through."))
+            raise self._error(
+                component,
+                ("shared",),
+                N_(
+                    "“{name}” is a look-aside cache, so it fetches nothing that it could coalesce. Turn off single-flight, or give the cache "
+                    "a backend to make it read-through."
+                ),
+            )
         if not isinstance(component, BalancerPart | GatewayPart | QueuePart) or not component.routes:
             return
         if component.target:
             raise self._error(component, ("target",), N_("“{name}” has both a target and routes. Make the target one of the routes."))
         if component.kind == "balancer" and component.connection_s and len({route.target for route in component.routes}) > 1:
-            raise self._error(component, ("connection_s",), N_(
-                "“{name}” balances layer 4 connections, which requires a single backend. Clear the connection lifetime to route each "
-                "call separately."))
+            raise self._error(
+                component,
+                ("connection_s",),
+                N_(
+                    "“{name}” balances layer 4 connections, which requires a single backend. Clear the connection lifetime to route each "
+                    "call separately."
+                ),
+            )
         for number, route in enumerate(component.routes):
             if route.path and component.kind == "queue":
-                raise self._error(component, ("routes", number, "path"), N_(
-                    "“{name}” is a queue, and its messages have no path. Clear the path: consumers share the messages by weight."))
+                raise self._error(
+                    component,
+                    ("routes", number, "path"),
+                    N_("“{name}” is a queue, and its messages have no path. Clear the path: consumers share the messages by weight."),
+                )
             if not any(other.weight for other in component.routes if other.path == route.path):
-                raise self._error(component, ("routes", number, "weight"), N_(
-                    "The route from “{name}” to “{target}” has weight 0, and no other route takes its calls. Raise the weight."),
-                    target=route.target)
+                raise self._error(
+                    component,
+                    ("routes", number, "weight"),
+                    N_("The route from “{name}” to “{target}” has weight 0, and no other route takes its calls. Raise the weight."),
+                    target=route.target,
+                )
 
     def check_targets(self, component: Drawn) -> None:
         for path, target, _endpoint_path, _endpoint in self._references(component):
             if not target:
                 raise self._error(component, path, N_("“{name}” has a call without a target. Choose a component, or remove the call."))
             if target not in self._components:
-                raise self._error(component, path, N_(
-                    "“{name}” calls “{target}”, which does not exist. Choose another component, or remove the call."), target=target)
+                raise self._error(
+                    component,
+                    path,
+                    N_("“{name}” calls “{target}”, which does not exist. Choose another component, or remove the call."),
+                    target=target,
+                )
             callee = self._components[target]
             if callee.kind == "clients":
-                raise self._error(component, path, N_(
-                    "“{name}” calls “{target}”, but clients only send requests. Choose another component."), target=target)
+                raise self._error(
+                    component,
+                    path,
+                    N_("“{name}” calls “{target}”, but clients only send requests. Choose another component."),
+                    target=target,
+                )
             if callee.kind == "queue" and not routes_of(callee):
                 raise self._error(callee, ("target",), N_("“{name}” has no consumer. Connect it to a service or a function."))
             if is_proxy(callee) and not routes_of(callee):
@@ -126,16 +167,29 @@ class _Checker:
         if step.do == "publish":
             for option, target, kind in (("part", step.part, "store"), ("queue", step.queue, "queue")):
                 if self._components[target].kind != kind:
-                    raise self._error(component, (*path, option), N_(
-                        "A write-and-publish step of “{name}” cannot use “{target}”. Choose a database and a queue directly, with no "
-                        "component in front of them."), target=target)
+                    raise self._error(
+                        component,
+                        (*path, option),
+                        N_(
+                            "A write-and-publish step of “{name}” cannot use “{target}”. Choose a database and a queue directly, with no "
+                            "component in front of them."
+                        ),
+                        target=target,
+                    )
         elif step.cache and step.counts:
-            raise self._error(component, (*path, "counts"), N_(
-                "“{name}” has a call with both cache-aside and calls per sample. Clear one of the two."))
+            raise self._error(
+                component, (*path, "counts"), N_("“{name}” has a call with both cache-aside and calls per sample. Clear one of the two.")
+            )
         elif step.cache and not is_look_aside(self._components[step.cache]):
-            raise self._error(component, (*path, "cache"), N_(
-                "“{name}” uses “{target}” for cache-aside, which requires a cache without a backend. Choose such a cache, or call "
-                "“{target}” directly."), target=step.cache)
+            raise self._error(
+                component,
+                (*path, "cache"),
+                N_(
+                    "“{name}” uses “{target}” for cache-aside, which requires a cache without a backend. Choose such a cache, or call "
+                    "“{target}” directly."
+                ),
+                target=step.cache,
+            )
 
     def _references(self, component: Drawn) -> list[tuple[OptionPath, str, OptionPath, str]]:
         """(path, component, path, endpoint) of everything that a component calls."""
@@ -144,8 +198,10 @@ class _Checker:
             named += [(("asks", number), "part", ask.part, "endpoint", ask.endpoint) for number, ask in enumerate(component.asks)]
             named = named or [((), "asks", first_server(self._components.values()), "asks", "")]
         elif vars(component).get("routes"):
-            named += [(("routes", number), "target", route.target, "endpoint", route.endpoint)
-                      for number, route in enumerate(routes_of(component))]
+            named += [
+                (("routes", number), "target", route.target, "endpoint", route.endpoint)
+                for number, route in enumerate(routes_of(component))
+            ]
         else:
             named += [((), "target", route.target, "endpoint", vars(component).get("endpoint", "")) for route in routes_of(component)]
         for _endpoint, steps_path, steps in programs(component):
@@ -167,22 +223,36 @@ class _Checker:
             loop = error.args[1][::-1]
             component = self._components[loop[0]]
             path = next(path for path, target, *_endpoint in self._references(component) if target == loop[1])
-            raise self._error(component, path, N_("“{name}” is part of a forwarding loop: {cycle}. Remove one of these connections."),
-                              cycle=" → ".join(loop)) from None
+            raise self._error(
+                component,
+                path,
+                N_("“{name}” is part of a forwarding loop: {cycle}. Remove one of these connections."),
+                cycle=" → ".join(loop),
+            ) from None
 
     def check_endpoints(self, component: Drawn) -> None:
         for _target_path, target, path, endpoint in self._references(component):
             if not self._wiring.accepts(target, endpoint):
                 offered = list(self._wiring.endpoints(target))
-                raise self._error(component, path, N_(
-                    "“{name}” calls the endpoint “{endpoint}”, which “{target}” does not have. Choose one of: {endpoints}."),
-                    target=target, endpoint=endpoint, endpoints=", ".join(offered[:MAX_LISTED] + ["…"] * (len(offered) > MAX_LISTED)))
+                raise self._error(
+                    component,
+                    path,
+                    N_("“{name}” calls the endpoint “{endpoint}”, which “{target}” does not have. Choose one of: {endpoints}."),
+                    target=target,
+                    endpoint=endpoint,
+                    endpoints=", ".join(offered[:MAX_LISTED] + ["…"] * (len(offered) > MAX_LISTED)),
+                )
 
     def check_size(self) -> None:
         components = list(self._components.values())
         counts = [len(self._wiring.endpoints(part.name)) * sum(not route.path for route in routes_of(part)) for part in components]
-        check_total(components, "routes", counts, MAX_FORWARDS, N_(
-            "The routes of the diagram lead to more than {limit} endpoints. Give the routes of “{name}” paths, or use fewer of them."))
+        check_total(
+            components,
+            "routes",
+            counts,
+            MAX_FORWARDS,
+            N_("The routes of the diagram lead to more than {limit} endpoints. Give the routes of “{name}” paths, or use fewer of them."),
+        )
 
     def check_acyclic(self) -> None:
         """A call may return to its component, but not to an endpoint that waits for it."""
@@ -191,9 +261,15 @@ class _Checker:
         except CycleError as error:
             cycle = error.args[1][:0:-1]
             first = next(number for number, (name, _endpoint) in enumerate(cycle) if programs(self._components[name]))
-            cycle = [*cycle[first:], *cycle[:first + 1]]
+            cycle = [*cycle[first:], *cycle[: first + 1]]
             component = self._components[cycle[0][0]]
             path = next(path for endpoint, path, _steps in programs(component) if endpoint == cycle[0][1])
-            raise self._error(component, path, N_(
-                "Circular dependency: “{name}” would wait forever for its own response ({cycle}). Remove one of these calls, call back "
-                "to another endpoint, or put a queue in between."), cycle=" → ".join(".".join(key) for key in cycle)) from None
+            raise self._error(
+                component,
+                path,
+                N_(
+                    "Circular dependency: “{name}” would wait forever for its own response ({cycle}). Remove one of these calls, call back "
+                    "to another endpoint, or put a queue in between."
+                ),
+                cycle=" → ".join(".".join(key) for key in cycle),
+            ) from None

@@ -157,8 +157,10 @@ def _left_in_queues(run: Run, requests: Requests, work: Unfinished) -> int:
     """Queued requests that count as unanswered: those of all types together, or of a type that a busier one would hide."""
     queued, finished = int(work.backlog.total.sum()), run.state.outcomes.sum(axis=1) * requests.is_measured
     still_open = np.bincount(run.state.tasks["request_type"][work.open], minlength=len(finished))
-    together, *by_type = (queues.left_over(min(int(count), queued), int(count + done))
-                          for count, done in [(still_open.sum(), finished.sum()), *zip(still_open, finished, strict=True)])
+    together, *by_type = (
+        queues.left_over(min(int(count), queued), int(count + done))
+        for count, done in [(still_open.sum(), finished.sum()), *zip(still_open, finished, strict=True)]
+    )
     return max(together, min(queued, sum(by_type)))
 
 
@@ -201,8 +203,22 @@ def verdicts(run: Run) -> Verdicts:
         met = objectives.unless(met, service.stuck(hanging_users(run, work), allowed))
         objective = objectives.report(run.objective, met, account, run.evidence.accounts)
     limit = bottleneck(run, work.backlog, assessment.growing)
-    return with_guess_note({
-        "stable": steady.stable, "stability": steady.sentence, "stability_template": steady.template, "stability_values": steady.params,
-        "served": served.served, "service": served.sentence, "service_template": served.template, "service_values": served.params,
-        "overdue": missed - requests.failed, "objective": objective,
-        **bottleneck_report(run, limit), **failure_origins(run, limit, served.served), **unused_link(run.program)}, run.config.parts, limit)
+    return with_guess_note(
+        {
+            "stable": steady.stable,
+            "stability": steady.sentence,
+            "stability_template": steady.template,
+            "stability_values": steady.params,
+            "served": served.served,
+            "service": served.sentence,
+            "service_template": served.template,
+            "service_values": served.params,
+            "overdue": missed - requests.failed,
+            "objective": objective,
+            **bottleneck_report(run, limit),
+            **failure_origins(run, limit, served.served),
+            **unused_link(run.program),
+        },
+        run.config.parts,
+        limit,
+    )

@@ -35,8 +35,20 @@ class Instance:
     slow_factor: of the action `slower`. It stays when the instance is replaced, like a slow machine. version_factor: of its deploy.
     """
 
-    __slots__ = ("disk", "drift_ppm", "handling_ns", "id", "index", "is_registered", "links", "role", "skew_ns", "slow_factor", "state",
-                 "version_factor")
+    __slots__ = (
+        "disk",
+        "drift_ppm",
+        "handling_ns",
+        "id",
+        "index",
+        "is_registered",
+        "links",
+        "role",
+        "skew_ns",
+        "slow_factor",
+        "state",
+        "version_factor",
+    )
 
     def __init__(self, index: int, id: str, role: str, exists: bool = True) -> None:
         self.index, self.id, self.role = index, id, role

@@ -130,8 +130,9 @@ class Cloud(MqttEndpoint):
         elif not rollout.has_enough_reports(options, state) and not self.lacks("silence_is_health"):
             self._set_rollout(state)  # the offer or the reports may have been lost
         else:
-            self._set_rollout(state._replace(phase="done") if state.wave == state.waves
-                              else rollout.in_wave(options, state, state.wave + 1))
+            self._set_rollout(
+                state._replace(phase="done") if state.wave == state.waves else rollout.in_wave(options, state, state.wave + 1)
+            )
 
     def _set_rollout(self, state: Rollout) -> None:
         self.rollout = state

@@ -20,14 +20,20 @@ PLANTED_BUGS = {
     "forgets_when_sent": N_("A queue discards a message as soon as it is sent, instead of waiting for the acknowledgement."),
     "drops_silently": N_("A full queue drops messages without counting them."),
     "control_needs_uplink": N_("A site handles alarms only while it is connected to the region."),
-    "vectors_are_summed": N_("Version vectors are compared by the sum of their counters, so one of two concurrent writes wrongly "
-                             "appears to be newer."),
-    "silence_is_health": N_("A rollout advances to the next wave as long as no failure has been reported, even when no device has sent "
-                            "a health report yet."),
+    "vectors_are_summed": N_(
+        "Version vectors are compared by the sum of their counters, so one of two concurrent writes wrongly appears to be newer."
+    ),
+    "silence_is_health": N_(
+        "A rollout advances to the next wave as long as no failure has been reported, even when no device has sent a health report yet."
+    ),
 }
 
-DROPS = {"oldest": N_("the oldest message"), "newest": N_("the newest message"), "lowest_priority": N_("the oldest non-urgent message"),
-         "qos_0_then_newest": N_("the oldest QoS 0 message, or the newest message if there is none (Greengrass)")}
+DROPS = {
+    "oldest": N_("the oldest message"),
+    "newest": N_("the newest message"),
+    "lowest_priority": N_("the oldest non-urgent message"),
+    "qos_0_then_newest": N_("the oldest QoS 0 message, or the newest message if there is none (Greengrass)"),
+}
 
 
 Group = TypeVar("Group", bound=Option)
@@ -42,20 +48,43 @@ class Devices(Option, title=N_("Devices")):
     __doc__ = N_("Each device is an MQTT client of its site's broker.")
 
     count: int = quantity(12, N_("Devices"), ge=1, le=100_000, advertised=20_000)
-    nodes: int = quantity(60, N_("Simulated device nodes"), ge=1, le=200, about=N_(
-        "If there are more devices than nodes, each node represents a batch of devices. The devices in a batch share one link, and they "
-        "fail and roam together."))
-    join_within_s: float = quantity(0.0, N_("Initial connection window"), "s", ge=0, le=DAY_S,
-                                    about=N_("Each device connects at a random time within this window at the start of the run."))
-    queue: int = quantity(100, N_("Device queue limit"), ge=0, le=1_000_000, about=N_(
-        "When the queue is full, the oldest message is dropped."))
+    nodes: int = quantity(
+        60,
+        N_("Simulated device nodes"),
+        ge=1,
+        le=200,
+        about=N_(
+            "If there are more devices than nodes, each node represents a batch of devices. The devices in a batch share one link, and they "
+            "fail and roam together."
+        ),
+    )
+    join_within_s: float = quantity(
+        0.0,
+        N_("Initial connection window"),
+        "s",
+        ge=0,
+        le=DAY_S,
+        about=N_("Each device connects at a random time within this window at the start of the run."),
+    )
+    queue: int = quantity(
+        100, N_("Device queue limit"), ge=0, le=1_000_000, about=N_("When the queue is full, the oldest message is dropped.")
+    )
     on_disk: bool = quantity(False, N_("Persist device sessions to disk"))
-    move_every_s: float | None = quantity(None, N_("Roaming interval"), "s", ge=0.01, le=90 * DAY_S,
-                                          about=N_("The mean time a device node stays at one site before it moves to another. Empty: no "
-                                                   "automatic roaming."))
-    says_goodbye: bool = quantity(False, N_("Disconnect before roaming"),
-                                  about=N_("When off, a device leaves without disconnecting, so its previous site treats it as failed "
-                                           "and publishes its will message."))
+    move_every_s: float | None = quantity(
+        None,
+        N_("Roaming interval"),
+        "s",
+        ge=0.01,
+        le=90 * DAY_S,
+        about=N_("The mean time a device node stays at one site before it moves to another. Empty: no automatic roaming."),
+    )
+    says_goodbye: bool = quantity(
+        False,
+        N_("Disconnect before roaming"),
+        about=N_(
+            "When off, a device leaves without disconnecting, so its previous site treats it as failed and publishes its will message."
+        ),
+    )
 
 
 class Readings(Option, title=N_("Readings")):
@@ -64,8 +93,13 @@ class Readings(Option, title=N_("Readings")):
     every_s: float = quantity(10.0, N_("Sampling interval"), "s", ge=0.001, le=90 * DAY_S)
     size_bytes: int = quantity(200, N_("Reading size"), "B", ge=1, le=100_000_000, about=N_("Including all headers."))
     qos: int = quantity(1, N_("QoS of readings"), ge=0, le=2, about=N_("0: at most once. 1: at least once. 2: exactly once."))
-    alarm_share: float = quantity(0.0, N_("Fraction of readings that are alarms"), ge=0, le=1,
-                                  about=N_("An alarm is an urgent reading. The site responds by sending a command to the device."))
+    alarm_share: float = quantity(
+        0.0,
+        N_("Fraction of readings that are alarms"),
+        ge=0,
+        le=1,
+        about=N_("An alarm is an urgent reading. The site responds by sending a command to the device."),
+    )
     at_most: int | None = quantity(None, N_("Max readings per device"), ge=0, le=1_000_000_000, about=N_("Leave empty for no limit."))
 
 
@@ -73,35 +107,94 @@ class Mqtt(Option, title=N_("MQTT")):
     __doc__ = N_("Connection and session settings for all clients and brokers.")
 
     version: Literal["v3_1_1", "v5"] = quantity("v5", N_("Version"), labels={"v3_1_1": N_("version 3.1.1"), "v5": N_("version 5")})
-    kept_sessions: bool = quantity(True, N_("Persistent sessions"),
-                                   about=N_("When off, subscriptions and undelivered messages are discarded when the connection closes."))
-    session_expiry_s: float = quantity(float(DAY_S), N_("Session expiry interval"), "s", ge=0.001, le=90 * DAY_S,
-                                       about=N_("Counted from when the connection closes. In version 3.1.1 sessions never expire."))
-    keep_alive_s: float = quantity(60.0, N_("Keep-alive"), "s", ge=0, le=65_535, source="Eclipse Paho, keepalive: 60", about=N_(
-        "A client sends a ping after being idle for this interval. The broker disconnects a client that has been silent for 1.5 times "
-        "the interval. 0: disabled."))
-    wills: bool = quantity(True, N_("Last Will and Testament (LWT)"),
-                           about=N_("Devices publish an online status when they connect; the will message marks them offline."))
-    will_delay_s: float = quantity(0.0, N_("Will delay interval"), "s", ge=0, le=DAY_S, source="MQTT 5.0, Will Delay Interval: 0",
-                                   about=N_("The will message is not published if the client reconnects within this time. Version 5 only."))
-    takeover_cancels_will: bool = quantity(False, N_("Session takeover cancels the will message"), only_set=True, about=N_(
-        "A session takeover occurs when a client reconnects to a persistent session whose old connection is still open. On: the will "
-        "message is discarded, as in Mosquitto. Off: it is published."))
-    resend_s: float | None = quantity(None, N_("Retransmission timeout"), "s", ge=0.001, le=DAY_S, about=N_(
-        "MQTT 3.1.1 only. Empty: a lost packet breaks the connection, and unacknowledged messages are resent after the client reconnects."))
+    kept_sessions: bool = quantity(
+        True,
+        N_("Persistent sessions"),
+        about=N_("When off, subscriptions and undelivered messages are discarded when the connection closes."),
+    )
+    session_expiry_s: float = quantity(
+        float(DAY_S),
+        N_("Session expiry interval"),
+        "s",
+        ge=0.001,
+        le=90 * DAY_S,
+        about=N_("Counted from when the connection closes. In version 3.1.1 sessions never expire."),
+    )
+    keep_alive_s: float = quantity(
+        60.0,
+        N_("Keep-alive"),
+        "s",
+        ge=0,
+        le=65_535,
+        source="Eclipse Paho, keepalive: 60",
+        about=N_(
+            "A client sends a ping after being idle for this interval. The broker disconnects a client that has been silent for 1.5 times "
+            "the interval. 0: disabled."
+        ),
+    )
+    wills: bool = quantity(
+        True,
+        N_("Last Will and Testament (LWT)"),
+        about=N_("Devices publish an online status when they connect; the will message marks them offline."),
+    )
+    will_delay_s: float = quantity(
+        0.0,
+        N_("Will delay interval"),
+        "s",
+        ge=0,
+        le=DAY_S,
+        source="MQTT 5.0, Will Delay Interval: 0",
+        about=N_("The will message is not published if the client reconnects within this time. Version 5 only."),
+    )
+    takeover_cancels_will: bool = quantity(
+        False,
+        N_("Session takeover cancels the will message"),
+        only_set=True,
+        about=N_(
+            "A session takeover occurs when a client reconnects to a persistent session whose old connection is still open. On: the will "
+            "message is discarded, as in Mosquitto. Off: it is published."
+        ),
+    )
+    resend_s: float | None = quantity(
+        None,
+        N_("Retransmission timeout"),
+        "s",
+        ge=0.001,
+        le=DAY_S,
+        about=N_(
+            "MQTT 3.1.1 only. Empty: a lost packet breaks the connection, and unacknowledged messages are resent after the client reconnects."
+        ),
+    )
     in_flight: int = quantity(20, N_("Max in-flight messages per session"), ge=1, le=65_535, source=MOSQUITTO + "max_inflight_messages: 20")
-    qos_0_skips_window: bool = quantity(False, N_("QoS 0 bypasses the in-flight window"), only_set=True, about=N_(
-        "On: QoS 0 messages are sent even when the in-flight window is full, as in Mosquitto. Off: they wait until the window has room."))
-    queue: int | None = quantity(1000, N_("Max queued messages per client"), ge=0, le=10_000_000,
-                                 source=MOSQUITTO + "max_queued_messages: 1000", about=N_(
-        "When the broker's queue for a client is full, new messages are dropped. 0: no queueing. Empty: unlimited (Mosquitto uses 0 for "
-        "unlimited)."))
+    qos_0_skips_window: bool = quantity(
+        False,
+        N_("QoS 0 bypasses the in-flight window"),
+        only_set=True,
+        about=N_(
+            "On: QoS 0 messages are sent even when the in-flight window is full, as in Mosquitto. Off: they wait until the window has room."
+        ),
+    )
+    queue: int | None = quantity(
+        1000,
+        N_("Max queued messages per client"),
+        ge=0,
+        le=10_000_000,
+        source=MOSQUITTO + "max_queued_messages: 1000",
+        about=N_(
+            "When the broker's queue for a client is full, new messages are dropped. 0: no queueing. Empty: unlimited (Mosquitto uses 0 for "
+            "unlimited)."
+        ),
+    )
     queue_qos_0: bool = quantity(False, N_("Queue QoS 0 messages while disconnected"), source=MOSQUITTO + "queue_qos0_messages: false")
-    persistence: bool = quantity(False, N_("Broker persistence (sessions and retained messages)"),
-                                 source=MOSQUITTO + "persistence: false")
-    connects_per_s: float | None = quantity(None, N_("Broker accept rate"), "1/s", ge=0.001, le=1_000_000,
-                                            about=N_("Connection requests are processed in order, including those that have already "
-                                                     "timed out. Empty: unlimited."))
+    persistence: bool = quantity(False, N_("Broker persistence (sessions and retained messages)"), source=MOSQUITTO + "persistence: false")
+    connects_per_s: float | None = quantity(
+        None,
+        N_("Broker accept rate"),
+        "1/s",
+        ge=0.001,
+        le=1_000_000,
+        about=N_("Connection requests are processed in order, including those that have already timed out. Empty: unlimited."),
+    )
 
     @model_validator(mode="after")
     def _check_version(self) -> "Mqtt":
@@ -115,12 +208,25 @@ class Mqtt(Option, title=N_("MQTT")):
 class Reconnect(Option, title=N_("Reconnection")):
     __doc__ = N_("How a disconnected client retries.")
 
-    first_within_s: float = quantity(1.0, N_("Initial jitter"), "s", ge=0, le=DAY_S, about=N_(
-        "The first attempt starts at a random time within this window. 0: immediately."))
+    first_within_s: float = quantity(
+        1.0,
+        N_("Initial jitter"),
+        "s",
+        ge=0,
+        le=DAY_S,
+        about=N_("The first attempt starts at a random time within this window. 0: immediately."),
+    )
     give_up_s: float = quantity(10.0, N_("Connect timeout"), "s", ge=0.01, le=DAY_S)
-    pause_s: float = quantity(1.0, N_("Initial backoff"), "s", ge=0, le=DAY_S,
-                              about=N_("The backoff doubles after each failed attempt. The actual wait is a random time between 0 and "
-                                       "the backoff (full jitter)."))
+    pause_s: float = quantity(
+        1.0,
+        N_("Initial backoff"),
+        "s",
+        ge=0,
+        le=DAY_S,
+        about=N_(
+            "The backoff doubles after each failed attempt. The actual wait is a random time between 0 and the backoff (full jitter)."
+        ),
+    )
     longest_pause_s: float = quantity(30.0, N_("Max backoff"), "s", ge=0, le=DAY_S)
 
 
@@ -129,9 +235,11 @@ class SpoolOptions(Option, title=N_("Spool")):
 
     size_bytes: int = quantity(2_621_440, N_("Spool size"), "B", ge=1, le=10**12, source=GREENGRASS + "maxSizeInBytes: 2621440")
     drop: Literal["oldest", "newest", "lowest_priority", "qos_0_then_newest"] = quantity(
-        "oldest", N_("When the spool is full, drop"), labels=DROPS, about=N_("Alarms, device status and the shared value count as urgent."))
-    newest_first: bool = quantity(False, N_("Send newest first (LIFO)"), about=N_(
-        "Urgent messages still go first, in their original order."))
+        "oldest", N_("When the spool is full, drop"), labels=DROPS, about=N_("Alarms, device status and the shared value count as urgent.")
+    )
+    newest_first: bool = quantity(
+        False, N_("Send newest first (LIFO)"), about=N_("Urgent messages still go first, in their original order.")
+    )
     on_disk: bool = quantity(False, N_("Persist the spool to disk"), source=GREENGRASS + "storageType: Memory")
 
 
@@ -140,9 +248,17 @@ class Sites(Option, title=N_("Edge sites")):
 
     count: int = quantity(3, N_("Edge sites"), ge=1, le=50)
     qos: int = quantity(2, N_("Max QoS on the uplink"), ge=0, le=2)
-    summary_s: float | None = quantity(None, N_("Aggregation window"), "s", ge=0.001, le=DAY_S, about=N_(
-        "In each window, the site sends one average per device instead of the raw readings. Alarms are still sent immediately. Empty: "
-        "no aggregation."))
+    summary_s: float | None = quantity(
+        None,
+        N_("Aggregation window"),
+        "s",
+        ge=0.001,
+        le=DAY_S,
+        about=N_(
+            "In each window, the site sends one average per device instead of the raw readings. Alarms are still sent immediately. Empty: "
+            "no aggregation."
+        ),
+    )
     spool: SpoolOptions = group(SpoolOptions(), N_("Spool"))
 
 
@@ -178,11 +294,16 @@ class Backbone(LocalLink, title=N_("Region to cloud")):
 class Tiers(NetworkOptions, title=N_("Network")):
     __doc__ = N_("The links between the tiers, and settings that apply to all of them.")
 
-    delay: Delay = Field(default=ConstantDelay(delay_ms=0.0), title=N_("Network delay"),
-                         description=N_("Added to each link's own delay."), json_schema_extra={"unit": "", "source": CHOSEN})
+    delay: Delay = Field(
+        default=ConstantDelay(delay_ms=0.0),
+        title=N_("Network delay"),
+        description=N_("Added to each link's own delay."),
+        json_schema_extra={"unit": "", "source": CHOSEN},
+    )
     fifo: bool = quantity(True, N_("In order"), about=N_("Whether messages between two nodes are delivered in order, as with TCP."))
-    message_bytes: int = quantity(100, N_("Message size"), "B", ge=1, le=1_000_000_000,
-                                  about=N_("Applies to messages other than readings."))
+    message_bytes: int = quantity(
+        100, N_("Message size"), "B", ge=1, le=1_000_000_000, about=N_("Applies to messages other than readings.")
+    )
     local: LocalLink = group(LocalLink(), N_("Device to site"))
     uplink: Uplink = group(Uplink(), N_("Site to region (uplink)"))
     backbone: Backbone = group(Backbone(), N_("Region to cloud"))
@@ -204,32 +325,60 @@ class Tiers(NetworkOptions, title=N_("Network")):
 class Tasks(Option, title=N_("Tasks")):
     __doc__ = N_("Work that a device runs locally or offloads, such as image recognition.")
 
-    every_s: float | None = quantity(None, N_("Task interval per device"), "s", ge=0.001, le=90 * DAY_S,
-                                     about=N_("Empty: no tasks."))
+    every_s: float | None = quantity(None, N_("Task interval per device"), "s", ge=0.001, le=90 * DAY_S, about=N_("Empty: no tasks."))
     mcycles: float = quantity(500.0, N_("CPU work per task"), "Mcycles", ge=0, le=1e9)
     data_kb: float = quantity(100.0, N_("Input size per task"), "kB", ge=0, le=1e7)
-    place: Literal["device", "edge", "cloud", "rule", "measured"] = quantity("rule", N_("Run tasks"), labels={
-        "device": N_("on the device"), "edge": N_("at the edge site"), "cloud": N_("in the cloud"),
-        "rule": N_("where estimated latency is lowest"), "measured": N_("where measured latency is lowest")})
+    place: Literal["device", "edge", "cloud", "rule", "measured"] = quantity(
+        "rule",
+        N_("Run tasks"),
+        labels={
+            "device": N_("on the device"),
+            "edge": N_("at the edge site"),
+            "cloud": N_("in the cloud"),
+            "rule": N_("where estimated latency is lowest"),
+            "measured": N_("where measured latency is lowest"),
+        },
+    )
     device_mcycles_s: float = quantity(1000.0, N_("Device CPU speed"), "Mcycles/s", ge=0.001, le=1e9)
-    edge_mcycles_s: float = quantity(8000.0, N_("Edge site CPU speed"), "Mcycles/s", ge=0.001, le=1e9,
-                                     about=N_("A site runs one task at a time."))
-    cloud_mcycles_s: float = quantity(40_000.0, N_("Cloud CPU speed"), "Mcycles/s", ge=0.001, le=1e9,
-                                      about=N_("The cloud runs any number of tasks in parallel."))
+    edge_mcycles_s: float = quantity(
+        8000.0, N_("Edge site CPU speed"), "Mcycles/s", ge=0.001, le=1e9, about=N_("A site runs one task at a time.")
+    )
+    cloud_mcycles_s: float = quantity(
+        40_000.0, N_("Cloud CPU speed"), "Mcycles/s", ge=0.001, le=1e9, about=N_("The cloud runs any number of tasks in parallel.")
+    )
     give_up_s: float = quantity(10.0, N_("Timeout for offloaded tasks"), "s", ge=0.001, le=DAY_S)
-    probe_every: int = quantity(10, N_("Probe interval, in tasks"), ge=2, le=1_000_000,
-                                about=N_("When tasks are placed by measured latency, a device occasionally sends a task to another "
-                                         "location to measure it. This sets how often."))
+    probe_every: int = quantity(
+        10,
+        N_("Probe interval, in tasks"),
+        ge=2,
+        le=1_000_000,
+        about=N_(
+            "When tasks are placed by measured latency, a device occasionally sends a task to another "
+            "location to measure it. This sets how often."
+        ),
+    )
 
 
 class Value(Option, title=N_("Shared value")):
     __doc__ = N_("A single value, such as a target temperature, that every site and the cloud can write, even while partitioned.")
 
-    winner: Literal["later_time", "version_vector", "cloud"] = quantity("later_time", N_("Conflict resolution"), labels={
-        "later_time": N_("last write wins, by the writers' clocks"), "version_vector": N_("version vectors: keep both"),
-        "cloud": N_("cloud wins, then the lowest-numbered site")})
-    change_every_s: float | None = quantity(None, N_("Write interval per node"), "s", ge=0.01, le=90 * DAY_S,
-                                            about=N_("The mean time between writes. Empty: the value changes only through actions."))
+    winner: Literal["later_time", "version_vector", "cloud"] = quantity(
+        "later_time",
+        N_("Conflict resolution"),
+        labels={
+            "later_time": N_("last write wins, by the writers' clocks"),
+            "version_vector": N_("version vectors: keep both"),
+            "cloud": N_("cloud wins, then the lowest-numbered site"),
+        },
+    )
+    change_every_s: float | None = quantity(
+        None,
+        N_("Write interval per node"),
+        "s",
+        ge=0.01,
+        le=90 * DAY_S,
+        about=N_("The mean time between writes. Empty: the value changes only through actions."),
+    )
 
 
 class Updates(Option, title=N_("Updates")):
@@ -237,15 +386,25 @@ class Updates(Option, title=N_("Updates")):
 
     first_share: float = quantity(0.05, N_("Fraction of devices in the first wave"), ge=0.0001, le=1)
     growth: float = quantity(4.0, N_("Growth factor per wave"), ge=1.1, le=10_000)
-    install_s: float = quantity(20.0, N_("Download and install time"), "s", ge=0, le=DAY_S,
-                                about=N_("The mean time; actual times range from 0.5 to 1.5 times the mean. The device is offline "
-                                         "during installation."))
+    install_s: float = quantity(
+        20.0,
+        N_("Download and install time"),
+        "s",
+        ge=0,
+        le=DAY_S,
+        about=N_("The mean time; actual times range from 0.5 to 1.5 times the mean. The device is offline during installation."),
+    )
     watch_s: float = quantity(60.0, N_("Bake time per wave"), "s", ge=0.01, le=90 * DAY_S)
-    heard_share: float = quantity(0.9, N_("Fraction of a wave's devices that must report"), ge=0, le=1,
-                                  about=N_("The next wave does not start until this fraction of the current wave's devices has sent a "
-                                           "health report."))
-    broken_share: float = quantity(0.1, N_("Max fraction of broken devices"), ge=0, le=1,
-                                   about=N_("Above this threshold the rollout is halted and rolled back."))
+    heard_share: float = quantity(
+        0.9,
+        N_("Fraction of a wave's devices that must report"),
+        ge=0,
+        le=1,
+        about=N_("The next wave does not start until this fraction of the current wave's devices has sent a health report."),
+    )
+    broken_share: float = quantity(
+        0.1, N_("Max fraction of broken devices"), ge=0, le=1, about=N_("Above this threshold the rollout is halted and rolled back.")
+    )
 
 
 class Config(ActorConfig, title=N_("Edge and IoT")):
@@ -261,9 +420,15 @@ class Config(ActorConfig, title=N_("Edge and IoT")):
     value: Value = group(Value(), N_("Shared value"))
     updates: Updates = group(Updates(), N_("Updates"))
     network: Tiers = group(Tiers(), N_("Network"))
-    faulty: Literal["none", "forgets_packet_ids", "forgets_when_sent", "drops_silently", "control_needs_uplink", "vectors_are_summed",
-                    "silence_is_health"] = quantity("none", N_("Planted bug"), about=N_(
-                        "Introduces a bug by removing one rule from the implementation."))
+    faulty: Literal[
+        "none",
+        "forgets_packet_ids",
+        "forgets_when_sent",
+        "drops_silently",
+        "control_needs_uplink",
+        "vectors_are_summed",
+        "silence_is_health",
+    ] = quantity("none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation."))
 
     @property
     def batches(self) -> int:

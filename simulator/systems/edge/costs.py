@@ -22,11 +22,16 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
     each = span_s / config.readings.every_s
     readings = devices * (each if config.readings.at_most is None else min(each, config.readings.at_most))
     pinging = sites + 1 + (devices if config.batches == devices or config.network.loss or config.network.local.loss else 0)
-    rates = ((config.mqtt.keep_alive_s, 4 * pinging), (config.tasks.every_s, 6 * devices), (config.devices.move_every_s, 20 * devices),
-             (config.value.change_every_s, 2 * (sites + 1) * (sites + devices)), (config.sites.summary_s, sites))
+    rates = (
+        (config.mqtt.keep_alive_s, 4 * pinging),
+        (config.tasks.every_s, 6 * devices),
+        (config.devices.move_every_s, 20 * devices),
+        (config.value.change_every_s, 2 * (sites + 1) * (sites + devices)),
+        (config.sites.summary_s, sites),
+    )
     hops = 2 + config.cloud.readings
     periodic = sum(span_s / every_s * events for every_s, events in rates if every_s)
-    return CONNECTING_EVENTS * devices + readings * (1 + hops * 2 ** config.readings.qos) + periodic
+    return CONNECTING_EVENTS * devices + readings * (1 + hops * 2**config.readings.qos) + periodic
 
 
 def costs(config: Config, duration_ns: int, inputs: object) -> Iterator[Cost]:

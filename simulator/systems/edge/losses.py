@@ -29,8 +29,14 @@ def outcomes_of(world: Cluster[Config]) -> Outcomes:
     for leg in (outcomes.to_region, outcomes.to_cloud):
         if leg.unheld:
             _find_new_packets(world, outcomes)
-            leg.resolve({reading.serial for node in world.ordered for *_rest, m in node.disk.outbox
-                         if (reading := _reading_in(m)) and outcomes.legs[node.role] is leg})
+            leg.resolve(
+                {
+                    reading.serial
+                    for node in world.ordered
+                    for *_rest, m in node.disk.outbox
+                    if (reading := _reading_in(m)) and outcomes.legs[node.role] is leg
+                }
+            )
     return outcomes
 
 
@@ -60,7 +66,7 @@ def _forget_lost_packets(world: Cluster[Config], outcomes: Outcomes) -> None:
 def _find_new_packets(world: Cluster[Config], outcomes: Outcomes) -> None:
     """Start tracking new packets that carry readings. The engine discards only final rows, so every row needed here is available."""
     first, outcomes.scanned = max(outcomes.scanned, world.base), world.next_event
-    for event, m in enumerate(world.bodies[first - world.base:], first):
+    for event, m in enumerate(world.bodies[first - world.base :], first):
         if (reading := _reading_in(m)) and world.fate(event) in (IN_FLIGHT, WAITING):
             sender = world.ordered[ROW.unpack_from(world.rows, (event - world.base) * SIZE)[3]]
             leg, serial = outcomes.packets[event] = outcomes.legs[sender.role], reading.serial

@@ -21,10 +21,14 @@ from simulator.systems.edge.site import Site
 Row = tuple[str, str, float | None, str]
 
 LOSSES = {
-    FULL["device"]: N_("Readings dropped by a full device queue"), FULL["site"]: N_("Readings dropped by a full spool"),
-    FULL["region"]: N_("Readings dropped by a full regional queue"), CRASH: N_("Readings dropped in a crash"),
-    SESSION: N_("Readings dropped when a session ended"), OFFLINE: N_("QoS 0 readings dropped while disconnected"),
-    UNSUBSCRIBED: N_("Readings dropped for lack of a subscriber"), LOST: N_("Readings lost in transit"),
+    FULL["device"]: N_("Readings dropped by a full device queue"),
+    FULL["site"]: N_("Readings dropped by a full spool"),
+    FULL["region"]: N_("Readings dropped by a full regional queue"),
+    CRASH: N_("Readings dropped in a crash"),
+    SESSION: N_("Readings dropped when a session ended"),
+    OFFLINE: N_("QoS 0 readings dropped while disconnected"),
+    UNSUBSCRIBED: N_("Readings dropped for lack of a subscriber"),
+    LOST: N_("Readings lost in transit"),
 }
 """The title of each kind of loss. All but the last add up to the dropped readings."""
 
@@ -84,8 +88,13 @@ def _down(world: Cluster[Config]) -> int:
 
 def metrics(world: Cluster[Config]) -> list[Row]:
     """The system's rows of the summary. Most appear only if the run uses the feature."""
-    return [*_reading_rows(world), *_connection_rows(world), *(_task_rows(world) if world.options.tasks.every_s else ()),
-            *_value_rows(world), *_rollout_rows(world)]
+    return [
+        *_reading_rows(world),
+        *_connection_rows(world),
+        *(_task_rows(world) if world.options.tasks.every_s else ()),
+        *_value_rows(world),
+        *_rollout_rows(world),
+    ]
 
 
 def _reading_rows(world: Cluster[Config]) -> list[Row]:
@@ -103,9 +112,15 @@ def _reading_rows(world: Cluster[Config]) -> list[Row]:
         ("twice", N_("Duplicate readings"), counts["twice"], ""),
         ("dropped", N_("Dropped readings"), outcomes.readings(*DROP_CAUSES), ""),
         *((loss, title, outcomes.readings(loss), "") for loss, title in LOSSES.items() if _can_happen(options, loss)),
-        *([("alarms_dropped", N_("Dropped alarms"), outcomes.alarms(*DROP_CAUSES), ""),
-           *[("alarms_lost", N_("Alarms lost in transit"), outcomes.alarms(LOST), "")] * _can_happen(options, LOST),
-           ("commands", N_("Commands delivered to devices"), len(observer.commanded), "")] if options.readings.alarm_share else ()),
+        *(
+            [
+                ("alarms_dropped", N_("Dropped alarms"), outcomes.alarms(*DROP_CAUSES), ""),
+                *[("alarms_lost", N_("Alarms lost in transit"), outcomes.alarms(LOST), "")] * _can_happen(options, LOST),
+                ("commands", N_("Commands delivered to devices"), len(observer.commanded), ""),
+            ]
+            if options.readings.alarm_share
+            else ()
+        ),
         *([("at_cloud", N_("Readings received by the cloud"), counts["at_cloud"], "")] if options.cloud.readings else ()),
         ("queued", N_("Readings still queued"), outcomes.readings(QUEUED), ""),
         ("on_link", N_("Readings in flight, not held in any queue"), outcomes.readings(ON_LINK), ""),
@@ -145,8 +160,14 @@ def _value_rows(world: Cluster[Config]) -> list[Row]:
     states = [node.versions for node in replicas if node.engine_state != "removed"]
     return [
         ("changes_lost", N_("Lost writes to the shared value"), len(observer_of(world).lost_changes), ""),
-        *([("views", N_("Number of different states among the shared value's replicas"), len(dict.fromkeys(states)), ""),
-           ("versions", N_("Max concurrent versions on one node"), max(map(len, states)), "")] if any(states) else ()),
+        *(
+            [
+                ("views", N_("Number of different states among the shared value's replicas"), len(dict.fromkeys(states)), ""),
+                ("versions", N_("Max concurrent versions on one node"), max(map(len, states)), ""),
+            ]
+            if any(states)
+            else ()
+        ),
     ]
 
 
@@ -158,10 +179,13 @@ def _rollout_rows(world: Cluster[Config]) -> list[Row]:
         return rows
     settled = [unit.firmware for node in world.of(Device) for unit in node.batch if unit.pending is None or has_crashed(node)]
     updated = settled.count(FIRST_FIRMWARE + observer.counts["firmwares"])
-    return [*rows, ("updated", N_("Updated devices"), updated, ""),
-            ("installing", N_("Devices installing firmware"), world.options.devices.count - len(settled), ""),
-            ("not_updated", N_("Devices on older firmware"), len(settled) - updated, ""),
-            ("broken", N_("Devices currently broken by an update"), _broken(world), "")]
+    return [
+        *rows,
+        ("updated", N_("Updated devices"), updated, ""),
+        ("installing", N_("Devices installing firmware"), world.options.devices.count - len(settled), ""),
+        ("not_updated", N_("Devices on older firmware"), len(settled) - updated, ""),
+        ("broken", N_("Devices currently broken by an update"), _broken(world), ""),
+    ]
 
 
 def _ratio(part: int, whole: int) -> float | None:
@@ -169,18 +193,42 @@ def _ratio(part: int, whole: int) -> float | None:
 
 
 MEASURES = (
-    Measure("metrics.age_s", better=-1), Measure("metrics.arrived", better=1, grows=True), Measure("metrics.arrived_share", better=1),
-    Measure("metrics.dropped", better=-1, grows=True), Measure("metrics.alarms_dropped", better=-1, grows=True),
-    Measure("metrics.twice", better=-1, grows=True), Measure("metrics.queued", better=-1), Measure("metrics.delay_ms", better=-1),
-    Measure("metrics.delay_p99_ms", better=-1), Measure("metrics.packets", better=-1), Measure("metrics.uplink_b_s", better=-1),
-    Measure("metrics.connected", better=1), Measure("metrics.connects", better=-1, grows=True),
-    Measure("metrics.false_wills", better=-1, grows=True), Measure("metrics.changes_lost", better=-1, grows=True),
-    Measure("metrics.task_ms", better=-1), Measure("metrics.ever_broken", better=-1, grows=True),
-    Measure("metrics.delivered_share", better=1), Measure("metrics.lost", better=-1, grows=True),
+    Measure("metrics.age_s", better=-1),
+    Measure("metrics.arrived", better=1, grows=True),
+    Measure("metrics.arrived_share", better=1),
+    Measure("metrics.dropped", better=-1, grows=True),
+    Measure("metrics.alarms_dropped", better=-1, grows=True),
+    Measure("metrics.twice", better=-1, grows=True),
+    Measure("metrics.queued", better=-1),
+    Measure("metrics.delay_ms", better=-1),
+    Measure("metrics.delay_p99_ms", better=-1),
+    Measure("metrics.packets", better=-1),
+    Measure("metrics.uplink_b_s", better=-1),
+    Measure("metrics.connected", better=1),
+    Measure("metrics.connects", better=-1, grows=True),
+    Measure("metrics.false_wills", better=-1, grows=True),
+    Measure("metrics.changes_lost", better=-1, grows=True),
+    Measure("metrics.task_ms", better=-1),
+    Measure("metrics.ever_broken", better=-1, grows=True),
+    Measure("metrics.delivered_share", better=1),
+    Measure("metrics.lost", better=-1, grows=True),
 )
 
-EXPERIMENT_METRICS = ("age_s", "arrived_share", "twice", "dropped", "delay_ms", "packets", "uplink_b_s", "connected", "false_wills",
-                      "task_ms", "changes_lost", "ever_broken", "delivered_share")
+EXPERIMENT_METRICS = (
+    "age_s",
+    "arrived_share",
+    "twice",
+    "dropped",
+    "delay_ms",
+    "packets",
+    "uplink_b_s",
+    "connected",
+    "false_wills",
+    "task_ms",
+    "changes_lost",
+    "ever_broken",
+    "delivered_share",
+)
 
 GAUGES = {
     "age": (N_("Data age"), "s", _age_s),

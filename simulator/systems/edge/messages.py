@@ -141,8 +141,23 @@ class Result(NamedTuple):
     site: str
 
 
-MESSAGES = (Connect, Connack, Subscribe, Suback, Publish, Puback, Pubrec, Pubrel, Pubcomp, Pingreq, Pingresp, Disconnect, Reset, Task,
-            Result)
+MESSAGES = (
+    Connect,
+    Connack,
+    Subscribe,
+    Suback,
+    Publish,
+    Puback,
+    Pubrec,
+    Pubrel,
+    Pubcomp,
+    Pingreq,
+    Pingresp,
+    Disconnect,
+    Reset,
+    Task,
+    Result,
+)
 
 Sequenced = Subscribe | Suback | Publish | Puback | Pubrec | Pubrel | Pubcomp | Pingreq | Pingresp
 """The packets that have a sequence number."""

@@ -1,6 +1,5 @@
 """Invariants and coverage checks of the edge system."""
 
-
 from typing import cast
 
 from simulator.engine.properties import Breach, always, sometimes
@@ -22,19 +21,20 @@ def exactly_once(world: World[Config]) -> Breach | None:
     if duplicate is None:
         return None
     topic, packet = duplicate
-    return Breach(N_("{node} accepts QoS 2 packet {packet} on {topic} a second time."), node=world.node.id, packet=packet,
-                  topic=topic)
+    return Breach(N_("{node} accepts QoS 2 packet {packet} on {topic} a second time."), node=world.node.id, packet=packet, topic=topic)
 
 
-@always(N_("No silent loss: a QoS 1 or 2 message stays queued until the peer has received it or it is counted as dropped."),
-        watch=("_missing",))
+@always(
+    N_("No silent loss: a QoS 1 or 2 message stays queued until the peer has received it or it is counted as dropped."), watch=("_missing",)
+)
 def at_least_once(world: World[Config]) -> Breach | None:
     missing = node_as(world, MqttEndpoint)._missing
     if missing is None:
         return None
     peer, count = missing
-    return Breach(N_("{node} has discarded messages that never reached {peer} ({count} in total)."), node=world.node.id, peer=peer,
-                  count=count)
+    return Breach(
+        N_("{node} has discarded messages that never reached {peer} ({count} in total)."), node=world.node.id, peer=peer, count=count
+    )
 
 
 @always(N_("Message conservation: for every queue, messages in = out + queued + dropped."), watch=("_audited",))
@@ -43,9 +43,14 @@ def queues_balance(world: World[Config]) -> Breach | None:
     for session in (node.sessions[client] for client in node._audited[1] if client in node.sessions):
         counters, queued = session.counters, len(session.spool.normal) + len(session.spool.urgent) + len(session.in_flight)
         if counters.enqueued != counters.passed + queued + counters.dropped:
-            return Breach(N_("The counts of a queue on {node} do not add up: {taken} in, but {passed} out, {queued} queued and "
-                             "{dropped} dropped."),
-                          node=world.node.id, taken=counters.enqueued, passed=counters.passed, queued=queued, dropped=counters.dropped)
+            return Breach(
+                N_("The counts of a queue on {node} do not add up: {taken} in, but {passed} out, {queued} queued and {dropped} dropped."),
+                node=world.node.id,
+                taken=counters.enqueued,
+                passed=counters.passed,
+                queued=queued,
+                dropped=counters.dropped,
+            )
     return None
 
 
@@ -57,12 +62,19 @@ def control_is_local(world: World[Config]) -> Breach | None:
     return Breach(N_("{site} fails to handle an alarm."), site=site.id)
 
 
-@always(N_("No lost updates: with version vectors, a write is superseded only by a write that has seen it."), watch=("_lost",),
-        when=("value.winner", ("version_vector",)))
+@always(
+    N_("No lost updates: with version vectors, a write is superseded only by a write that has seen it."),
+    watch=("_lost",),
+    when=("value.winner", ("version_vector",)),
+)
 def no_change_is_lost(world: World[Config]) -> Breach | None:
     for lost in cast("Site | Cloud", world.node)._lost:
-        return Breach(N_("{node} discards the value {value} written by {writer}, although no later write supersedes it."),
-                      node=world.node.id, writer=lost.writer, value=lost.value)
+        return Breach(
+            N_("{node} discards the value {value} written by {writer}, although no later write supersedes it."),
+            node=world.node.id,
+            writer=lost.writer,
+            value=lost.value,
+        )
     return None
 
 
@@ -76,8 +88,12 @@ def waves_wait(world: World[Config]) -> Breach | None:
     installed = len(observer_of(world).installed.get(state.version, ()))
     if installed >= round(world.options.updates.heard_share * before, 6):
         return None
-    return Breach(N_("Wave {wave} starts although only {installed} of {count} devices have installed the update."), wave=state.wave,
-                  installed=installed, count=before)
+    return Breach(
+        N_("Wave {wave} starts although only {installed} of {count} devices have installed the update."),
+        wave=state.wave,
+        installed=installed,
+        count=before,
+    )
 
 
 @sometimes(N_("The region receives a duplicate reading."), watch=("again",))
@@ -128,6 +144,20 @@ def an_update_is_halted(world: World[Config]) -> bool:
     return state is not None and state.phase == "halted"
 
 
-PROPERTIES = (exactly_once, at_least_once, queues_balance, control_is_local, no_change_is_lost, waves_wait, all_are_connected,
-              a_reading_comes_twice, a_message_is_dropped, a_backlog_drains, a_will_is_published, a_will_is_false, a_change_is_lost,
-              an_update_is_done, an_update_is_halted)
+PROPERTIES = (
+    exactly_once,
+    at_least_once,
+    queues_balance,
+    control_is_local,
+    no_change_is_lost,
+    waves_wait,
+    all_are_connected,
+    a_reading_comes_twice,
+    a_message_is_dropped,
+    a_backlog_drains,
+    a_will_is_published,
+    a_will_is_false,
+    a_change_is_lost,
+    an_update_is_done,
+    an_update_is_halted,
+)

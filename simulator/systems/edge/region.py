@@ -77,7 +77,7 @@ class Region(MqttEndpoint):
         heard[f"device-{batch}"] = self._timestamps(batch)
 
     def _timestamps(self, batch: int) -> tuple[int, ...]:
-        times = self.observer.ages.newest_ns[batch::len(self.unreported)]
+        times = self.observer.ages.newest_ns[batch :: len(self.unreported)]
         times.sort()
         return _quantiles(len(times))(times)
 

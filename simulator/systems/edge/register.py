@@ -17,7 +17,6 @@ if TYPE_CHECKING:
     from simulator.systems.edge.site import Site
 
 
-
 def write(node: Site | Cloud, value: float) -> None:
     """Write a version that supersedes all that `node` keeps. With last-write-wins it can lose immediately to a clock that is ahead."""
     observer, seen = node.observer, dict[str, int]()

@@ -122,8 +122,9 @@ class Site(MqttEndpoint):
         for topic, readings in window.items():
             tenths = sum([round(10 * reading.value) for reading in readings])
             made_ns = [reading.made_ns for reading in readings]
-            mean = Reading(readings[0].device, self.observer.next_serial(), max(made_ns), round(tenths / len(readings) / 10, 2),
-                           len(readings))
+            mean = Reading(
+                readings[0].device, self.observer.next_serial(), max(made_ns), round(tenths / len(readings) / 10, 2), len(readings)
+            )
             for reading in readings:
                 self.observer.outcomes.to_region.finish(reading.serial)
             self.observer.summarised[mean.serial] = array("q", made_ns)

@@ -6,8 +6,10 @@ from simulator.engine.words import N_
 STORY: dict[str, tuple[Line, ...]] = {
     # Connections
     "Connect": (N_("{src} requests a connection to {node}."),),
-    "Connack": (({"session_present": True}, N_("{src} accepts the connection from {node} and resumes its session.")),
-                N_("{src} accepts the connection from {node} with a new session.")),
+    "Connack": (
+        ({"session_present": True}, N_("{src} accepts the connection from {node} and resumes its session.")),
+        N_("{src} accepts the connection from {node} with a new session."),
+    ),
     "Subscribe": (N_("{src} subscribes to topics on {node}."),),
     "Suback": (N_("{node} receives the acknowledgement of its subscription."),),
     "Pingreq": (N_("{src} pings {node}."),),
@@ -15,8 +17,10 @@ STORY: dict[str, tuple[Line, ...]] = {
     "Disconnect": (N_("{src} disconnects gracefully from {node}."),),
     "Reset": (N_("{node} detects that {src} has closed the connection."),),
     # Messages
-    "Publish": (({"dup": True}, N_("{node} receives packet {packet} on {topic}, retransmitted by {src}.")),
-                N_("{node} receives packet {packet} on {topic} from {src} at QoS {qos}.")),
+    "Publish": (
+        ({"dup": True}, N_("{node} receives packet {packet} on {topic}, retransmitted by {src}.")),
+        N_("{node} receives packet {packet} on {topic} from {src} at QoS {qos}."),
+    ),
     "Puback": (N_("{node} receives a PUBACK from {src} and discards packet {packet}."),),
     "Pubrec": (N_("{node} receives a PUBREC from {src} and responds with a PUBREL for packet {packet}."),),
     "Pubrel": (N_("{node} releases packet ID {packet}."),),

@@ -25,22 +25,48 @@ _UP = ("up",)
 _NOT_UP = N_("{target} is {state} and cannot perform this action.")
 
 ACTIONS = (
-    ActionSpec("attack", N_("Send poisoned updates"), "client", _UP, _NOT_UP,
-               (Param("how", N_("Attack type"), "reverse", choices=("reverse", "noise", "labels", "none")),
-                Param("scale", N_("Scale factor of the poisoned update"), 10.0, 0.0, 100.0)), "l",
-               N_("set the attack type of {target} to: {how}")),
-    ActionSpec("pace", N_("Change speed"), "client", _UP, _NOT_UP, (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
-               "", N_("set the slowdown factor of {target} to {factor}")),
-    ActionSpec("train", N_("Train for more rounds"), "server", _UP, _NOT_UP,
-               (Param("rounds", N_("Training rounds"), 5, 1, MAX_ROUNDS, integer=True),), "",
-               N_("added training rounds on {target}: {rounds}")),
+    ActionSpec(
+        "attack",
+        N_("Send poisoned updates"),
+        "client",
+        _UP,
+        _NOT_UP,
+        (
+            Param("how", N_("Attack type"), "reverse", choices=("reverse", "noise", "labels", "none")),
+            Param("scale", N_("Scale factor of the poisoned update"), 10.0, 0.0, 100.0),
+        ),
+        "l",
+        N_("set the attack type of {target} to: {how}"),
+    ),
+    ActionSpec(
+        "pace",
+        N_("Change speed"),
+        "client",
+        _UP,
+        _NOT_UP,
+        (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
+        "",
+        N_("set the slowdown factor of {target} to {factor}"),
+    ),
+    ActionSpec(
+        "train",
+        N_("Train for more rounds"),
+        "server",
+        _UP,
+        _NOT_UP,
+        (Param("rounds", N_("Training rounds"), 5, 1, MAX_ROUNDS, integer=True),),
+        "",
+        N_("added training rounds on {target}: {rounds}"),
+    ),
 )
 
 
 @actors(
     title=N_("Federated learning"),
-    summary=N_("Clients jointly train a model on handwritten digits without sharing their data. See how non-IID data, stragglers, "
-               "poisoning and privacy protection affect training."),
+    summary=N_(
+        "Clients jointly train a model on handwritten digits without sharing their data. See how non-IID data, stragglers, "
+        "poisoning and privacy protection affect training."
+    ),
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
@@ -60,12 +86,16 @@ ACTIONS = (
         "(CC BY 4.0), as scikit-learn ships it",
     ),
     modelled=(
-        N_("Real training: a softmax regression model with 650 weights is trained on 1,347 handwritten digits and tested on another 450 "
-           "after every round."),
+        N_(
+            "Real training: a softmax regression model with 650 weights is trained on 1,347 handwritten digits and tested on another 450 "
+            "after every round."
+        ),
         N_("Data partitioning: IID, label-sorted shards, Dirichlet, or one digit held only by stragglers."),
         N_("Algorithms: FedSGD, FedAvg, FedProx and SCAFFOLD. Aggregators: weighted mean, median, trimmed mean and Krum."),
-        N_("Stragglers, dropouts and a round deadline. Stale updates from earlier rounds are dropped; a round with too few updates is "
-           "repeated."),
+        N_(
+            "Stragglers, dropouts and a round deadline. Stale updates from earlier rounds are dropped; a round with too few updates is "
+            "repeated."
+        ),
         N_("A server that checkpoints the model after every round and repeats a round interrupted by a crash."),
         N_("Malicious clients that poison the model by flipping the sign of their update, sending noise or training on flipped labels."),
         N_("Secure aggregation with dropouts: key agreement, pairwise masks and self-masks, and Shamir threshold secret sharing."),
@@ -74,22 +104,36 @@ ACTIONS = (
         N_("Bit-identical results on every machine: matrix multiplication uses integers, and sums are computed in a fixed order."),
     ),
     left_out=(
-        N_("Deep neural networks. The model here is linear and has a convex loss, so it suffers less from non-IID data than a deep "
-           "network would. Updates are not compressed."),
-        N_("The server evaluates the model on its own test set. In real deployments the server has no data, and evaluation runs on the "
-           "clients."),
+        N_(
+            "Deep neural networks. The model here is linear and has a convex loss, so it suffers less from non-IID data than a deep "
+            "network would. Updates are not compressed."
+        ),
+        N_(
+            "The server evaluates the model on its own test set. In real deployments the server has no data, and evaluation runs on the "
+            "clients."
+        ),
         N_("The server samples from all clients, including those that are down. No client joins later, and rounds do not overlap."),
-        N_("Malicious clients do not collude or adapt their attack to the aggregator, and they report their example counts and control "
-           "variates truthfully."),
+        N_(
+            "Malicious clients do not collude or adapt their attack to the aggregator, and they report their example counts and control "
+            "variates truthfully."
+        ),
         N_("Secure aggregation assumes an honest-but-curious server, so there are no signatures. Keys are only 61 bits long."),
-        N_("The server is trusted to add the differential privacy noise. The epsilon guarantee holds against observers who see the "
-           "models but do not know which clients were sampled."),
-        N_("When clients are sampled, the privacy accountant uses only integer Rényi orders, so it somewhat overestimates large values "
-           "of epsilon. With secure aggregation, it ignores privacy amplification by sampling."),
-        N_("A node that loses its disk loses its SCAFFOLD control variate. If that node is the server, it also loses the model and the "
-           "record of the privacy budget spent."),
-        N_("Device speeds and power draw are assumed, not measured. Keys and shares take no time to compute or send, headers have zero "
-           "size, and the server's bandwidth is unlimited."),
+        N_(
+            "The server is trusted to add the differential privacy noise. The epsilon guarantee holds against observers who see the "
+            "models but do not know which clients were sampled."
+        ),
+        N_(
+            "When clients are sampled, the privacy accountant uses only integer Rényi orders, so it somewhat overestimates large values "
+            "of epsilon. With secure aggregation, it ignores privacy amplification by sampling."
+        ),
+        N_(
+            "A node that loses its disk loses its SCAFFOLD control variate. If that node is the server, it also loses the model and the "
+            "record of the privacy budget spent."
+        ),
+        N_(
+            "Device speeds and power draw are assumed, not measured. Keys and shares take no time to compute or send, headers have zero "
+            "size, and the server's bandwidth is unlimited."
+        ),
     ),
     messages=MESSAGES,
     story=STORY,
@@ -104,8 +148,11 @@ ACTIONS = (
     metrics=metrics,
     measures=MEASURES,
     experiment_metrics=EXPERIMENT_METRICS,
-    default_axes={"aggregator": ("mean", "median", "trimmed_mean", "krum"), "attack.attackers": (0, 2, 4),
-                  "algorithm": ("fedavg", "fedprox", "scaffold")},
+    default_axes={
+        "aggregator": ("mean", "median", "trimmed_mean", "krum"),
+        "attack.attackers": (0, 2, 4),
+        "algorithm": ("fedavg", "fedprox", "scaffold"),
+    },
     unjudged=N_("Operations here are training rounds, not reads and writes of keys, so consistency models do not apply."),
     check_nodes=False,
 )

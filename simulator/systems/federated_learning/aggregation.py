@@ -38,7 +38,7 @@ def krum(updates: Floats, malicious: int) -> Aggregate:
     """
     assert len(updates) >= 2 * malicious + 3, "Krum needs 2f + 3 updates"
     distances = np.array([total((updates - update) * (updates - update), 1) for update in updates])
-    nearest = np.sort(distances, axis=1)[:, 1:len(updates) - malicious - 1]
+    nearest = np.sort(distances, axis=1)[:, 1 : len(updates) - malicious - 1]
     chosen = int(total(nearest, 1).argmin())
     return Aggregate(updates[chosen], np.eye(len(updates))[chosen])
 
@@ -50,7 +50,7 @@ def clipped(update: Floats, bound: float) -> Floats:
 
 def _middle(updates: Floats, cut: int) -> Aggregate:
     count = len(updates)
-    kept = np.argsort(updates, axis=0, kind="stable")[cut:count - cut]
+    kept = np.argsort(updates, axis=0, kind="stable")[cut : count - cut]
     varying = updates.min(axis=0) < updates.max(axis=0)  # weights of blank pixels are equal in all updates and favour no client
     used = np.bincount(kept[:, varying].ravel(), minlength=count) if varying.any() else np.ones(count, dtype=np.int64)
     return Aggregate(total(np.take_along_axis(updates, kept, 0)) / len(kept), used / used.sum())

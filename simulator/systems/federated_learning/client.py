@@ -94,7 +94,7 @@ class Client(Node[Config]):
     def on_start(self) -> None:
         """Wait to be selected."""
         if self.lacks("test_data_in_training"):
-            self._set_examples((*self._rows, *held_out_rows(self.cluster.seed)[number(self.id) - 1::self.options.clients].tolist()))
+            self._set_examples((*self._rows, *held_out_rows(self.cluster.seed)[number(self.id) - 1 :: self.options.clients].tolist()))
 
     # Training
 
@@ -137,8 +137,13 @@ class Client(Node[Config]):
         assert m is not None
         self._record_usage(compute_s * self.options.devices.compute_w)
         data, start = examples(np.array(self._rows)), m.weights.content
-        result = local.trained(self.options, m, local.mislabelled(data) if self.attack == "labels" else data, self._control.content,
-                               chance.key(seed, f"batches/{self.id}/{m.round}"))
+        result = local.trained(
+            self.options,
+            m,
+            local.mislabelled(data) if self.attack == "labels" else data,
+            self._control.content,
+            chance.key(seed, f"batches/{self.id}/{m.round}"),
+        )
         weights = local.poisoned(start, result.weights, self.attack, self.scale, chance.stream(seed, f"lies/{self.id}/{m.round}"))
         if self.options.secure.enabled and self.options.privacy.protection != "none" and self.attack == "none":
             weights = start + clipped(weights - start, self.options.privacy.clip)  # the server cannot clip a masked update

@@ -66,8 +66,9 @@ def revealed(secrets: Secrets, keys: Mapping[int, Keys], inbox: Mapping[int, Pai
     return {other: self_mask if other in survivors else pairwise for other, (pairwise, self_mask) in shares.items()}
 
 
-def unmasked(vectors: Mapping[int, Words], dropped: Iterable[int], keys: Mapping[int, Keys],
-             reveals: Mapping[int, Mapping[int, int]]) -> Floats:
+def unmasked(
+    vectors: Mapping[int, Words], dropped: Iterable[int], keys: Mapping[int, Keys], reveals: Mapping[int, Mapping[int, int]]
+) -> Floats:
     """The sum of the survivors' vectors. dropped: clients that sent shares but no vector. reveals: from `threshold` clients."""
     factors = lagrange(reveals)
 

@@ -13,8 +13,13 @@ from simulator.systems.federated_learning.server import Server
 
 Row = tuple[str, str, float | None, str]
 """Key, title, value and unit of a metric."""
-MILESTONES = {1: N_("Accuracy after 1 round"), 5: N_("Accuracy after 5 rounds"), 10: N_("Accuracy after 10 rounds"),
-              20: N_("Accuracy after 20 rounds"), 50: N_("Accuracy after 50 rounds")}
+MILESTONES = {
+    1: N_("Accuracy after 1 round"),
+    5: N_("Accuracy after 5 rounds"),
+    10: N_("Accuracy after 10 rounds"),
+    20: N_("Accuracy after 20 rounds"),
+    50: N_("Accuracy after 50 rounds"),
+}
 
 
 def server_of(world: World[Config]) -> Server:
@@ -54,10 +59,14 @@ def metrics(world: World[Config]) -> list[Row]:
     """The system's rows of the summary."""
     server, options = server_of(world), world.options
     curve, last = server.curve, server.curve[-1]
-    finished = [(operation, operation.completed_ns) for operation in world.operations
-                if operation.outcome == "ok" and operation.completed_ns is not None]
-    target_round, target_s = next(((operation.value, end_ns / S) for operation, end_ns in finished if operation.result >= options.target),
-                                  (None, None))
+    finished = [
+        (operation, operation.completed_ns)
+        for operation in world.operations
+        if operation.outcome == "ok" and operation.completed_ns is not None
+    ]
+    target_round, target_s = next(
+        ((operation.value, end_ns / S) for operation, end_ns in finished if operation.result >= options.target), (None, None)
+    )
     spent_ns = sum(end_ns - operation.invoked_ns for operation, end_ns in finished)
     return [
         ("accuracy", N_("Accuracy"), last.accuracy, "share"),
@@ -82,12 +91,20 @@ def metrics(world: World[Config]) -> list[Row]:
 EXPERIMENT_METRICS = ("accuracy", "worst_label", "digit", "loss", "round_s", "bytes", "energy_j", "epsilon")
 
 MEASURES = (
-    Measure("metrics.accuracy", N_("Accuracy"), "share", 1), Measure("metrics.worst_label", better=1), Measure("metrics.digit", better=1),
+    Measure("metrics.accuracy", N_("Accuracy"), "share", 1),
+    Measure("metrics.worst_label", better=1),
+    Measure("metrics.digit", better=1),
     Measure("metrics.loss", better=-1),
-    Measure("metrics.rounds", grows=True), Measure("metrics.target_round", better=-1), Measure("metrics.target_s", better=-1),
-    Measure("metrics.round_s", better=-1), Measure("metrics.counted", grows=True), Measure("metrics.missed", better=-1, grows=True),
-    Measure("metrics.stale", better=-1, grows=True), Measure("metrics.repeats", better=-1, grows=True),
-    Measure("metrics.bytes", better=-1, grows=True), Measure("metrics.energy_j", better=-1, grows=True),
+    Measure("metrics.rounds", grows=True),
+    Measure("metrics.target_round", better=-1),
+    Measure("metrics.target_s", better=-1),
+    Measure("metrics.round_s", better=-1),
+    Measure("metrics.counted", grows=True),
+    Measure("metrics.missed", better=-1, grows=True),
+    Measure("metrics.stale", better=-1, grows=True),
+    Measure("metrics.repeats", better=-1, grows=True),
+    Measure("metrics.bytes", better=-1, grows=True),
+    Measure("metrics.energy_j", better=-1, grows=True),
     Measure("metrics.epsilon", better=-1),
 )
 
@@ -96,8 +113,11 @@ GAUGES = {
     "worst_label": (N_("Worst per-digit accuracy"), "share", lambda world: min(server_of(world).curve[-1].by_label)),
     "loss": (N_("Test loss (cross-entropy)"), "", lambda world: server_of(world).curve[-1].loss),
     "round": (N_("Rounds completed"), "", lambda world: server_of(world).round),
-    "answers": (N_("Updates received this round"), "", lambda world: len(server_of(world).answered) if _is_running(server_of(world))
-                else nan),
+    "answers": (
+        N_("Updates received this round"),
+        "",
+        lambda world: len(server_of(world).answered) if _is_running(server_of(world)) else nan,
+    ),
     "epsilon": (N_("Privacy budget spent (epsilon)"), "", lambda world: server_of(world).epsilon if world.options.noisy else nan),
     "traffic": (N_("Traffic in both directions"), "kB", lambda world: traffic(world) / 1000),
     "energy": (N_("Total client energy"), "J", energy_j),

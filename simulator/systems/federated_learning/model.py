@@ -43,7 +43,7 @@ def untrained() -> Floats:
 
 def batches(count: int, size: int, epochs: int, stream: int) -> list[Ints]:
     """The example indices of each step. Every epoch reshuffles all examples."""
-    return [order[first:first + size] for order in shuffled(stream, count, epochs) for first in range(0, count, size)]
+    return [order[first : first + size] for order in shuffled(stream, count, epochs) for first in range(0, count, size)]
 
 
 def descend(start: Floats, data: Examples, steps: Sequence[Ints], rate: float, mu: float = 0.0, correction: Floats | None = None) -> Floats:

@@ -30,8 +30,9 @@ def _bounds(noise: float, sampled: float, delta: float) -> list[tuple[float, flo
     part.
     """
     by_order = {order: _sampled_divergence(order, noise, sampled) for order in INTEGER_ORDERS}
-    return [(min(by_order[ceil(order)], order / (2 * noise * noise)), log(1 - 1 / order) - log(delta * order) / (order - 1))
-            for order in ORDERS]
+    return [
+        (min(by_order[ceil(order)], order / (2 * noise * noise)), log(1 - 1 / order) - log(delta * order) / (order - 1)) for order in ORDERS
+    ]
 
 
 def _sampled_divergence(order: int, noise: float, sampled: float) -> float:

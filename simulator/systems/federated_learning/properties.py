@@ -35,8 +35,12 @@ def no_stale_answer(world: World[Config]) -> Breach | None:
     current_round = server.round + server._open
     for client, update in responses:
         if update.round != current_round:
-            return Breach(N_("The update from {client} for round {old} is aggregated in round {round}."), client=client, old=update.round,
-                          round=current_round)
+            return Breach(
+                N_("The update from {client} for round {old} is aggregated in round {round}."),
+                client=client,
+                old=update.round,
+                round=current_round,
+            )
     return None
 
 
@@ -51,9 +55,11 @@ def nobody_counts_twice(world: World[Config]) -> Breach | None:
     return None
 
 
-@always(N_("Correct aggregation: without noise, the new model is the mean of the client models, weighted by example count."),
-        watch=(*CLOSING, "_update"),
-        when=("aggregator", ("mean",)))
+@always(
+    N_("Correct aggregation: without noise, the new model is the mean of the client models, weighted by example count."),
+    watch=(*CLOSING, "_update"),
+    when=("aggregator", ("mean",)),
+)
 def average_is_weighted(world: World[Config]) -> Breach | None:
     node, closed, options = world.node, _closed(world), world.options
     if isinstance(node, Client) and node._update is not None:
@@ -73,8 +79,9 @@ def average_is_weighted(world: World[Config]) -> Breach | None:
     error = float(np.abs(server.weights.content - expected).max())
     if error <= TOLERANCE * max(1.0, float(np.abs(expected).max())):
         return None
-    return Breach(N_("After round {round}, a model weight differs from the weighted mean by {off}."), round=server.round,
-                  off=f"{error:.2g}")
+    return Breach(
+        N_("After round {round}, a model weight differs from the weighted mean by {off}."), round=server.round, off=f"{error:.2g}"
+    )
 
 
 @always(N_("No data leakage: no client trains on test examples."), watch=("examples", "round"))
@@ -87,9 +94,13 @@ def held_out_data_is_unseen(world: World[Config]) -> Breach | None:
     return Breach(N_("{client} trains on examples from the test set ({count} in total)."), client=node.id, count=count) if count else None
 
 
-@always(N_("Communication cost: without secure aggregation, a round transfers one model to each selected client and one model back per "
-           "update. SCAFFOLD transfers twice as much."),
-        watch=CLOSING)
+@always(
+    N_(
+        "Communication cost: without secure aggregation, a round transfers one model to each selected client and one model back per "
+        "update. SCAFFOLD transfers twice as much."
+    ),
+    watch=CLOSING,
+)
 def bytes_add_up(world: World[Config]) -> Breach | None:
     closed, options = _closed(world), world.options
     if closed is None or options.secure.enabled:
@@ -98,12 +109,16 @@ def bytes_add_up(world: World[Config]) -> Breach | None:
     expected = MODEL_BYTES * (2 if options.algorithm == "scaffold" else 1) * (len(server.picked) + len(server.answered))
     if closed.bytes == expected:
         return None
-    return Breach(N_("Round {round} transferred {bytes} bytes instead of {wanted}."), round=server.round, bytes=closed.bytes,
-                  wanted=expected)
+    return Breach(
+        N_("Round {round} transferred {bytes} bytes instead of {wanted}."), round=server.round, bytes=closed.bytes, wanted=expected
+    )
 
 
-@always(N_("Privacy accounting: the recorded epsilon covers every published model and stays within the budget."),
-        watch=("epsilon", "_closed", "_request"), when=("privacy.protection", ("noise",)))
+@always(
+    N_("Privacy accounting: the recorded epsilon covers every published model and stays within the budget."),
+    watch=("epsilon", "_closed", "_request"),
+    when=("privacy.protection", ("noise",)),
+)
 def privacy_is_counted(world: World[Config]) -> Breach | None:
     node, published = world.node, world.ghost.setdefault("published", set())
     if isinstance(node, Client) and node._request is not None and node._request.round > 1:
@@ -113,8 +128,11 @@ def privacy_is_counted(world: World[Config]) -> Breach | None:
     actual, budget = spent(world.options, len(published | {node.weights})), world.options.privacy.budget
     assert node.epsilon is not None, "a server that adds noise records an epsilon"
     if round(actual, 4) > node.epsilon:
-        return Breach(N_("The server has recorded an epsilon of {counted} but has spent {spent}."), counted=f"{node.epsilon:.2f}",
-                      spent=f"{actual:.2f}")
+        return Breach(
+            N_("The server has recorded an epsilon of {counted} but has spent {spent}."),
+            counted=f"{node.epsilon:.2f}",
+            spent=f"{actual:.2f}",
+        )
     if budget is not None and actual > budget:
         return Breach(N_("The epsilon spent, {spent}, exceeds the budget of {budget}."), spent=f"{actual:.2f}", budget=budget)
     return None
@@ -141,5 +159,15 @@ def dropout_is_unmasked(world: World[Config]) -> bool:
     return isinstance(node, Server) and node._closed is not None and len(node._shares) > len(node.answered)
 
 
-PROPERTIES = (no_stale_answer, nobody_counts_twice, average_is_weighted, held_out_data_is_unseen, bytes_add_up, privacy_is_counted,
-              target_is_reached, answer_is_dropped, round_is_repeated, dropout_is_unmasked)
+PROPERTIES = (
+    no_stale_answer,
+    nobody_counts_twice,
+    average_is_weighted,
+    held_out_data_is_unseen,
+    bytes_add_up,
+    privacy_is_counted,
+    target_is_reached,
+    answer_is_dropped,
+    round_is_repeated,
+    dropout_is_unmasked,
+)

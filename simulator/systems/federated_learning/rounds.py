@@ -32,7 +32,7 @@ def picked(config: Config, clients: Sequence[str], stream: int) -> tuple[str, ..
     if config.poisson_sampling:
         indices = np.flatnonzero(draws.uniforms(stream, len(clients)) <= config.clients_per_round / len(clients))
     else:
-        indices = np.sort(shuffled(stream, len(clients))[0, :config.clients_per_round])
+        indices = np.sort(shuffled(stream, len(clients))[0, : config.clients_per_round])
     return tuple(clients[index] for index in indices.tolist())
 
 

@@ -33,8 +33,21 @@ from simulator.systems.federated_learning.messages import (
 )
 from simulator.systems.federated_learning.model import snapshot, untrained
 
-CHECKPOINT = ("round", "accuracy", "curve", "model", "weights", "directions", "step", "epsilon", "_releases", "_control", "_counted_ns",
-              "_open", "_answers")
+CHECKPOINT = (
+    "round",
+    "accuracy",
+    "curve",
+    "model",
+    "weights",
+    "directions",
+    "step",
+    "epsilon",
+    "_releases",
+    "_control",
+    "_counted_ns",
+    "_open",
+    "_answers",
+)
 """The fields written atomically after each round."""
 UNTRACED = ("tally",)
 """Working state, held in slots and not traced."""
@@ -219,8 +232,11 @@ class Server(Node[Config]):
         if self._expected and self.phase != "unmasking":
             self.tally.missed += len(self._expected)
             self.tally.pending -= len(self._expected)
-            self.note(N_("Round {round} has reached its deadline. Clients that have not responded: {count}."), round=self.round + 1,
-                      count=len(self._expected))
+            self.note(
+                N_("Round {round} has reached its deadline. Clients that have not responded: {count}."),
+                round=self.round + 1,
+                count=len(self._expected),
+            )
         self._end_phase()
 
     def _awaits(self, phase: str, began_ns: int, src: str) -> bool:
@@ -274,8 +290,11 @@ class Server(Node[Config]):
         return numbers(shares, 2 * len(shares))
 
     def _unmasked(self) -> Floats:
-        vectors = {number(client): update.masked.content for client, update in self._answers
-                   if client in self.answered and isinstance(update, MaskedUpdate)}
+        vectors = {
+            number(client): update.masked.content
+            for client, update in self._answers
+            if client in self.answered and isinstance(update, MaskedUpdate)
+        }
         dropped = [client for client in self._by_number(self._shares) if client not in vectors]
         if dropped and self.lacks("masks_of_dropouts_stay"):
             dropped = []
@@ -295,8 +314,9 @@ class Server(Node[Config]):
             weights += rounds.noise(self.options, chance.stream(seed, f"noise/{self.round}"))
             self._releases += 1
         score = rounds.scored(seed, self.round, weights, len(self._answers), rounds.guarantee(self.options, self._releases))
-        self._closed = ClosedRound(self.weights, self._answers,
-                                   self._request_bytes + sum(size(response.update) for response in self._answers))
+        self._closed = ClosedRound(
+            self.weights, self._answers, self._request_bytes + sum(size(response.update) for response in self._answers)
+        )
         self.weights, self.model, self.curve = vector(weights), snapshot(self.round, weights), (*self.curve, score)
         self.accuracy, self.epsilon, self._retries = score.accuracy, score.epsilon, 0
         self.tally.aggregated += self.tally.pending

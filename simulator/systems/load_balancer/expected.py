@@ -29,6 +29,7 @@ def recorded_keys(config: Config, inputs: Mapping[str, object]) -> NDArray[np.in
     recording = inputs.get(config.arrivals.recording) if config.arrivals.law == "recorded" else None
     keys: NDArray[np.int64] | None = getattr(recording, "asked", None)
     if keys is None:
-        raise InputMissing("config.balancers.cache.keys.law", N_("No recording that contains cache keys is available. Choose another "
-                                                                 "key distribution."))
+        raise InputMissing(
+            "config.balancers.cache.keys.law", N_("No recording that contains cache keys is available. Choose another key distribution.")
+        )
     return np.unique(keys, return_inverse=True)[1].astype(np.int64)

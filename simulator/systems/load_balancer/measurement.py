@@ -76,8 +76,9 @@ class MeasuredState(Protocol):
     histogram: NDArray[np.int64]
 
 
-def measure(s: MeasuredState, now: int, stuck_factor: int, thresholds: NDArray[np.float64], buckets: NDArray[np.int64],
-            counts: NDArray[np.int64]) -> None:
+def measure(
+    s: MeasuredState, now: int, stuck_factor: int, thresholds: NDArray[np.float64], buckets: NDArray[np.int64], counts: NDArray[np.int64]
+) -> None:
     """Write the counters into `counts`, int64[COUNTERS], and the index, count and sum of each non-empty bucket into `buckets`, int64[3, i].
 
     stuck_factor: a request is stuck after waiting this multiple of the longest latency. thresholds: float64[n + 1], the queue length of

@@ -43,20 +43,37 @@ class Measured:
 def replication(measured: Measured, stability: Stability, times: NDArray[np.int64], levels: NDArray[np.int64], warm: int) -> Replication:
     """Build the Replication. levels: requests in the system at each of `times`; `warm` is the first index after the warm-up."""
     return Replication(
-        _scalars(measured, times, levels, warm), dict(zip(OUTCOMES[2:], measured.outcomes[2:], strict=False)), _extras(measured),
-        stability.stable, stability.template, stability.params,
-        measured.latencies.rows, measured.latencies.shortest, measured.latencies.longest, times, levels)
+        _scalars(measured, times, levels, warm),
+        dict(zip(OUTCOMES[2:], measured.outcomes[2:], strict=False)),
+        _extras(measured),
+        stability.stable,
+        stability.template,
+        stability.params,
+        measured.latencies.rows,
+        measured.latencies.shortest,
+        measured.latencies.longest,
+        times,
+        levels,
+    )
 
 
 def _scalars(measured: Measured, times: NDArray[np.int64], levels: NDArray[np.int64], warm: int) -> dict[str, float]:
     span_s, completed, ok = measured.span_ns / S, sum(measured.outcomes), measured.outcomes[OK]
     worst = warm + int(levels[warm:].argmax())
     scalars = {
-        "sent": measured.sent, "ok": ok, "failed": completed - ok, "events": measured.events, "span_s": span_s,
-        "offered_per_s": measured.sent / span_s, "goodput_per_s": (ok - measured.late) / span_s,
-               "throughput_per_s": measured.finished / span_s,
-        "utilisation": measured.utilisation, "server_hours": measured.server_ns / HOUR_NS,
-        "worst_ns": int(times[worst]), "worst_in_system": int(levels[worst]), "unanswered": measured.unanswered,
+        "sent": measured.sent,
+        "ok": ok,
+        "failed": completed - ok,
+        "events": measured.events,
+        "span_s": span_s,
+        "offered_per_s": measured.sent / span_s,
+        "goodput_per_s": (ok - measured.late) / span_s,
+        "throughput_per_s": measured.finished / span_s,
+        "utilisation": measured.utilisation,
+        "server_hours": measured.server_ns / HOUR_NS,
+        "worst_ns": int(times[worst]),
+        "worst_in_system": int(levels[worst]),
+        "unanswered": measured.unanswered,
     }
     return scalars | {"asked": measured.account.total, "timely": measured.account.timely} if measured.account else scalars
 

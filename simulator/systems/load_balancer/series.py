@@ -54,8 +54,16 @@ _buckets = np.zeros((3, BUCKETS), np.int64)
 def new_series(run: LoadBalancer, stops: NDArray[np.int64], order: Order) -> Series:
     """Start a Series with `run`, which must be `undisturbed`."""
     warm, sampled = int(stops.searchsorted(order.warm_ns)), stops[run.sampled(stops)]
-    return Series(run.config, _timing(order), run, stops, warm, np.append(stops[:warm], order.warm_ns - 1),
-                  compiled_measure(run.state), stability.harmless(sampled, departure_ns(run), len(run.state.nodes)))
+    return Series(
+        run.config,
+        _timing(order),
+        run,
+        stops,
+        warm,
+        np.append(stops[:warm], order.warm_ns - 1),
+        compiled_measure(run.state),
+        stability.harmless(sampled, departure_ns(run), len(run.state.nodes)),
+    )
 
 
 def restart_series(config: Config, seed: int, order: Order) -> Series | None:
@@ -78,7 +86,7 @@ def run_replication(series: Series, order: Order) -> Replication:
     levels = np.empty((len(stops), 1 + len(run.state.nodes)), np.int64)
     before, after = np.zeros((2, index.COUNTERS), np.int64)
     if order.warm_ns:
-        run.advance_through(series.before, levels[:warm + 1])
+        run.advance_through(series.before, levels[: warm + 1])
         series.measure(run.address, order.warm_ns, service.HANG_FACTOR, series.thresholds, index.NO_BUCKETS, before)
         order.beat()
     run.advance_through(stops[warm:], levels[warm:])
@@ -105,13 +113,23 @@ def _verdict(series: Series, levels: NDArray[np.int64], counts: list[int]) -> St
 
 def _measured(run: LoadBalancer, counts: list[int], since: list[int]) -> Measured:
     """counts: the result of `measure` at the end. since: the same minus its result at the end of the warm-up."""
-    outcomes, nodes, span_ns = counts[index.BY_OUTCOME:], run.state.nodes, run.now_ns - run.warm_ns
-    latencies = Tail(_buckets[:, :counts[index.USED]].copy().T, counts[index.SHORTEST],
-                     counts[index.LONGEST]) if outcomes[OK] else Tail(NOTHING)
+    outcomes, nodes, span_ns = counts[index.BY_OUTCOME :], run.state.nodes, run.now_ns - run.warm_ns
+    latencies = (
+        Tail(_buckets[:, : counts[index.USED]].copy().T, counts[index.SHORTEST], counts[index.LONGEST]) if outcomes[OK] else Tail(NOTHING)
+    )
     unsuccessful = service.unanswered(outcomes[OK], sum(outcomes) - outcomes[OK], counts[index.STUCK])
-    extra_attempts = since[index.ATTEMPTS:index.HEDGES + 1] if run.state.rules["several"][0] else None
+    extra_attempts = since[index.ATTEMPTS : index.HEDGES + 1] if run.state.rules["several"][0] else None
     slots = int(nodes["slots"].sum(where=is_active(nodes)) if run.state.rules["selects"][0] else nodes["slots"].sum())
     return Measured(
-        span_ns, counts[index.EVENTS], since[index.SENT], outcomes, since[index.LEFT], extra_attempts,
-        since[index.BUSY] / (span_ns * slots), float(span_ns * len(nodes)), unsuccessful, latencies,
-        account(run, run.objective, unsuccessful, latencies) if run.objective else None)
+        span_ns,
+        counts[index.EVENTS],
+        since[index.SENT],
+        outcomes,
+        since[index.LEFT],
+        extra_attempts,
+        since[index.BUSY] / (span_ns * slots),
+        float(span_ns * len(nodes)),
+        unsuccessful,
+        latencies,
+        account(run, run.objective, unsuccessful, latencies) if run.objective else None,
+    )

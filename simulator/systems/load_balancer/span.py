@@ -35,5 +35,10 @@ def since(run: "LoadBalancer", before: Mark) -> dict[str, object]:
     counts = run.state.outcomes[TOTAL] - before.outcomes
     stable = verdict(run, before.at_ns).stable
     histogram = Histogram(run.state.histogram - before.latencies, 0, int(run.cells["latency_max"]))
-    return {"ok": int(counts[OK]), "failed": int(counts[OK + 1:].sum()), "in_system": int(run.cells["in_system"]), "stable": stable,
-            "latency_ms": latency(histogram, stable)}
+    return {
+        "ok": int(counts[OK]),
+        "failed": int(counts[OK + 1 :].sum()),
+        "in_system": int(run.cells["in_system"]),
+        "stable": stable,
+        "latency_ms": latency(histogram, stable),
+    }

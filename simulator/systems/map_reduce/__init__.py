@@ -34,12 +34,26 @@ _UP = ("up",)
 _NOT_UP = N_("{target} is {state} and cannot perform this action.")
 
 ACTIONS = (
-    ActionSpec("pace", N_("Change speed"), "worker", _UP, _NOT_UP, (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
-               "v",
-               N_("set the slowdown factor of {target} to {factor}")),
-    ActionSpec("ail", N_("Make its tasks fail or hang"), "worker", _UP, _NOT_UP,
-               (Param("how", N_("Task behaviour"), "fail", choices=("fail", "hang", "work")),), "f",
-               N_("set the task behaviour on {target} to: {how}")),
+    ActionSpec(
+        "pace",
+        N_("Change speed"),
+        "worker",
+        _UP,
+        _NOT_UP,
+        (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
+        "v",
+        N_("set the slowdown factor of {target} to {factor}"),
+    ),
+    ActionSpec(
+        "ail",
+        N_("Make its tasks fail or hang"),
+        "worker",
+        _UP,
+        _NOT_UP,
+        (Param("how", N_("Task behaviour"), "fail", choices=("fail", "hang", "work")),),
+        "f",
+        N_("set the task behaviour on {target} to: {how}"),
+    ),
     ActionSpec("submit", N_("Run the job again"), "client", _UP, _NOT_UP, (), "j", N_("{target} submitted job {job}")),
 )
 
@@ -53,8 +67,10 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
 
 @actors(
     title=N_("MapReduce"),
-    summary=N_("A job is split into many small tasks. See the cost of a slow disk, a lost worker or a skewed key, and why the result "
-               "stays correct."),
+    summary=N_(
+        "A job is split into many small tasks. See the cost of a slow disk, a lost worker or a skewed key, and why the result "
+        "stays correct."
+    ),
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
@@ -66,42 +82,77 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
         "A. Lincoln, Gettysburg Address, 19 November 1863, Bliss copy (public domain)",
     ),
     modelled=(
-        N_("Real jobs on real records: map, combine, partition with Hadoop's hash function, sort and reduce. The output is checked "
-           "against a sequential run."),
-        N_("Data locality: splits are placed on workers like HDFS blocks. A map task is scheduled node-local if possible, then "
-           "rack-local, then anywhere."),
+        N_(
+            "Real jobs on real records: map, combine, partition with Hadoop's hash function, sort and reduce. The output is checked "
+            "against a sequential run."
+        ),
+        N_(
+            "Data locality: splits are placed on workers like HDFS blocks. A map task is scheduled node-local if possible, then "
+            "rack-local, then anywhere."
+        ),
         N_("Sort buffer spills, and reducers that fetch from several workers in parallel while map tasks are still running."),
-        N_("Output commit: each reduce attempt writes a temporary file, and the first attempt to finish renames its file to the final "
-           "output file."),
-        N_("Lost workers, whose completed map tasks are re-executed; fetch failures; tasks that fail, hang or crash on a bad record; "
-           "worker blacklisting."),
+        N_(
+            "Output commit: each reduce attempt writes a temporary file, and the first attempt to finish renames its file to the final "
+            "output file."
+        ),
+        N_(
+            "Lost workers, whose completed map tasks are re-executed; fetch failures; tasks that fail, hang or crash on a bad record; "
+            "worker blacklisting."
+        ),
         N_("Speculative execution of stragglers, as in Hadoop's speculator."),
         N_("Master failure: either the job is aborted, or a new master resumes it from the completed tasks."),
         N_("A slow disk delays every task that reads from it: local map tasks, remote map tasks and reducers."),
     ),
     left_out=(
         N_("Transfers do not contend for network or disk bandwidth, and each task has a dedicated share of its worker's resources."),
-        N_("The shared file system is a single node that represents a whole cluster. Input stored on a crashed worker is read from "
-           "another replica and is never lost."),
+        N_(
+            "The shared file system is a single node that represents a whole cluster. Input stored on a crashed worker is read from "
+            "another replica and is never lost."
+        ),
         N_("Hadoop's ResourceManager is not modelled: the masters monitor each other instead, and each has a list of all workers."),
         N_("Map and reduce tasks have separate slots, as in Hadoop 1. Containers and multi-job queues are not modelled."),
-        N_("Heartbeats that carry no new information are not simulated as messages; only their timing is calculated. The same applies "
-           "to shuffle fetches in jobs with more than 20,000 map output partitions."),
+        N_(
+            "Heartbeats that carry no new information are not simulated as messages; only their timing is calculated. The same applies "
+            "to shuffle fetches in jobs with more than 20,000 map output partitions."
+        ),
         N_("Heartbeats on a healthy link have no jitter: their delay is sampled once per link."),
-        N_("Clock skew and drift affect a node's timers but not its timestamps: progress reports and inactivity are measured on the "
-           "simulator's global clock."),
+        N_(
+            "Clock skew and drift affect a node's timers but not its timestamps: progress reports and inactivity are measured on the "
+            "simulator's global clock."
+        ),
         N_("Delay scheduling, compression, and records that span a split boundary."),
     ),
     messages=MESSAGES,
     story=STORY,
-    timers=("again", "patience", "next", "charge", "alive", "succession", "watch", "assign", "look", "heartbeat", "mapped", "reduced",
-            "read", "sent", "together", "report", "check"),
+    timers=(
+        "again",
+        "patience",
+        "next",
+        "charge",
+        "alive",
+        "succession",
+        "watch",
+        "assign",
+        "look",
+        "heartbeat",
+        "mapped",
+        "reduced",
+        "read",
+        "sent",
+        "together",
+        "report",
+        "check",
+    ),
     properties=PROPERTIES,
     planted_bugs=PLANTED_BUGS,
     status=("phase", "outcome"),
     committed=(),
-    cards={"client": ("job", "outcome"), "master": ("phase", "maps_done", "reduces_done"), "file_system": ("parts", "writing", "epoch"),
-           "worker": ("running", "outputs", "copied_mb")},
+    cards={
+        "client": ("job", "outcome"),
+        "master": ("phase", "maps_done", "reduces_done"),
+        "file_system": ("parts", "writing", "epoch"),
+        "worker": ("running", "outputs", "copied_mb"),
+    },
     gauges=GAUGES,
     metrics=metrics,
     output=job_output,
@@ -110,9 +161,12 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
     default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},
     joins={"worker": Worker},
     disturbed=resume_before_action,
-    unjudged=N_("Clients submit jobs; they do not read or write keys, so consistency models do not apply. The output is checked against "
-                "a sequential run."),
-    check_nodes=False, plain_values=True,
+    unjudged=N_(
+        "Clients submit jobs; they do not read or write keys, so consistency models do not apply. The output is checked against "
+        "a sequential run."
+    ),
+    check_nodes=False,
+    plain_values=True,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
     """The client, the active and standby masters, the shared file system and the workers."""

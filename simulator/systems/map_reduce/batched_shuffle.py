@@ -130,6 +130,9 @@ def impaired_workers(cluster: Cluster) -> dict[str, None]:
     """The workers that are not up, or are slow. Cached, because only an action changes the set."""
     if "impaired" not in cluster.ghost:
         normal_ns = cluster.setup.fsync_ns
-        cluster.ghost["impaired"] = {worker.id: None for worker in cluster.of("worker")
-                                     if worker.engine_state != "up" or worker.handling_ns or worker.disk.fsync_ns != normal_ns}
+        cluster.ghost["impaired"] = {
+            worker.id: None
+            for worker in cluster.of("worker")
+            if worker.engine_state != "up" or worker.handling_ns or worker.disk.fsync_ns != normal_ns
+        }
     return cluster.ghost["impaired"]

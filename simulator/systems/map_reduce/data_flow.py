@@ -66,8 +66,14 @@ class KeySample:
 
     def groups(self) -> list[Value]:
         """The top keys, each with its first values and its number of records."""
-        return [{"key": short_key(key), "values": [short_value(value) for value in self.values[key][:SAMPLED_VALUES]],
-                 "records": len(self.values[key])} for key in self.top]
+        return [
+            {
+                "key": short_key(key),
+                "values": [short_value(value) for value in self.values[key][:SAMPLED_VALUES]],
+                "records": len(self.values[key]),
+            }
+            for key in self.top
+        ]
 
 
 def begin_job(cluster: Cluster[Config], job: int) -> None:
@@ -143,8 +149,11 @@ def _input_sample(job_plan: Plan, split: int) -> Value:
 def _map_sample(job_plan: Plan, split: int, partitions: tuple[Partition, ...]) -> Value:
     groups = KeySample(job_plan.config, _first_keys(job_plan, split)).add(pair for partition in partitions for pair in partition)
     reducers = {key: part for part, partition in enumerate(partitions) for key, _value in partition}
-    return {"sizes": [len(partition) for partition in partitions], "keys": len(groups.values),
-            "groups": [{**group, "reducer": reducers[key]} for key, group in zip(groups.top, groups.groups(), strict=True)]}
+    return {
+        "sizes": [len(partition) for partition in partitions],
+        "keys": len(groups.values),
+        "groups": [{**group, "reducer": reducers[key]} for key, group in zip(groups.top, groups.groups(), strict=True)],
+    }
 
 
 def _transfer_sample(config: Config, transfer: Value, partition: Partition) -> Value:
@@ -156,8 +165,12 @@ def _reduce_sample(sample: KeySample, partitions: dict[PartitionKey, Partition],
     for source, partition in partitions.items():
         if source not in sample.added:
             sample.add(partition).added[source] = None
-    return {"splits": [split for split in range(sample.config.splits) if fetched >> split & 1],
-            "records": sum(map(len, partitions.values())), "keys": len(sample.values), "groups": sample.groups()}
+    return {
+        "splits": [split for split in range(sample.config.splits) if fetched >> split & 1],
+        "records": sum(map(len, partitions.values())),
+        "keys": len(sample.values),
+        "groups": sample.groups(),
+    }
 
 
 def _first_keys(job_plan: Plan, split: int) -> dict[str, int]:

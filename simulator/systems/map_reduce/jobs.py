@@ -69,8 +69,9 @@ JOBS: dict[str, Job[Any]] = {  # each job has its own type of value
     "word_count": Job(lambda record, _key: [(word, 1) for word in words(record.text)], sum, sum),
     "inverted_index": Job(lambda record, _key: [(word, (record.number,)) for word in words(record.text)], line_numbers, line_numbers),
     "sort": Job(lambda record, _key: [(record.text, (record.number,))], line_numbers, line_numbers),
-    "grep": Job(lambda record, key: [(record.text, (record.number,))] if key.lower() in record.text.lower() else [], line_numbers,
-                line_numbers),
+    "grep": Job(
+        lambda record, key: [(record.text, (record.number,))] if key.lower() in record.text.lower() else [], line_numbers, line_numbers
+    ),
     "mean": Job(map_numbers, totals, mean),
 }
 

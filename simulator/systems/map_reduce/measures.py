@@ -147,8 +147,11 @@ def metrics(world: World[Config]) -> list[Row]:
     outputs = [entry.mapped for entry in completed]
     partitions = [output.partitions for output in outputs if output.partitions is not None]
     records = [sum(len(by_reducer[part]) for by_reducer in partitions) for part in range(world.options.reducers)]
-    ended = [operation.completed_ns - operation.invoked_ns for operation in world.operations
-             if operation.outcome == "ok" and operation.completed_ns is not None]
+    ended = [
+        operation.completed_ns - operation.invoked_ns
+        for operation in world.operations
+        if operation.outcome == "ok" and operation.completed_ns is not None
+    ]
     starts = world.ghost.get("map_starts", Counter())
     mapped_ns = world.ghost.get("mapped_ns", {}).get(world.of(Client)[0].submitted)
     map_s = None if mapped_ns is None else (mapped_ns - world.operations[-1].invoked_ns) / S
@@ -178,12 +181,20 @@ def metrics(world: World[Config]) -> list[Row]:
 
 
 MEASURES = (
-    Measure("metrics.job_s", better=-1), Measure("metrics.map_s", better=-1), Measure("metrics.maps", better=1),
-    Measure("metrics.reduces", better=1), Measure("metrics.copies", grows=True), Measure("metrics.won", grows=True),
-    Measure("metrics.again", better=-1, grows=True), Measure("metrics.failed", better=-1, grows=True),
-    Measure("metrics.skipped", better=-1), Measure("metrics.unfetched", better=-1, grows=True), Measure("metrics.local", better=1),
+    Measure("metrics.job_s", better=-1),
+    Measure("metrics.map_s", better=-1),
+    Measure("metrics.maps", better=1),
+    Measure("metrics.reduces", better=1),
+    Measure("metrics.copies", grows=True),
+    Measure("metrics.won", grows=True),
+    Measure("metrics.again", better=-1, grows=True),
+    Measure("metrics.failed", better=-1, grows=True),
+    Measure("metrics.skipped", better=-1),
+    Measure("metrics.unfetched", better=-1, grows=True),
+    Measure("metrics.local", better=1),
     Measure("metrics.records", better=-1),
-    Measure("metrics.copied_mb", better=-1, grows=True), Measure("metrics.largest", better=-1),
+    Measure("metrics.copied_mb", better=-1, grows=True),
+    Measure("metrics.largest", better=-1),
 )
 
 GAUGES = {

@@ -34,12 +34,12 @@ def weight(config: Config, value: object) -> float:
 
 def short_key(key: str) -> str:
     """The key, truncated to a length that can be shown."""
-    return key if len(key) <= MAX_KEY_LENGTH else f"{key[:MAX_KEY_LENGTH - 1]}…"
+    return key if len(key) <= MAX_KEY_LENGTH else f"{key[: MAX_KEY_LENGTH - 1]}…"
 
 
 def short_value(value: object) -> object:
     """The value as JSON of a bounded size."""
-    return list(value[:MAX_LINE_NUMBERS + 1]) if isinstance(value, tuple) else value
+    return list(value[: MAX_LINE_NUMBERS + 1]) if isinstance(value, tuple) else value
 
 
 def checked(job_plan: Plan, part: int, pairs: Iterable[Pair]) -> list[OutputRecord]:
@@ -50,8 +50,9 @@ def checked(job_plan: Plan, part: int, pairs: Iterable[Pair]) -> list[OutputReco
         error = "duplicate" if key in seen else "unexpected" if key not in expected else "wrong" if value != expected[key] else ""
         seen.add(key)
         records.append({"key": key, "value": value, "file": part, "error": error, "expected": expected[key] if error == "wrong" else None})
-    return records + [OutputRecord(key=key, value=None, file=part, error="missing", expected=value)
-                      for key, value in expected.items() if key not in seen]
+    return records + [
+        OutputRecord(key=key, value=None, file=part, error="missing", expected=value) for key, value in expected.items() if key not in seen
+    ]
 
 
 def leading(config: Config, records: list[OutputRecord], count: int) -> list[OutputRecord]:
@@ -72,5 +73,8 @@ def leading(config: Config, records: list[OutputRecord], count: int) -> list[Out
 def describe(job_plan: Plan, files: Mapping[int, tuple[Pair, ...]], count: int) -> dict[str, object]:
     """Output files as JSON: the number of records and errors, and the first `count` records."""
     records = [record for part in sorted(files) for record in checked(job_plan, part, files[part])]
-    return {"records": sum(map(len, files.values())), "errors": len([record for record in records if record["error"]]),
-            "rows": leading(job_plan.config, records, count)}
+    return {
+        "records": sum(map(len, files.values())),
+        "errors": len([record for record in records if record["error"]]),
+        "rows": leading(job_plan.config, records, count),
+    }

@@ -67,8 +67,10 @@ class Plan:
         def draw(n: int) -> int:
             return int(random() * n)
 
-        return [tuple(choose(topology, draw, lambda _worker: True, draw(self.config.workers), (), self.config.replication))
-                for _split in range(self.config.splits)]
+        return [
+            tuple(choose(topology, draw, lambda _worker: True, draw(self.config.workers), (), self.config.replication))
+            for _split in range(self.config.splits)
+        ]
 
     # Records
 
@@ -91,7 +93,7 @@ class Plan:
         """The records of a split."""
         if not isinstance(self.config.input, DrawnKeys):
             count, splits = len(self.lines), self.config.splits
-            return self.lines[split * count // splits:(split + 1) * count // splits]
+            return self.lines[split * count // splits : (split + 1) * count // splits]
         if split in self._drawn:
             return self._drawn[split]
         stream, count, last, cdf = key(self.seed, f"input/{split}"), self.config.input.records, self.config.input.keys - 1, self._cdf

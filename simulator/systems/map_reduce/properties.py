@@ -1,6 +1,5 @@
 """Invariants and coverage checks of MapReduce."""
 
-
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
@@ -24,8 +23,13 @@ def output_as_in_sequence(world: World[Config]) -> Breach | None:
         return None
     for pair, other in zip((*actual, None), (*expected, None), strict=False):
         if pair != other:
-            return Breach(N_("Output file {part}, written by {attempt}, contains {found} instead of {wanted}."), part=part, attempt=attempt,
-                          found=_format_pair(pair), wanted=_format_pair(other))
+            return Breach(
+                N_("Output file {part}, written by {attempt}, contains {found} instead of {wanted}."),
+                part=part,
+                attempt=attempt,
+                found=_format_pair(pair),
+                wanted=_format_pair(other),
+            )
     return None
 
 
@@ -46,17 +50,25 @@ def each_part_once(world: World[Config]) -> Breach | None:
     return Breach(N_("{second} writes output file {part}, which {first} has already written."), first=first, second=attempt, part=part)
 
 
-@always(N_("Re-execution: if a map task's output is on a lost worker and a reducer still needs that output, the task no longer counts "
-           "as complete."),
-        watch=("lost", "maps_done"))
+@always(
+    N_(
+        "Re-execution: if a map task's output is on a lost worker and a reducer still needs that output, the task no longer counts "
+        "as complete."
+    ),
+    watch=("lost", "maps_done"),
+)
 def lost_output_is_made_again(world: World[Config]) -> Breach | None:
     master = node_as(world, Master)
     if not master.active or not master.lost:
         return None
     gone = [task.output for id in master.lost for task in master.job.hosts[id].maps.values() if task.output is not None]
     if gone and any(needs_map_output(task) for task in master.job.reduces):
-        return Breach(N_("{master} is waiting for the output of map task {map}, which was lost with {worker}."), master=master.id,
-                      map=gone[0].map, worker=gone[0].worker)
+        return Breach(
+            N_("{master} is waiting for the output of map task {map}, which was lost with {worker}."),
+            master=master.id,
+            map=gone[0].map,
+            worker=gone[0].worker,
+        )
     return None
 
 
@@ -67,8 +79,9 @@ def one_piece_of_each_map(world: World[Config]) -> Breach | None:
         return None
     attempt, partitions = merged
     duplicate = next((partition for partition in partitions if isinstance(partition, tuple)), None)
-    return None if duplicate is None else Breach(N_("{attempt} merges two partitions from map task {map}."), attempt=attempt,
-                                                 map=duplicate[0])
+    return (
+        None if duplicate is None else Breach(N_("{attempt} merges two partitions from map task {map}."), attempt=attempt, map=duplicate[0])
+    )
 
 
 @sometimes(N_("The job completes."), watch=("phase",))
@@ -101,5 +114,15 @@ def a_second_master(world: World[Config]) -> bool:
     return isinstance(world.node, Master) and world.node.active and world.node.epoch > world.node.number
 
 
-PROPERTIES = (output_as_in_sequence, each_part_once, lost_output_is_made_again, one_piece_of_each_map, job_is_done, a_copy_wins,
-              a_map_runs_again, copies_while_maps_run, a_split_travels, a_second_master)
+PROPERTIES = (
+    output_as_in_sequence,
+    each_part_once,
+    lost_output_is_made_again,
+    one_piece_of_each_map,
+    job_is_done,
+    a_copy_wins,
+    a_map_runs_again,
+    copies_while_maps_run,
+    a_split_travels,
+    a_second_master,
+)

@@ -137,8 +137,9 @@ def count_shuffled(worker: Worker, attempt: TaskAttempt, mb: float) -> None:
 def report_failures(worker: Worker, attempt: TaskAttempt, maps: tuple[int, ...]) -> None:
     """Report fetch failures to the master, which applies rule 6."""
     data_flow.record_fetch_failure(worker, attempt, maps)
-    worker.note(N_("cannot fetch the input of {attempt} from {worker}"), attempt=attempt.id,
-                worker=attempt.shuffle.locations[maps[0]].worker)
+    worker.note(
+        N_("cannot fetch the input of {attempt} from {worker}"), attempt=attempt.id, worker=attempt.shuffle.locations[maps[0]].worker
+    )
     worker.send(worker.master, FetchFailed(attempt.id, tuple(attempt.shuffle.locations[number].attempt for number in maps)))
 
 

@@ -6,12 +6,16 @@ from simulator.engine.words import N_
 STORY: dict[str, tuple[Line, ...]] = {
     # Jobs and master election
     "Submit": (N_("{src} submits job {job}."),),
-    "Alive": (({"outcome": "done"}, N_("{src} notifies {node} that the job has completed.")),
-              ({"outcome": "failed"}, N_("{src} notifies {node} that the job has failed.")),
-              N_("{node} learns that {src} is the active master.")),
+    "Alive": (
+        ({"outcome": "done"}, N_("{src} notifies {node} that the job has completed.")),
+        ({"outcome": "failed"}, N_("{src} notifies {node} that the job has failed.")),
+        N_("{node} learns that {src} is the active master."),
+    ),
     "TakeCharge": (N_("{src} requests to become the master for job {job}."),),
-    "InCharge": (({"ok": True}, N_("{node} becomes the master for job {job}.")), N_(
-        "The request from {node} to become the master for job {job} is rejected.")),
+    "InCharge": (
+        ({"ok": True}, N_("{node} becomes the master for job {job}.")),
+        N_("The request from {node} to become the master for job {job} is rejected."),
+    ),
     "NoteMap": (N_("{node} records that map task {map} has completed."),),
     "Hello": (N_("{node} learns that {src} is the active master."),),
     "Heartbeat": (N_("{src} reports its running and completed attempts."),),
@@ -37,8 +41,10 @@ STORY: dict[str, tuple[Line, ...]] = {
     "Written": (N_("{attempt} has finished writing its file."),),
     "MayICommit": (N_("{attempt} has finished and requests permission to commit."),),
     "Commit": (N_("{attempt} is allowed to commit by renaming its file."),),
-    "Rename": (({"changed": ANY}, N_("The temporary file of {attempt} is renamed to output file {part}.")),
-               N_("Output file {part} is in place.")),
+    "Rename": (
+        ({"changed": ANY}, N_("The temporary file of {attempt} is renamed to output file {part}.")),
+        N_("Output file {part} is in place."),
+    ),
     "Renamed": (N_("{node} receives confirmation that its output file is in place."),),
     "ReduceDone": (N_("{attempt} has completed."),),
     # Timers
@@ -50,8 +56,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "succession": (N_("{node} times out waiting for the active master and attempts to take over."),),
     "watch": (({"lost": ANY}, N_("{node} checks worker heartbeats. Lost: {lost}.")), N_("{node} checks worker heartbeats.")),
     "assign": (N_("{node} assigns tasks."),),
-    "look": (({"copies": ANY}, N_("{node} starts a speculative attempt for a straggler.")),
-             N_("{node} checks for stragglers.")),
+    "look": (({"copies": ANY}, N_("{node} starts a speculative attempt for a straggler.")), N_("{node} checks for stragglers.")),
     "heartbeat": (N_("{node} sends a heartbeat."),),
     "report": (N_("{node} reports the progress of {about}."),),
     "check": (N_("{node} checks its transfers for timeouts."),),

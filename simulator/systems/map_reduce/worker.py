@@ -306,8 +306,9 @@ class Worker(Node[Config]):
         """Start a reduce attempt with its shuffle phase."""
         if m.attempt in self.attempts or not self._is_current(m.attempt):
             return
-        attempt = self.attempts[m.attempt] = TaskAttempt(m.attempt, REDUCE, m.part, self.cluster.now_ns, phase=COPY,
-                                                         from_ns=self.cluster.now_ns)
+        attempt = self.attempts[m.attempt] = TaskAttempt(
+            m.attempt, REDUCE, m.part, self.cluster.now_ns, phase=COPY, from_ns=self.cluster.now_ns
+        )
         measures.record_attempt(self, attempt)
         shuffle.poll_map_outputs(self, attempt)
         self.update_view(attempt)

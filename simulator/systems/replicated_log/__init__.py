@@ -30,8 +30,10 @@ from simulator.systems.replicated_log.story import STORY
 
 @actors(
     title=N_("Replicated log (Kafka)"),
-    summary=N_("A model of Kafka: each partition is replicated from its leader to followers on other brokers. See when a record becomes "
-               "durable, when consumers can read it, and what these guarantees cost."),
+    summary=N_(
+        "A model of Kafka: each partition is replicated from its leader to followers on other brokers. See when a record becomes "
+        "durable, when consumers can read it, and what these guarantees cost."
+    ),
     config=Config,
     estimate=estimate,
     parse_estimate=unknown,
@@ -49,13 +51,17 @@ from simulator.systems.replicated_log.story import STORY
         N_("Follower fetching, high watermarks, in-sync replicas (ISR) with a lag limit, and acks=0, 1 or all."),
         N_("KRaft controllers with their own log and elections; a metadata change takes effect only once a majority has stored it."),
         N_("Broker registration, heartbeats and fencing; controlled shutdown; eligible leader replicas (ELR); unclean leader election."),
-        N_("Leader epochs: a follower truncates its log at the point where it diverges from the leader's log. If the follower does not "
-           "have the epoch that the leader reports, it repeats the check."),
+        N_(
+            "Leader epochs: a follower truncates its log at the point where it diverges from the leader's log. If the follower does not "
+            "have the epoch that the leader reports, it repeats the check."
+        ),
         N_("Producer batching and retries; each partition tracks the last five batches per producer for deduplication."),
         N_("Transactions: a coordinator with its own replicated log, transaction markers, producer fencing and read_committed consumers."),
         N_("Segment-based retention, log compaction, partition reassignment, preferred leaders and quotas."),
-        N_("Consumer groups with the classic protocol (eager or cooperative) or the new protocol, and Kafka's assignors; offsets are "
-           "stored in a replicated partition."),
+        N_(
+            "Consumer groups with the classic protocol (eager or cooperative) or the new protocol, and Kafka's assignors; offsets are "
+            "stored in a replicated partition."
+        ),
         N_("Brokers do not fsync; optionally, a crash loses data that the operating system had not yet flushed."),
     ),
     left_out=(
@@ -63,30 +69,66 @@ from simulator.systems.replicated_log.story import STORY
         N_("Disk I/O time: disk access takes no time here. Record size affects only the size of network messages."),
         N_("Record contents: records are identified only by number, and a batch is simulated as a single unit."),
         N_("Fetching from the nearest replica, tiered storage, share groups, and multiple disks per broker (JBOD)."),
-        N_("Bootstrapping: at the start, clients already know the leaders, all replicas are in sync, and controller-0 is the active "
-           "controller."),
+        N_(
+            "Bootstrapping: at the start, clients already know the leaders, all replicas are in sync, and controller-0 is the active "
+            "controller."
+        ),
         N_("The producer itself registers a transaction's partitions with the coordinator, as it did before Kafka 4."),
         N_("Internal topics have only the partitions that are in use."),
-        N_("Group members choose their own IDs. There is no static membership, no pattern subscription, and no migration between the "
-           "two group protocols."),
-        N_("Adaptive partitioning: for records without a key, the producer avoids partitions that have no leader, but does not avoid "
-           "slow brokers. The sticky partitioner leaves a leaderless partition immediately, whereas Kafka fills the current batch "
-           "first."),
-        N_("Clock skew and drift affect a node's timers and consumer group sessions. They do not affect record timestamps, retention, "
-           "follower lag, broker sessions, request timeouts or transaction timeouts."),
+        N_(
+            "Group members choose their own IDs. There is no static membership, no pattern subscription, and no migration between the "
+            "two group protocols."
+        ),
+        N_(
+            "Adaptive partitioning: for records without a key, the producer avoids partitions that have no leader, but does not avoid "
+            "slow brokers. The sticky partitioner leaves a leaderless partition immediately, whereas Kafka fills the current batch "
+            "first."
+        ),
+        N_(
+            "Clock skew and drift affect a node's timers and consumer group sessions. They do not affect record timestamps, retention, "
+            "follower lag, broker sessions, request timeouts or transaction timeouts."
+        ),
     ),
     messages=(*MESSAGES, *group_messages.MESSAGES),
     story={**STORY, **group_story.STORY},
-    timers=("election", "resign", "waited", "sessions", "balance", "heartbeat", "isr", "expire", "patience", "retention", "clean",
-            "transactions", "markers", "refresh", "record", "linger", "again", "transaction", "worked", "commit", "beat",
-            "poll_limit", "group", "throttle", "connection"),
+    timers=(
+        "election",
+        "resign",
+        "waited",
+        "sessions",
+        "balance",
+        "heartbeat",
+        "isr",
+        "expire",
+        "patience",
+        "retention",
+        "clean",
+        "transactions",
+        "markers",
+        "refresh",
+        "record",
+        "linger",
+        "again",
+        "transaction",
+        "worked",
+        "commit",
+        "beat",
+        "poll_limit",
+        "group",
+        "throttle",
+        "connection",
+    ),
     properties=(*PROPERTIES, *group_properties.PROPERTIES),
     planted_bugs=PLANTED_BUGS,
     hue=("epoch",),
     status=("standing",),
     committed=("committed",),
-    cards={"controller": ("epoch", "leader", "committed"), "broker": ("leads", "groups", "truncated", "logs"),
-           "producer": ("written", "acknowledged", "refused"), "consumer": ("read", "positions", "committed")},
+    cards={
+        "controller": ("epoch", "leader", "committed"),
+        "broker": ("leads", "groups", "truncated", "logs"),
+        "producer": ("written", "acknowledged", "refused"),
+        "consumer": ("read", "positions", "committed"),
+    },
     points={"stopped": N_("has completed a controlled shutdown"), "taken": N_("has polled records but not yet processed them")},
     gauges=GAUGES,
     metrics=metrics,
@@ -95,7 +137,8 @@ from simulator.systems.replicated_log.story import STORY
     performs=PERFORMS,
     disturbed=resume_all,
     timed=("send",),
-    check_nodes=False, plain_values=True,
+    check_nodes=False,
+    plain_values=True,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
     """The initial nodes: controllers, brokers, producers and consumers."""

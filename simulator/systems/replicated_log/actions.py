@@ -1,6 +1,5 @@
 """Kafka's administrative and client actions, in addition to the generic faults."""
 
-
 from simulator.engine.action import ActionRefused, ActionSpec, Param
 from simulator.engine.cluster import Cluster
 from simulator.engine.words import N_
@@ -16,15 +15,26 @@ _BROKERS = Param("brokers", N_("Target brokers"), "0", pattern=r"\d{1,3}(,\d{1,3
 _ANY = Param("partition", N_("Partition (empty: any)"), "", pattern=r"(t\d{1,3}-\d{1,4})?")
 
 ACTIONS = (
-    ActionSpec("send", N_("Send records"), "producer", _UP, _NOT_UP, (Param("records", N_("Records"), 10, 1, 1_000_000, integer=True),
-    _ANY), "v", N_("{target} sends {records} record(s) to {partition}")),
-    ActionSpec("shut_down", N_("Controlled shutdown"), "broker", _UP, _NOT_UP, shortcut="o",
-               done=N_("{target} performs a controlled shutdown")),
-    ActionSpec("elect_preferred", N_("Elect preferred leaders"), shortcut="e",
-               done=N_("preferred leader election (partitions changed: {changed})")),
+    ActionSpec(
+        "send",
+        N_("Send records"),
+        "producer",
+        _UP,
+        _NOT_UP,
+        (Param("records", N_("Records"), 10, 1, 1_000_000, integer=True), _ANY),
+        "v",
+        N_("{target} sends {records} record(s) to {partition}"),
+    ),
+    ActionSpec(
+        "shut_down", N_("Controlled shutdown"), "broker", _UP, _NOT_UP, shortcut="o", done=N_("{target} performs a controlled shutdown")
+    ),
+    ActionSpec(
+        "elect_preferred", N_("Elect preferred leaders"), shortcut="e", done=N_("preferred leader election (partitions changed: {changed})")
+    ),
     ActionSpec("elect_unclean", N_("Unclean leader election"), params=(_PARTITION,), done=N_("unclean leader election for {partition}")),
-    ActionSpec("reassign", N_("Reassign a partition"), params=(_PARTITION, _BROKERS),
-               done=N_("{partition} is reassigned to brokers {brokers}")),
+    ActionSpec(
+        "reassign", N_("Reassign a partition"), params=(_PARTITION, _BROKERS), done=N_("{partition} is reassigned to brokers {brokers}")
+    ),
     ActionSpec("add_consumer", N_("Add a consumer"), shortcut="a", done=N_("added {target}")),
     ActionSpec("add_producer", N_("Add a producer"), done=N_("added {target}")),
 )

@@ -27,8 +27,12 @@ def internal_partitions(options: Config) -> tuple[str, ...]:
     assigned = options.producers
     ids = (1 if assigned.one_transactional_id else assigned.count + SPARE_TRANSACTIONAL_IDS) if assigned.transaction_ms is not None else 0
     groups = 0 if options.consumers.protocol == "none" else options.consumers.groups
-    return tuple(dict.fromkeys([partition_for(TRANSACTIONS, transactional_id(number)) for number in range(ids)]
-                               + [partition_for(OFFSETS, group_id(number)) for number in range(groups)]))
+    return tuple(
+        dict.fromkeys(
+            [partition_for(TRANSACTIONS, transactional_id(number)) for number in range(ids)]
+            + [partition_for(OFFSETS, group_id(number)) for number in range(groups)]
+        )
+    )
 
 
 def transactional_id(number: int) -> str:

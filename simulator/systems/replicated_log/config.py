@@ -17,12 +17,15 @@ SAME_AS_OTHERS = N_("Empty: the same as for other messages.")
 
 PLANTED_BUGS = {
     "acknowledges_before_the_isr": N_(
-        "The leader acknowledges a record once min.insync.replicas replicas have it, instead of waiting for the whole ISR."),
-    "isr_used_before_it_is_stored": N_("After removing a replica from the ISR, the leader uses the smaller ISR before the controllers "
-                                       "have committed the change."),
+        "The leader acknowledges a record once min.insync.replicas replicas have it, instead of waiting for the whole ISR."
+    ),
+    "isr_used_before_it_is_stored": N_(
+        "After removing a replica from the ISR, the leader uses the smaller ISR before the controllers have committed the change."
+    ),
     "sequences_forgotten": N_("A new leader does not know the producers' sequence numbers, so it stores a retried batch twice."),
     "cuts_to_its_high_watermark": N_(
-        "After a leader change, a follower truncates its log to its own high watermark instead of using leader epochs."),
+        "After a leader change, a follower truncates its log to its own high watermark instead of using leader epochs."
+    ),
     "late_writes_taken": N_("Ending a transaction does not bump the producer epoch, so a late write causes a hanging transaction."),
     "hands_partitions_over_early": N_("A partition is assigned to its new owner before the old owner has confirmed releasing it."),
     "commits_before_the_work": N_("A consumer commits its offsets before it has processed the records."),
@@ -32,12 +35,14 @@ PLANTED_BUGS = {
 class Legs(NetworkOptions, title=N_("Network")):
     __doc__ = N_("Network behaviour between nodes. Produce and fetch messages can have their own delay distributions.")
 
-    fifo: bool = quantity(True, N_("In order"), source="TCP", about=N_(
-        "Whether messages between two nodes are delivered in order, as with TCP."))
+    fifo: bool = quantity(
+        True, N_("In order"), source="TCP", about=N_("Whether messages between two nodes are delivered in order, as with TCP.")
+    )
     produce: Delay | None = Field(default=None, title=N_("Produce request"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
     acknowledgement: Delay | None = Field(default=None, title=N_("Produce response"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
-    fetch: Delay | None = Field(default=None, title=N_("Fetch request (follower or consumer)"), description=SAME_AS_OTHERS,
-                                json_schema_extra=CHOICE)
+    fetch: Delay | None = Field(
+        default=None, title=N_("Fetch request (follower or consumer)"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE
+    )
     records: Delay | None = Field(default=None, title=N_("Fetch response"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
 
     def law(self) -> Network:
@@ -47,26 +52,43 @@ class Legs(NetworkOptions, title=N_("Network")):
 
 
 class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
-    __doc__ = N_("A Kafka cluster with producers and consumers. Brokers store the partitions, and KRaft controllers track each "
-                 "partition's leader.")
+    __doc__ = N_(
+        "A Kafka cluster with producers and consumers. Brokers store the partitions, and KRaft controllers track each partition's leader."
+    )
 
     topics: Topics = Field(default=Topics(), title=N_("Topics"), description=N_("Partitioning, replication and retention of topics."))
-    brokers: Brokers = Field(default=Brokers(), title=N_("Brokers"), description=N_(
-        "Replication and failure detection settings for brokers."))
-    controllers: Controllers = Field(default=Controllers(), title=N_("Controllers"),
-                                     description=N_("The KRaft controllers keep the cluster metadata in their own replicated log."))
-    producers: Producers = Field(default=Producers(), title=N_("Producers"),
-                                 description=N_("Each producer's workload and delivery guarantees."))
+    brokers: Brokers = Field(
+        default=Brokers(), title=N_("Brokers"), description=N_("Replication and failure detection settings for brokers.")
+    )
+    controllers: Controllers = Field(
+        default=Controllers(),
+        title=N_("Controllers"),
+        description=N_("The KRaft controllers keep the cluster metadata in their own replicated log."),
+    )
+    producers: Producers = Field(
+        default=Producers(), title=N_("Producers"), description=N_("Each producer's workload and delivery guarantees.")
+    )
     consumers: Consumers = Field(default=Consumers(), title=N_("Consumers"), description=N_("Consumer settings and processing speed."))
-    coordinators: Coordinators = Field(default=Coordinators(), title=N_("Group coordinators"), description=N_(
-        "A group's coordinator is the broker that leads the partition holding the group's metadata and committed offsets."))
-    network: Legs = Field(default=Legs.model_validate({}), title=N_("Network"), json_schema_extra=CHOICE,
-                          description=N_("How messages travel between nodes."))
-    every_heartbeat: bool = quantity(False, N_("Send every heartbeat"), only_set=True, about=N_(
-        "When off, broker heartbeats and empty fetches that carry no new information are not sent; their effect is calculated instead, "
-        "which speeds up the simulation. If the network delay is constant, the history is the same either way."))
+    coordinators: Coordinators = Field(
+        default=Coordinators(),
+        title=N_("Group coordinators"),
+        description=N_("A group's coordinator is the broker that leads the partition holding the group's metadata and committed offsets."),
+    )
+    network: Legs = Field(
+        default=Legs.model_validate({}), title=N_("Network"), json_schema_extra=CHOICE, description=N_("How messages travel between nodes.")
+    )
+    every_heartbeat: bool = quantity(
+        False,
+        N_("Send every heartbeat"),
+        only_set=True,
+        about=N_(
+            "When off, broker heartbeats and empty fetches that carry no new information are not sent; their effect is calculated instead, "
+            "which speeds up the simulation. If the network delay is constant, the history is the same either way."
+        ),
+    )
     faulty: Literal["none", *PLANTED_BUGS] = quantity(  # type: ignore[valid-type]
-        "none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))
+        "none", N_("Planted bug"), about=N_("Disables one of the protocol's rules.")
+    )
 
     @model_validator(mode="after")
     def _there_are_enough_brokers(self) -> Self:

@@ -41,16 +41,27 @@ def lost(world: Cluster[Config]) -> int:
                 for offset, name in original_batches(batch):
                     held[partition, offset, name] = held[partition, None, name] = None  # with acks=0 the producer learns no offset
     held |= {(partition, None, name): None for partition, name in _in_flight(world)}
-    return sum([_size(operation.value) for operation in world.operations
-                if operation.f == "send" and operation.outcome == "ok" and (operation.key, operation.result, operation.value) not in held])
+    return sum(
+        [
+            _size(operation.value)
+            for operation in world.operations
+            if operation.f == "send" and operation.outcome == "ok" and (operation.key, operation.result, operation.value) not in held
+        ]
+    )
 
 
 def stored_twice(world: Cluster[Config]) -> int:
     """The number of duplicate records in the partitions, excluding aborted ones."""
     found = 0
     for replica in _replicas(world):
-        copies = Counter([name for batch in _ever_held(world, replica) if not (replica.ended and is_aborted(replica.ended, batch))
-                          for name in original_names(batch)])
+        copies = Counter(
+            [
+                name
+                for batch in _ever_held(world, replica)
+                if not (replica.ended and is_aborted(replica.ended, batch))
+                for name in original_names(batch)
+            ]
+        )
         found += sum([(count - 1) * _size(name) for name, count in copies.items() if count > 1])
     return found
 

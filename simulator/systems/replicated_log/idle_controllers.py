@@ -34,7 +34,12 @@ def suspend_voter(leader: ControllerState, name: str) -> bool:
     if delays is None or election is None or not can_suspend(leader, name):
         return False
     same = (voter.standing, voter.leader, voter.epoch, voter.committed, len(voter.records)) == (
-        FOLLOWER, leader.id, leader.epoch, leader.committed, len(leader.records))
+        FOLLOWER,
+        leader.id,
+        leader.epoch,
+        leader.committed,
+        len(leader.records),
+    )
     left_ns, cycle_ns = election.due_ns - voter.clock(), wait_ns(leader) + delays.round_trip_ns
     if not same or not voter.voter or min(left_ns, ns_from_s(leader.options.controllers.fetch_timeout_s)) <= cycle_ns:
         return False

@@ -35,8 +35,13 @@ def under_replicated(world: World[Config]) -> int | None:
 
 def under_min_isr(world: World[Config]) -> int | None:
     """Partitions that reject writes with acks=all."""
-    return _counted(world, "under_min_isr", lambda partition, state: len(state.isr) < len(state.replicas)
-                    and len(state.isr) < effective_min_isr(world.options, partition, len(state.replicas)))
+    return _counted(
+        world,
+        "under_min_isr",
+        lambda partition, state: (
+            len(state.isr) < len(state.replicas) and len(state.isr) < effective_min_isr(world.options, partition, len(state.replicas))
+        ),
+    )
 
 
 def offline(world: World[Config]) -> int | None:
@@ -82,9 +87,11 @@ def metrics(world: Cluster[Config]) -> list[groups.Metric]:
 
 MEASURES = (
     *(Measure(f"metrics.{key}", better=-1) for key in ("lost", "unanswered", "refused")),
-    Measure("metrics.acknowledged", better=1, grows=True), Measure("metrics.stored_twice", better=-1),
+    Measure("metrics.acknowledged", better=1, grows=True),
+    Measure("metrics.stored_twice", better=-1),
     *(Measure(f"metrics.{key}", better=-1) for key in ("offline", "under_min_isr", "under_replicated")),
-    Measure("metrics.read", better=1, grows=True), *groups.MEASURES,
+    Measure("metrics.read", better=1, grows=True),
+    *groups.MEASURES,
     *(Measure(f"metrics.{key}", grows=True) for key in ("shrinks", "expansions", "elections", "unclean", "truncated")),
 )
 

@@ -309,7 +309,29 @@ class WriteTxnMarkersResponse(NamedTuple):
 
 
 MESSAGES = (
-    Vote, VoteResponse, BeginQuorumEpoch, FetchMetadata, FetchMetadataResponse, BrokerRegistration, BrokerRegistrationResponse,
-    BrokerHeartbeat, BrokerHeartbeatResponse, AlterPartition, AlterPartitionResponse, Metadata, MetadataResponse, Produce, ProduceResponse,
-    Fetch, FetchResponse, InitProducerId, InitProducerIdResponse, AddPartitionsToTxn, AddPartitionsToTxnResponse, EndTxn, EndTxnResponse,
-    WriteTxnMarkers, WriteTxnMarkersResponse)
+    Vote,
+    VoteResponse,
+    BeginQuorumEpoch,
+    FetchMetadata,
+    FetchMetadataResponse,
+    BrokerRegistration,
+    BrokerRegistrationResponse,
+    BrokerHeartbeat,
+    BrokerHeartbeatResponse,
+    AlterPartition,
+    AlterPartitionResponse,
+    Metadata,
+    MetadataResponse,
+    Produce,
+    ProduceResponse,
+    Fetch,
+    FetchResponse,
+    InitProducerId,
+    InitProducerIdResponse,
+    AddPartitionsToTxn,
+    AddPartitionsToTxnResponse,
+    EndTxn,
+    EndTxnResponse,
+    WriteTxnMarkers,
+    WriteTxnMarkersResponse,
+)

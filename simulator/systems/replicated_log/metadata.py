@@ -109,8 +109,14 @@ class Rules(NamedTuple):
     unclean: bool
 
 
-def update_partition(partition: Partition, rules: Rules, alive: Callable[[int], bool], isr: Numbers | None = None,
-                     unclean_restart: Numbers = (), preferred: bool = False) -> Partition:
+def update_partition(
+    partition: Partition,
+    rules: Rules,
+    alive: Callable[[int], bool],
+    isr: Numbers | None = None,
+    unclean_restart: Numbers = (),
+    preferred: bool = False,
+) -> Partition:
     """The partition's state after an ISR change or a change in broker liveness.
 
     unclean_restart: replicas that restarted after an unclean shutdown and may lack records.
@@ -126,9 +132,14 @@ def update_partition(partition: Partition, rules: Rules, alive: Callable[[int], 
     if leader is not None and leader not in isr:
         isr, elr, recovering = (leader,), tuple(other for other in elr if clean and other != leader), recovering or not clean
     last_leader = partition.last_leader if partition.leader is None else partition.leader
-    changed = partition._replace(isr=isr, elr=elr, leader=leader, recovering=recovering,
-                                 leader_epoch=partition.leader_epoch + (leader != partition.leader),
-                                 last_leader=last_leader if leader is None else None)
+    changed = partition._replace(
+        isr=isr,
+        elr=elr,
+        leader=leader,
+        recovering=recovering,
+        leader_epoch=partition.leader_epoch + (leader != partition.leader),
+        last_leader=last_leader if leader is None else None,
+    )
     return partition if changed == partition else changed._replace(epoch=partition.epoch + 1)
 
 
@@ -139,8 +150,14 @@ def complete_reassignment(partition: Partition) -> Partition:
         return partition
     isr = tuple([number for number in partition.isr if number in stay])
     leads = partition.leader in stay
-    return partition._replace(replicas=stay, isr=isr, adding=(), removing=(), leader=partition.leader if leads else isr[0],
-                              leader_epoch=partition.leader_epoch + (not leads))
+    return partition._replace(
+        replicas=stay,
+        isr=isr,
+        adding=(),
+        removing=(),
+        leader=partition.leader if leads else isr[0],
+        leader_epoch=partition.leader_epoch + (not leads),
+    )
 
 
 def _eligible(partition: Partition, isr: Numbers, min_isr: int, unclean_restart: Numbers) -> Numbers:
@@ -151,8 +168,9 @@ def _eligible(partition: Partition, isr: Numbers, min_isr: int, unclean_restart:
     return tuple([other for other in partition.replicas if other in complete and other not in isr and other not in unclean_restart])
 
 
-def _elected(partition: Partition, isr: Numbers, elr: Numbers, alive: Callable[[int], bool], rules: Rules,
-             preferred: bool) -> tuple[int | None, bool]:
+def _elected(
+    partition: Partition, isr: Numbers, elr: Numbers, alive: Callable[[int], bool], rules: Rules, preferred: bool
+) -> tuple[int | None, bool]:
     """Return (leader, whether the election is clean). The leader stays if it can; otherwise the first live candidate is elected."""
     candidates = [other for other in partition.replicas if other in (isr or elr) and alive(other)]
     if candidates:

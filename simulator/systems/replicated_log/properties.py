@@ -1,6 +1,5 @@
 """Invariants and coverage checks of the replicated log. Each one examines only the state that has changed."""
 
-
 from itertools import islice
 
 from simulator.engine.properties import Breach, always, sometimes
@@ -24,8 +23,11 @@ def may_lose(world: World[Config], partition: str) -> bool:
     """Whether a new leader is allowed to lack records: with unclean elections, or with power failures and no ELR."""
     known = history_of(world).states.get(partition)
     options = world.options
-    return options.topics.unclean_election or (known is not None and known.recovering) or (
-        options.brokers.power_cut and not options.brokers.eligible_leader_replicas)
+    return (
+        options.topics.unclean_election
+        or (known is not None and known.recovering)
+        or (options.brokers.power_cut and not options.brokers.eligible_leader_replicas)
+    )
 
 
 @always(N_("Election safety: at most one leader per partition and epoch."), watch=("leads",))
@@ -62,8 +64,10 @@ def leaders_are_in_sync(world: World[Config]) -> Breach | None:
     return None
 
 
-@always(N_("Log matching: replicas are identical below their high watermarks, and committed records are never replaced."),
-        watch=("high_watermarks",))
+@always(
+    N_("Log matching: replicas are identical below their high watermarks, and committed records are never replaced."),
+    watch=("high_watermarks",),
+)
 def replicas_agree(world: World[Config]) -> Breach | None:
     history = history_of(world)
     for replica in history.advanced(node_as(world, BrokerState)):
@@ -72,8 +76,12 @@ def replicas_agree(world: World[Config]) -> Breach | None:
             known.extend(since(replica, end_of(known)))
         missing = _differs(replica, known)
         if missing is not None and not may_lose(world, replica.partition):
-            return Breach(N_("{node} has records at offset {offset} of {partition} that differ from the committed ones."),
-                          node=world.node.id, offset=missing.base, partition=replica.partition)
+            return Breach(
+                N_("{node} has records at offset {offset} of {partition} that differ from the committed ones."),
+                node=world.node.id,
+                offset=missing.base,
+                partition=replica.partition,
+            )
     return None
 
 
@@ -89,8 +97,12 @@ def committed_records_are_kept(world: World[Config]) -> Breach | None:
         last = end_of(known)
         for batch in removed:
             if batch.base < last and batch in known[-LOOKBACK:] and not may_lose(world, replica.partition):
-                return Breach(N_("{node} truncated {batch} from {partition}, although that batch was already committed."),
-                              node=world.node.id, batch=batch_name(batch), partition=replica.partition)
+                return Breach(
+                    N_("{node} truncated {batch} from {partition}, although that batch was already committed."),
+                    node=world.node.id,
+                    batch=batch_name(batch),
+                    partition=replica.partition,
+                )
     return None
 
 
@@ -102,8 +114,11 @@ def _differs(replica: Replica, known: list[Batch]) -> Batch | None:
     return None
 
 
-@always(N_("Durability: a new leader has every record that was acknowledged with acks=all, unless the election was unclean."),
-        watch=("leads", "operations"), ended=True)
+@always(
+    N_("Durability: a new leader has every record that was acknowledged with acks=all, unless the election was unclean."),
+    watch=("leads", "operations"),
+    ended=True,
+)
 def acknowledged_records_stay(world: World[Config]) -> Breach | None:
     history, operation = history_of(world), world.operation
     if operation is not None:
@@ -121,8 +136,13 @@ def acknowledged_records_stay(world: World[Config]) -> Breach | None:
         lost = _lacks(replica, history, partition)
         history.lost = history.lost or bool(lost)
         if lost and world.options.producers.acks == "all" and not may_lose(world, partition):
-            return Breach(N_("{node} leads {partition} in epoch {epoch} but is missing {lost}, which had been acknowledged."),
-                          node=world.node.id, partition=partition, epoch=epoch, lost=lost)
+            return Breach(
+                N_("{node} leads {partition} in epoch {epoch} but is missing {lost}, which had been acknowledged."),
+                node=world.node.id,
+                partition=partition,
+                epoch=epoch,
+                lost=lost,
+            )
     return None
 
 
@@ -148,8 +168,13 @@ def stored_once(world: World[Config]) -> Breach | None:
                 before = log.items[log.start + place]
                 break
         if before is not None and before.first + before.records > batch.first:
-            return Breach(N_("{node} appended {batch} to {partition} after {before}."), node=world.node.id, batch=batch_name(batch),
-                          partition=replica.partition, before=batch_name(before))
+            return Breach(
+                N_("{node} appended {batch} to {partition} after {before}."),
+                node=world.node.id,
+                batch=batch_name(batch),
+                partition=replica.partition,
+                before=batch_name(before),
+            )
     return None
 
 
@@ -174,8 +199,12 @@ def transactions_end(world: World[Config]) -> Breach | None:
             continue
         unmarked = known.partitions if known.state == ONGOING else coordinator.pending_markers.get(id, ())
         if replica.partition not in unmarked:
-            return Breach(N_("{node} appended {batch} to {partition} after its transaction had ended, leaving a hanging transaction."),
-                          node=node.id, batch=batch_name(batch), partition=replica.partition)
+            return Breach(
+                N_("{node} appended {batch} to {partition} after its transaction had ended, leaving a hanging transaction."),
+                node=node.id,
+                batch=batch_name(batch),
+                partition=replica.partition,
+            )
     return None
 
 
@@ -219,6 +248,19 @@ def fenced(world: World[Config]) -> bool:
 
 
 PROPERTIES = (
-    one_leader_an_epoch, one_controller_an_epoch, leaders_are_in_sync, replicas_agree, committed_records_are_kept,
-    acknowledged_records_stay, stored_once, transactions_end, record_read, isr_shrinks, led_by_another,
-    record_lost, log_cut, not_acknowledged, fenced)
+    one_leader_an_epoch,
+    one_controller_an_epoch,
+    leaders_are_in_sync,
+    replicas_agree,
+    committed_records_are_kept,
+    acknowledged_records_stay,
+    stored_once,
+    transactions_end,
+    record_read,
+    isr_shrinks,
+    led_by_another,
+    record_lost,
+    log_cut,
+    not_acknowledged,
+    fenced,
+)

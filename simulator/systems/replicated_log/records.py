@@ -67,8 +67,23 @@ def with_offset(batch: Batch, base: int, epoch: int) -> Batch:
 
 def with_sequence(batch: Batch, producer: int, epoch: int, sequence: int, kind: str) -> Batch:
     """The batch with the producer ID, producer epoch, sequence and kind that it gets when it is first sent."""
-    return tuple.__new__(Batch, (batch.base, batch.epoch, batch.records, producer, epoch, sequence, batch.writer, batch.first,
-                                 batch.time_ns, kind, batch.value, batch.kept))
+    return tuple.__new__(
+        Batch,
+        (
+            batch.base,
+            batch.epoch,
+            batch.records,
+            producer,
+            epoch,
+            sequence,
+            batch.writer,
+            batch.first,
+            batch.time_ns,
+            kind,
+            batch.value,
+            batch.kept,
+        ),
+    )
 
 
 def batch_name(batch: Batch) -> str:
@@ -107,8 +122,11 @@ def contains(log: Log, offset: int, name: str) -> bool:
     nth = index_of(log, offset)
     batch = log[nth] if nth < len(log) else None
     writer, _dot, numbers = name.partition(".")
-    return batch is not None and batch.base <= offset and (
-        batch.writer, batch.first + offset - batch.base) == (int(writer), int(numbers.partition("-")[0]))
+    return (
+        batch is not None
+        and batch.base <= offset
+        and (batch.writer, batch.first + offset - batch.base) == (int(writer), int(numbers.partition("-")[0]))
+    )
 
 
 def index_of(log: Log, offset: int) -> int:

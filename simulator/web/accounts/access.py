@@ -20,8 +20,7 @@ class TokenAccess(TokenAuthentication):
         try:
             found = super().authenticate(request)
         except (AuthenticationFailed, UnicodeDecodeError) as error:
-            raise Mistake("Authorization", N_("Invalid token: it has been revoked, has expired or is incomplete."),
-                          status=401) from error
+            raise Mistake("Authorization", N_("Invalid token: it has been revoked, has expired or is incomplete."), status=401) from error
         if found and request.method not in SAFE_METHODS and found[1].scope != Scope.WRITE:
             raise Forbidden(N_("This token is read-only. Create one with the write scope."))
         return found

@@ -46,11 +46,16 @@ DAY_S = 24 * 3600
 class ClassForm(forms.Form):
     """The upload of a class list."""
 
-    file = forms.FileField(label=__("A CSV file with a column called username or email"),
-                           help_text=__("Up to 5,000 users and 4 MB. Exports from Canvas, Moodle, Blackboard and others work without "
-                                        "changes."))
-    group = forms.CharField(label=__("Group"), required=False, max_length=150,
-                            help_text=__("Optional: adds every user in the list to this group, so you can find them later."))
+    file = forms.FileField(
+        label=__("A CSV file with a column called username or email"),
+        help_text=__("Up to 5,000 users and 4 MB. Exports from Canvas, Moodle, Blackboard and others work without changes."),
+    )
+    group = forms.CharField(
+        label=__("Group"),
+        required=False,
+        max_length=150,
+        help_text=__("Optional: adds every user in the list to this group, so you can find them later."),
+    )
 
 
 def import_class(request: HttpRequest) -> HttpResponse:
@@ -74,18 +79,28 @@ def _preview(people: class_list.ClassList, group: str) -> dict[str, object]:
     signed = signing.dumps([[person[:4] for person in valid], group], salt=CLASS, compress=True)
     if len(signed) > SIGNED_MAX_BYTES:
         raise Mistake("file", N_("This list is too large to import at once. Split it into several files."), status=413)
-    return {"people": [person._replace(wrong=person.wrong.say(_)) if isinstance(person.wrong, Phrase) else person for person in people],
-            "fresh": sum(not person.known for person in valid), "refused": len(people) - len(valid),
-            "notes": [note.say(_) for note in people.notes], "group": group, "kept": signed}
+    return {
+        "people": [person._replace(wrong=person.wrong.say(_)) if isinstance(person.wrong, Phrase) else person for person in people],
+        "fresh": sum(not person.known for person in valid),
+        "refused": len(people) - len(valid),
+        "notes": [note.say(_) for note in people.notes],
+        "group": group,
+        "kept": signed,
+    }
 
 
 def links(request: HttpRequest, people: Iterable[User]) -> HttpResponse:
     """A link to set a password for each of `people`."""
     eligible = [person for person in people if person.is_active and (request.user.is_superuser or not person.is_superuser)]
-    shown = render(request, "admin_links.html", {
-        "people": [{"person": person, "link": link_for(person, request)} for person in eligible],
-        "days": settings.PASSWORD_RESET_TIMEOUT // DAY_S,
-        "kept": signing.dumps([person.pk for person in eligible], salt=LINKS, compress=True)})
+    shown = render(
+        request,
+        "admin_links.html",
+        {
+            "people": [{"person": person, "link": link_for(person, request)} for person in eligible],
+            "days": settings.PASSWORD_RESET_TIMEOUT // DAY_S,
+            "kept": signing.dumps([person.pk for person in eligible], salt=LINKS, compress=True),
+        },
+    )
     shown["Cache-Control"] = "no-store"
     return shown
 
@@ -97,8 +112,11 @@ def download(request: HttpRequest) -> HttpResponse:
     chosen = _signed_data(request, LINKS)
     if chosen is None:
         return answer(request, 400)
-    file = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={
-        "Content-Disposition": 'attachment; filename="distviz-links.csv"', "Cache-Control": "no-store"})
+    file = HttpResponse(
+        "\ufeff",
+        content_type="text/csv; charset=utf-8",
+        headers={"Content-Disposition": 'attachment; filename="distviz-links.csv"', "Cache-Control": "no-store"},
+    )
     rows = csv.writer(file)
     rows.writerow(["username", "email", "first_name", "last_name", "link"])
     for person in User.objects.filter(pk__in=chosen).order_by("pk"):

@@ -13,8 +13,10 @@ from simulator.web.accounts.models import Identity
 
 Claims = Mapping[str, object]
 NOT_INVITED = N_("Your organisation signed you in, but you have no account on this site. Ask its administrator to add your e-mail address.")
-NOT_VERIFIED = N_("Your identity provider has not verified your e-mail address, so this site cannot match it to an account. Contact the "
-                  "site administrator.")
+NOT_VERIFIED = N_(
+    "Your identity provider has not verified your e-mail address, so this site cannot match it to an account. Contact the "
+    "site administrator."
+)
 
 log = logging.getLogger(__name__)
 
@@ -64,8 +66,7 @@ def verified_address(token: Claims, userinfo: Claims) -> str:
 
 
 def _address(value: object) -> str:
-    """`value` if it is an e-mail address, otherwise "". An Entra ID guest's principal name (#EXT#) has the host's domain and is rejected.
-    """
+    """`value` if it is an e-mail address, otherwise "". An Entra ID guest's principal name (#EXT#) has the host's domain and is rejected."""
     return value if isinstance(value, str) and value.count("@") == 1 and len(value) <= 254 and "#ext#" not in value.lower() else ""
 
 
@@ -78,13 +79,17 @@ def _holders(address: str) -> list[User]:
 def _check_admission(address: str, claims: Claims, holders: list[User]) -> None:
     allowed = settings.OIDC_ALLOWED_DOMAINS
     domain = address.rpartition("@")[2].encode().lower().decode()
-    if "*" in allowed or ("." in domain
-                          and any(domain == pattern or (pattern.startswith("*.") and domain.endswith(pattern[1:])) for pattern in allowed)):
+    if "*" in allowed or (
+        "." in domain and any(domain == pattern or (pattern.startswith("*.") and domain.endswith(pattern[1:])) for pattern in allowed)
+    ):
         return
     if not address:
         who = claims.get("email") or claims.get("preferred_username") or claims["sub"]
-        raise NotAdmitted(f"the provider sent no verified address for {who!r}. With Microsoft Entra ID, add the optional claims "
-                          "email and xms_edov to the ID token, or set OIDC_TRUSTED_CLAIM", NOT_VERIFIED)
+        raise NotAdmitted(
+            f"the provider sent no verified address for {who!r}. With Microsoft Entra ID, add the optional claims "
+            "email and xms_edov to the ID token, or set OIDC_TRUSTED_CLAIM",
+            NOT_VERIFIED,
+        )
     if holders:
         raise NotAdmitted(f"{address!r} belongs to staff, to several accounts, or to an account with another identity at the provider")
     raise NotAdmitted(f"no account has the address {address!r}, and its domain is not in OIDC_ALLOWED_DOMAINS")
@@ -95,16 +100,22 @@ def _complete_address(user: User, address: str) -> None:
     if user.email or not address or not user.is_active:
         return
     if holders := _holders(address):
-        log.warning("the accounts %r and %r belong to one person: see 'Duplicate accounts' in docs/operations/administration.md",
-                    user.username, holders[0].username)
+        log.warning(
+            "the accounts %r and %r belong to one person: see 'Duplicate accounts' in docs/operations/administration.md",
+            user.username,
+            holders[0].username,
+        )
         return
     user.email = address
     user.save(update_fields=["email"])
 
 
 def _new(claims: Claims, address: str) -> User:
-    about = {"first_name": str(claims.get("given_name") or "")[:150], "last_name": str(claims.get("family_name") or "")[:150],
-             "email": address}
+    about = {
+        "first_name": str(claims.get("given_name") or "")[:150],
+        "last_name": str(claims.get("family_name") or "")[:150],
+        "email": address,
+    }
     username = str(claims.get("preferred_username") or claims.get("upn") or claims.get("email") or claims["sub"])[:140]
     for number in range(1, 100):
         try:

@@ -30,5 +30,6 @@ def _post(endpoint: str, form: dict[str, str], method: str, timeout_s: float) ->
         return requests.post(endpoint, data=form, timeout=timeout_s)
     body = dict(form)
     credentials = f"{quote_plus(body.pop('client_id'))}:{quote_plus(body.pop('client_secret'))}"  # RFC 6749, section 2.3.1
-    return requests.post(endpoint, data=body, headers={"Authorization": f"Basic {b64encode(credentials.encode()).decode()}"},
-                         timeout=timeout_s)
+    return requests.post(
+        endpoint, data=body, headers={"Authorization": f"Basic {b64encode(credentials.encode()).decode()}"}, timeout=timeout_s
+    )

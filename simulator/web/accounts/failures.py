@@ -75,7 +75,8 @@ def remember(username: str, response: HttpResponse) -> None:
     """Set the cookie that marks a browser as known for this user."""
     known = f"{_short(username.casefold())}:{get_random_string(16)}"
     response.set_signed_cookie(
-        KNOWN, known, salt=KNOWN, max_age=KNOWN_S, httponly=True, secure=settings.SESSION_COOKIE_SECURE, samesite="Lax")
+        KNOWN, known, salt=KNOWN, max_age=KNOWN_S, httponly=True, secure=settings.SESSION_COOKIE_SECURE, samesite="Lax"
+    )
 
 
 def _count(scope: str, key: str) -> Count:

@@ -25,10 +25,19 @@ LEEWAY_S = 120
 PROVIDER_ERRORS = (requests.RequestException, SuspiciousOperation, jwt.PyJWTError, KeyError)
 """Exceptions caused by a provider that is unreachable or violates the protocol."""
 
-ENDPOINTS = {"OIDC_OP_AUTHORIZATION_ENDPOINT": "authorization_endpoint", "OIDC_OP_TOKEN_ENDPOINT": "token_endpoint",
-             "OIDC_OP_USER_ENDPOINT": "userinfo_endpoint", "OIDC_OP_JWKS_ENDPOINT": "jwks_uri"}
-FIXED_SETTINGS = {"OIDC_RP_SIGN_ALGO": "RS256", "OIDC_RP_SCOPES": "openid email profile", "OIDC_USE_PKCE": True, "OIDC_TIMEOUT": TIMEOUT_S,
-          "OIDC_AUTHENTICATION_CALLBACK_URL": "organisation-callback"}
+ENDPOINTS = {
+    "OIDC_OP_AUTHORIZATION_ENDPOINT": "authorization_endpoint",
+    "OIDC_OP_TOKEN_ENDPOINT": "token_endpoint",
+    "OIDC_OP_USER_ENDPOINT": "userinfo_endpoint",
+    "OIDC_OP_JWKS_ENDPOINT": "jwks_uri",
+}
+FIXED_SETTINGS = {
+    "OIDC_RP_SIGN_ALGO": "RS256",
+    "OIDC_RP_SCOPES": "openid email profile",
+    "OIDC_USE_PKCE": True,
+    "OIDC_TIMEOUT": TIMEOUT_S,
+    "OIDC_AUTHENTICATION_CALLBACK_URL": "organisation-callback",
+}
 
 
 def setting(name: str, *default: object) -> object:

@@ -43,7 +43,8 @@ class NewToken(forms.Form):
     name = forms.CharField(label=__("Purpose"), max_length=80)
     scope = forms.ChoiceField(label=__("Permissions"), choices=Scope.choices, widget=forms.RadioSelect, initial=Scope.READ)
     days = forms.TypedChoiceField(
-        label=__("Valid for"), coerce=int, choices=[(90, __("90 days")), (365, __("1 year")), (0, __("until revoked"))])
+        label=__("Valid for"), coerce=int, choices=[(90, __("90 days")), (365, __("1 year")), (0, __("until revoked"))]
+    )
 
 
 @page("GET")
@@ -118,8 +119,7 @@ class ForgottenPassword(views.PasswordResetView):
     def get_context_data(self, **context: object) -> dict[str, object]:
         """Refer the user to the administrator if mail is not configured."""
         invalid = "" if settings.EMAIL_HOST else _("This site does not send e-mail. Contact the administrator for a password reset link.")
-        return super().get_context_data(**context) | {
-            "title": _("Forgotten password"), "button": _("Send me a link"), "invalid": invalid}
+        return super().get_context_data(**context) | {"title": _("Forgotten password"), "button": _("Send me a link"), "invalid": invalid}
 
     def post(self, request: HttpRequest, *arguments: object, **named: object) -> HttpResponse:
         """Send the link, with a rate limit against mail flooding."""
@@ -154,5 +154,8 @@ class NewPassword(views.PasswordResetConfirmView):
         """Show an error if the link has expired or has been used."""
         invalid = "" if self.validlink else _("This link has expired or has already been used. Request a new one.")
         return super().get_context_data(**context) | {
-            "title": _("Set your password"), "button": _("Set password and sign in"), "invalid": invalid,
-            "name": self.user.get_username() if self.validlink else ""}
+            "title": _("Set your password"),
+            "button": _("Set password and sign in"),
+            "invalid": invalid,
+            "name": self.user.get_username() if self.validlink else "",
+        }

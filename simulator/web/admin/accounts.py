@@ -32,8 +32,11 @@ class AccountAdmin(UserAdmin):
 
     def get_urls(self) -> list[URLPattern]:
         """Add the bulk import and download pages."""
-        return [path("import/", self.admin_site.admin_view(admin_pages.import_class), name="auth_user_import"),
-                path("links/", self.admin_site.admin_view(admin_pages.download), name="auth_user_links"), *super().get_urls()]
+        return [
+            path("import/", self.admin_site.admin_view(admin_pages.import_class), name="auth_user_import"),
+            path("links/", self.admin_site.admin_view(admin_pages.download), name="auth_user_links"),
+            *super().get_urls(),
+        ]
 
     @admin.action(description=__("Password setup links"), permissions=["change"])
     def links(self, request: HttpRequest, queryset: QuerySet[User]) -> HttpResponse:
@@ -44,13 +47,19 @@ class AccountAdmin(UserAdmin):
         """Use checkboxes, and label both parts of date-time fields."""
         return _with_part_labels(super().formfield_for_dbfield(db_field, request, **_with_checkboxes(db_field, more)))
 
-    def get_deleted_objects(self, objs: Iterable[User], request: HttpRequest) -> tuple[list[str | list[str]], dict[str, int], set[str],
-                                                                                       list[str]]:
+    def get_deleted_objects(
+        self, objs: Iterable[User], request: HttpRequest
+    ) -> tuple[list[str | list[str]], dict[str, int], set[str], list[str]]:
         """Summarise the related objects as counts, because a user may have thousands of runs."""
         people = list(objs)
-        summary = [part for person in people
-                 for part in (person.get_username(),
-                              [sentence.say(_) for sentence in service.account_deletion_warnings(person, who_of(request))])]
+        summary = [
+            part
+            for person in people
+            for part in (
+                person.get_username(),
+                [sentence.say(_) for sentence in service.account_deletion_warnings(person, who_of(request))],
+            )
+        ]
         return summary, {str(self.opts.verbose_name_plural): len(people)}, set(), []
 
     def delete_model(self, request: HttpRequest, obj: User) -> None:

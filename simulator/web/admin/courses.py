@@ -61,14 +61,25 @@ class CourseForm(forms.ModelForm):
         builtin = {entry["key"]: entry["concepts"] for entry in service.builtin_chapters()}
         selected = {entry["key"]: entry["concepts"] for entry in self["chapters"].value() if entry["key"] in builtin}
         classes = service.classes_by_chapter(self.instance) if self.instance.pk else {}
-        return [{"key": key, "title": content.chapter(key).title, "selected": key in selected, "classes": classes.get(key, []),
-                 "concepts": _concept_rows(key, selected.get(key, builtin[key]), builtin[key])} for key in selected | builtin]
+        return [
+            {
+                "key": key,
+                "title": content.chapter(key).title,
+                "selected": key in selected,
+                "classes": classes.get(key, []),
+                "concepts": _concept_rows(key, selected.get(key, builtin[key]), builtin[key]),
+            }
+            for key in selected | builtin
+        ]
 
 
 def _concept_rows(chapter: str, selected: Sequence[str], builtin: Sequence[str]) -> list[dict[str, object]]:
     available = service.available_concepts(chapter)
-    return [{"key": key, "title": content.listed(key).title, "selected": key in selected, "optional": key not in builtin}
-            for key in dict.fromkeys((*selected, *available)) if key in available]
+    return [
+        {"key": key, "title": content.listed(key).title, "selected": key in selected, "optional": key not in builtin}
+        for key in dict.fromkeys((*selected, *available))
+        if key in available
+    ]
 
 
 @admin.register(Course)
@@ -148,8 +159,9 @@ class CourseClassAdmin(Listed):
         """Open the form on the main site."""
         return redirect("class-new")
 
-    def get_deleted_objects(self, objs: Iterable[CourseClass], request: HttpRequest) -> tuple[list[str], dict[str, int], set[str],
-                                                                                              list[str]]:
+    def get_deleted_objects(
+        self, objs: Iterable[CourseClass], request: HttpRequest
+    ) -> tuple[list[str], dict[str, int], set[str], list[str]]:
         """List the classes without the names of their learners."""
         names = [str(course_class) for course_class in objs]
         return names, {str(self.opts.verbose_name_plural): len(names)}, set(), []

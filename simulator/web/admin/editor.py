@@ -44,15 +44,25 @@ def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, edi
     system = shown.system(card["system"]) if card else None
     document = card["document"] if card else None
     return {
-        "text": text, "card": card, "system": system, "editable": editable, "origin": origin,
+        "text": text,
+        "card": card,
+        "system": system,
+        "editable": editable,
+        "origin": origin,
         "fields": [_styled(form[name], _("generated from the title")) for name in FIELDS if editable],
         "document_errors": form.errors.get("document", []),
-        "starts": [] if scenario else _starts(who), "systems": [] if scenario else shown.systems(),
+        "starts": [] if scenario else _starts(who),
+        "systems": [] if scenario else shown.systems(),
         "versions": bool(scenario and scenario.versions.exists()),
         "page_data": data_of(
-            request, system=system, card=card, editable=editable, origin=_origin(origin),
+            request,
+            system=system,
+            card=card,
+            editable=editable,
+            origin=_origin(origin),
             recordings=[shown.recording(row, who) for row in access.visible(who, Recording.objects.defer("arrays"))],
-            lanes=proposed(document, system) if document and system else []),
+            lanes=proposed(document, system) if document and system else [],
+        ),
     }
 
 

@@ -43,12 +43,21 @@ def view(request: HttpRequest) -> HttpResponse:
             messages.success(request, _("The home page has been updated."))
         return HttpResponseRedirect(request.path)
     lines = catalogue.lines(who_of(request))
-    return render(request, "admin_home.html", {
-        "versions": _versions({line.key: line.title for line in lines}),
-        "page_data": data_of(
-            request, choice=home_choice.choice().model_dump(mode="json", by_alias=True), pictures=get_args(Picture),
-            moments=static("distviz/home/moments.svg"), groups=_groups(lines), put=request.GET.get("put", "")),
-    })
+    return render(
+        request,
+        "admin_home.html",
+        {
+            "versions": _versions({line.key: line.title for line in lines}),
+            "page_data": data_of(
+                request,
+                choice=home_choice.choice().model_dump(mode="json", by_alias=True),
+                pictures=get_args(Picture),
+                moments=static("distviz/home/moments.svg"),
+                groups=_groups(lines),
+                put=request.GET.get("put", ""),
+            ),
+        },
+    )
 
 
 def _posted_choice(request: HttpRequest) -> dict[str, object] | None:
@@ -72,9 +81,11 @@ def _groups(lines: list[catalogue.Line]) -> list[dict[str, object]]:
     """All eligible scenarios, grouped by system, in file order."""
     lines = sorted(lines, key=lambda line: (not line.builtin, line.place))
     groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
-    return [{"title": title,
-             "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in group]}
-            for title, group in groups if group]
+    return [
+        {"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in group]}
+        for title, group in groups
+        if group
+    ]
 
 
 def _versions(titles: dict[str, str]) -> list[dict[str, object]]:
@@ -82,8 +93,11 @@ def _versions(titles: dict[str, str]) -> list[dict[str, object]]:
     rows = Version.objects.filter(scenario=None).select_related("author")
     versions: list[dict[str, object]] = [
         {"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None}
-        for row in rows]
+        for row in rows
+    ]
     versions.append({"id": "", "author": None, "created": None, "usual": True})
     choices = [*(home_choice.parse_choice(row.document) for row in rows), home_choice.default_choice()]
-    return [{**version, "now": not number, "titles": [titles.get(entry.scenario, entry.scenario) for entry in choice.featured]}
-            for number, (version, choice) in enumerate(zip(versions, choices, strict=True))]
+    return [
+        {**version, "now": not number, "titles": [titles.get(entry.scenario, entry.scenario) for entry in choice.featured]}
+        for number, (version, choice) in enumerate(zip(versions, choices, strict=True))
+    ]

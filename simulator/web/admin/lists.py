@@ -1,6 +1,5 @@
 """Columns and filters shared by the admin's lists."""
 
-
 from django.contrib.admin import ModelAdmin, SimpleListFilter
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest

@@ -6,7 +6,6 @@ admin_versions.html
     page_data   {"who", "socket", "urls", "system": SYSTEM, "documents": of the versions, in the same order}
 """
 
-
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
@@ -34,9 +33,16 @@ def view(request: HttpRequest, scenario: Scenario, context: dict[str, object]) -
             messages.success(request, _("The scenario has been restored to that version."))
         return HttpResponseRedirect(reverse("admin:runs_scenario_change", args=[scenario.pk]))
     rows = list(scenario.versions.select_related("author"))
-    return render(request, "admin_versions.html", {
-        **context, "scenario": scenario,
-        "versions": [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "now": not number}
-                     for number, row in enumerate(rows)],
-        "page_data": data_of(request, system=shown.system(scenario.document["system"]), documents=[row.document for row in rows]),
-    })
+    return render(
+        request,
+        "admin_versions.html",
+        {
+            **context,
+            "scenario": scenario,
+            "versions": [
+                {"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "now": not number}
+                for number, row in enumerate(rows)
+            ],
+            "page_data": data_of(request, system=shown.system(scenario.document["system"]), documents=[row.document for row in rows]),
+        },
+    )

@@ -41,9 +41,13 @@ class ChangeShape(s.Serializer):
     """The effect of a branch's action: metrics from that time on, without it (before) and with it (after)."""
 
     from_ns = s.IntegerField(**NANOSECONDS)
-    disturbed = s.BooleanField(help_text=N_("Whether the number of queued or failed requests ever exceeded its peak in the baseline run "
-                                            "(the run without the action)."))
-    recovered_ns = s.IntegerField(allow_null=True, help_text=N_("Time from the action to recovery; null if the system never recovered "
-                                                                "or was never affected."))
+    disturbed = s.BooleanField(
+        help_text=N_(
+            "Whether the number of queued or failed requests ever exceeded its peak in the baseline run (the run without the action)."
+        )
+    )
+    recovered_ns = s.IntegerField(
+        allow_null=True, help_text=N_("Time from the action to recovery; null if the system never recovered or was never affected.")
+    )
     measures = MeasureShape(many=True)
     requests = KindShape(many=True, help_text=N_("Impact on each request type; empty if there is only one type."))

@@ -35,8 +35,12 @@ class Challenges(Played):
     """The challenges visible to the caller."""
 
     @operation(
-        N_("List challenges, sorted by key. Filter with `?system=`."), shapes.page_of(challenge_serializers.ChallengeShape), 400,
-        operation_id="challenges_list", parameters=[OpenApiParameter("system", str), *PAGING])
+        N_("List challenges, sorted by key. Filter with `?system=`."),
+        shapes.page_of(challenge_serializers.ChallengeShape),
+        400,
+        operation_id="challenges_list",
+        parameters=[OpenApiParameter("system", str), *PAGING],
+    )
     def get(self, request: Request) -> Response:
         rows = access.visible(self.who, Challenge.objects.order_by("key"))
         if request.query_params.get("system"):
@@ -45,7 +49,14 @@ class Challenges(Played):
 
     @operation(
         N_("Create a custom challenge. The challenge is rejected unless the included solution meets its goals and rules."),
-        challenge_serializers.ChallengeShape, 400, 409, 413, 415, status=201, body=challenge_serializers.NewChallenge)
+        challenge_serializers.ChallengeShape,
+        400,
+        409,
+        413,
+        415,
+        status=201,
+        body=challenge_serializers.NewChallenge,
+    )
     def post(self, request: Request) -> Response:
         body = checked(challenge_serializers.NewChallenge, request)
         created = service.save_challenge(body["document"], self.who, body.get("key"))
@@ -61,7 +72,13 @@ class OneChallenge(Played):
 
     @operation(
         N_("Replace the document. Existing submissions keep their results."),
-        challenge_serializers.ChallengeShape, 400, 409, 413, 415, body=challenge_serializers.ChallengeDocumentOnly)
+        challenge_serializers.ChallengeShape,
+        400,
+        409,
+        413,
+        415,
+        body=challenge_serializers.ChallengeDocumentOnly,
+    )
     def patch(self, request: Request, key: str) -> Response:
         row = lookup.challenge(key, self.who)
         changed = service.change_challenge(row, self.who, checked(challenge_serializers.ChallengeDocumentOnly, request)["document"])
@@ -100,7 +117,12 @@ class Judge(Api):
 
     @operation(
         N_("Check a finished run. Checking your own run counts as an attempt."),
-        challenge_serializers.ChallengeVerdict, 400, 409, 415, body=challenge_serializers.Judging)
+        challenge_serializers.ChallengeVerdict,
+        400,
+        409,
+        415,
+        body=challenge_serializers.Judging,
+    )
     def post(self, request: Request, key: str) -> Response:
         body = checked(challenge_serializers.Judging, request)
         run = lookup.run(body["run"], self.who)
@@ -110,8 +132,13 @@ class Judge(Api):
 class Assignments(Api):
     """The caller's assignments."""
 
-    @operation(N_("List your assignments, newest first."), shapes.page_of(challenge_serializers.AssignmentShape), 400,
-               operation_id="assignments_list", parameters=PAGING)
+    @operation(
+        N_("List your assignments, newest first."),
+        shapes.page_of(challenge_serializers.AssignmentShape),
+        400,
+        operation_id="assignments_list",
+        parameters=PAGING,
+    )
     def get(self, request: Request) -> Response:
         rows = access.mine(self.who, Assignment.objects.order_by("-created"))
         name = presentation.last_name(self.who)
@@ -119,7 +146,12 @@ class Assignments(Api):
 
     @operation(
         N_("Assign challenges to a class. Anyone with the link can take part."),
-        challenge_serializers.AssignmentShape, 400, 415, status=201, body=challenge_serializers.NewAssignment)
+        challenge_serializers.AssignmentShape,
+        400,
+        415,
+        status=201,
+        body=challenge_serializers.NewAssignment,
+    )
     def post(self, request: Request) -> Response:
         body = checked(challenge_serializers.NewAssignment, request)
         chosen = [lookup.challenge(key, self.who) for key in dict.fromkeys(body["challenges"])]
@@ -149,7 +181,14 @@ class HandIns(Api):
 
     @operation(
         N_("Submit one of your runs. The server checks it."),
-        challenge_serializers.HandInShape, 400, 409, 415, status=201, body=challenge_serializers.NewHandIn, parameters=CONFIRM)
+        challenge_serializers.HandInShape,
+        400,
+        409,
+        415,
+        status=201,
+        body=challenge_serializers.NewHandIn,
+        parameters=CONFIRM,
+    )
     def post(self, request: Request, id: UUID) -> Response:
         body = checked(challenge_serializers.NewHandIn, request)
         assignment = lookup.assignment(id, self.who)
@@ -168,14 +207,31 @@ class ResultsCSV(Api):
     def get(self, request: Request, id: UUID) -> HttpResponse:
         row = lookup.assignment(id, self.who)
         students = presentation.students(row, self.who)
-        response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={
-            "Content-Disposition": f'attachment; filename="distviz-assignment-{row.pk}.csv"', "Cache-Control": "no-store"})
+        response = HttpResponse(
+            "\ufeff",
+            content_type="text/csv; charset=utf-8",
+            headers={"Content-Disposition": f'attachment; filename="distviz-assignment-{row.pk}.csv"', "Cache-Control": "no-store"},
+        )
         lines = csv.writer(response)
         lines.writerow(["name", "account", "challenge", "solved", "handed_in", "late", "faults", "tries", "run", "same_run_as"])
         for student in students:
             for key, entry in sorted(student["hand_ins"].items()):
                 address = request.build_absolute_uri(entry["url"]) if entry["url"] else ""
-                lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if entry["met"] else "no", entry["created"],
-                                          "yes" if entry["late"] else "no", entry["faults"], entry["tries"], address,
-                                          ", ".join(entry["alike"])]))
+                lines.writerow(
+                    map(
+                        cell,
+                        [
+                            student["name"],
+                            student["account"],
+                            key,
+                            "yes" if entry["met"] else "no",
+                            entry["created"],
+                            "yes" if entry["late"] else "no",
+                            entry["faults"],
+                            entry["tries"],
+                            address,
+                            ", ".join(entry["alike"]),
+                        ],
+                    )
+                )
         return response

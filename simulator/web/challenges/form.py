@@ -22,7 +22,6 @@ LINES = ("hints",)
 LEVELS = ("1", "2", "3")
 
 
-
 def chosen(posted: QueryDict, options: list[OptionJson]) -> dict[str, object]:
     """The options that differ from the challenge's initial values, by path."""
     found = {option["path"]: _typed(posted.get(option["path"], ""), option) for option in options}

@@ -22,7 +22,6 @@ assignment.html     GET /assignments/<uuid>/         the challenges, and for the
 presentation.py defines CHALLENGE, ASSIGNMENT and SUBMISSION. Texts are in the page's language.
 """
 
-
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -54,13 +53,22 @@ def challenges(request: HttpRequest) -> HttpResponse:
     assignments = access.mine(who, Assignment.objects.order_by("-created"))[:ASSIGNMENTS_SHOWN]
     by_level = {level: [item for item in shown if item["builtin"] and item["level"] == level] for level, _title in titles}
     name = presentation.last_name(who)
-    return render(request, "challenges.html", {
-        "levels": [{"title": title, "challenges": by_level[level]} for level, title in titles if by_level[level]],
-        "own": [item for item in shown if not item["builtin"]], "system": system,
-        "systems": [{"key": key, "title": title} for key, title in dict.fromkeys((item["system"], item["system_title"]) for item in found)],
-        "count": len(built_in), "solved": sum(item["solved"] for item in built_in),
-        "assignments": [presentation.brief(row, who, name) for row in assignments], "page_data": data_of(request),
-    })
+    return render(
+        request,
+        "challenges.html",
+        {
+            "levels": [{"title": title, "challenges": by_level[level]} for level, title in titles if by_level[level]],
+            "own": [item for item in shown if not item["builtin"]],
+            "system": system,
+            "systems": [
+                {"key": key, "title": title} for key, title in dict.fromkeys((item["system"], item["system_title"]) for item in found)
+            ],
+            "count": len(built_in),
+            "solved": sum(item["solved"] for item in built_in),
+            "assignments": [presentation.brief(row, who, name) for row in assignments],
+            "page_data": data_of(request),
+        },
+    )
 
 
 @page("GET", "POST")
@@ -83,11 +91,21 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
     elif request.GET.get("run"):
         form.begin_with(lookup.run(request.GET["run"], who), shown["options"])
     solved = row.key in service.solved(who)
-    return render(request, "challenge.html", {
-        "challenge": {**shown, "solved": solved, "lesson": service.lesson(row) if solved else "", "exported": access.can_change(who, row)},
-        "assignment": assignment and presentation.brief(assignment, who),
-        "page_data": data_of(request),
-    }, status=status)
+    return render(
+        request,
+        "challenge.html",
+        {
+            "challenge": {
+                **shown,
+                "solved": solved,
+                "lesson": service.lesson(row) if solved else "",
+                "exported": access.can_change(who, row),
+            },
+            "assignment": assignment and presentation.brief(assignment, who),
+            "page_data": data_of(request),
+        },
+        status=status,
+    )
 
 
 @page("GET", "POST")
@@ -122,15 +140,24 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         picked = request.POST.getlist("challenge")
         try:
-            created = service.create_assignment(request.POST.get("title", ""), list(rows.filter(key__in=picked)), who,
-                                                form.deadline(request.POST))
+            created = service.create_assignment(
+                request.POST.get("title", ""), list(rows.filter(key__in=picked)), who, form.deadline(request.POST)
+            )
             return redirect("assignment", id=created.pk)
         except Mistake as error:
             refused = error.say(_)
-    return render(request, "assignment_new.html", {
-        "challenges": presentation.challenges(rows, who), "picked": picked, "refused": refused, "typed": request.POST,
-        "page_data": data_of(request),
-    }, status=400 if refused else 200)
+    return render(
+        request,
+        "assignment_new.html",
+        {
+            "challenges": presentation.challenges(rows, who),
+            "picked": picked,
+            "refused": refused,
+            "typed": request.POST,
+            "page_data": data_of(request),
+        },
+        status=400 if refused else 200,
+    )
 
 
 @page("GET", "POST")
@@ -145,12 +172,17 @@ def assignment(request: HttpRequest, id: str) -> HttpResponse:
     brief = presentation.brief(row, who)
     own = {submission.challenge.key: presentation.hand_in(submission) for submission in service.own_submissions(row, who).values()}
     shown = presentation.challenges(row.challenges.all(), who, row)
-    return render(request, "assignment.html", {
-        "assignment": {**brief, "due_at": row.due, "address": request.build_absolute_uri(brief["url"])},
-        "rows": [{"challenge": item, "hand_in": own.get(item["key"])} for item in shown],
-        "students": _listed(presentation.students(row, who), shown) if brief["mine"] else None, "loopback": on_loopback(request),
-        "page_data": data_of(request),
-    })
+    return render(
+        request,
+        "assignment.html",
+        {
+            "assignment": {**brief, "due_at": row.due, "address": request.build_absolute_uri(brief["url"])},
+            "rows": [{"challenge": item, "hand_in": own.get(item["key"])} for item in shown],
+            "students": _listed(presentation.students(row, who), shown) if brief["mine"] else None,
+            "loopback": on_loopback(request),
+            "page_data": data_of(request),
+        },
+    )
 
 
 def _listed(students: list[presentation.StudentJson], challenges: list[presentation.ListedChallenge]) -> list[dict[str, object]]:
@@ -172,9 +204,18 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
             return redirect("challenge", key=key)
         except Mistake as error:
             typed, refused = request.POST, error.say(_)
-    return render(request, "challenge_edit.html", {
-        "title": presentation.challenge(row, who)["title"], "key": key, "typed": typed, "refused": refused, "page_data": data_of(request),
-    }, status=400 if refused else 200)
+    return render(
+        request,
+        "challenge_edit.html",
+        {
+            "title": presentation.challenge(row, who)["title"],
+            "key": key,
+            "typed": typed,
+            "refused": refused,
+            "page_data": data_of(request),
+        },
+        status=400 if refused else 200,
+    )
 
 
 @page("POST")

@@ -100,8 +100,15 @@ def attempt_json(run: Run, who: Who) -> dict[str, object] | None:
     except Mistake:
         return None
     answer = attempt.answer if who.made(attempt) or not service.hides_bug(run, who) else ""
-    return {**shown, "answer": answer, "assignment": attempt.assignment and brief(attempt.assignment, who), "run": str(run.pk),
-            "own": who.made(run), "course": after_solving(attempt.challenge, who), **service.action_kinds(attempt.challenge)}
+    return {
+        **shown,
+        "answer": answer,
+        "assignment": attempt.assignment and brief(attempt.assignment, who),
+        "run": str(run.pk),
+        "own": who.made(run),
+        "course": after_solving(attempt.challenge, who),
+        **service.action_kinds(attempt.challenge),
+    }
 
 
 def last_name(who: Who) -> str:
@@ -112,16 +119,28 @@ def last_name(who: Who) -> str:
 def brief(row: Assignment, who: Who, name: str | None = None) -> AssignmentJson:
     """An assignment. Lists pass the result of `last_name` as `name`, to query it only once."""
     return {
-        "id": str(row.pk), "title": row.title, "due": row.due and row.due.isoformat(), "url": reverse("assignment", args=[row.pk]),
-        "mine": access.can_change(who, row), "name": last_name(who) if name is None else name, "created": row.created.isoformat(),
+        "id": str(row.pk),
+        "title": row.title,
+        "due": row.due and row.due.isoformat(),
+        "url": reverse("assignment", args=[row.pk]),
+        "mine": access.can_change(who, row),
+        "name": last_name(who) if name is None else name,
+        "created": row.created.isoformat(),
     }
 
 
 def hand_in(row: HandIn) -> SubmissionJson:
     """A submission."""
     return {
-        "challenge": row.challenge.key, "name": row.name, "met": row.met, "faults": row.faults, "tries": row.tries, "late": row.late,
-        "created": row.created.isoformat(), "run": row.run_id and str(row.run_id), "url": row.run_id and reverse("run", args=[row.run_id]),
+        "challenge": row.challenge.key,
+        "name": row.name,
+        "met": row.met,
+        "faults": row.faults,
+        "tries": row.tries,
+        "late": row.late,
+        "created": row.created.isoformat(),
+        "run": row.run_id and str(row.run_id),
+        "url": row.run_id and reverse("run", args=[row.run_id]),
         "missing": [told.told(finding["sentence"]) for finding in row.findings if not finding["met"]],
     }
 
@@ -130,7 +149,12 @@ def students(row: Assignment, who: Who) -> list[StudentJson]:
     """The teacher's results, one row for each student."""
     found = service.students(row, who)
     alike = service.identical_submissions(found)
-    return [{
-        "name": student.name, "account": student.account, "solved": sum(best.met for best in student.best.values()),
-        "hand_ins": {best.challenge.key: {**hand_in(best), "alike": alike.get(best.pk, [])} for best in student.best.values()},
-    } for student in found]
+    return [
+        {
+            "name": student.name,
+            "account": student.account,
+            "solved": sum(best.met for best in student.best.values()),
+            "hand_ins": {best.challenge.key: {**hand_in(best), "alike": alike.get(best.pk, [])} for best in student.best.values()},
+        }
+        for student in found
+    ]

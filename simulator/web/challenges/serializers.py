@@ -1,6 +1,5 @@
 """Serializers for challenges and assignments."""
 
-
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
@@ -144,5 +143,10 @@ class NewHandIn(Judging):
     """A run to submit."""
 
     challenge = s.SlugField(max_length=80)
-    name = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_(
-        "For visitors only; signed-in users submit under their account name."))
+    name = s.CharField(
+        max_length=80,
+        required=False,
+        allow_blank=True,
+        default="",
+        help_text=N_("For visitors only; signed-in users submit under their account name."),
+    )

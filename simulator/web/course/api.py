@@ -53,8 +53,10 @@ class OwnProgress(Api):
     @operation(N_("Get your progress in the course."), CourseProgress)
     def get(self, request: Request) -> Response:
         found = service.progress(self.who)
-        return Response({"answers": found.answers, "scenarios": sorted(found.scenarios), "challenges": sorted(found.challenges)},
-                        headers={"Cache-Control": "no-store"})
+        return Response(
+            {"answers": found.answers, "scenarios": sorted(found.scenarios), "challenges": sorted(found.challenges)},
+            headers={"Cache-Control": "no-store"},
+        )
 
     @operation(N_("Delete your answers and finished stories. Solved challenges are kept."), None, status=204)
     def delete(self, request: Request) -> Response:
@@ -100,8 +102,14 @@ class ProgramsCSV(Api):
 
 
 def _csv(filename: str, rows: Iterable[list[str | int]]) -> HttpResponse:
-    response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={  # without the BOM, Excel misreads UTF-8
-        "Content-Disposition": f'attachment; filename="{filename}"', "Cache-Control": "no-store"})
+    response = HttpResponse(
+        "\ufeff",
+        content_type="text/csv; charset=utf-8",
+        headers={  # without the BOM, Excel misreads UTF-8
+            "Content-Disposition": f'attachment; filename="{filename}"',
+            "Cache-Control": "no-store",
+        },
+    )
     # Unquoted, "a;=1" would become a formula in locales where Excel splits lines at semicolons.
     csv.writer(response, quoting=csv.QUOTE_NONNUMERIC).writerows(map(cell, row) for row in rows)
     return response

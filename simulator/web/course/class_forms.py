@@ -31,8 +31,15 @@ class ClassForm(forms.Form):
 
     def rows(self) -> list[dict[str, object]]:
         """The chapters with their bound fields."""
-        return [{"title": content.chapter(chapter.key).title, "concepts": [content.listed(key).title for key in chapter.concepts],
-                 "assign": self[f"assign-{chapter.key}"], "due": self[f"due-{chapter.key}"]} for chapter in self.chapters]
+        return [
+            {
+                "title": content.chapter(chapter.key).title,
+                "concepts": [content.listed(key).title for key in chapter.concepts],
+                "assign": self[f"assign-{chapter.key}"],
+                "due": self[f"due-{chapter.key}"],
+            }
+            for chapter in self.chapters
+        ]
 
     def assigned(self) -> dict[str, date | None]:
         """The selected chapters and their due dates."""

@@ -59,8 +59,12 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
     if existing:
         service.require_teacher(existing, who)
     course = _chosen_course(request, existing)
-    form = ClassForm(request.POST if request.method == "POST" else None, service.course_outline(course),
-                     existing.title if existing else "", existing.assigned if existing else {})
+    form = ClassForm(
+        request.POST if request.method == "POST" else None,
+        service.course_outline(course),
+        existing.title if existing else "",
+        existing.assigned if existing else {},
+    )
     if "title" in request.GET:
         form.initial = {name: request.GET.get(name, "") for name in form.fields}
     if form.is_valid():
@@ -68,10 +72,19 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
             return redirect("class", id=service.save_class(who, form.cleaned_data["title"], course, form.assigned(), existing).pk)
         except Mistake as error:
             form.add_error(None, error.say(_))
-    return render(request, "classes/form.html", {
-        "form": form, "existing": existing, "course": course, "courses": Course.objects.defer("chapters"), "page_data": data_of(request),
-        "course_editor": _course_editor(request, course),
-    }, status=400 if form.errors else 200)
+    return render(
+        request,
+        "classes/form.html",
+        {
+            "form": form,
+            "existing": existing,
+            "course": course,
+            "courses": Course.objects.defer("chapters"),
+            "page_data": data_of(request),
+            "course_editor": _course_editor(request, course),
+        },
+        status=400 if form.errors else 200,
+    )
 
 
 @never_cache
@@ -83,14 +96,23 @@ def course_class(request: HttpRequest, id: UUID) -> HttpResponse:
     joined = list(service.memberships(who))
     membership = next((found for found in joined if found.course_class_id == row.pk), None)
     teaches = who.may_create and who.made(row)
-    return render(request, "classes/class.html", {
-        "course_class": row, "teacher": (row.owner.get_full_name() or row.owner.get_username()) if row.owner else "",
-        "membership": membership, "current": bool(joined) and membership is joined[0], "chapters": _assigned_chapters(row, who),
-        "table": class_table.table(service.class_progress(row, who)) if teaches else None,
-        "programs": program_table.for_teacher(service.program_submissions(row, who)) if teaches else None,
-        "own_programs": program_table.for_learner(row, who) if membership else None,
-        "address": request.build_absolute_uri(request.path), "loopback": on_loopback(request), "page_data": data_of(request),
-    })
+    return render(
+        request,
+        "classes/class.html",
+        {
+            "course_class": row,
+            "teacher": (row.owner.get_full_name() or row.owner.get_username()) if row.owner else "",
+            "membership": membership,
+            "current": bool(joined) and membership is joined[0],
+            "chapters": _assigned_chapters(row, who),
+            "table": class_table.table(service.class_progress(row, who)) if teaches else None,
+            "programs": program_table.for_teacher(service.program_submissions(row, who)) if teaches else None,
+            "own_programs": program_table.for_learner(row, who) if membership else None,
+            "address": request.build_absolute_uri(request.path),
+            "loopback": on_loopback(request),
+            "page_data": data_of(request),
+        },
+    )
 
 
 @page("POST")
@@ -186,7 +208,13 @@ def _course_editor(request: HttpRequest, course: Course | None) -> str:
 def _assigned_chapters(row: CourseClass, who: Who) -> list[dict[str, object]]:
     """The assigned chapters with the progress of `who`. `start` is the first concept that they have not answered."""
     own = service.progress(who)
-    return [{"title": content.chapter(chapter.key).title, "due": chapter.due,
-             "start": next((key for key in chapter.concepts if key not in own.answers), chapter.concepts[0]),
-             "cell": class_table.cell(service.tally(chapter, own.answers, own.challenges), service.is_past_due(chapter))}
-            for chapter in service.class_outline(row).chapters if chapter.assigned]
+    return [
+        {
+            "title": content.chapter(chapter.key).title,
+            "due": chapter.due,
+            "start": next((key for key in chapter.concepts if key not in own.answers), chapter.concepts[0]),
+            "cell": class_table.cell(service.tally(chapter, own.answers, own.challenges), service.is_past_due(chapter)),
+        }
+        for chapter in service.class_outline(row).chapters
+        if chapter.assigned
+    ]

@@ -30,21 +30,45 @@ def table(progress: ClassProgress) -> dict[str, object]:
     """The context of classes/_table.html."""
     past_due = [service.is_past_due(chapter) for chapter in progress.chapters]
     cached_cell = cache(cell)  # a large class has few distinct cells
-    rows = [{"learner": learner, "total": service.total(learner.chapters), "cells": list(map(cached_cell, learner.chapters, past_due))}
-            for learner in progress.learners]
-    columns = [{"title": content.chapter(chapter.key).title, "due": chapter.due,
-                **_summary([learner.chapters[index] for learner in progress.learners])} for index, chapter in enumerate(progress.chapters)]
+    rows = [
+        {"learner": learner, "total": service.total(learner.chapters), "cells": list(map(cached_cell, learner.chapters, past_due))}
+        for learner in progress.learners
+    ]
+    columns = [
+        {
+            "title": content.chapter(chapter.key).title,
+            "due": chapter.due,
+            **_summary([learner.chapters[index] for learner in progress.learners]),
+        }
+        for index, chapter in enumerate(progress.chapters)
+    ]
     return {"rows": rows, "columns": columns, "total": service.total(tally for learner in progress.learners for tally in learner.chapters)}
 
 
 def csv_rows(progress: ClassProgress) -> Iterator[list[str | int]]:
     """The header, then one row for each learner. The text is not yet guarded against formulas."""
-    yield ["name", "account", "questions", "answered", "right", "challenges", "solved",
-           *(f"{chapter.key}_{name}" for chapter in progress.chapters for name in ("answered", "right", "solved"))]
+    yield [
+        "name",
+        "account",
+        "questions",
+        "answered",
+        "right",
+        "challenges",
+        "solved",
+        *(f"{chapter.key}_{name}" for chapter in progress.chapters for name in ("answered", "right", "solved")),
+    ]
     for learner in progress.learners:
         total = service.total(learner.chapters)
-        yield [learner.name, learner.account, total.questions, total.answered, total.right, total.challenges, total.solved,
-               *(count for tally in learner.chapters for count in (tally.answered, tally.right, tally.solved))]
+        yield [
+            learner.name,
+            learner.account,
+            total.questions,
+            total.answered,
+            total.right,
+            total.challenges,
+            total.solved,
+            *(count for tally in learner.chapters for count in (tally.answered, tally.right, tally.solved)),
+        ]
 
 
 def _summary(tallies: Sequence[Tally]) -> dict[str, object]:

@@ -57,23 +57,38 @@ def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
     chapters = _chapters(outline, links)
     runs = live.question_runs(key, shown.language())
     data = display.data(runs[0], runs) | {
-        "concept": key, "question": page.question,
-        "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)]}
-    return _common(outline, chapters, links) | _position(key, page.term.chapter, chapters) | {
-        "page": page, "page_data": data, "full_stage_url": links.stage(key, page.scenario),
-        "scenarios": [Link(entry, links.stage(key, entry.key)) for entry in page.scenarios],
-        "challenge": Link(page.challenge, links.challenge(page.challenge.key)),
-        "related": [Link(term, links.concept(term.key)) for term in page.related]}
+        "concept": key,
+        "question": page.question,
+        "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)],
+    }
+    return (
+        _common(outline, chapters, links)
+        | _position(key, page.term.chapter, chapters)
+        | {
+            "page": page,
+            "page_data": data,
+            "full_stage_url": links.stage(key, page.scenario),
+            "scenarios": [Link(entry, links.stage(key, entry.key)) for entry in page.scenarios],
+            "challenge": Link(page.challenge, links.challenge(page.challenge.key)),
+            "related": [Link(term, links.concept(term.key)) for term in page.related],
+        }
+    )
 
 
 def exercise(key: str, outline: Outline, links: ServerLinks) -> Context:
     """An exercise's page."""
     page = exercise_content.page(key)
     chapters = _chapters(outline, links)
-    return _common(outline, chapters, links) | _position(key, "", chapters) | {
-        "page": page, "page_data": {"concept": key, "answer": page.bug.answer},
-        "scenario": Link(page.scenario, links.stage(key, page.scenario.key)),
-        "related": [Link(term, links.concept(term.key)) for term in page.concepts]}
+    return (
+        _common(outline, chapters, links)
+        | _position(key, "", chapters)
+        | {
+            "page": page,
+            "page_data": {"concept": key, "answer": page.bug.answer},
+            "scenario": Link(page.scenario, links.stage(key, page.scenario.key)),
+            "related": [Link(term, links.concept(term.key)) for term in page.concepts],
+        }
+    )
 
 
 def _common(outline: Outline, chapters: list[ChapterView], links: ServerLinks) -> Context:
@@ -101,5 +116,11 @@ def _position(key: str, home: str, chapters: list[ChapterView]) -> Context:
     if at is None:
         return {"here": key, "chapter": next((chapter for chapter in chapters if chapter.about.key == home), None)}
     chapter, link = path[at]
-    return {"here": key, "chapter": chapter, "place": chapter.concepts.index(link) + 1, "ends_chapter": link is chapter.concepts[-1],
-            "previous": path[at - 1][1] if at else None, "following": path[at + 1][1] if at + 1 < len(path) else None}
+    return {
+        "here": key,
+        "chapter": chapter,
+        "place": chapter.concepts.index(link) + 1,
+        "ends_chapter": link is chapter.concepts[-1],
+        "previous": path[at - 1][1] if at else None,
+        "following": path[at + 1][1] if at + 1 < len(path) else None,
+    }

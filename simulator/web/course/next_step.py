@@ -1,8 +1,8 @@
 """The course's part of a stage's page data, for a run of a built-in scenario.
 
-    story_of    the scenario's key, which the stage records when the story is finished
-    next        {"title", "url", "kind": "scenario" | "concept" | "challenge", "post": whether the URL takes a POST, which starts a run}
-    concept     {"key", "title", "url"} of the concept page named by ?concept=, if it opens the scenario | null
+story_of    the scenario's key, which the stage records when the story is finished
+next        {"title", "url", "kind": "scenario" | "concept" | "challenge", "post": whether the URL takes a POST, which starts a run}
+concept     {"key", "title", "url"} of the concept page named by ?concept=, if it opens the scenario | null
 """
 
 from urllib.parse import urlencode
@@ -23,8 +23,11 @@ def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dic
         return {}
     concept = _concept(request, scenario)
     step = next_step(scenario.key, service.outline(who), _same_system(scenario), concept)
-    return {"story_of": scenario.key, "next": {"kind": step.kind, "post": step.kind == "scenario", **_link(step)},
-            "concept": {"key": concept, **_link(Step("concept", concept))} if concept else None}
+    return {
+        "story_of": scenario.key,
+        "next": {"kind": step.kind, "post": step.kind == "scenario", **_link(step)},
+        "concept": {"key": concept, **_link(Step("concept", concept))} if concept else None,
+    }
 
 
 def after_solving(challenge: Challenge, who: Who) -> dict[str, str]:

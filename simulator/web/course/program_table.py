@@ -25,23 +25,58 @@ def for_teacher(submitted: Sequence[service.Submitted]) -> dict[str, object]:
 def for_learner(course_class: CourseClass, who: Who) -> dict[str, object]:
     """The context of classes/_own_programs.html."""
     runs = service.submittable_runs(course_class, who)
-    return {"rows": [*map(_row, service.own_program_submissions(course_class, who))],
-            "runs": [{"id": run.pk, "title": in_language(run.document["title"]), "created": run.created} for run in runs]}
+    return {
+        "rows": [*map(_row, service.own_program_submissions(course_class, who))],
+        "runs": [{"id": run.pk, "title": in_language(run.document["title"]), "created": run.created} for run in runs],
+    }
 
 
 def csv_rows(submitted: Sequence[service.Submitted], origin: str) -> Iterator[list[str | int]]:
     """The header, then one row for each submission. `origin` begins each URL. The text is not yet guarded against formulas."""
-    yield ["name", "account", "program", "workload", "options", "targets", "added_faults", "verdict", "failed_check", "verification",
-           "submitted", "recording", "run"]
+    yield [
+        "name",
+        "account",
+        "program",
+        "workload",
+        "options",
+        "targets",
+        "added_faults",
+        "verdict",
+        "failed_check",
+        "verification",
+        "submitted",
+        "recording",
+        "run",
+    ]
     for row in submitted:
         found, config = row.submission, row.submission.config
-        yield [row.name, row.account, found.program, config["workload"], " ".join(option_flags(config)), " ".join(target_flags(config)),
-               found.faults, VERDICTS[found.verdict], found.check_title, "unverified", found.created.isoformat(timespec="seconds"),
-               config["recording"], origin + reverse("run", args=[found.run_id])]
+        yield [
+            row.name,
+            row.account,
+            found.program,
+            config["workload"],
+            " ".join(option_flags(config)),
+            " ".join(target_flags(config)),
+            found.faults,
+            VERDICTS[found.verdict],
+            found.check_title,
+            "unverified",
+            found.created.isoformat(timespec="seconds"),
+            config["recording"],
+            origin + reverse("run", args=[found.run_id]),
+        ]
 
 
 def _row(submission: ProgramSubmission) -> dict[str, object]:
     config = submission.config
-    return {"run": submission.run_id, "program": submission.program, "workload": config["workload"], "options": option_flags(config),
-            "targets": target_flags(config), "faults": submission.faults, "verdict": submission.verdict,
-            "check": submission.check_title and _(submission.check_title), "created": submission.created}
+    return {
+        "run": submission.run_id,
+        "program": submission.program,
+        "workload": config["workload"],
+        "options": option_flags(config),
+        "targets": target_flags(config),
+        "faults": submission.faults,
+        "verdict": submission.verdict,
+        "check": submission.check_title and _(submission.check_title),
+        "created": submission.created,
+    }

@@ -1,9 +1,9 @@
 """Writes the built-in course and scenarios as a static site. It needs no database or service.
 
-    index.html              redirects to the reader's language
-    <language>/*.html       the pages; see SiteLinks
-    traces/*.bin            the recorded runs, shared by the languages
-    static/                 scripts and stylesheets
+index.html              redirects to the reader's language
+<language>/*.html       the pages; see SiteLinks
+traces/*.bin            the recorded runs, shared by the languages
+static/                 scripts and stylesheets
 """
 
 import json

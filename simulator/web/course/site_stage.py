@@ -15,8 +15,12 @@ from simulator.web.sharing import display
 def scenario_list(links: SiteLinks) -> Context:
     """All built-in scenarios by system."""
     titles = {system["key"]: system["title"] for system in shown.systems()}
-    return {"groups": [(titles[system], [Link(content.scenario(key), links.stage("", key)) for key in keys])
-                       for system, keys in content.scenario_keys().items()]}
+    return {
+        "groups": [
+            (titles[system], [Link(content.scenario(key), links.stage("", key)) for key in keys])
+            for system, keys in content.scenario_keys().items()
+        ]
+    }
 
 
 def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Context:
@@ -26,11 +30,19 @@ def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Con
     """
     run = recorded.run
     concepts = ["", *(concept for concept in (*content.concept_keys(), *content.exercise_keys()) if opens(concept, key))]
-    return {"title": display.title_of(run), "page_data": display.data(run, [run]) | {
-        "trace": trace_url, "original": "server.html", "serverless": True, "story_of": key,
-        "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
-        "verdicts": recorded.verdicts and told_verdicts(recorded.verdicts),
-        "offers": {concept: _offer(key, run.document["system"], concept, links) for concept in concepts}}}
+    return {
+        "title": display.title_of(run),
+        "page_data": display.data(run, [run])
+        | {
+            "trace": trace_url,
+            "original": "server.html",
+            "serverless": True,
+            "story_of": key,
+            "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
+            "verdicts": recorded.verdicts and told_verdicts(recorded.verdicts),
+            "offers": {concept: _offer(key, run.document["system"], concept, links) for concept in concepts},
+        },
+    }
 
 
 def _offer(scenario: str, system: str, concept: str, links: SiteLinks) -> Context:

@@ -27,8 +27,9 @@ class DiffShape(s.Serializer):
     half = s.FloatField()
     count = s.IntegerField()
     p = s.FloatField(help_text=N_("From a two-sided paired t-test."))
-    significant = s.BooleanField(help_text=N_("Whether the difference is significant at the 5 % level, with Holm correction across all "
-                                              "pairs at this point."))
+    significant = s.BooleanField(
+        help_text=N_("Whether the difference is significant at the 5 % level, with Holm correction across all pairs at this point.")
+    )
     lower = s.ChoiceField(choices=("a", "b"), allow_null=True)
 
 
@@ -99,20 +100,26 @@ class MetricPair(s.Serializer):
 class RankShape(s.Serializer):
     """The compared values ranked on one metric, best mean first. If neither direction is better, the highest comes first."""
 
-    best = s.ListField(child=s.IntegerField(), help_text=N_("The configurations tied for best: all those ranked above the first "
-                                                            "significantly worse configuration."))
-    behind = s.ListField(child=s.IntegerField(), help_text=N_("Configurations that are significantly worse than at least one other "
-                                                              "configuration."))
-    undecided = s.ListField(child=s.IntegerField(), help_text=N_("Configurations with a worse mean, but too much variance for the "
-                                                                 "difference to be significant."))
+    best = s.ListField(
+        child=s.IntegerField(),
+        help_text=N_("The configurations tied for best: all those ranked above the first significantly worse configuration."),
+    )
+    behind = s.ListField(
+        child=s.IntegerField(), help_text=N_("Configurations that are significantly worse than at least one other configuration.")
+    )
+    undecided = s.ListField(
+        child=s.IntegerField(),
+        help_text=N_("Configurations with a worse mean, but too much variance for the difference to be significant."),
+    )
     lacking = s.ListField(child=s.IntegerField(), help_text=N_("Configurations that are not ranked because some seeds produced no value."))
 
 
 class MetricPoint(s.Serializer):
     """The compared values at one point of the other axes."""
 
-    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_(
-        "The index on each axis; null for the axis whose values are being compared."))
+    at = s.ListField(
+        child=s.IntegerField(allow_null=True), help_text=N_("The index on each axis; null for the axis whose values are being compared.")
+    )
     cells = s.ListField(child=s.IntegerField())
     ranks = s.DictField(child=RankShape())
     pairs = MetricPair(many=True)

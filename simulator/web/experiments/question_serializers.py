@@ -18,8 +18,14 @@ class NewQuestion(s.Serializer):
     document = shapes.Document(required=False)
     like = s.UUIDField(required=False)
     question = s.ChoiceField(choices=QUESTIONS)
-    component = s.CharField(max_length=100, required=False, allow_null=True, allow_blank=True, trim_whitespace=False, help_text=N_(
-        "The component in question. For a recovery map, the one to disturb; by default the first to saturate."))
+    component = s.CharField(
+        max_length=100,
+        required=False,
+        allow_null=True,
+        allow_blank=True,
+        trim_whitespace=False,
+        help_text=N_("The component in question. For a recovery map, the one to disturb; by default the first to saturate."),
+    )
     mitigation = s.ChoiceField(choices=MITIGATIONS, required=False, allow_null=True)
 
     def validate(self, attrs: dict[str, object]) -> dict[str, object]:

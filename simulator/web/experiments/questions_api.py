@@ -36,8 +36,15 @@ def _opened(run: Run, who: Who) -> Response:
 class Questions(Api):
     """New questions."""
 
-    @operation(N_("Ask a question about an architecture: a what-if, a size, its capacity, or whether it recovers."), QuestionShape,
-               400, 413, 415, status=201, body=NewQuestion)
+    @operation(
+        N_("Ask a question about an architecture: a what-if, a size, its capacity, or whether it recovers."),
+        QuestionShape,
+        400,
+        413,
+        415,
+        status=201,
+        body=NewQuestion,
+    )
     def post(self, request: Request) -> Response:
         """Start the experiment that answers it."""
         wanted = checked(NewQuestion, request)
@@ -63,8 +70,16 @@ class OneQuestion(Api):
 class OpenRun(Api):
     """The runs behind an answer."""
 
-    @operation(N_("Open a case of the answer, or a cell of the recovery map, as a run."), RunAtMoment, 400, 409, 413, 415, status=201,
-               body=QuestionRun)
+    @operation(
+        N_("Open a case of the answer, or a cell of the recovery map, as a run."),
+        RunAtMoment,
+        400,
+        409,
+        413,
+        415,
+        status=201,
+        body=QuestionRun,
+    )
     def post(self, request: Request, id: UUID) -> Response:
         """Create the run."""
         row, wanted = lookup.question(id, self.who), checked(QuestionRun, request)
@@ -76,8 +91,16 @@ class OpenRun(Api):
 class Compare(Api):
     """A cell of both maps."""
 
-    @operation(N_("Compare a cell of the recovery map with and without the mitigation."), shapes.ComparisonShape, 400, 409, 413, 415,
-               status=201, body=MapPosition)
+    @operation(
+        N_("Compare a cell of the recovery map with and without the mitigation."),
+        shapes.ComparisonShape,
+        400,
+        409,
+        413,
+        415,
+        status=201,
+        body=MapPosition,
+    )
     def post(self, request: Request, id: UUID) -> Response:
         """Create the comparison."""
         row, wanted = lookup.question(id, self.who), checked(MapPosition, request)

@@ -30,11 +30,20 @@ def changes(choices: Sequence[ProxyChanges]) -> SafeString:
     if not choices:
         return mark_safe("")
     unsuitable = format_html('<p class="unstable">{}</p>', _("This configuration did not sustain the load or missed the SLO."))
-    entries = format_html_join("\n", "<details{}><summary>{}</summary>{}{}{}</details>", (
-        (" open" if choice is choices[0] else "", _title(choice), "" if choice["suitable"] else unsuitable,
-         format_html("<pre>{}</pre>", choice["text"]) if choice["text"] else "",
-         format_html_join("", "<p>{}</p>", ((note,) for note in choice["notes"])))
-        for choice in choices))
+    entries = format_html_join(
+        "\n",
+        "<details{}><summary>{}</summary>{}{}{}</details>",
+        (
+            (
+                " open" if choice is choices[0] else "",
+                _title(choice),
+                "" if choice["suitable"] else unsuitable,
+                format_html("<pre>{}</pre>", choice["text"]) if choice["text"] else "",
+                format_html_join("", "<p>{}</p>", ((note,) for note in choice["notes"])),
+            )
+            for choice in choices
+        ),
+    )
     order = _("Sorted by result, best first, with exact matches ahead of the others. Differences may be within random variation.")
     return format_html("<h2>{}</h2>{}{}", _("Lines to change"), format_html("<p>{}</p>", order) if len(choices) > 1 else "", entries)
 

@@ -31,11 +31,20 @@ def trace_calibration(calibration: Calibration | None, shown: Collection[str]) -
         return mark_safe("")
     figures = [f"{figure} {side} (ms)" for figure in ("p50", "p99") for side in (_("measured"), _("simulated"))]
     head = format_html_join("", "<th>{}</th>", ((title,) for title in (_("Endpoint"), _("Requests"), *figures)))
-    rows = format_html_join("", '<tr><td class="text">{}</td><td>{}</td>{}</tr>', (
-        (entry["name"], f"{entry['requests']:,}", _figures(entry)) for entry in calibration["entries"]))
+    rows = format_html_join(
+        "",
+        '<tr><td class="text">{}</td><td>{}</td>{}</tr>',
+        ((entry["name"], f"{entry['requests']:,}", _figures(entry)) for entry in calibration["entries"]),
+    )
     verdict = "" if calibration["sentence"] in shown else format_html('<p class="sum">{}</p>', calibration["sentence"])
-    return format_html("<h2>{}</h2>{}<table><tr>{}</tr>{}</table><p>{}</p>", _("Calibration"), verdict, head, rows,
-                       _("These figures describe the diagram as it was imported."))
+    return format_html(
+        "<h2>{}</h2>{}<table><tr>{}</tr>{}</table><p>{}</p>",
+        _("Calibration"),
+        verdict,
+        head,
+        rows,
+        _("These figures describe the diagram as it was imported."),
+    )
 
 
 def _figures(entry: Entry) -> SafeString:

@@ -7,11 +7,21 @@ from rest_framework import serializers as s
 class TraceFields(s.Serializer):
     """Facts that the file lacks. A kind of file to which one does not apply ignores it."""
 
-    cores = s.CharField(required=False, allow_blank=True, max_length=10_000, help_text=N_(
-        "The cores of each service: one number, or numbers by service, as in orders=4, payments=2. For traces this is the total; for "
-        "Compose files and Kubernetes manifests it is per instance."))
-    sampling_rate = s.CharField(required=False, allow_blank=True, max_length=100, help_text=N_(
-        "Traces only. The fraction of requests that were traced, as in 0.1 or 10%."))
+    cores = s.CharField(
+        required=False,
+        allow_blank=True,
+        max_length=10_000,
+        help_text=N_(
+            "The cores of each service: one number, or numbers by service, as in orders=4, payments=2. For traces this is the total; for "
+            "Compose files and Kubernetes manifests it is per instance."
+        ),
+    )
+    sampling_rate = s.CharField(
+        required=False,
+        allow_blank=True,
+        max_length=100,
+        help_text=N_("Traces only. The fraction of requests that were traced, as in 0.1 or 10%."),
+    )
 
 
 class ImportFields(s.Serializer):

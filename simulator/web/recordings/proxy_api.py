@@ -21,7 +21,15 @@ class ProxyConfig(Upload):
 
     @operation(
         N_("Create a custom scenario from an NGINX, HAProxy or Envoy configuration."),
-        shapes.WholeScenario, 400, 409, 413, 415, status=201, body=NewProxyConfig, parameters=CONFIRM)
+        shapes.WholeScenario,
+        400,
+        409,
+        413,
+        415,
+        status=201,
+        body=NewProxyConfig,
+        parameters=CONFIRM,
+    )
     def post(self, request: Request) -> Response:
         """Create the scenario."""
         access.needs_create(self.who)
@@ -36,7 +44,12 @@ class ProxyPreview(Upload):
 
     @operation(
         N_("List the upstreams of a proxy configuration, and which directives would be used, approximated or ignored."),
-        ProxyPreviewShape, 400, 413, 415, body=PreviewProxyConfig)
+        ProxyPreviewShape,
+        400,
+        413,
+        415,
+        body=PreviewProxyConfig,
+    )
     def post(self, request: Request) -> Response:
         """Parse the file without saving anything."""
         access.needs_create(self.who)

@@ -12,8 +12,11 @@ class PreviewProxyConfig(s.Serializer):
 
     file = s.FileField()
     upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
-    scenario = s.SlugField(required=False, max_length=100, help_text=N_(
-        "The key of a load balancer scenario that supplies the traffic, actions and server capacities."))
+    scenario = s.SlugField(
+        required=False,
+        max_length=100,
+        help_text=N_("The key of a load balancer scenario that supplies the traffic, actions and server capacities."),
+    )
 
 
 class NewProxyConfig(PreviewProxyConfig):
@@ -25,8 +28,9 @@ class NewProxyConfig(PreviewProxyConfig):
 class LogSetupFields(s.Serializer):
     """The setup that wrote a log."""
 
-    workers = s.IntegerField(required=False, min_value=1, max_value=10_000, help_text=N_(
-        "How many requests each server currently processes concurrently."))
+    workers = s.IntegerField(
+        required=False, min_value=1, max_value=10_000, help_text=N_("How many requests each server currently processes concurrently.")
+    )
     strategy = s.CharField(required=False, max_length=100, help_text=N_("The name of the current load balancing strategy."))
     proxy_config = s.FileField(required=False, help_text=N_("The configuration of the proxy that wrote the log. It is not stored."))
     upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
@@ -76,5 +80,9 @@ class AdviceFields(s.Serializer):
     """The advice that accompanies a comparison or an experiment."""
 
     warnings = s.ListField(child=s.CharField(), help_text=WARNINGS)
-    changes = ProxyChangesShape(many=True, help_text=N_(
-        "Best configuration first. Empty until the results are complete, and unless the scenario came from a proxy configuration."))
+    changes = ProxyChangesShape(
+        many=True,
+        help_text=N_(
+            "Best configuration first. Empty until the results are complete, and unless the scenario came from a proxy configuration."
+        ),
+    )

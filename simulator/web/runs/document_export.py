@@ -27,7 +27,7 @@ def _object(parts: dict[str, object], depth: int) -> Iterator[str]:
         yield f"{',' if number else '{'}\n{' ' * depth}{json.dumps(name, ensure_ascii=False)}: "
         if isinstance(value, np.ndarray):
             starts = range(0, len(value), NUMBERS_A_PIECE)
-            yield from _array(orjson.dumps(value[start:start + NUMBERS_A_PIECE].tolist())[1:-1] for start in starts)
+            yield from _array(orjson.dumps(value[start : start + NUMBERS_A_PIECE].tolist())[1:-1] for start in starts)
         elif isinstance(value, Iterator):
             yield from _array(_rows(value, depth + 1))
         elif isinstance(value, dict) and value and (depth == 2 or name == "recordings"):

@@ -31,7 +31,8 @@ CHUNK_BYTES = 256 * 1024
 COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed")
 LONG_PART = re.compile(
     rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?:\s*+\{[^{}]*+\}\s*+,?)*+\s*+\])'
-    rb'|data"\s*+:\s*+("%b[A-Za-z0-9+/=]*+"))' % ("|".join(COLUMNS).encode(), b64encode(b"distviz-program/1\n")))
+    rb'|data"\s*+:\s*+("%b[A-Za-z0-9+/=]*+"))' % ("|".join(COLUMNS).encode(), b64encode(b"distviz-program/1\n"))
+)
 """A quote inside a JSON string has a backslash before it, so this matches keys only."""
 
 Column = NDArray[np.int64]
@@ -71,7 +72,7 @@ def _without_long_parts(text: mmap.mmap, program_bytes: int) -> tuple[bytes, dic
             _append(rest, text, done, end)
         else:
             marker = secrets.token_hex(16)
-            parts[marker] = text[start + 1:end - 1].decode() if is_program else column
+            parts[marker] = text[start + 1 : end - 1].decode() if is_program else column
             _append(rest, text, done, start)
             rest += f'"{marker}"'.encode()
             text.madvise(mmap.MADV_DONTNEED)

@@ -57,7 +57,8 @@ class ComparisonFile(HTMLFile):
     """A comparison as an HTML file."""
 
     @operation(
-        N_("The comparison as one HTML file that plays without a server."), OpenApiTypes.STR, 409, 413, media=HTML, parameters=CONFIRM)
+        N_("The comparison as one HTML file that plays without a server."), OpenApiTypes.STR, 409, 413, media=HTML, parameters=CONFIRM
+    )
     def get(self, request: HttpRequest, id: UUID) -> HttpResponse:
         """Download the file."""
         return self.file(lookup.comparison(id, self.who), reverse("compare", args=[id]))

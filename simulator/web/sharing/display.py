@@ -32,13 +32,22 @@ def data(item: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
     system = shown.system(runs[0]["system"])
     compared = item if isinstance(item, Comparison) else None
     comparison = shown.brief_comparison(compared, ANONYMOUS) if compared else None
-    return with_concepts(lanes[0], {
-        "who": STRANGER, "read_only": True, "runs": runs, "comparison": comparison, "trial": None, "t_ns": None,
-        "system": system and {name: value for name, value in system.items() if name not in UNSEEN},
-        "reworded": reworded_sentences(runs[0]["system"]),
-        "system_module": system_module(runs[0]["system"]), "scenario": shown.told_by(lanes[0], ANONYMOUS),
-        "beats": [] if any(run["outdated"] for run in runs) else stage_beats(lanes, compared, ANONYMOUS),
-    })
+    return with_concepts(
+        lanes[0],
+        {
+            "who": STRANGER,
+            "read_only": True,
+            "runs": runs,
+            "comparison": comparison,
+            "trial": None,
+            "t_ns": None,
+            "system": system and {name: value for name, value in system.items() if name not in UNSEEN},
+            "reworded": reworded_sentences(runs[0]["system"]),
+            "system_module": system_module(runs[0]["system"]),
+            "scenario": shown.told_by(lanes[0], ANONYMOUS),
+            "beats": [] if any(run["outdated"] for run in runs) else stage_beats(lanes, compared, ANONYMOUS),
+        },
+    )
 
 
 def title_of(item: Run | Comparison) -> str:

@@ -24,6 +24,7 @@ METHODS = ("GET", "HEAD")
 
 def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     """Allow any page, including a local file, to frame the view. A 404 is rendered inside the frame."""
+
     @xframe_options_exempt
     @csp_replace({"frame-ancestors": None})
     @wraps(view)

@@ -37,8 +37,10 @@ Analyses = tuple[list[list[JsonObject]], list[JsonObject | None]]
 MAX_BLOCKS = 1_800_000
 """Limit for the compressed traces. With everything else and in base64, the file stays below 3 MB."""
 
-STYLES = ("vendor/uplot.css", *(
-    f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing", "stage_small")))
+STYLES = (
+    "vendor/uplot.css",
+    *(f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing", "stage_small")),
+)
 """The base stylesheet, then those of templates/_stage_styles.html."""
 
 WORD = re.compile(r"\w+")
@@ -89,8 +91,9 @@ def page(subject: Run | Comparison, original: str = "") -> str:
     return web_jobs.call(assemble, subject, lanes, original, [block.block for block in blocks], analyses)
 
 
-def assemble(subject: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], analyses: Analyses,
-             at_ns: int = 0) -> str:
+def assemble(
+    subject: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], analyses: Analyses, at_ns: int = 0
+) -> str:
     """The file for runs that need not be stored, with their traces (bundle.py). It plays from the start, or opens paused at `at_ns`."""
     system = lanes[0].document["system"]
     modules = _modules(system)
@@ -112,7 +115,8 @@ def served_page(title: str, system: str, entry: str, style: str) -> str:
 
 
 def _in_languages(
-        subject: Run | Comparison, lanes: Sequence[Run], original: str, sources: str, analyses: Analyses) -> dict[str, JsonObject]:
+    subject: Run | Comparison, lanes: Sequence[Run], original: str, sources: str, analyses: Analyses
+) -> dict[str, JsonObject]:
     """The localised content by language: {"page_data", "explanations": [{event: WHY} per lane], "verdicts": [per lane | null], "texts"}."""
     explanations, verdicts = analyses
     found: dict[str, JsonObject] = {}
@@ -121,7 +125,9 @@ def _in_languages(
             found[language] = {
                 "page_data": display.data(subject, lanes) | {"original": original or None},
                 "explanations": [{why["event"]: service.in_words(why) for why in of_lane} for of_lane in explanations],
-                "verdicts": [verdict and translated_verdicts(verdict) for verdict in verdicts], "texts": _texts(sources)}
+                "verdicts": [verdict and translated_verdicts(verdict) for verdict in verdicts],
+                "texts": _texts(sources),
+            }
     return found
 
 
@@ -152,8 +158,9 @@ def _texts_in(_language: str, sources: str) -> JsonObject:
     def occurs(text: str) -> bool:
         return words.issuperset(WORD.findall(text)) and text in sources  # the first test saves most searches
 
-    return {text: translated for text, translated in catalogue.items()
-            if any(map(occurs, {text, json.dumps(text, ensure_ascii=False)[1:-1]}))}
+    return {
+        text: translated for text, translated in catalogue.items() if any(map(occurs, {text, json.dumps(text, ensure_ascii=False)[1:-1]}))
+    }
 
 
 def _modules(system: str, entry: str = ENTRY) -> dict[str, str]:
@@ -174,13 +181,21 @@ def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes], po
     styles = filter(None, [*STYLES, system_file(system, "stage.css"), style])
     packed = ((b64encode(block).decode(),) for block in (content, *blocks))
     return format_html(
-        PAGE, language=shown.language(), title=title, nonce=nonce, policy=policy.format(nonce=nonce),
+        PAGE,
+        language=shown.language(),
+        title=title,
+        nonce=nonce,
+        policy=policy.format(nonce=nonce),
         needs=_("This page needs JavaScript."),
         unread=_("This file is damaged, or the browser is too old to play it."),
-        icon=b64encode(_static("distviz/favicon.svg").encode()).decode(), light=_inline("distviz/style/tokens.css"),
-        dark=_inline("distviz/style/tokens_dark.css"), styles=SafeString("\n".join(map(_inline, styles))),
-        theme=_inline("distviz/lib/theme.js"), bootstrap=_inline(BOOTSTRAP),
-        blocks=format_html_join("\n", '<script type="application/octet-stream">{}</script>', packed))
+        icon=b64encode(_static("distviz/favicon.svg").encode()).decode(),
+        light=_inline("distviz/style/tokens.css"),
+        dark=_inline("distviz/style/tokens_dark.css"),
+        styles=SafeString("\n".join(map(_inline, styles))),
+        theme=_inline("distviz/lib/theme.js"),
+        bootstrap=_inline(BOOTSTRAP),
+        blocks=format_html_join("\n", '<script type="application/octet-stream">{}</script>', packed),
+    )
 
 
 @cache

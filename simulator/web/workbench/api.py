@@ -24,8 +24,13 @@ class LayoutChange(serializers.Serializer):
 class Layout(Api):
     """The parts of a run's document that do not affect its results."""
 
-    @operation(N_("Rename one of your runs, or move the components of its diagram. The results do not change."),
-               shapes.RunShape, 400, 415, body=LayoutChange)
+    @operation(
+        N_("Rename one of your runs, or move the components of its diagram. The results do not change."),
+        shapes.RunShape,
+        400,
+        415,
+        body=LayoutChange,
+    )
     def patch(self, request: Request, id: UUID) -> Response:
         """Save the fields that are given."""
         run = lookup.run(id, self.who)

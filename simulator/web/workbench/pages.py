@@ -20,6 +20,13 @@ def draw(request: HttpRequest) -> HttpResponse:
     """An empty canvas. The browser starts a run as soon as the diagram has a request path."""
     if not remembered(request).may_create:
         return redirect(f"{reverse('login')}?next={reverse('draw')}")
-    data = data_of(request, runs=[], comparison=None, system=shown.system(SYSTEM), system_module=system_module(SYSTEM, editable=True),
-                   t_ns=0, loopback=on_loopback(request))
+    data = data_of(
+        request,
+        runs=[],
+        comparison=None,
+        system=shown.system(SYSTEM),
+        system_module=system_module(SYSTEM, editable=True),
+        t_ns=0,
+        loopback=on_loopback(request),
+    )
     return render(request, "stage.html", {"title": _("Draw your system"), "editable": True, "page_data": data})

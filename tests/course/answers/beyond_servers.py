@@ -57,9 +57,14 @@ def edge_computing(run):
 
 def _arrivals(run):
     """(arrival, creation) in ns for each reading that site-0 delivers to the region after the pause."""
-    return [(message.at_ns, message.body["message"]["payload"]["made_ns"]) for message in messages(run, kind="Publish", src="site-0")
-            if message.dst == "region-0" and message.body["message"]["topic"].startswith("reading/")
-            and run.story.knows(message.id) and is_revealed(run, message.at_ns)]
+    return [
+        (message.at_ns, message.body["message"]["payload"]["made_ns"])
+        for message in messages(run, kind="Publish", src="site-0")
+        if message.dst == "region-0"
+        and message.body["message"]["topic"].startswith("reading/")
+        and run.story.knows(message.id)
+        and is_revealed(run, message.at_ns)
+    ]
 
 
 def internet_of_things(run):

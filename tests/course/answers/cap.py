@@ -98,6 +98,9 @@ def distributed_lock(run):
     released = first_change(run, "replica-0", "leading", lambda leading: not leading)
     granted = first_change(run, "replica-1", "leading", bool)
     assert (seconds(released.at_ns), seconds(granted.at_ns)) == (2.6, 3.0)
-    informed = any(run.story.knows(message.id) for message in messages(run, src="replica-0", dst="master-0")
-                   if released.at_ns <= message.sent_ns < granted.at_ns)
+    informed = any(
+        run.story.knows(message.id)
+        for message in messages(run, src="replica-0", dst="master-0")
+        if released.at_ns <= message.sent_ns < granted.at_ns
+    )
     return {"gap": released.at_ns < granted.at_ns, "overlap": granted.at_ns < released.at_ns, "never": informed}

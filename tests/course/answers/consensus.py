@@ -78,8 +78,11 @@ def raft(run):
 def multi_paxos(run):
     [write] = revealed(run, client="client-0", f="write", outcome="ok")
     assert ms(latency(write)) == 80 and run.state("server-2", run.pause_ns)["applied"] == 2
-    requests = [message for message in messages(run, src="server-2", dst="server-0")
-                if message.kind in ("Prepare", "Accept") and is_revealed(run, message.sent_ns)]
+    requests = [
+        message
+        for message in messages(run, src="server-2", dst="server-0")
+        if message.kind in ("Prepare", "Accept") and is_revealed(run, message.sent_ns)
+    ]
     assert ms(first_change(run, "server-2", "applied", bool).at_ns - requests[0].sent_ns) == 40
     kinds = [message.kind for message in requests]
     return {"two": kinds == ["Prepare", "Accept"], "single": kinds == ["Accept"], "zero": not kinds}

@@ -108,7 +108,11 @@ def vector_clock(run):
         return sorted(numbers(*(sibling[-1] for sibling in state["values"]))), vector
 
     assert [held(replica, key, run.pause_ns) for key in "xy" for replica in ("replica-0", "replica-4")] == [
-        ([4], [0, 0, 0, 0, 3]), ([11], [0, 0, 0, 0, 10]), ([20], [19, 2, 0, 0, 0]), ([15], [0, 2, 0, 14, 8])]
+        ([4], [0, 0, 0, 0, 3]),
+        ([11], [0, 0, 0, 0, 10]),
+        ([20], [19, 2, 0, 0, 0]),
+        ([15], [0, 2, 0, 14, 8]),
+    ]
     [(x, y)] = {tuple(tuple(held(replica, key, run.until_ns)[0]) for key in "xy") for replica in nodes(run, "replica")}
     assert (x, y) == ((11,), (15, 20)) and not revealed(run, f="write")
     counts = (len(x), len(y))
@@ -161,8 +165,12 @@ def crdt(run):
 
 def clock_skew(run):
     sites = ("site-0", "site-1")
-    writes = [(event.at_ns / 1e9, versions[0]["value"], versions[0]["stamp_ns"] / 1e9)
-              for site in sites for event, versions in changes(run, site, "versions") if event.kind == "set_value"]
+    writes = [
+        (event.at_ns / 1e9, versions[0]["value"], versions[0]["stamp_ns"] / 1e9)
+        for site in sites
+        for event, versions in changes(run, site, "versions")
+        if event.kind == "set_value"
+    ]
     assert writes == [(25, 18, 325), (40, 24, 40)] and _temperatures(run, "cloud-0", run.pause_ns) == {24}
     final = [_temperatures(run, node, run.until_ns) for node in (*sites, "cloud-0")]
     return {"earlier": final == [{18}] * 3, "later": final == [{24}] * 3, "split": final[:2] == [{18}, {24}]}

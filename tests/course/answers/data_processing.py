@@ -21,8 +21,12 @@ def partitions(run, t_ns):
 
 def records(run, broker, partition, t_ns):
     """{offset: (the producer's record number, leader epoch)} of the records that a broker's trace shows."""
-    return {batch["base"] + nth: (batch["first"] + nth, batch["epoch"]) for batch in run.state(f"broker-{broker}", t_ns)["logs"][partition]
-            if batch["kind"] not in ("commit", "abort") for nth in range(batch["records"])}
+    return {
+        batch["base"] + nth: (batch["first"] + nth, batch["epoch"])
+        for batch in run.state(f"broker-{broker}", t_ns)["logs"][partition]
+        if batch["kind"] not in ("commit", "abort")
+        for nth in range(batch["records"])
+    }
 
 
 def owners(run, t_ns):
@@ -41,9 +45,12 @@ def processed(run, partition):
 
 def takeover(run, partition):
     """(the consumer, its first position) for the partition's next owner after consumer-1."""
-    return next((consumer, positions[partition]) for consumer in ("consumer-0", "consumer-2")
-                for event, positions in changes(run, consumer, "positions")
-                if is_revealed(run, event.at_ns) and positions.get(partition, -1) >= 0)
+    return next(
+        (consumer, positions[partition])
+        for consumer in ("consumer-0", "consumer-2")
+        for event, positions in changes(run, consumer, "positions")
+        if is_revealed(run, event.at_ns) and positions.get(partition, -1) >= 0
+    )
 
 
 def kafka(run):
@@ -179,8 +186,10 @@ def message_loss(run):
 def _unfinished(run):
     """{partition: the record numbers from the consumer's position on} at the pause."""
     positions = run.state("consumer-0", run.pause_ns)["positions"]
-    found = {name: [number for offset, (number, _) in records(run, 0, name, run.pause_ns).items() if offset >= position]
-             for name, position in positions.items()}
+    found = {
+        name: [number for offset, (number, _) in records(run, 0, name, run.pause_ns).items() if offset >= position]
+        for name, position in positions.items()
+    }
     assert sum(map(len, found.values())) == 9 and positions == {"t0-0": 30, "t0-1": 30}
     return found
 

@@ -42,8 +42,11 @@ def hardware_and_software_load_balancers(software, hardware):
     assert len(requests(software).failed) == 0 and near(len(requests(hardware).failed) / len(requests(hardware)), 1 / 7)
     assert all(near(run.summary_at(run.until_ns)["utilisation"], 0.5) for run in (software, hardware))
     proxy, appliance = (node(run, "balancer-0", 10) for run in (software, hardware))
-    return {"servers": sum(queues(software, 10)) > 50, "both": proxy["inside"] > 50 and appliance["inside"] > 50,
-            "differ": proxy["inside"] > 50 and appliance["inside"] == 0 < appliance["dropped"]}
+    return {
+        "servers": sum(queues(software, 10)) > 50,
+        "both": proxy["inside"] > 50 and appliance["inside"] > 50,
+        "differ": proxy["inside"] > 50 and appliance["inside"] == 0 < appliance["dropped"],
+    }
 
 
 def least_connections(run):

@@ -51,8 +51,14 @@ def straggler(run):
 def shuffle(run):
     maps = [attempt["until_ns"] for attempt in _attempts(run, "m")]
     assert sum(t_ns <= run.pause_ns for t_ns in maps) == 6 and seconds(max(maps)) == 14.7
-    starts = [next(event.at_ns for event, running in changes(run, attempt["worker"], "running")
-                   if running.get(attempt["attempt"], {}).get("phase") == "reduce") for attempt in _attempts(run, "r")]
+    starts = [
+        next(
+            event.at_ns
+            for event, running in changes(run, attempt["worker"], "running")
+            if running.get(attempt["attempt"], {}).get("phase") == "reduce"
+        )
+        for attempt in _attempts(run, "r")
+    ]
     assert len(starts) == 4 and is_revealed(run, max(starts))
     parallel = max(starts) < _attempts(run, "r")[0]["until_ns"]
     return {"now": min(starts) < max(maps), "last": min(starts) > max(maps) and parallel, "turn": not parallel}

@@ -151,8 +151,12 @@ def data_loss(run):
     assert {99, 101} <= set(numbers(*(write["value"] for write in writes)))
     [promoted, *_] = [event for event, leading in changes(run, "replica-1", "leading") if leading]
     assert round((run.pause_ns - promoted.at_ns) / 1e9) == 3 and first_change(run, "replica-0", "store", bool).src == "replica-1"
-    elsewhere = {version["value"] for backup in ("replica-1", "replica-2") for _, store in changes(run, backup, "store")
-                 for version in store.values()}
+    elsewhere = {
+        version["value"]
+        for backup in ("replica-1", "replica-2")
+        for _, store in changes(run, backup, "store")
+        for version in store.values()
+    }
     replicated = any(write["value"] in elsewhere for write in writes)
     kept = any(holders(run, write, run.until_ns) for write in writes)
     return {"replicated": replicated, "discarded": not replicated and not kept, "kept": kept and not replicated}

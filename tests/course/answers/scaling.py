@@ -61,8 +61,9 @@ def backpressure(run):
 
 
 def graceful_degradation(run):
-    normal, degraded = (np.median([row["completed_ns"] - row["invoked_ns"] for row in rows]) / MS
-                        for rows in (operations(run, 2, 9), operations(run, 12)))
+    normal, degraded = (
+        np.median([row["completed_ns"] - row["invoked_ns"] for row in rows]) / MS for rows in (operations(run, 2, 9), operations(run, 12))
+    )
     assert normal > 20 and degraded < 10
     assert node(run, "recommendations-0", 20)["answered"] == node(run, "recommendations-0", 12)["answered"]
     failed = total(run, "failed", 12)

@@ -22,8 +22,9 @@ def _blocks(run, t_ns):
 
 def _moves(run):
     """The number of shards that move from one node to another after the pause, by (source, target)."""
-    before, after = ({shard: node for node, shards in _blocks(run, t_ns).items() for shard in shards}
-                     for t_ns in (run.pause_ns, run.until_ns))
+    before, after = (
+        {shard: node for node, shards in _blocks(run, t_ns).items() for shard in shards} for t_ns in (run.pause_ns, run.until_ns)
+    )
     assert len(before) == len(after) == 240 and set(before.values()) == OLD_NODES
     assert _blocks(run, run.until_ns) == _blocks(run, run.document.duration_ns - 1)
     return Counter((node, after[shard]) for shard, node in before.items() if node != after[shard])
@@ -78,8 +79,10 @@ def replica_placement(run):
 
 
 def re_replication(run):
-    stale, dead = (first_change(run, "name_node-0", "liveness", lambda liveness, state=state: state in liveness.values()).at_ns
-                   for state in ("stale", "dead"))
+    stale, dead = (
+        first_change(run, "name_node-0", "liveness", lambda liveness, state=state: state in liveness.values()).at_ns
+        for state in ("stale", "dead")
+    )
     failed = run.document.actions[0].at_ns
     assert 27 * S <= stale - failed <= 30 * S and 627 * S <= dead - failed <= 630 * S
     start = next(event.at_ns for event, count in changes(run, "name_node-0", "replicating") if count)

@@ -60,8 +60,10 @@ def in_doubt_transaction(run):
     assert all(_in_doubt(run, "a7")) and run.until_ns < restart_ns
     assert all(round(_decision(run, participant, "a7")[1]["doubt_ns"] / 1e9) == 4 for participant in nodes(run, "participant"))
     assert seconds(revealed(run, outcome="ok")[-1]["completed_ns"]) == 2.7
-    locked = all(any("a7" in lock["holders"] for lock in run.state(participant, run.until_ns)["locks"].values())
-                 for participant in nodes(run, "participant"))
+    locked = all(
+        any("a7" in lock["holders"] for lock in run.state(participant, run.until_ns)["locks"].values())
+        for participant in nodes(run, "participant")
+    )
     outcomes = _outcomes(run, "a7")
     return {"commit": "commit" in outcomes, "wait": locked and not any(outcomes), "abort": "abort" in outcomes}
 
@@ -142,8 +144,11 @@ def heuristic_decision(run):
     assert _logged(run, "a7") == ["commit"] and _in_doubt(run, "a7") == [True, False, True]
     assert _decision(run, "participant-1", "a7")[1]["by"] == "operator"
     outcomes = _outcomes(run, "a7")
-    return {"committed": set(outcomes) == {"commit"}, "aborted": set(outcomes) == {"abort"},
-            "mixed": outcomes == ["commit", "abort", "commit"]}
+    return {
+        "committed": set(outcomes) == {"commit"},
+        "aborted": set(outcomes) == {"abort"},
+        "mixed": outcomes == ["commit", "abort", "commit"],
+    }
 
 
 def three_phase_commit(run):

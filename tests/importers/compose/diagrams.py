@@ -27,8 +27,11 @@ class Imported:
         """Every call as "source>target"."""
         found = {f"clients>{part}" for part, _endpoint in self.requests}
         for name, part in self.parts.items():
-            targets = [part.get("target"), *(target for _path, target, _weight in self.routes(name)),
-                       *(step.get(key) for step in self.steps(name) for key in ("part", "cache"))]
+            targets = [
+                part.get("target"),
+                *(target for _path, target, _weight in self.routes(name)),
+                *(step.get(key) for step in self.steps(name) for key in ("part", "cache")),
+            ]
             found |= {f"{name}>{target}" for target in targets if target}
         return found
 

@@ -18,22 +18,36 @@ def links_of(text, name=""):
     return {(link.source, link.target) for link in read_compose(BytesIO(text.encode()), name=name).links}
 
 
-@pytest.mark.parametrize("web", [
-    "    x-a: &on [cache]\n    x-b: &on [db]\n    depends_on: *on\n", "    command: [test, a, =, b]\n    depends_on: [db]\n",
-    "    command:\n      - =\n      - <<\n    depends_on: [db]\n", "    depends_on:\t[db]\t# first\n", "    depends_on:\n      - db\t\n",
-    "    command: run\t--host\tdb\n", "    restart: always\t\n\t\n\t# note\n    depends_on: [\n\tdb,\t]\n", '    links: ["db"] \t\n',
-    "    hostname: 2024-13-45\n    depends_on: [db]\n"])
+@pytest.mark.parametrize(
+    "web",
+    [
+        "    x-a: &on [cache]\n    x-b: &on [db]\n    depends_on: *on\n",
+        "    command: [test, a, =, b]\n    depends_on: [db]\n",
+        "    command:\n      - =\n      - <<\n    depends_on: [db]\n",
+        "    depends_on:\t[db]\t# first\n",
+        "    depends_on:\n      - db\t\n",
+        "    command: run\t--host\tdb\n",
+        "    restart: always\t\n\t\n\t# note\n    depends_on: [\n\tdb,\t]\n",
+        '    links: ["db"] \t\n',
+        "    hostname: 2024-13-45\n    depends_on: [db]\n",
+    ],
+)
 def test_yaml_that_compose_accepts(web):
     assert links_of(f"services:\n  web:\n    image: shop\n{web}{REST}") == {("web", "db")}
 
 
-@pytest.mark.parametrize(("value", "targets"), [
-    ("[db]", {"db", "cache"}), ("!override [db]", {"db"}), ("!override {db: {condition: service_started}}", {"db"}), ("!reset []", set())])
+@pytest.mark.parametrize(
+    ("value", "targets"),
+    [("[db]", {"db", "cache"}), ("!override [db]", {"db"}), ("!override {db: {condition: service_started}}", {"db"}), ("!reset []", set())],
+)
 @pytest.mark.parametrize("by", ["extends", "a second file"])
 def test_override_and_reset_replace_a_value(value, targets, by):
     base = "{image: shop, depends_on: [cache]}"
-    text = (f"services:\n  base: {base}\n  web: {{extends: base, depends_on: {value}}}\n{REST}" if by == "extends"
-            else f"services:\n  web: {base}\n{REST}---\nservices:\n  web: {{depends_on: {value}}}\n")
+    text = (
+        f"services:\n  base: {base}\n  web: {{extends: base, depends_on: {value}}}\n{REST}"
+        if by == "extends"
+        else f"services:\n  web: {base}\n{REST}---\nservices:\n  web: {{depends_on: {value}}}\n"
+    )
     assert {target for source, target in links_of(text) if source == "web"} == targets
 
 
@@ -56,10 +70,16 @@ def test_missing_files_are_named_as_the_cause():
         imported("include: [web.yaml, db.yaml]\n", "compose.yaml")
 
 
-@pytest.mark.parametrize(("labels", "routed"), [
-    ("labels: ['traefik.http.routers.shop.rule=Host(`shop`)']", True), ("deploy: {labels: {traefik.enable: true}}", True),
-    ("labels: {traefik.enable: false, traefik.http.routers.shop.rule: x}", False), ("labels: [team=shop]", False),
-    ("labels: [traefik.enable=true, traefik.tcp.routers.shop.rule=x]", False)])
+@pytest.mark.parametrize(
+    ("labels", "routed"),
+    [
+        ("labels: ['traefik.http.routers.shop.rule=Host(`shop`)']", True),
+        ("deploy: {labels: {traefik.enable: true}}", True),
+        ("labels: {traefik.enable: false, traefik.http.routers.shop.rule: x}", False),
+        ("labels: [team=shop]", False),
+        ("labels: [traefik.enable=true, traefik.tcp.routers.shop.rule=x]", False),
+    ],
+)
 def test_traefik_routes_to_labelled_services(labels, routed):
     text = f"services:\n  edge: {{image: 'traefik:v3.1', labels: [traefik.enable=true]}}\n  shop: {{image: traefik/whoami, {labels}}}\n"
     assert links_of(text) == ({("edge", "shop")} if routed else set())

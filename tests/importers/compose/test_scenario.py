@@ -44,7 +44,10 @@ def test_component_sizes_come_from_the_file():
     found = parts(SHOP)
     assert set(found) == {"clients", "web", "stock", "gateway", "db", "cache", "queue"}
     assert {name: (found[name]["instances"], found[name]["cores"], found[name].get("speed", 1)) for name in ("web", "stock", "db")} == {
-        "web": (3, 1, 0.5), "stock": (1, 2, 0.75), "db": (1, 2, 1)}
+        "web": (3, 1, 0.5),
+        "stock": (1, 2, 0.75),
+        "db": (1, 2, 1),
+    }
     assert (found["gateway"]["kind"], found["gateway"]["target"]) == ("balancer", "web")
     assert (found["cache"]["kind"], found["cache"]["target"]) == ("cache", "")
     assert found["web"]["endpoints"][0]["steps"][1:] == [{"do": "call", "part": "db", "cache": "cache"}]
@@ -60,7 +63,8 @@ services:
   db: {image: postgres}
 """)
     assert [(name, [route["target"] for route in part["routes"]]) for name, part in found.items() if part["kind"] == "queue"] == [
-        ("jobs", ["mail-worker", "invoice-worker"])]
+        ("jobs", ["mail-worker", "invoice-worker"])
+    ]
     assert asked(found["web"]) == ["jobs", "db"] and asked(found["mail-worker"]) == ["db"]
     assert [ask["part"] for ask in found["clients"]["asks"]] == ["web"]
 
@@ -75,15 +79,23 @@ def test_slow_database_affects_only_its_callers():
     document = scenario("services: {web: {image: a, links: [db]}, page: {image: b}, db: {image: mysql}}")
     read = {"read": {"law": "exponential", "mean_ms": 20}}
     slow = [part | (read if part["name"] == "db" else {}) for part in document["config"]["parts"]]
-    before, after = ({request["name"]: request["latency_ms"]["mean"] for request in numbers(variant, 60)["requests"]}
-                     for variant in (document, document | {"config": {"parts": slow}}))
+    before, after = (
+        {request["name"]: request["latency_ms"]["mean"] for request in numbers(variant, 60)["requests"]}
+        for variant in (document, document | {"config": {"parts": slow}})
+    )
     assert after["web.get"] > before["web.get"] + 15 and after["page.get"] == pytest.approx(before["page.get"], rel=0.01)
 
 
-@pytest.mark.parametrize(("text", "message"), [
-    ("services: {db: {image: postgres}}", "defines no service that can handle"),
-    ("services: {" + ", ".join(f"s{at}: {{image: a}}" for at in range(120)) + "}",
-     "defines 120 services, but a diagram is limited to 99 components")])
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        ("services: {db: {image: postgres}}", "defines no service that can handle"),
+        (
+            "services: {" + ", ".join(f"s{at}: {{image: a}}" for at in range(120)) + "}",
+            "defines 120 services, but a diagram is limited to 99 components",
+        ),
+    ],
+)
 def test_file_without_valid_diagram_is_rejected(text, message):
     with pytest.raises(Mistake, match=message):
         scenario(text)

@@ -39,11 +39,16 @@ def test_a_canary_applies_only_to_its_own_path():
     assert found.routes("edge") == [("/", "web", 1), ("/api", "web", 80), ("/api", "next", 20)]
 
 
-@pytest.mark.parametrize(("options", "target", "note"), [
-    ({"canary_by_header": "x-beta"}, "web", "cookie is not simulated: trial."),
-    ({"canary_by_cookie": "beta"}, "web", "cookie is not simulated: trial."),
-    ({"canary_weight": "5", "host": "other.example"}, "web", "same host and path: trial."),
-    ({"canary_weight": "0"}, "web", "in the diagram: next."), ({"canary_weight": "150"}, "next", "in the diagram: web.")])
+@pytest.mark.parametrize(
+    ("options", "target", "note"),
+    [
+        ({"canary_by_header": "x-beta"}, "web", "cookie is not simulated: trial."),
+        ({"canary_by_cookie": "beta"}, "web", "cookie is not simulated: trial."),
+        ({"canary_weight": "5", "host": "other.example"}, "web", "same host and path: trial."),
+        ({"canary_weight": "0"}, "web", "in the diagram: next."),
+        ({"canary_weight": "150"}, "next", "in the diagram: web."),
+    ],
+)
 def test_a_version_without_weight_gets_no_requests(options, target, note):
     found = cluster(*APPS, ingress("edge", "web"), canary(**options))
     assert found.calls == calls(f"clients>edge edge>{target}") and note in found.text

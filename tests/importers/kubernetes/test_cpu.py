@@ -16,14 +16,30 @@ pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
 WORK_S = 0.005
 
 
-@pytest.mark.parametrize(("cpu_request", "limit", "cores", "percent", "rate"), [
-    (0.25, 0.25, None, 70, 124), (None, 0.25, None, 70, 124), (0.1, 0.5, None, 70, 50), (0.1, None, None, 70, 50),
-    (0.25, 0.25, 2, 70, 124), (1, 1, None, 20, 142), (1, None, None, 20, 142), (1, 1.5, None, 20, 142), (1.5, 1.5, None, 10, 106),
-    (2.5, None, None, 10, 178)])
+@pytest.mark.parametrize(
+    ("cpu_request", "limit", "cores", "percent", "rate"),
+    [
+        (0.25, 0.25, None, 70, 124),
+        (None, 0.25, None, 70, 124),
+        (0.1, 0.5, None, 70, 50),
+        (0.1, None, None, 70, 50),
+        (0.25, 0.25, 2, 70, 124),
+        (1, 1, None, 20, 142),
+        (1, None, None, 20, 142),
+        (1, 1.5, None, 20, 142),
+        (1.5, 1.5, None, 10, 106),
+        (2.5, None, None, 10, 178),
+    ],
+)
 def test_an_autoscaler_settles_at_the_cpu_demand_over_its_target(cpu_request, limit, cores, percent, rate):
     resources = {"requests": {"cpu": cpu_request}, "limits": {"cpu": limit}}
-    target = {"scaleTargetRef": {"name": "web"}, "minReplicas": 2, "maxReplicas": 30, "targetCPUUtilizationPercentage": percent,
-              "behavior": {"scaleDown": {"stabilizationWindowSeconds": 30}}}
+    target = {
+        "scaleTargetRef": {"name": "web"},
+        "minReplicas": 2,
+        "maxReplicas": 30,
+        "targetCPUUtilizationPercentage": percent,
+        "behavior": {"scaleDown": {"stabilizationWindowSeconds": 30}},
+    }
     text = yaml.safe_dump_all([workload("web", resources=resources), manifest("HorizontalPodAutoscaler", "web", spec=target)])
     document, _remarks = scenario_of_file(BytesIO(text.encode()), "web.yaml", rate_per_s=rate, cores=cores and {"web": cores})
     pods = (observed(document["config"], 150).levels("phase")[-1, 1:] == Phase.READY).sum()

@@ -17,8 +17,11 @@ from tests.importers.traces.mutated import mutated
 pytestmark = pytest.mark.proof
 
 TEXT = yaml.safe_dump_all(SHOP)
-FILES = {f"k8s/{at}.yaml": yaml.safe_dump(made) for at, made in enumerate(SHOP)} | {"README.md": "#", "values.yaml": "a: [",
-                                                                                    ".git/x.yaml": TEXT}
+FILES = {f"k8s/{at}.yaml": yaml.safe_dump(made) for at, made in enumerate(SHOP)} | {
+    "README.md": "#",
+    "values.yaml": "a: [",
+    ".git/x.yaml": TEXT,
+}
 ALIASES = "x0: &x0 [a]\n" + "".join(f"x{n}: &x{n} [{', '.join([f'*x{n - 1}'] * 9)}]\n" for n in range(1, 6))
 
 
@@ -41,13 +44,18 @@ def tarred(files):
 
 
 FORMS = {
-    "UTF-16": TEXT.encode("utf-16"), "BOM and CRLF": TEXT.replace("\n", "\r\n").encode("utf-8-sig"), "gzip": gzip.compress(TEXT.encode()),
+    "UTF-16": TEXT.encode("utf-16"),
+    "BOM and CRLF": TEXT.replace("\n", "\r\n").encode("utf-8-sig"),
+    "gzip": gzip.compress(TEXT.encode()),
     "concatenated with BOMs": b"---\n".join(yaml.safe_dump(made).encode("utf-8-sig") for made in SHOP),
     "helm template": "".join(f"---\n# Source: shop/templates/a.yaml\n{yaml.safe_dump(made)}---\n" for made in SHOP),
     "YAML list": yaml.safe_dump({"apiVersion": "v1", "kind": "List", "items": SHOP}),
     "JSON list": json.dumps({"apiVersion": "v1", "items": SHOP, "kind": "List"}, indent="\t"),
-    "JSON stream": "\n".join(json.dumps(made, indent=4) for made in SHOP), "JSON lines": "\n".join(map(json.dumps, SHOP)),
-    "zip": zipped(FILES), "tar.gz": tarred(FILES)}
+    "JSON stream": "\n".join(json.dumps(made, indent=4) for made in SHOP),
+    "JSON lines": "\n".join(map(json.dumps, SHOP)),
+    "zip": zipped(FILES),
+    "tar.gz": tarred(FILES),
+}
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -66,9 +74,12 @@ REFUSALS = {
     "long": (TEXT + "#" * (1 << 20), "1,048,576 bytes"),
     "long in total": (zipped({f"{at}.yaml": TEXT + "#" * 100_000 for at in range(11)}), "1,048,576 bytes"),
     "aliases in total": (zipped({f"{at}.yaml": TEXT + ALIASES for at in range(9)}), "500,000 values"),
-    "variables": (yaml.safe_dump(workload("web", {"V0": "a", **{f"V{at}": f"$(V{at - 1})" * 9 for at in range(1, 12)}})),
-                  "4,000,000 characters"),
-    "truncated": (tarred(FILES | {"z.txt": str(list(range(20_000)))})[:-5000], "corrupt")}
+    "variables": (
+        yaml.safe_dump(workload("web", {"V0": "a", **{f"V{at}": f"$(V{at - 1})" * 9 for at in range(1, 12)}})),
+        "4,000,000 characters",
+    ),
+    "truncated": (tarred(FILES | {"z.txt": str(list(range(20_000)))})[:-5000], "corrupt"),
+}
 
 
 @pytest.mark.parametrize("case", REFUSALS)
@@ -94,18 +105,30 @@ def test_an_audit_log_is_not_a_manifest():
 
 
 def test_an_archive_of_a_project_is_read_as_docker_compose_reads_its_folder():
-    files = {"p/compose.yaml": "services:\n  web: {image: a}", "p/compose.override.yaml": "services:\n  web: {scale: 4}",
-             "p/compose.test.yaml": "services:\n  web: {scale: 9}", "p/docs/compose.yaml": "services:\n  docs: {image: b}"}
+    files = {
+        "p/compose.yaml": "services:\n  web: {image: a}",
+        "p/compose.override.yaml": "services:\n  web: {scale: 4}",
+        "p/compose.test.yaml": "services:\n  web: {scale: 9}",
+        "p/docs/compose.yaml": "services:\n  docs: {image: b}",
+    }
     document, _remarks = imported(zipped(files), "p.zip")
     assert [(part["name"], part.get("instances")) for part in document["config"]["parts"]] == [("clients", None), ("web", 4)]
 
 
 def test_an_unexpected_value_is_ignored_or_rejected():
     target = {"scaleTargetRef": {"name": "web"}, "maxReplicas": 4, "behavior": {"scaleUp": {"policies": [{"type": "Pods", "value": 2}]}}}
-    route = {"parentRefs": [{"name": "g"}],
-             "rules": [{"matches": [{"path": {"value": "/a"}}], "backendRefs": [{"name": "web", "weight": 1}]}]}
-    objects = [workload("web", {"URL": "a"}, spec={"replicas": 2}, resources={"limits": {"cpu": 1, "memory": "1Gi"}}), SHOP[1],
-               manifest("HorizontalPodAutoscaler", "h", spec=target), manifest("HTTPRoute", "r", spec=route)]
-    results = [outcome(json.dumps({"apiVersion": "v1", "kind": "List", "metadata": {}, "items": items}), "shop.json")
-               for items in mutated(objects, odd=("\0,", [[1]], "9e99"))]
+    route = {
+        "parentRefs": [{"name": "g"}],
+        "rules": [{"matches": [{"path": {"value": "/a"}}], "backendRefs": [{"name": "web", "weight": 1}]}],
+    }
+    objects = [
+        workload("web", {"URL": "a"}, spec={"replicas": 2}, resources={"limits": {"cpu": 1, "memory": "1Gi"}}),
+        SHOP[1],
+        manifest("HorizontalPodAutoscaler", "h", spec=target),
+        manifest("HTTPRoute", "r", spec=route),
+    ]
+    results = [
+        outcome(json.dumps({"apiVersion": "v1", "kind": "List", "metadata": {}, "items": items}), "shop.json")
+        for items in mutated(objects, odd=("\0,", [[1]], "9e99"))
+    ]
     assert sum(not isinstance(result, str) for result in results) > 100

@@ -19,13 +19,28 @@ def test_a_shop_runs():
     assert found.parts["db"]["kind"] == "store" and found.run()["stable"]
 
 
-@pytest.mark.parametrize(("address", "target"), [
-    ("api", "api.a"), ("http://api:80/v1", "api.a"), ("api.b", "api.b"), ("api.b.svc", "api.b"), ("API.b.svc.cluster.local.:80", "api.b"),
-    ("dns:///api.b.svc.corp:80", "api.b"), ("api-0.api", "api.a"), ("api-0.api.b.svc.cluster.local", "api.b"),
-    ("$(API_SERVICE_HOST):80", "api.a"), ("api.example.com", None), ("api.c", None), ("www.api", None)])
+@pytest.mark.parametrize(
+    ("address", "target"),
+    [
+        ("api", "api.a"),
+        ("http://api:80/v1", "api.a"),
+        ("api.b", "api.b"),
+        ("api.b.svc", "api.b"),
+        ("API.b.svc.cluster.local.:80", "api.b"),
+        ("dns:///api.b.svc.corp:80", "api.b"),
+        ("api-0.api", "api.a"),
+        ("api-0.api.b.svc.cluster.local", "api.b"),
+        ("$(API_SERVICE_HOST):80", "api.a"),
+        ("api.example.com", None),
+        ("api.c", None),
+        ("www.api", None),
+    ],
+)
 def test_addresses_resolve_as_in_the_cluster(address, target):
-    found = cluster(workload("web", {"API_HOST": address}, namespace="a"),
-                    *(make("api", namespace=namespace) for make in (workload, service) for namespace in "ab"))
+    found = cluster(
+        workload("web", {"API_HOST": address}, namespace="a"),
+        *(make("api", namespace=namespace) for make in (workload, service) for namespace in "ab"),
+    )
     assert [step["part"] for step in found.steps("web") if "Guessed from names" not in found.text] == ([target] if target else [])
 
 
@@ -33,13 +48,20 @@ SECRET_URL = base64.b64encode(b"https://me:hunter2@api/").decode()
 MOUNTED = {"volumeMounts": [{"name": "v"}], "pod": {"volumes": [{"name": "v", "configMap": {"name": "c"}}]}}
 
 
-@pytest.mark.parametrize(("settings", "source"), [
-    ({"args": ["--token=hunter2", "--backend=api:80"]}, {}),
-    ({"env": {"NAME": "api", "KEY": "hunter2", "URL": "http://$(NAME)/"}}, {}),
-    ({"envFrom": [{"configMapRef": {"name": "c"}}]}, manifest("ConfigMap", "c", data={"API_HOST": "api", "MODE": "other"})),
-    ({"envFrom": [{"secretRef": {"name": "c"}}]}, manifest("Secret", "c", data={"URL": SECRET_URL})),
-    (MOUNTED, manifest("ConfigMap", "c", data={"nginx.conf": "# proxy_pass http://other;\nlocation / {\n  proxy_pass http://api;\n}\n"})),
-    (MOUNTED, manifest("ConfigMap", "c", data={"app.yaml": "other:\n  password: hunter2\n  host: api\n"}))])
+@pytest.mark.parametrize(
+    ("settings", "source"),
+    [
+        ({"args": ["--token=hunter2", "--backend=api:80"]}, {}),
+        ({"env": {"NAME": "api", "KEY": "hunter2", "URL": "http://$(NAME)/"}}, {}),
+        ({"envFrom": [{"configMapRef": {"name": "c"}}]}, manifest("ConfigMap", "c", data={"API_HOST": "api", "MODE": "other"})),
+        ({"envFrom": [{"secretRef": {"name": "c"}}]}, manifest("Secret", "c", data={"URL": SECRET_URL})),
+        (
+            MOUNTED,
+            manifest("ConfigMap", "c", data={"nginx.conf": "# proxy_pass http://other;\nlocation / {\n  proxy_pass http://api;\n}\n"}),
+        ),
+        (MOUNTED, manifest("ConfigMap", "c", data={"app.yaml": "other:\n  password: hunter2\n  host: api\n"})),
+    ],
+)
 def test_calls_come_from_settings_whose_values_are_not_kept(settings, source):
     found = cluster(workload("caller", **settings), *API, workload("other"), service("other"), source)
     assert [step["part"] for step in found.steps("caller")] == ["api"] and "hunter2" not in json.dumps(found.document) + found.text
@@ -47,22 +69,29 @@ def test_calls_come_from_settings_whose_values_are_not_kept(settings, source):
 
 def test_a_shared_directory_of_addresses_does_not_link_all_services():
     shared = {"envFrom": [{"configMapRef": {"name": "all"}}]}
-    found = cluster(*(made for name in ("web", "a", "b") for made in (workload(name, **shared), service(name))), *SHOP[4:],
-                    service("public", "web", type="NodePort"),
-                    manifest("ConfigMap", "all", data={"A_URL": "a", "B_URL": "b", "DB_HOST": "pg"}))
+    found = cluster(
+        *(made for name in ("web", "a", "b") for made in (workload(name, **shared), service(name))),
+        *SHOP[4:],
+        service("public", "web", type="NodePort"),
+        manifest("ConfigMap", "all", data={"A_URL": "a", "B_URL": "b", "DB_HOST": "pg"}),
+    )
     assert found.calls == calls("clients>web web>a web>b web>db a>db b>db")
 
 
 def test_a_network_policy_for_one_pair_is_a_call():
-    policy = manifest("NetworkPolicy", "p", spec={"podSelector": {"matchLabels": {"app": "api"}},
-                                                  "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "shop"}}}]}]})
+    policy = manifest(
+        "NetworkPolicy",
+        "p",
+        spec={"podSelector": {"matchLabels": {"app": "api"}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "shop"}}}]}]},
+    )
     assert cluster(workload("shop"), *API, policy).calls == calls("clients>shop shop>api")
 
 
 def test_jobs_agents_sidecars_and_init_containers_are_not_components():
     web = workload("web", pod={"initContainers": [{"name": "wait", "image": "busybox", "args": ["nc", "db:5432"]}]})
-    web["spec"]["template"]["spec"]["containers"].insert(0,
-                                                         {"name": "mesh", "image": "envoyproxy/envoy", "resources": {"limits": {"cpu": 8}}})
+    web["spec"]["template"]["spec"]["containers"].insert(
+        0, {"name": "mesh", "image": "envoyproxy/envoy", "resources": {"limits": {"cpu": 8}}}
+    )
     nightly = manifest("CronJob", "nightly", spec={"jobTemplate": workload("nightly", {"URL": "http://web"})})
     found = cluster(web, workload("once", kind="Job"), nightly, workload("logs", kind="DaemonSet"), workload("off", spec={"replicas": 0}))
     assert set(found.parts) == {"clients", "web"} and (found.parts["web"]["kind"], found.parts["web"]["cores"]) == ("service", 2)
@@ -72,8 +101,9 @@ def test_jobs_agents_sidecars_and_init_containers_are_not_components():
 @pytest.mark.parametrize("with_owners", [True, False])
 def test_pods_and_replica_sets_count_once(with_owners):
     def owned(made, kind, name):
-        return made | {"metadata": made["metadata"] | {"ownerReferences": [{"kind": kind, "name": name}],
-                                                       "labels": {"pod-template-hash": "7f"}}}
+        return made | {
+            "metadata": made["metadata"] | {"ownerReferences": [{"kind": kind, "name": name}], "labels": {"pod-template-hash": "7f"}}
+        }
 
     pods = [owned(manifest("Pod", f"web-7f-{at}", spec={"containers": [{"image": "web"}]}), "ReplicaSet", "web-7f") for at in range(2)]
     owners = [workload("web", spec={"replicas": 2}), owned(workload("web-7f", kind="ReplicaSet"), "Deployment", "web")]
@@ -81,9 +111,16 @@ def test_pods_and_replica_sets_count_once(with_owners):
     assert set(found.parts) == {"clients", "web"} and found.parts["web"]["instances"] == 2
 
 
-@pytest.mark.parametrize(("resources", "cpus", "guessed"), [
-    ({"limits": {"cpu": "250m"}, "requests": {"cpu": "100m"}}, 0.25, False), ({"limits": {"cpu": 1.5}}, 1.5, False),
-    ({"requests": {"cpu": "0.1"}}, 2, True), ({"requests": {"cpu": "3500m"}}, 4, True), ({}, 2, True)])
+@pytest.mark.parametrize(
+    ("resources", "cpus", "guessed"),
+    [
+        ({"limits": {"cpu": "250m"}, "requests": {"cpu": "100m"}}, 0.25, False),
+        ({"limits": {"cpu": 1.5}}, 1.5, False),
+        ({"requests": {"cpu": "0.1"}}, 2, True),
+        ({"requests": {"cpu": "3500m"}}, 4, True),
+        ({}, 2, True),
+    ],
+)
 def test_cpu_resources_set_the_capacity(resources, cpus, guessed):
     found = cluster(workload("web", resources=resources))
     rate = found.parts["clients"]["arrivals"]["rate_per_s"]
@@ -92,8 +129,11 @@ def test_cpu_resources_set_the_capacity(resources, cpus, guessed):
 
 
 def ingress(backend):
-    paths = [{"path": "/", "backend": backend("web")}, {"path": "/api", "backend": backend("api")},
-             {"path": "/x", "backend": backend("gone")}]
+    paths = [
+        {"path": "/", "backend": backend("web")},
+        {"path": "/api", "backend": backend("api")},
+        {"path": "/x", "backend": backend("gone")},
+    ]
     return manifest("Ingress", "web", spec={"rules": [{"host": "shop.example", "http": {"paths": paths}}]})
 
 
@@ -106,8 +146,9 @@ def test_ingress_paths_become_routes(backend):
 
 def test_an_ingress_controller_serves_the_ingress():
     controller = workload("edge", image="registry.k8s.io/ingress-nginx/controller:v1", namespace="kube-system")
-    placed = [made | {"metadata": made["metadata"] | {"namespace": "shop"}}
-              for made in (*WEB, *API, ingress(lambda name: {"serviceName": name}))]
+    placed = [
+        made | {"metadata": made["metadata"] | {"namespace": "shop"}} for made in (*WEB, *API, ingress(lambda name: {"serviceName": name}))
+    ]
     assert cluster(controller, *placed).calls == calls("clients>edge edge>web edge>api")
 
 
@@ -119,8 +160,10 @@ def test_an_http_route_splits_by_weight():
 
 def test_a_service_spreads_calls_over_the_pods_of_several_deployments():
     versions = [workload(name, labels={"app": "api"}, spec={"replicas": count}) for name, count in (("stable", 3), ("canary", 1))]
-    assert cluster(workload("web", {"API_URL": "http://api"}), service("api"), *versions).routes("api") == [("", "stable", 3),
-                                                                                                            ("", "canary", 1)]
+    assert cluster(workload("web", {"API_URL": "http://api"}), service("api"), *versions).routes("api") == [
+        ("", "stable", 3),
+        ("", "canary", 1),
+    ]
 
 
 def test_an_external_name_is_a_component_only_if_it_is_called():
@@ -131,14 +174,21 @@ def test_an_external_name_is_a_component_only_if_it_is_called():
 
 def autoscaled(**spec):
     target = {"scaleTargetRef": {"kind": "Deployment", "name": "web"}, "minReplicas": 2, "maxReplicas": 8}
-    return cluster(workload("web", resources={"requests": {"cpu": "100m"}, "limits": {"cpu": 1}}),
-                   manifest("HorizontalPodAutoscaler", "hpa", spec=target | spec))
+    return cluster(
+        workload("web", resources={"requests": {"cpu": "100m"}, "limits": {"cpu": 1}}),
+        manifest("HorizontalPodAutoscaler", "hpa", spec=target | spec),
+    )
 
 
-@pytest.mark.parametrize("spec", [
-    {"targetCPUUtilizationPercentage": 22}, {"metrics": [{"resource": {"name": "cpu", "target": {"averageUtilization": 22}}}]},
-    {"metrics": [{"resource": {"name": "cpu", "targetAverageUtilization": 22}}]},
-    {"metrics": [{"resource": {"name": "memory"}}, {"resource": {"name": "cpu", "target": {"averageValue": "22m"}}}]}])
+@pytest.mark.parametrize(
+    "spec",
+    [
+        {"targetCPUUtilizationPercentage": 22},
+        {"metrics": [{"resource": {"name": "cpu", "target": {"averageUtilization": 22}}}]},
+        {"metrics": [{"resource": {"name": "cpu", "targetAverageUtilization": 22}}]},
+        {"metrics": [{"resource": {"name": "memory"}}, {"resource": {"name": "cpu", "target": {"averageValue": "22m"}}}]},
+    ],
+)
 def test_an_autoscaler_targets_a_share_of_the_cpu_request(spec):
     web = autoscaled(**spec).parts["web"]
     options = web["autoscaling"]
@@ -157,7 +207,12 @@ def test_a_huge_autoscaler_is_limited_and_reported():
 
 
 def test_the_update_strategy_becomes_the_rollout():
-    found = cluster(workload("web", spec={"replicas": 5, "strategy": {"rollingUpdate": {"maxSurge": "30%", "maxUnavailable": "30%"}}},
-                             pod={"terminationGracePeriodSeconds": 60},
-                             lifecycle={"preStop": {"exec": {"command": ["sh", "-c", "sleep 5"]}}}))
+    found = cluster(
+        workload(
+            "web",
+            spec={"replicas": 5, "strategy": {"rollingUpdate": {"maxSurge": "30%", "maxUnavailable": "30%"}}},
+            pod={"terminationGracePeriodSeconds": 60},
+            lifecycle={"preStop": {"exec": {"command": ["sh", "-c", "sleep 5"]}}},
+        )
+    )
     assert found.parts["web"]["rollout"] == {"max_surge": 2, "max_unavailable": 1, "grace_s": 60, "pre_stop_s": 5}

@@ -12,8 +12,12 @@ def manifest(kind, name, namespace=None, **body):
 
 def workload(name, env=None, kind="Deployment", namespace=None, labels=None, spec=None, pod=None, **container):
     """A workload with one container, whose pods have the label app=NAME."""
-    container = {"name": name, "image": f"example/{name}", "env": [{"name": key, "value": value} for key, value in (env or {}).items()],
-                 **container}
+    container = {
+        "name": name,
+        "image": f"example/{name}",
+        "env": [{"name": key, "value": value} for key, value in (env or {}).items()],
+        **container,
+    }
     template = {"metadata": {"labels": labels or {"app": name}}, "spec": {"containers": [container], **(pod or {})}}
     return manifest(kind, name, namespace, spec={"template": template, **(spec or {})})
 
@@ -28,6 +32,11 @@ def cluster(*objects):
     return Imported(yaml.safe_dump_all(objects), "shop.yaml")
 
 
-SHOP = [workload("web", {"ORDERS_ADDR": "orders:80"}, spec={"replicas": 3}), service("web", type="LoadBalancer"),
-        workload("orders", {"DATABASE_URL": "postgres://shop:hunter2@pg/shop"}), service("orders"),
-        workload("db", kind="StatefulSet", image="postgres:16"), service("pg", "db")]
+SHOP = [
+    workload("web", {"ORDERS_ADDR": "orders:80"}, spec={"replicas": 3}),
+    service("web", type="LoadBalancer"),
+    workload("orders", {"DATABASE_URL": "postgres://shop:hunter2@pg/shop"}),
+    service("orders"),
+    workload("db", kind="StatefulSet", image="postgres:16"),
+    service("pg", "db"),
+]

@@ -29,10 +29,21 @@ class Played:
 def played(strategy: str, servers: int, load: float, seed: int, count: int = 8000, law: str = "exponential") -> Played:
     """Simulate about `count` requests of 50 ms on `servers` servers, each at utilisation `load`."""
     rate = load * servers / 0.05
-    document = parse({
-        "format": "distviz-scenario/1", "system": "load_balancer", "title": "a log", "duration_s": int(count / rate) + 1, "seed": seed,
-        "config": {"arrivals": {"law": "poisson", "rate_per_s": rate}, "service": {"law": law, "mean_ms": 50},
-                   "servers": [{"count": servers}], "strategy": {"name": strategy}}})
+    document = parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": "load_balancer",
+            "title": "a log",
+            "duration_s": int(count / rate) + 1,
+            "seed": seed,
+            "config": {
+                "arrivals": {"law": "poisson", "rate_per_s": rate},
+                "service": {"law": law, "mean_ms": 50},
+                "servers": [{"count": servers}],
+                "strategy": {"name": strategy},
+            },
+        }
+    )
     parts = [part for part in play.prepare(document).columns("requests")]
     names = ("k", "outcome", "sent_ns", "done_ns", "start_ns", "depart_ns")
     number, outcome, *times = (np.concatenate([np.asarray(part[name]) for part in parts]) for name in names)

@@ -33,8 +33,12 @@ class Served:
 def traffic(count: int, rate: float, seed: int, law: str = "exponential", mean: float = 0.1) -> Traffic:
     """Poisson arrivals."""
     rng, now, found = random.Random(seed), 0.0, []
-    laws = {"exponential": lambda: rng.expovariate(1), "lognormal": lambda: rng.lognormvariate(-0.18, 0.6),
-            "heavy": lambda: rng.lognormvariate(-0.72, 1.2), "narrow": lambda: rng.uniform(0.8, 1.2)}
+    laws = {
+        "exponential": lambda: rng.expovariate(1),
+        "lognormal": lambda: rng.lognormvariate(-0.18, 0.6),
+        "heavy": lambda: rng.lognormvariate(-0.72, 1.2),
+        "narrow": lambda: rng.uniform(0.8, 1.2),
+    }
     for _ in range(count):
         found.append((now, mean * laws[law]()))
         now += rng.expovariate(rate)
@@ -44,7 +48,7 @@ def traffic(count: int, rate: float, seed: int, law: str = "exponential", mean: 
 def serve(requests: Traffic, setup: Setup, seed: int = 0) -> list[Served]:
     """Every server has a FIFO queue in front of its workers."""
     rng, numbers = random.Random(seed), range(setup.servers)
-    speeds, weights = ([*given, *[1] * setup.servers][:setup.servers] for given in (setup.speeds, setup.weights))
+    speeds, weights = ([*given, *[1] * setup.servers][: setup.servers] for given in (setup.speeds, setup.weights))
     free = [[0.0] * setup.workers for _ in numbers]
     active, credit, found = [0] * setup.servers, [0.0] * setup.servers, []
     leaving: list[tuple[float, int]] = []
@@ -85,15 +89,19 @@ def haproxy_log(served: list[Served]) -> bytes:
     lines = []
     for request in sorted(served, key=lambda request: request.end):
         took = _ms(request.end) - _ms(request.start)
-        lines.append(f"10.1.1.1:4000 [{_date(request.start)}.{_ms(request.start) % 1000:03}] web pool/s{request.server} "
-                     f'0/0/0/{took}/{took} 200 60 - - ---- 1/1/0/0/0 0/0 "GET /item HTTP/1.1"\n')
+        lines.append(
+            f"10.1.1.1:4000 [{_date(request.start)}.{_ms(request.start) % 1000:03}] web pool/s{request.server} "
+            f'0/0/0/{took}/{took} 200 60 - - ---- 1/1/0/0/0 0/0 "GET /item HTTP/1.1"\n'
+        )
     return "".join(lines).encode()
 
 
 def csv_log(served: list[Served]) -> bytes:
     """Milliseconds, in order of completion, without the server."""
-    rows = (f"{_ms(request.start) / 1000:.3f},{_ms(request.end) - _ms(request.start)}\n"
-            for request in sorted(served, key=lambda request: request.end))
+    rows = (
+        f"{_ms(request.start) / 1000:.3f},{_ms(request.end) - _ms(request.start)}\n"
+        for request in sorted(served, key=lambda request: request.end)
+    )
     return ("start_time,duration_ms\n" + "".join(rows)).encode()
 
 

@@ -42,9 +42,15 @@ def test_partial_mapping_keeps_other_detected_fields():
     assert after == before | {"time_is": "end"}
 
 
-@pytest.mark.parametrize(("header", "values", "seconds"), [
-    ("Zeit;Dauer (ms)", ("12,5", "1.250"), (0.0125, 1.25)), ("start;tiempo (s)", ("0,25", "1,5"), (0.25, 1.5)),
-    ("start;took_ms", ("250", "1.250"), (0.25, 1.25)), ("start;took_s", ("1.250", "2.500"), (1.25, 2.5))])
+@pytest.mark.parametrize(
+    ("header", "values", "seconds"),
+    [
+        ("Zeit;Dauer (ms)", ("12,5", "1.250"), (0.0125, 1.25)),
+        ("start;tiempo (s)", ("0,25", "1,5"), (0.25, 1.5)),
+        ("start;took_ms", ("250", "1.250"), (0.25, 1.25)),
+        ("start;took_s", ("1.250", "2.500"), (1.25, 2.5)),
+    ],
+)
 def test_spreadsheet_number_formats_are_parsed(header, values, seconds):
     rows = [f"2026-12-14 09:30:{second:02d};{values[second % 2]}\n" for second in range(60)]
     found = told(f"{header}\n{''.join(rows)}")

@@ -36,7 +36,8 @@ def test_requests_are_read_as_they_were_written(name):
     if shape.paths:
         paths = [found.endpoints[number].split(" ")[-1] for number in found.endpoint]
         assert Counter(zip(paths, (found.duration_ns // MS).tolist(), strict=True)) == Counter(
-            (request.path.partition("?")[0].replace("4711", "{id}"), request.took) for request in requests)
+            (request.path.partition("?")[0].replace("4711", "{id}"), request.took) for request in requests
+        )
     written = sum(len(shape.lines(request, 0)) for request in requests)
     assert left_out(found) == written - 60 + (300 if name == "a long start" else 0)
 
@@ -53,10 +54,27 @@ def test_mapping_chunks_and_line_ends_do_not_change_the_result(name, monkeypatch
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", [
-    "app-mixed.jsonl", "fastify-pino.jsonl", "lambda-json.jsonl", "lambda-cloudwatch-export.csv", "istio-sidecar.log", "kong.jsonl",
-    "gcp-load-balancer.jsonl", "heroku-router.log", "azure-app-gateway.jsonl", "tomcat9-ms.log", "lograge-fast.jsonl", "rails.log",
-    "traefik-no-server.log", "caddy-compose-prefix.log", "nginx-ltsv.log", "lambda-report.log"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "app-mixed.jsonl",
+        "fastify-pino.jsonl",
+        "lambda-json.jsonl",
+        "lambda-cloudwatch-export.csv",
+        "istio-sidecar.log",
+        "kong.jsonl",
+        "gcp-load-balancer.jsonl",
+        "heroku-router.log",
+        "azure-app-gateway.jsonl",
+        "tomcat9-ms.log",
+        "lograge-fast.jsonl",
+        "rails.log",
+        "traefik-no-server.log",
+        "caddy-compose-prefix.log",
+        "nginx-ltsv.log",
+        "lambda-report.log",
+    ],
+)
 def test_reported_files_hold_sixty_requests(name):
     found = read(shared(f"cases/imports/{name}"))
     assert (len(found.start_ns), found.reading.refused_total) == (60, 0)
@@ -77,15 +95,20 @@ def test_jmeter_sub_results_replace_their_parent(count):
 
 @pytest.mark.proof
 def test_repeated_request_ids_without_a_distinguishing_column_are_reported():
-    found = read("".join(js(time=iso(r.end), request_id=f"r{n // 2}", status=200, duration_ms=r.took) + "\n"
-                         for n, r in enumerate(asked(1))))
+    found = read(
+        "".join(js(time=iso(r.end), request_id=f"r{n // 2}", status=200, duration_ms=r.took) + "\n" for n, r in enumerate(asked(1)))
+    )
     assert any("30 of the first 60 requests repeat" in warning for warning in found.reading.warnings)
 
 
 @pytest.mark.proof
 def test_an_occasional_request_without_a_duration_is_kept_and_reported():
-    found = read("".join(js(time=iso(r.end), msg="request", status=r.status, duration_ms=r.took if n % 20 else None) + "\n"
-                         for n, r in enumerate(asked(1))))
+    found = read(
+        "".join(
+            js(time=iso(r.end), msg="request", status=r.status, duration_ms=r.took if n % 20 else None) + "\n"
+            for n, r in enumerate(asked(1))
+        )
+    )
     assert len(found.start_ns) == 60 and "Requests without a duration: 3." in found.reading.warnings
 
 
@@ -103,8 +126,9 @@ def test_alb_timeouts_arrive_when_they_were_created():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("variable", "written"), [("%{end:msec}t", str), ("%{end:%Y-%m-%dT%H:%M:%S}t.%{end:msec_frac}t",
-                                                                           lambda ms: iso(ms)[:-1])])
+@pytest.mark.parametrize(
+    ("variable", "written"), [("%{end:msec}t", str), ("%{end:%Y-%m-%dT%H:%M:%S}t.%{end:msec_frac}t", lambda ms: iso(ms)[:-1])]
+)
 def test_apache_end_timestamps_are_ends(variable, written):
     found = read("".join(f"{written(r.end)} {r.took}\n" for r in asked(1)), {"format": "pattern", "pattern": f"{variable} %{{ms}}T"})
     assert ((found.start_ns + found.offset_ns) // MS).tolist() == [request.start for request in asked(1)]
@@ -112,8 +136,10 @@ def test_apache_end_timestamps_are_ends(variable, written):
 
 @pytest.mark.proof
 def test_envoy_header_names_are_case_insensitive():
-    pattern = ('[%START_TIME%] "%REQ(:method)% %REQ(x-envoy-original-path?:path)% %PROTOCOL%" %RESPONSE_CODE% %RESPONSE_FLAGS% '
-               "%BYTES_RECEIVED% %BYTES_SENT% %DURATION% %RESP(x-envoy-upstream-service-time)%")
+    pattern = (
+        '[%START_TIME%] "%REQ(:method)% %REQ(x-envoy-original-path?:path)% %PROTOCOL%" %RESPONSE_CODE% %RESPONSE_FLAGS% '
+        "%BYTES_RECEIVED% %BYTES_SENT% %DURATION% %RESP(x-envoy-upstream-service-time)%"
+    )
     found = read("".join(envoy(request) + "\n" for request in asked(1)), {"format": "pattern", "pattern": pattern})
     assert "GET /checkout" in found.endpoints and (found.duration_ns - found.upstream_ns == MS).all()
 
@@ -127,9 +153,14 @@ def test_dated_lines_without_requests_are_refused_for_that_reason_or_doubted():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("conditions", "kept"), [
-    (["status=2*"], lambda r: r.status == 200), (["request=*page=2*"], lambda r: "page=2" in r.path),
-    (["Request != * /checkout *", "status!=404"], lambda r: r.path != "/checkout" and r.status != 404)])
+@pytest.mark.parametrize(
+    ("conditions", "kept"),
+    [
+        (["status=2*"], lambda r: r.status == 200),
+        (["request=*page=2*"], lambda r: "page=2" in r.path),
+        (["Request != * /checkout *", "status!=404"], lambda r: r.path != "/checkout" and r.status != 404),
+    ],
+)
 def test_conditions_select_rows(conditions, kept):
     found = read("".join(combined(r.end, r) + "\n" for r in asked(1)), {"format": "combined", "time": "time", "only": conditions})
     assert len(found.start_ns) == sum(map(kept, asked(1))) == 60 - left_out(found)

@@ -24,23 +24,30 @@ def passes(condition, cell):
     return parse_condition(condition, COLUMNS, mapping).test(cell)
 
 
-@pytest.mark.parametrize(("condition", "accepted", "rejected"), [
-    ("code=200|3*|*4", ["200", "301", "404"], ["201", "500", ""]),
-    ("status!=200 | 404", ["500"], ["200", "404"]),
-    ("$upstream_addr=10.0.0.1:80|10.0.0.2:80", ["10.0.0.2:80", "10.0.0.9:80, 10.0.0.1:80", "10.0.0.1:80 : 10.9.9.9:80"],
-     ["10.0.0.1:8080", "10.0.0.8:80, 10.0.0.9:80"]),
-    ("server!=10.0.0.1", ["10.0.0.11:80"], ["10.0.0.1:80", "http://10.0.0.1:80/", "10.0.0.2:80, 10.0.0.1:80"]),
-    ("server=10.0.1.*", ["10.0.1.7:80"], ["10.0.2.7:80"]),
-    ("server=app1", ["app/app1"], ["app1/s1"]),
-    ("backend=app", ["app/app1", "app/<NOSRV>"], ["apps/s1", "img/app"]),
-    ("$upstream_addr=app/*", ["app/app1"], ["img/app"]),
-    ("path=/api/*", ["GET /api/a HTTP/1.1", "/api/", "GET https://shop:443/api/a HTTP/2.0"], ["GET /img/api/a HTTP/1.1"]),
-    ("Path!=/health", ["GET /healthy HTTP/1.1"], ["GET /health?full=1 HTTP/1.1"]),
-    (r"cluster=a\|b|c", ["a|b", "c"], ["a", "b"]),
-    ("cluster!=outbound|*", ["inbound|80||"], ["outbound|80||shop"]),
-    ("cluster=outbound|80|v1|shop", ["outbound|80|v1|shop"], ["outbound|80|v2|shop"]),
-    ("cluster=a*a", ["aa", "aba"], ["a"]),
-    ("cluster=", [""], ["a"])])
+@pytest.mark.parametrize(
+    ("condition", "accepted", "rejected"),
+    [
+        ("code=200|3*|*4", ["200", "301", "404"], ["201", "500", ""]),
+        ("status!=200 | 404", ["500"], ["200", "404"]),
+        (
+            "$upstream_addr=10.0.0.1:80|10.0.0.2:80",
+            ["10.0.0.2:80", "10.0.0.9:80, 10.0.0.1:80", "10.0.0.1:80 : 10.9.9.9:80"],
+            ["10.0.0.1:8080", "10.0.0.8:80, 10.0.0.9:80"],
+        ),
+        ("server!=10.0.0.1", ["10.0.0.11:80"], ["10.0.0.1:80", "http://10.0.0.1:80/", "10.0.0.2:80, 10.0.0.1:80"]),
+        ("server=10.0.1.*", ["10.0.1.7:80"], ["10.0.2.7:80"]),
+        ("server=app1", ["app/app1"], ["app1/s1"]),
+        ("backend=app", ["app/app1", "app/<NOSRV>"], ["apps/s1", "img/app"]),
+        ("$upstream_addr=app/*", ["app/app1"], ["img/app"]),
+        ("path=/api/*", ["GET /api/a HTTP/1.1", "/api/", "GET https://shop:443/api/a HTTP/2.0"], ["GET /img/api/a HTTP/1.1"]),
+        ("Path!=/health", ["GET /healthy HTTP/1.1"], ["GET /health?full=1 HTTP/1.1"]),
+        (r"cluster=a\|b|c", ["a|b", "c"], ["a", "b"]),
+        ("cluster!=outbound|*", ["inbound|80||"], ["outbound|80||shop"]),
+        ("cluster=outbound|80|v1|shop", ["outbound|80|v1|shop"], ["outbound|80|v2|shop"]),
+        ("cluster=a*a", ["aa", "aba"], ["a"]),
+        ("cluster=", [""], ["a"]),
+    ],
+)
 def test_cells_that_a_condition_accepts(condition, accepted, rejected):
     assert [cell for cell in accepted + rejected if passes(condition, cell)] == accepted
 
@@ -66,10 +73,14 @@ def test_a_backend_is_selected_by_name_and_the_rest_are_not_called_outgoing(cond
     assert "Requests that were left out by Row conditions (mapping.only): 45." in found.reading.warnings
 
 
-@pytest.mark.parametrize(("conditions", "message"), [
-    (["backend=app"], 'none of 60 requests meets "backend=app". Values of backend include "img", "shop".'),
-    (["backend=img", "path=/v9/*"], 'none of 15 requests meets "path=/v9/*". Values of path include "/'),
-    (["host=a"], "one of the file's columns: path, server, backend, status")])
+@pytest.mark.parametrize(
+    ("conditions", "message"),
+    [
+        (["backend=app"], 'none of 60 requests meets "backend=app". Values of backend include "img", "shop".'),
+        (["backend=img", "path=/v9/*"], 'none of 15 requests meets "path=/v9/*". Values of path include "/'),
+        (["host=a"], "one of the file's columns: path, server, backend, status"),
+    ],
+)
 def test_an_error_names_the_condition_and_shows_what_would_match(conditions, message):
     with pytest.raises(Mistake, match=r"^Row conditions") as error:
         read(haproxy_log(), read(haproxy_log()).reading.mapping | {"only": conditions})

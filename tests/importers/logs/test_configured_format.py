@@ -13,12 +13,17 @@ NGINX = """http { log_format other '$remote_addr $status'; log_format own %s;
 upstream shop { server 10.0.0.1:80; server 10.0.0.2:80; } server { location / { proxy_pass http://shop; } } }"""
 HAPROXY = "frontend web\n  log-format %s\n  default_backend shop\nbackend shop\n  server s1 10.0.0.1:80\n  server s2 10.0.0.2:80\n"
 CASES = {
-    "bare": (NGINX % """'$upstream_connect_time|$msec|$upstream_addr|' "$request_time|$status" """,
-             "0.003|17723592{n:02}.500|10.0.0.{s}:80|0.075|200"),
-    "json": (NGINX % """escape=json '{"a":"$msec","b":"$upstream_addr","c":$request_time,"latency":$upstream_connect_time}'""",
-             '{{"a":"17723592{n:02}.500","b":"10.0.0.{s}:80","c":0.075,"latency":0.003}}'),
+    "bare": (
+        NGINX % """'$upstream_connect_time|$msec|$upstream_addr|' "$request_time|$status" """,
+        "0.003|17723592{n:02}.500|10.0.0.{s}:80|0.075|200",
+    ),
+    "json": (
+        NGINX % """escape=json '{"a":"$msec","b":"$upstream_addr","c":$request_time,"latency":$upstream_connect_time}'""",
+        '{{"a":"17723592{n:02}.500","b":"10.0.0.{s}:80","c":0.075,"latency":0.003}}',
+    ),
     "haproxy": (HAPROXY % '"%ci [%tr] %s %Tc %Ta %ST"', "10.1.1.1 [01/Mar/2026:10:00:{n:02}.500] s{s} 3 75 200"),
-    "escaped": (HAPROXY % r"%Ts.%ms\ %Tc\ %Ta\ %s\ %ST", "17723592{n:02}.500 3 75 s{s} 200")}
+    "escaped": (HAPROXY % r"%Ts.%ms\ %Tc\ %Ta\ %s\ %ST", "17723592{n:02}.500 3 75 s{s} 200"),
+}
 
 
 def read(name, mapping=None, configured=True):
@@ -40,7 +45,7 @@ def test_the_lines_alone_do_not_say_it():
 
 
 def test_the_users_mapping_takes_precedence():
-    assert set(read("haproxy", {"pattern": "log-format \"%ci [%tr] %s %Ta %B %ST\""}).recording.duration_ns.tolist()) == {3_000_000}
+    assert set(read("haproxy", {"pattern": 'log-format "%ci [%tr] %s %Ta %B %ST"'}).recording.duration_ns.tolist()) == {3_000_000}
 
 
 def test_a_format_string_that_does_not_match_is_ignored():

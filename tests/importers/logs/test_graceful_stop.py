@@ -66,8 +66,9 @@ def test_a_stored_scenario_stops_at_its_duration_and_reports_the_unfinished_requ
     summary, unfinished = play.simulate(document, inputs=INPUTS), (ends_ns(6) > 20 * S).sum()
     assert "graceful_stop_s" not in document.config and "graceful_stop" not in summary
     assert summary["in_system"] == unfinished >= 10 and summary["latency_ms"]["p99"] < p99_ms(6) / 1.2
-    assert summary["service"].endswith(f"Still in flight at the end: {unfinished}.") and not re.search(r"all [\d,]+ requests",
-                                                                                                       summary["service"])
+    assert summary["service"].endswith(f"Still in flight at the end: {unfinished}.") and not re.search(
+        r"all [\d,]+ requests", summary["service"]
+    )
 
 
 @pytest.mark.parametrize("servers", [1, 6])
@@ -101,8 +102,19 @@ def test_requests_at_a_paused_server_end_the_graceful_stop_at_its_limit():
 def test_the_command_line_replays_every_request(tmp_path):
     (tmp_path / "log.csv").write_text(log_text())
     out = io.StringIO()
-    call_command("simulate", "--recording", tmp_path / "log.csv", "--mapping", json.dumps(MAPPING), "--json",
-                 "--set", "servers.0.count=7", "--set", "strategy.name=round_robin", stdout=out)
+    call_command(
+        "simulate",
+        "--recording",
+        tmp_path / "log.csv",
+        "--mapping",
+        json.dumps(MAPPING),
+        "--json",
+        "--set",
+        "servers.0.count=7",
+        "--set",
+        "strategy.name=round_robin",
+        stdout=out,
+    )
     assert json.loads(out.getvalue())["latency_ms"]["p99"] == pytest.approx(p99_ms(7), rel=0.002)
 
 

@@ -21,8 +21,14 @@ pytestmark = pytest.mark.proof
 REAL = json.loads(Path(__file__).with_name("haproxy_formats.json").read_text())
 HTTP = REAL["http"]["format"]
 SYSLOG = "Dec 27 10:38:28 lb1 haproxy[7]: "
-PREFIXES = ["", SYSLOG, "<134>Dec 27 10:38:28 haproxy[7]: ", "<134>1 2026-12-27T10:38:28.1+00:00 lb1 haproxy 7 - - ", "<6>",
-            "2026-12-27T10:38:28.123456+00:00 lb1 haproxy[7]: "]
+PREFIXES = [
+    "",
+    SYSLOG,
+    "<134>Dec 27 10:38:28 haproxy[7]: ",
+    "<134>1 2026-12-27T10:38:28.1+00:00 lb1 haproxy 7 - - ",
+    "<6>",
+    "2026-12-27T10:38:28.123456+00:00 lb1 haproxy[7]: ",
+]
 APACHE = '10.0.0.1 [27/Dec/2026:10:38:28 +0000] "GET / HTTP/1.1" 200 5 1\n'
 
 
@@ -49,11 +55,21 @@ def test_a_custom_format_gives_the_same_requests_as_the_default(name, prefix):
     assert not found.reading.warnings
 
 
-@pytest.mark.parametrize("pattern", [
-    f'log-format "{HTTP}"  # default', f"  log-format '{HTTP}'\n", f'"{HTTP}"', "log-format " + HTTP.replace(" ", "\\ "),
-    HTTP.replace(" ", "\\ "), HTTP.replace("%{+Q}r", '"%r"'), 'log-format "' + HTTP.replace("%{+Q}r", '\\"%r\\"') + '"',
-    'log-format "${HAPROXY_HTTP_LOG_FMT} %[fc_err]/%[var(txn.a),regsub([ab],c)]"', "$HAPROXY_HTTPS_LOG_FMT",
-    REAL["https"]["format"].replace("%ft", "${NAME}")])
+@pytest.mark.parametrize(
+    "pattern",
+    [
+        f'log-format "{HTTP}"  # default',
+        f"  log-format '{HTTP}'\n",
+        f'"{HTTP}"',
+        "log-format " + HTTP.replace(" ", "\\ "),
+        HTTP.replace(" ", "\\ "),
+        HTTP.replace("%{+Q}r", '"%r"'),
+        'log-format "' + HTTP.replace("%{+Q}r", '\\"%r\\"') + '"',
+        'log-format "${HAPROXY_HTTP_LOG_FMT} %[fc_err]/%[var(txn.a),regsub([ab],c)]"',
+        "$HAPROXY_HTTPS_LOG_FMT",
+        REAL["https"]["format"].replace("%ft", "${NAME}"),
+    ],
+)
 def test_the_syntax_of_the_configuration_file(pattern):
     assert facts(read(text("https"), pattern=pattern)) == facts(read(text("http")))
 
@@ -76,9 +92,17 @@ def test_one_backend_can_be_selected():
     assert len(read(text("kv").replace("pool", "api", 3), pattern=REAL["kv"]["format"], only=["%b/%s=api/*"]).start_ns) == 3
 
 
-@pytest.mark.parametrize("pattern", [
-    '%h %l %u %t "%r" %>s %b %Dus %Ts', '%t "%r" %s %b %Ts', "%{%d/%b/%Y:%H:%M:%S}t %{ms}Tms", 'LogFormat "%t %ms"',
-    "[%START_TIME%] %DURATION%ms", "$time_local ${request_time}s 100%"])
+@pytest.mark.parametrize(
+    "pattern",
+    [
+        '%h %l %u %t "%r" %>s %b %Dus %Ts',
+        '%t "%r" %s %b %Ts',
+        "%{%d/%b/%Y:%H:%M:%S}t %{ms}Tms",
+        'LogFormat "%t %ms"',
+        "[%START_TIME%] %DURATION%ms",
+        "$time_local ${request_time}s 100%",
+    ],
+)
 def test_other_formats_are_not_haproxy(pattern):
     assert not is_haproxy(pattern)
 
@@ -91,18 +115,29 @@ def test_variables_that_both_have_are_apache_if_the_lines_are():
     assert read(log, pattern='log-format "%t %b %s %r"').servers == ["pool/s0"]
 
 
-@pytest.mark.parametrize(("pattern", "message"), [
-    ('%h [%tr] "%r" %ST', "HAProxy's %tr, but also %h"), ('log-format "%tr %Tx"', "%Tx, which is not"),
-    ('log-format "%{+json}o %(time)tr"', "json}o, which is not"), ('%ci [%tr] "%r" %ST %B %Ta', "none of the first lines"),
-    ('%ci [%[date]] "%r" %ST %B %Ta', "no timestamp")])
+@pytest.mark.parametrize(
+    ("pattern", "message"),
+    [
+        ('%h [%tr] "%r" %ST', "HAProxy's %tr, but also %h"),
+        ('log-format "%tr %Tx"', "%Tx, which is not"),
+        ('log-format "%{+json}o %(time)tr"', "json}o, which is not"),
+        ('%ci [%tr] "%r" %ST %B %Ta', "none of the first lines"),
+        ('%ci [%[date]] "%r" %ST %B %Ta', "no timestamp"),
+    ],
+)
 def test_errors_name_their_cause(pattern, message):
     with pytest.raises(Mistake, match=message):
         read(APACHE, pattern=pattern)
 
 
-@pytest.mark.parametrize(("name", "prefix"), [
-    *((name, prefix) for name in ("seven", "swapped", "quoted", "kv", "parts", "bare", "json") for prefix in ("", SYSLOG)),
-    ("epoch", SYSLOG), ("gmt", SYSLOG)])
+@pytest.mark.parametrize(
+    ("name", "prefix"),
+    [
+        *((name, prefix) for name in ("seven", "swapped", "quoted", "kv", "parts", "bare", "json") for prefix in ("", SYSLOG)),
+        ("epoch", SYSLOG),
+        ("gmt", SYSLOG),
+    ],
+)
 def test_a_custom_log_without_a_pattern_is_rejected(name, prefix):
     with pytest.raises(Mistake, match="Pass the log-format") as caught:
         read(text(name, prefix))

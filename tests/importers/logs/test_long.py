@@ -20,8 +20,15 @@ def small_parts(monkeypatch):
 
 
 def test_result_is_independent_of_chunk_size(monkeypatch):
-    log = read(KINDS["NGINX with both times"].text(asked(1, 900)), {"format": "nginx", "pattern": (
-        '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" $request_time')})
+    log = read(
+        KINDS["NGINX with both times"].text(asked(1, 900)),
+        {
+            "format": "nginx",
+            "pattern": (
+                '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" $request_time'
+            ),
+        },
+    )
     whole = logs.reading.recorded(log, "whole", servers=9)
     monkeypatch.setattr(columns, "_STEP", 50)
     monkeypatch.setattr(demand, "SHUFFLE_BATCH", 70)
@@ -29,9 +36,16 @@ def test_result_is_independent_of_chunk_size(monkeypatch):
     assert whole.work_is == "fitted" and parts.digest == whole.digest
 
 
-@pytest.mark.parametrize("times", [
-    np.arange(400) // 3 + np.random.default_rng(1).integers(0, 20, 400), np.arange(400)[::-1] // 2, np.tile(np.arange(200), 2),
-    np.arange(400)], ids=["nearly in order", "backwards", "two logs, one after the other", "in order"])
+@pytest.mark.parametrize(
+    "times",
+    [
+        np.arange(400) // 3 + np.random.default_rng(1).integers(0, 20, 400),
+        np.arange(400)[::-1] // 2,
+        np.tile(np.arange(200), 2),
+        np.arange(400),
+    ],
+    ids=["nearly in order", "backwards", "two logs, one after the other", "in order"],
+)
 def test_row_sort_is_stable(small_parts, times):
     rows = Columns()
     rows.add({"time": times.astype(np.int64), "row": np.arange(400, dtype=np.int16)})
@@ -46,18 +60,31 @@ def test_keys_are_numbered_densely_from_zero(small_parts):
     assert numbered(keys).tolist() == np.unique(keys, return_inverse=True)[1].tolist()
 
 
-@pytest.mark.parametrize(("work", "bytes_each"), [
-    (lambda rows: rows.sort("time"), 2), (lambda rows: numbered(rows["key"]), 5),
-    (lambda rows: in_flight(np.sort(rows["time"]), rows["took"]), 21),
-    (lambda rows: demand.shuffle(rows["work"], rows["kind"]), 10)], ids=["order", "keys", "crowding", "work"])
+@pytest.mark.parametrize(
+    ("work", "bytes_each"),
+    [
+        (lambda rows: rows.sort("time"), 2),
+        (lambda rows: numbered(rows["key"]), 5),
+        (lambda rows: in_flight(np.sort(rows["time"]), rows["took"]), 21),
+        (lambda rows: demand.shuffle(rows["work"], rows["kind"]), 10),
+    ],
+    ids=["order", "keys", "crowding", "work"],
+)
 def test_each_step_has_bounded_extra_memory_per_request(monkeypatch, work, bytes_each):
     monkeypatch.setattr(columns, "_STEP", 4000)
     monkeypatch.setattr(demand, "SHUFFLE_BATCH", 4000)
     count, chance = 400_000, np.random.default_rng(4)
     took = chance.integers(1, 90_000_000, count)
     rows = Columns()
-    rows.add({"time": np.arange(count) * 1_000_000 + took, "took": took, "kind": chance.integers(0, 49, count).astype(np.int8),
-              "key": chance.integers(0, 90, count), "work": took.astype(float)})
+    rows.add(
+        {
+            "time": np.arange(count) * 1_000_000 + took,
+            "took": took,
+            "kind": chance.integers(0, 49, count).astype(np.int8),
+            "key": chance.integers(0, 90, count),
+            "work": took.astype(float),
+        }
+    )
     rows.end()
     tracemalloc.start()
     work(rows)

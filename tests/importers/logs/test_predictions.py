@@ -52,8 +52,11 @@ def test_impossible_setup_is_refused(current, field):
 
 @proof
 @pytest.mark.parametrize("write", [nginx_log, haproxy_log])
-@pytest.mark.parametrize("setup", [
-    Setup(6), Setup(5, 3), Setup(30), Setup(8, 1, "least_connections"), Setup(12, 2, "power_of_two"), Setup(6, 4, "random")], ids=str)
+@pytest.mark.parametrize(
+    "setup",
+    [Setup(6), Setup(5, 3), Setup(30), Setup(8, 1, "least_connections"), Setup(12, 2, "power_of_two"), Setup(6, 4, "random")],
+    ids=str,
+)
 def test_setup_and_work_are_found_without_flags(setup, write):
     requests, recording = logged(setup, write, count=6000)
     assert (layout(recording), recording.fitted.strategy) == ([(setup.servers, setup.workers)], setup.strategy)
@@ -61,9 +64,11 @@ def test_setup_and_work_are_found_without_flags(setup, write):
 
 
 @proof
-@pytest.mark.parametrize("told", [
-    {"servers": 15}, {"servers": 5}, {"current": CurrentSetup(10, None, "least_connections", addresses=tuple("abcdefghij"))}],
-    ids=["total workers", "servers", "a what-if configuration"])
+@pytest.mark.parametrize(
+    "told",
+    [{"servers": 15}, {"servers": 5}, {"current": CurrentSetup(10, None, "least_connections", addresses=tuple("abcdefghij"))}],
+    ids=["total workers", "servers", "a what-if configuration"],
+)
 def test_log_takes_precedence_over_the_given_setup(told):
     requests, recording = logged(Setup(5, 3), **told)
     assert layout(recording) == [(5, 3)] and work_ratio(requests, recording) == pytest.approx(1, abs=0.02)
@@ -103,8 +108,9 @@ def test_wrong_number_of_workers_is_not_trusted():
 @proof
 def test_predictions_meet_their_targets():
     errors, inside, trusted = [], [], []
-    for seed, (setup, write) in enumerate((setup, write) for write in (nginx_log, haproxy_log) for setup in (
-            Setup(6), Setup(5, 3), Setup(12), Setup(8, 2, "power_of_two"))):
+    for seed, (setup, write) in enumerate(
+        (setup, write) for write in (nginx_log, haproxy_log) for setup in (Setup(6), Setup(5, 3), Setup(12), Setup(8, 2, "power_of_two"))
+    ):
         requests, recording = logged(setup, write, seed=seed)
         for servers, strategy in ((0, "least_connections"), (-1, setup.strategy), (2, setup.strategy)):
             changed = Setup(setup.servers + servers, setup.workers, strategy)
@@ -153,9 +159,15 @@ def test_logged_errors_are_reported_and_prevent_trust():
 
 
 @proof
-@pytest.mark.parametrize(("addresses", "foreign"), [
-    ([f"10.0.0.{number}:80" for number in range(1, 9)], 0), ([f"app{number}:80" for number in range(6)], 0),
-    ([f"10.0.0.{number}:80" for number in range(1, 5)], 2), (["10.9.9.1:80", "10.9.9.2:80"], 6)])
+@pytest.mark.parametrize(
+    ("addresses", "foreign"),
+    [
+        ([f"10.0.0.{number}:80" for number in range(1, 9)], 0),
+        ([f"app{number}:80" for number in range(6)], 0),
+        ([f"10.0.0.{number}:80" for number in range(1, 5)], 2),
+        (["10.9.9.1:80", "10.9.9.2:80"], 6),
+    ],
+)
 def test_log_of_other_servers_is_not_trusted(addresses, foreign):
     _requests, recording = logged(Setup(6), load=0.5, current=CurrentSetup(addresses=tuple(addresses)))
     assert recording.fitted.foreign == foreign and predicted(recording).trusted == (not foreign)

@@ -11,19 +11,44 @@ from simulator.scenarios.recordings.requests import Requests
 from tests.importers.logs.reading import read, shared
 
 SAMPLES = {
-    "apache-combined.log": "combined", "apache-fullcombined-microseconds.log": "apache", "aws-alb.log": "aws_alb",
-    "aws-classic-elb.log": "aws_elb", "aws-cloudfront.tsv": "aws_cloudfront", "aws-nlb-tls.log": "aws_nlb", "caddy-json.log": "caddy",
-    "envoy-default.log": "envoy", "envoy-istio-waypoint-kubectl-timestamps.log": "envoy", "envoy-json.log": "envoy_json",
-    "gatling-3.14-binary-simulation.log": "gatling", "gatling-3.3-text-simulation.log": "gatling",
-    "gatling-3.5-text-simulation.log": "gatling", "haproxy-http-syslog.log": "haproxy",
-    "iis-w3c-repeated-headers.log": "iis", "ingress-nginx.log": "ingress_nginx",
-    "jmeter.jtl.csv": "jmeter_csv", "jmeter.jtl.xml": "jmeter_xml", "k6.csv": "k6_csv", "llm-azure-2023-code.csv": "csv",
-    "llm-mooncake-conversation.jsonl": "mooncake", "nginx-combined-forwardedfor.log": "nginx", "nginx-combined-upstream-time.log": "nginx",
-    "nginx-json.log": "nginx_json", "traefik-common.log": "traefik", "vegeta.jsonl": "vegeta",
+    "apache-combined.log": "combined",
+    "apache-fullcombined-microseconds.log": "apache",
+    "aws-alb.log": "aws_alb",
+    "aws-classic-elb.log": "aws_elb",
+    "aws-cloudfront.tsv": "aws_cloudfront",
+    "aws-nlb-tls.log": "aws_nlb",
+    "caddy-json.log": "caddy",
+    "envoy-default.log": "envoy",
+    "envoy-istio-waypoint-kubectl-timestamps.log": "envoy",
+    "envoy-json.log": "envoy_json",
+    "gatling-3.14-binary-simulation.log": "gatling",
+    "gatling-3.3-text-simulation.log": "gatling",
+    "gatling-3.5-text-simulation.log": "gatling",
+    "haproxy-http-syslog.log": "haproxy",
+    "iis-w3c-repeated-headers.log": "iis",
+    "ingress-nginx.log": "ingress_nginx",
+    "jmeter.jtl.csv": "jmeter_csv",
+    "jmeter.jtl.xml": "jmeter_xml",
+    "k6.csv": "k6_csv",
+    "llm-azure-2023-code.csv": "csv",
+    "llm-mooncake-conversation.jsonl": "mooncake",
+    "nginx-combined-forwardedfor.log": "nginx",
+    "nginx-combined-upstream-time.log": "nginx",
+    "nginx-json.log": "nginx_json",
+    "traefik-common.log": "traefik",
+    "vegeta.jsonl": "vegeta",
 }
 UNITS = {None: 1e9, "s": 1e9, "ms": 1e6, "µs": 1e3, "ns": 1}
-SIXTY = ["ingress-nginx.log", "traefik-clf.log", "nginx-rt-urt.log", "nginx-main-request-time.log", "nginx-json-upstream-time.log",
-         "aws-alb.log", "iis-w3c.log", "k6.csv"]
+SIXTY = [
+    "ingress-nginx.log",
+    "traefik-clf.log",
+    "nginx-rt-urt.log",
+    "nginx-main-request-time.log",
+    "nginx-json-upstream-time.log",
+    "aws-alb.log",
+    "iis-w3c.log",
+    "k6.csv",
+]
 
 
 def mean_ms(found: Requests) -> float:
@@ -57,9 +82,17 @@ def test_same_sixty_requests_from_every_format(name):
     assert found.start_ns[-1] / 1e9 == pytest.approx(6.93, abs=1)
 
 
-@pytest.mark.parametrize(("name", "span_s", "mean"), [
-    ("envoy-default.log", 21.487, 166.733), ("iso-time-in-brackets.log", 21, 166.733), ("two-blanks.log", 21, 166.733),
-    ("nginx-time-is-the-end.log", 0, 50_500), ("us-dates.csv", 19, 29.5), ("cr-line-ends.csv", 0.113, 57.25)])
+@pytest.mark.parametrize(
+    ("name", "span_s", "mean"),
+    [
+        ("envoy-default.log", 21.487, 166.733),
+        ("iso-time-in-brackets.log", 21, 166.733),
+        ("two-blanks.log", 21, 166.733),
+        ("nginx-time-is-the-end.log", 0, 50_500),
+        ("us-dates.csv", 19, 29.5),
+        ("cr-line-ends.csv", 0.113, 57.25),
+    ],
+)
 def test_odd_logs_are_read(name, span_s, mean):
     found = read(shared(f"cases/{name}"))
     assert found.start_ns[-1] / 1e9 == pytest.approx(span_s, abs=0.5 if found.reading.tick_ns else 1e-6)

@@ -73,10 +73,14 @@ def test_a_log_without_servers_has_no_further_columns():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("write", "condition"), [
-    (lambda r, n: haproxy(r).replace("app/app1", f"{'api' if n % 4 else 'web'}/s{n % 3}"), "$backend=web/*"),
-    (lambda r, n: WRITERS["ingress-nginx"](r, n).replace("[web]", "[api]" if n % 4 else "[web]"), "$proxy_upstream_name=web"),
-    (lambda r, n: js(time=iso(r.end), upstream_name="api" if n % 4 else "web", upstream_addr=server(n)), "upstream_name=web")])
+@pytest.mark.parametrize(
+    ("write", "condition"),
+    [
+        (lambda r, n: haproxy(r).replace("app/app1", f"{'api' if n % 4 else 'web'}/s{n % 3}"), "$backend=web/*"),
+        (lambda r, n: WRITERS["ingress-nginx"](r, n).replace("[web]", "[api]" if n % 4 else "[web]"), "$proxy_upstream_name=web"),
+        (lambda r, n: js(time=iso(r.end), upstream_name="api" if n % 4 else "web", upstream_addr=server(n)), "upstream_name=web"),
+    ],
+)
 def test_mixed_backends_are_reported_and_can_be_selected(write, condition):
     found = read(text_of(write))
     (warning,) = [warning for warning in found.reading.warnings if "mixes 2 backends" in warning]
@@ -99,15 +103,20 @@ def sdbm(key):
     return value
 
 
-@pytest.mark.parametrize(("name", "text", "family", "value"), [
-    ("nginx_uri", "GET http://shop/a%20b?x=\\x22 HTTP/1.1", CRC32, zlib.crc32(b'/a%20b?x="')),
-    ("nginx_path", "GET /a//c/../%62/?x=1 HTTP/2.0", CRC32, zlib.crc32(b"/a/b/")),
-    ("nginx_address", "10.1.2.3:80", CRC32, zlib.crc32(b"10.1.2.3")),
-    ("nginx_binary_address", "::1", CRC32, zlib.crc32(bytes(15) + b"\1")),
-    ("nginx_ip_hash", "10.1.2.3", IP_HASH, (((89 * 113 + 10) * 113 + 1) * 113 + 2) % 6271),
-    ("haproxy_uri", "GET /caf#C3#A9/menu?x=1 HTTP/1.1", HAPROXY, sdbm("/café/menu".encode())),
-    ("haproxy_uri_whole", "/item/7?x=1", HAPROXY, sdbm(b"/item/7?x=1")),
-    ("haproxy_source", "10.1.2.3:4711", HAPROXY, 0x0A010203), ("haproxy_source", "2001:db8::1:4711", HAPROXY, 0x20010DB9)])
+@pytest.mark.parametrize(
+    ("name", "text", "family", "value"),
+    [
+        ("nginx_uri", "GET http://shop/a%20b?x=\\x22 HTTP/1.1", CRC32, zlib.crc32(b'/a%20b?x="')),
+        ("nginx_path", "GET /a//c/../%62/?x=1 HTTP/2.0", CRC32, zlib.crc32(b"/a/b/")),
+        ("nginx_address", "10.1.2.3:80", CRC32, zlib.crc32(b"10.1.2.3")),
+        ("nginx_binary_address", "::1", CRC32, zlib.crc32(bytes(15) + b"\1")),
+        ("nginx_ip_hash", "10.1.2.3", IP_HASH, (((89 * 113 + 10) * 113 + 1) * 113 + 2) % 6271),
+        ("haproxy_uri", "GET /caf#C3#A9/menu?x=1 HTTP/1.1", HAPROXY, sdbm("/café/menu".encode())),
+        ("haproxy_uri_whole", "/item/7?x=1", HAPROXY, sdbm(b"/item/7?x=1")),
+        ("haproxy_source", "10.1.2.3:4711", HAPROXY, 0x0A010203),
+        ("haproxy_source", "2001:db8::1:4711", HAPROXY, 0x20010DB9),
+    ],
+)
 def test_hashes_follow_the_proxies(name, text, family, value):
     assert hashes(name, ["", text, "-", text])[1::2].tolist() == [family << 32 | value] * 2
 

@@ -12,8 +12,12 @@ from tests.importers.logs.written import BEGIN_MS, clf, iso
 pytestmark = pytest.mark.proof
 
 FORMS = {
-    "seconds": lambda ms: round(ms / 1000, 6), "milliseconds": round, "fractional milliseconds": lambda ms: round(ms, 2),
-    "microseconds": lambda ms: round(ms * 1000), "nanoseconds": lambda ms: round(ms * 1e6)}
+    "seconds": lambda ms: round(ms / 1000, 6),
+    "milliseconds": round,
+    "fractional milliseconds": lambda ms: round(ms, 2),
+    "microseconds": lambda ms: round(ms * 1000),
+    "nanoseconds": lambda ms: round(ms * 1e6),
+}
 TOMCAT = '%h %l %u %t "%r" %s %b %D'
 
 
@@ -50,16 +54,21 @@ def test_a_bare_duration_is_read_correctly_or_asked_about(form, mean_ms):
 def test_other_cells_settle_the_unit(form, mean_ms, evidence):
     lines = []
     for number, (start, took) in enumerate(requests(mean_ms, count=80)):
-        more = {"start column": {"request_start": iso(start)}, "start line": {"request_id": f"r{number}"},
-                "text column": {"latency_human": f"{took:.3f}ms"}}[evidence]
+        more = {
+            "start column": {"request_start": iso(start)},
+            "start line": {"request_id": f"r{number}"},
+            "text column": {"latency_human": f"{took:.3f}ms"},
+        }[evidence]
         lines += [js(time=iso(start), msg="started", **more)] * (evidence == "start line")
         lines.append(js(time=iso(round(start + took)), msg="done", status=200, latency=FORMS[form](took), **more))
     assert mean_or_question("\n".join(lines)) == pytest.approx(mean_ms, rel=0.2)
 
 
 @pytest.mark.parametrize("mapping", [None, {"format": "pattern", "pattern": TOMCAT}], ids=["detected", "pasted"])
-@pytest.mark.parametrize(("form", "mean_ms"), [("milliseconds", mean) for mean in (3, 20, 80, 400, 3000)]
-                         + [("microseconds", mean) for mean in (0.5, 3, 80, 3000)])
+@pytest.mark.parametrize(
+    ("form", "mean_ms"),
+    [("milliseconds", mean) for mean in (3, 20, 80, 400, 3000)] + [("microseconds", mean) for mean in (0.5, 3, 80, 3000)],
+)
 def test_tomcats_milliseconds_are_told_from_apaches_microseconds(form, mean_ms, mapping):
     found = mean_or_question(access_log(mean_ms, form), mapping)
     assert found == pytest.approx(mean_ms, rel=0.1) or (found is None and mean_ms < 1)

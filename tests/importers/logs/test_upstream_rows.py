@@ -13,10 +13,14 @@ server { location / { proxy_pass http://api; } location /img { proxy_pass http:/
 HAPROXY = "backend api\n  server s1 10.0.1.1:80\n  server s2 10.0.1.2:80\nbackend img\n  server s1 10.0.2.1:80\n"
 LINES = {
     NGINX: '1.1.1.1 - - [01/Mar/2026:10:00:{second:02} +0000] "GET /{name} HTTP/1.1" 200 5 "-" "-" rt=0.0{ms} ua="10.0.{net}.{server}:80"',
-    HAPROXY: '1.1.1.1:5 [01/Mar/2026:10:00:{second:02}.100] web {name}/s{server} 0/0/0/{ms}/{ms} 200 5 - - ---- 1/1/1/1/0 0/0 '
-             '"GET / HTTP/1.1"'}
-ROWS = [{"name": "api", "net": 1, "server": 1, "ms": 70}, {"name": "img", "net": 2, "server": 1, "ms": 10},
-        {"name": "api", "net": 1, "server": 2, "ms": 70}]
+    HAPROXY: "1.1.1.1:5 [01/Mar/2026:10:00:{second:02}.100] web {name}/s{server} 0/0/0/{ms}/{ms} 200 5 - - ---- 1/1/1/1/0 0/0 "
+    '"GET / HTTP/1.1"',
+}
+ROWS = [
+    {"name": "api", "net": 1, "server": 1, "ms": 70},
+    {"name": "img", "net": 2, "server": 1, "ms": 10},
+    {"name": "api", "net": 1, "server": 2, "ms": 70},
+]
 
 
 def read(config, upstream, mapping=None, rows=ROWS):

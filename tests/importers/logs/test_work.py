@@ -20,8 +20,10 @@ def off(found, truth) -> float:
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("strategy", "servers", "load"), [
-    ("power_of_two", 15, 0.66), ("round_robin", 15, 0.66), ("random", 40, 0.85), ("least_connections", 40, 0.85)])
+@pytest.mark.parametrize(
+    ("strategy", "servers", "load"),
+    [("power_of_two", 15, 0.66), ("round_robin", 15, 0.66), ("random", 40, 0.85), ("least_connections", 40, 0.85)],
+)
 def test_service_time_is_fitted_from_server_count(strategy, servers, load):
     truth = played(strategy, servers, load, seed=5)
     found = work_of(truth.log(), servers)

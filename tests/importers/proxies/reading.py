@@ -9,8 +9,10 @@ import yaml
 from simulator.importers import proxies
 from simulator.scenarios.document import parse
 
-SAMPLES = {product: (Path(__file__).parent / "samples" / name).read_text(encoding="utf-8")
-           for product, name in (("nginx", "nginx.conf"), ("haproxy", "haproxy.cfg"), ("envoy", "envoy.yaml"))}
+SAMPLES = {
+    product: (Path(__file__).parent / "samples" / name).read_text(encoding="utf-8")
+    for product, name in (("nginx", "nginx.conf"), ("haproxy", "haproxy.cfg"), ("envoy", "envoy.yaml"))
+}
 
 
 def read(text, upstream=None, include_root=None):
@@ -50,7 +52,7 @@ def edited(text, edits):
         old = edit.remove or edit.after or edit.before
         assert text.count("\n", 0, start) + 1 == edit.line
         new = edit.add if edit.remove else f"{old}\n{edit.add}" if edit.after else f"{edit.add}\n{old}"
-        text = text[:start] + new + text[start + len(old):]
+        text = text[:start] + new + text[start + len(old) :]
     return text
 
 
@@ -65,7 +67,7 @@ def edited_yaml(text, edits):
             (anchor,) = old or yaml.safe_load(edit.after)
             (group,) = (group["lb_endpoints"] for group in cluster["load_assignment"]["endpoints"] if anchor in group["lb_endpoints"])
             index = group.index(anchor)
-            group[index + (not old):index + 1] = new or []
+            group[index + (not old) : index + 1] = new or []
         else:
             block = {"cluster": cluster, "route": host["routes"][0]["route"], "virtual_host": host}[edit.block.split()[0]]
             _remove(block, old or {})

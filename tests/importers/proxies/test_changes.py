@@ -9,12 +9,15 @@ from simulator.importers import proxies
 from simulator.scenarios.document import merged, parse
 from tests.importers.proxies.reading import SAMPLES, applied, edited, edited_yaml, read, scenario, servers
 
-DIRECT = SAMPLES["nginx"].partition("    upstream")[0] + """    server {
+DIRECT = (
+    SAMPLES["nginx"].partition("    upstream")[0]
+    + """    server {
         listen 127.0.0.1:18080;
         location / { proxy_pass http://198.51.100.1:8000/app/; }
     }
 }
 """
+)
 PLAIN = """defaults
     mode http
     timeout connect 5s
@@ -39,27 +42,58 @@ def strategy(name, **values):
 
 SERVERS = [group(1, count=1), group(1, count=5), group(0, count=2), group(1, weight=7), group(1, disabled=True)]
 WISHES = {
-    "nginx": [*SERVERS, strategy("smooth_weighted_round_robin"), strategy("power_of_two"), strategy("power_of_two", choices=1),
-              strategy("nginx_hash", method="ip"), strategy("nginx_hash", method="modulo"), group(1, max_connections=None),
-              group(0, max_connections=4), group(1, backup=True), group(2, disabled=False), {"passive": {"max_fails": 5}},
-              {"retries": {"retries": 1, "try_timeout_ms": 1500, "within_ms": 4000, "retry_on": ["timeout"]}},
-              {"balancers": {"count": 1}, "rate_limit": {"rate_per_s": 2.5, "burst": 5}}, {"rate_limit": {"rate_per_s": None,
-               "burst": 100}}],
-    "direct": [lambda config: group(0, count=3)(config) | strategy("weighted_least_connections"), {"rate_limit": {"rate_per_s": 50}},
-               {"retries": {"try_timeout_ms": 2000}}],
-    "haproxy": [*SERVERS, strategy("haproxy_round_robin"), strategy("haproxy_random", draws=3),
-                strategy("haproxy_hash", consistent=True), strategy("first", maxconn=1_000_000), group(1, max_connections=None),
-                group(2, backup=False, unchecked=False), {"first_backup_only": False},
-                {"retries": {"retries": 5, "target": "redispatch", "retry_on": ["timeout"], "try_timeout_ms": None, "wait_ms": 100}},
-                {"health": {"interval_ms": 500, "timeout_ms": 200, "rise": 4, "connect_only": True}},
-                {"queue": {"timeout_ms": 2000, "max_in_flight": 900}}, strategy("haproxy_round_robin", static=True)],
-    "plain": [group(0, count=4, max_connections=1), strategy("sticky_cookie", first="least_connections"), {"queue": {"max_in_flight": 50}},
-              {"health": {"on": True, "interval_ms": 1000, "timeout_ms": 1000, "connect_only": False}},
-              {"retries": {"target": "redispatch", "redispatch_every": 1}}],
-    "envoy": [*SERVERS, strategy("smooth_weighted_round_robin"), strategy("random"), strategy("maglev"),
-              strategy("least_request", choice_count=5), {"timeout_ms": 700, "breakers": {"max_requests": 10}, "panic_share": 0.25},
-              {"retries": {"retries": 4, "target": "untried", "retry_on": ["timeout", "crashed", "refused"], "backoff_ms": 100}},
-              {"health": {"interval_ms": 1500}, "outliers": {"consecutive": 9}}],
+    "nginx": [
+        *SERVERS,
+        strategy("smooth_weighted_round_robin"),
+        strategy("power_of_two"),
+        strategy("power_of_two", choices=1),
+        strategy("nginx_hash", method="ip"),
+        strategy("nginx_hash", method="modulo"),
+        group(1, max_connections=None),
+        group(0, max_connections=4),
+        group(1, backup=True),
+        group(2, disabled=False),
+        {"passive": {"max_fails": 5}},
+        {"retries": {"retries": 1, "try_timeout_ms": 1500, "within_ms": 4000, "retry_on": ["timeout"]}},
+        {"balancers": {"count": 1}, "rate_limit": {"rate_per_s": 2.5, "burst": 5}},
+        {"rate_limit": {"rate_per_s": None, "burst": 100}},
+    ],
+    "direct": [
+        lambda config: group(0, count=3)(config) | strategy("weighted_least_connections"),
+        {"rate_limit": {"rate_per_s": 50}},
+        {"retries": {"try_timeout_ms": 2000}},
+    ],
+    "haproxy": [
+        *SERVERS,
+        strategy("haproxy_round_robin"),
+        strategy("haproxy_random", draws=3),
+        strategy("haproxy_hash", consistent=True),
+        strategy("first", maxconn=1_000_000),
+        group(1, max_connections=None),
+        group(2, backup=False, unchecked=False),
+        {"first_backup_only": False},
+        {"retries": {"retries": 5, "target": "redispatch", "retry_on": ["timeout"], "try_timeout_ms": None, "wait_ms": 100}},
+        {"health": {"interval_ms": 500, "timeout_ms": 200, "rise": 4, "connect_only": True}},
+        {"queue": {"timeout_ms": 2000, "max_in_flight": 900}},
+        strategy("haproxy_round_robin", static=True),
+    ],
+    "plain": [
+        group(0, count=4, max_connections=1),
+        strategy("sticky_cookie", first="least_connections"),
+        {"queue": {"max_in_flight": 50}},
+        {"health": {"on": True, "interval_ms": 1000, "timeout_ms": 1000, "connect_only": False}},
+        {"retries": {"target": "redispatch", "redispatch_every": 1}},
+    ],
+    "envoy": [
+        *SERVERS,
+        strategy("smooth_weighted_round_robin"),
+        strategy("random"),
+        strategy("maglev"),
+        strategy("least_request", choice_count=5),
+        {"timeout_ms": 700, "breakers": {"max_requests": 10}, "panic_share": 0.25},
+        {"retries": {"retries": 4, "target": "untried", "retry_on": ["timeout", "crashed", "refused"], "backoff_ms": 100}},
+        {"health": {"interval_ms": 1500}, "outliers": {"consecutive": 9}},
+    ],
 }
 CASES = [pytest.param(name, wish, id=f"{name}-{index}") for name, wishes in WISHES.items() for index, wish in enumerate(wishes)]
 SETTINGS = ("weight", "backup", "disabled", "max_connections", "unchecked")
@@ -116,13 +150,16 @@ def test_lanes_are_the_products_own_strategies(name):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("name", "wish", "note"), [
-    ("nginx", strategy("peak_ewma"), "NGINX has no strategy like peak_ewma"),
-    ("haproxy", strategy("power_of_two"), "balance random(2), which is simulated as haproxy_random"),
-    ("nginx", {"health": {"on": True}}, "still differs from the simulated setup in: health."),
-    ("envoy", group(0, max_connections=3), "servers.max_connections"),
-    ("nginx", lambda config: group(1, backup=True)(config) | strategy("power_of_two"), "does not allow backup servers"),
-])
+@pytest.mark.parametrize(
+    ("name", "wish", "note"),
+    [
+        ("nginx", strategy("peak_ewma"), "NGINX has no strategy like peak_ewma"),
+        ("haproxy", strategy("power_of_two"), "balance random(2), which is simulated as haproxy_random"),
+        ("nginx", {"health": {"on": True}}, "still differs from the simulated setup in: health."),
+        ("envoy", group(0, max_connections=3), "servers.max_connections"),
+        ("nginx", lambda config: group(1, backup=True)(config) | strategy("power_of_two"), "does not allow backup servers"),
+    ],
+)
 def test_what_the_product_cannot_do_is_said(name, wish, note):
     wanted = wanted_by(applied(FILES[name]), wish)
     changes = proxies.lines_to_change(wanted, wanted.config)

@@ -52,8 +52,12 @@ def test_include_cycle_is_refused(tmp_path):
 
 
 def test_other_uploads_are_not_taken_for_configurations():
-    others = ["services:\n  web:\n    image: nginx\n", '192.0.2.1 - - [10/Oct/2000:13:55:36 -0700] "GET /server HTTP/1.0" 200 1\n',
-              '{"upstream": "a", "server": {"location": "b"}}\n', "backend,time\nglobal,1\n"]
+    others = [
+        "services:\n  web:\n    image: nginx\n",
+        '192.0.2.1 - - [10/Oct/2000:13:55:36 -0700] "GET /server HTTP/1.0" 200 1\n',
+        '{"upstream": "a", "server": {"location": "b"}}\n',
+        "backend,time\nglobal,1\n",
+    ]
     assert [proxies.product_of(io.BytesIO(text.encode())) for text in (*others, *SAMPLES.values())] == [*[None] * 4, *SAMPLES]
 
 
@@ -69,7 +73,7 @@ LARGE = {
     "blanks": lambda: "upstream a { server b; }" + " " * 1_900_000 + "\n" * 100_000,
     "blank lines": lambda: "backend a\nserver b c\n" + " \n" * 500_000 + " " * 900_000,
     "nesting": lambda: "http {" * 100_000,
-    "quotes": lambda: "backend a\nserver b c\nacl " + "\"${a" * 300_000,
+    "quotes": lambda: "backend a\nserver b c\nacl " + '"${a' * 300_000,
     "locations": lambda: "upstream a { server b; } server {" + "location /x { proxy_pass http://a; }\n" * 5000 + "}",
     "limits": lambda: "upstream a { server b; }" + "limit_req zone=z;\n" * 1400 + "a b;" * 100_000,
     "variables": lambda: "server {" + "set $a $a$a;" * 30 + "location /x { proxy_pass http://$a; }\n" * 5000 + "}",

@@ -10,8 +10,11 @@ pytestmark = pytest.mark.proof
 
 SERVERS = "".join(f"  server app{n} 10.0.1.{n}:80\n" for n in range(1, 7))
 FILE = f"backend app\n  mode http\n{SERVERS}  server spare 10.0.9.9:80 backup\n"
-SLOW_FOURTH = {"format": FORMAT, "system": "load_balancer",
-               "config": {"servers": [{"count": 3, "slots": 2}, {"count": 1, "slots": 2, "speed": 0.6}, {"count": 2, "slots": 2}]}}
+SLOW_FOURTH = {
+    "format": FORMAT,
+    "system": "load_balancer",
+    "config": {"servers": [{"count": 3, "slots": 2}, {"count": 1, "slots": 2, "speed": 0.6}, {"count": 2, "slots": 2}]},
+}
 
 
 def changes_for(change):
@@ -20,14 +23,18 @@ def changes_for(change):
     return proxies.lines_to_change(wanted, wanted.config, read(FILE))
 
 
-@pytest.mark.parametrize(("change", "removed", "added"), [
-    (lambda groups: groups[:1] + groups[2:], ["app4"], []),
-    (lambda groups: groups[1:], ["app1", "app2", "app3"], []),
-    (lambda groups: groups[:2] + groups[3:], ["app5", "app6"], []),
-    (lambda groups: groups[:3], ["spare"], []),
-    (lambda groups: [groups[0], groups[2] | {"count": 3}, groups[3]], ["app4"], ["new1"]),
-    (lambda groups: [*groups[:3], groups[0] | {"count": 1, "weight": 4}, groups[3]], [], ["new1"]),
-    (lambda groups: [groups[0] | {"count": 1, "weight": 4}, groups[0] | {"count": 2}, *groups[1:]], ["app1"], ["app1"])])
+@pytest.mark.parametrize(
+    ("change", "removed", "added"),
+    [
+        (lambda groups: groups[:1] + groups[2:], ["app4"], []),
+        (lambda groups: groups[1:], ["app1", "app2", "app3"], []),
+        (lambda groups: groups[:2] + groups[3:], ["app5", "app6"], []),
+        (lambda groups: groups[:3], ["spare"], []),
+        (lambda groups: [groups[0], groups[2] | {"count": 3}, groups[3]], ["app4"], ["new1"]),
+        (lambda groups: [*groups[:3], groups[0] | {"count": 1, "weight": 4}, groups[3]], [], ["new1"]),
+        (lambda groups: [groups[0] | {"count": 1, "weight": 4}, groups[0] | {"count": 2}, *groups[1:]], ["app1"], ["app1"]),
+    ],
+)
 def test_the_right_servers_change(change, removed, added):
     changes = changes_for(lambda groups: {"servers": change(groups)})
     assert changes.exact

@@ -42,8 +42,9 @@ def accuracy(spans: Sequence[Span], reference: Sequence[Span] | None = None) -> 
     simulation.rush()
     simulated, entry = simulation.summary()["requests"][0]["latency_ms"], document.calibration.entries[0]
     traced = sorted(root_latencies_ms(reference or spans, entry.name))
-    p50, p99 = ((simulated[name] or 0.0) / max(1e-6, traced[ceil(share * len(traced)) - 1]) - 1
-                for name, share in (("p50", 0.5), ("p99", 0.99)))
+    p50, p99 = (
+        (simulated[name] or 0.0) / max(1e-6, traced[ceil(share * len(traced)) - 1]) - 1 for name, share in (("p50", 0.5), ("p99", 0.99))
+    )
     return Accuracy(len(traced), p50, p99 if len(traced) >= REQUESTS_FOR_P99 else None, document.calibration.judged()[0])
 
 
@@ -52,9 +53,13 @@ def root_latencies_ms(spans: Sequence[Span], name: str) -> Iterable[float]:
     known = {(span.trace, span.id) for span in spans}
     parents = {(span.trace, span.parent) for span in spans} | {(span.trace, span.id) for span in spans if span.kind == "server"}
     called = {(span.trace, span.id) for span in spans if span.kind == "client"}
-    return [(span.end_ns - span.start_ns) / 1e6 for span in spans
-            if (span.trace, span.parent) not in known and not (span.kind == "server" and (span.trace, span.id) in called)
-            and name in (shortened(f"{span.service} {found}") for found in _endpoints(span, (span.trace, span.id) in parents))]
+    return [
+        (span.end_ns - span.start_ns) / 1e6
+        for span in spans
+        if (span.trace, span.parent) not in known
+        and not (span.kind == "server" and (span.trace, span.id) in called)
+        and name in (shortened(f"{span.service} {found}") for found in _endpoints(span, (span.trace, span.id) in parents))
+    ]
 
 
 def _endpoints(span: Span, has_children: bool) -> list[str]:
@@ -87,8 +92,11 @@ def main(paths: Iterable[str]) -> None:
         split = [accuracy(*halves(spans))] if found.requests >= 2 * REQUESTS_FOR_P99 else []
         unseen += split
         print(f"{path.name[:50]:50} {found.requests:5}  {_row(found)}  {found.verdict:5}", *(f" unseen: {_row(half)}" for half in split))
-    for title, group in (("with p99", [found for found in results if found.p99 is not None]),
-                         ("p50 only", [found for found in results if found.p99 is None]), ("unseen half", unseen)):
+    for title, group in (
+        ("with p99", [found for found in results if found.p99 is not None]),
+        ("p50 only", [found for found in results if found.p99 is None]),
+        ("unseen half", unseen),
+    ):
         print(f"{title}: {sum(found.is_within for found in group)} of {len(group)} within {TOLERANCE:.0%}")
     print("off without a warning:", sum(not found.is_within and found.verdict == "good" for found in results))
 

@@ -73,13 +73,26 @@ def overlapping_threads(at, draw):
 def requests(shape, count=400, rate_per_s=20, seed=3):
     """Poisson arrivals with log-normal times, in microseconds."""
     random = np.random.default_rng(seed)
-    return [shape(int(at), lambda median: 2 + int(median * random.lognormal(0, 0.7)))
-            for at in np.cumsum(random.exponential(1e6 / rate_per_s, count)) + 100_000]
+    return [
+        shape(int(at), lambda median: 2 + int(median * random.lognormal(0, 0.7)))
+        for at in np.cumsum(random.exponential(1e6 / rate_per_s, count)) + 100_000
+    ]
 
 
-@pytest.mark.parametrize("shape", [
-    last_call_does_the_work, slow_together, miss_then_database, fan_out_with_a_straggler, worker_pool, same_endpoint_from_two_places,
-    server_outlasts_its_client, skewed_server_behind_a_slow_network, overlapping_threads])
+@pytest.mark.parametrize(
+    "shape",
+    [
+        last_call_does_the_work,
+        slow_together,
+        miss_then_database,
+        fan_out_with_a_straggler,
+        worker_pool,
+        same_endpoint_from_two_places,
+        server_outlasts_its_client,
+        skewed_server_behind_a_slow_network,
+        overlapping_threads,
+    ],
+)
 def test_p50_and_p99_are_reproduced(shape):
     found = accuracy(read(otlp(numbered(*requests(shape)))).spans)
     assert (found.p50, found.p99) == pytest.approx((0, 0), abs=0.1) and found.verdict == "good"
@@ -112,20 +125,29 @@ def test_a_structure_that_the_diagram_cannot_express_is_reported():
     assert (report["verdict"], report["trusted"]) == ("poor", False) and "p99 of shop GET / is off by 19" in report["sentence"]
 
 
-@pytest.mark.parametrize(("simulated", "rare", "verdict"), [
-    ((11.4, 86), 1, "good"), ((10, 116), 1, "rough"), ((5.9, 100), 1, "poor"), ((None, None), 1, "poor"), ((10, 100), 99, "few")])
+@pytest.mark.parametrize(
+    ("simulated", "rare", "verdict"),
+    [((11.4, 86), 1, "good"), ((10, 116), 1, "rough"), ((5.9, 100), 1, "poor"), ((None, None), 1, "poor"), ((10, 100), 99, "few")],
+)
 def test_the_verdict_follows_the_largest_error(simulated, rare, verdict):
-    entries = [Entry(name="a", requests=200, measured=Latencies(p50_ms=10, p99_ms=100),
-                     simulated=Latencies(p50_ms=simulated[0], p99_ms=simulated[1])),
-               Entry(name="b", requests=rare, measured=Latencies(p50_ms=1), simulated=Latencies(p50_ms=1))]
+    entries = [
+        Entry(
+            name="a", requests=200, measured=Latencies(p50_ms=10, p99_ms=100), simulated=Latencies(p50_ms=simulated[0], p99_ms=simulated[1])
+        ),
+        Entry(name="b", requests=rare, measured=Latencies(p50_ms=1), simulated=Latencies(p50_ms=1)),
+    ]
     assert TraceCalibration(diagram="", requests=200 + rare, entries=entries).judged()[0] == verdict
 
 
 @pytest.mark.parametrize(("budget", "samples", "is_linked"), [(3000, 21, True), (20, 11, False)])
 def test_fewer_samples_are_kept_if_the_traces_are_large(monkeypatch, budget, samples, is_linked):
     monkeypatch.setattr(replay, "MAX_VALUES", budget)
-    document = calibrated_scenario(graph(*requests(lambda at, draw: root(at, [
-        call("db", at + 100 + 1000 * number, min(900, draw(300))) for number in range(30)]), 200)), "shop")
+    document = calibrated_scenario(
+        graph(
+            *requests(lambda at, draw: root(at, [call("db", at + 100 + 1000 * number, min(900, draw(300))) for number in range(30)]), 200)
+        ),
+        "shop",
+    )
     clients, shop, _db = document["config"]["parts"]
     (step,) = (step for step in shop["endpoints"][0]["steps"] if step["do"] == "call")
     assert (clients["asks"][0]["samples"], "counts" in step) == (samples, is_linked) and parse(document).calibration.worst()[0] < 0.15

@@ -33,10 +33,16 @@ def test_the_path_of_an_external_call_is_left_out(name, url):
     assert "opensesame" not in document and "T0AAA" not in document
 
 
-@pytest.mark.parametrize(("name", "tags", "wanted"), [
-    ("POST", {}, "POST"), ("POST", {"url.template": "/services/{team}/{hook}"}, "POST /services/{team}/{hook}"),
-    (f"POST {PATH}", {"http.route": "/services/:hook"}, "POST /services/:hook"), ("shop.Cart/GetCart", {}, "shop.Cart/GetCart"),
-    ("send message", {}, "send message")])
+@pytest.mark.parametrize(
+    ("name", "tags", "wanted"),
+    [
+        ("POST", {}, "POST"),
+        ("POST", {"url.template": "/services/{team}/{hook}"}, "POST /services/{team}/{hook}"),
+        (f"POST {PATH}", {"http.route": "/services/:hook"}, "POST /services/:hook"),
+        ("shop.Cart/GetCart", {}, "shop.Cart/GetCart"),
+        ("send message", {}, "send message"),
+    ],
+)
 def test_an_external_endpoint_is_named_by_its_method_or_template(name, tags, wanted):
     document = scenario_of_traces(tagged([root(0, [Piece("shop", name, 100, 900, "client")])], {"http.url": URL} | tags), "shop")
     assert [found["name"] for found in parts(document)["hooks.example.com"]["endpoints"]] == [wanted]
@@ -50,28 +56,53 @@ def test_other_formats_state_a_template_too(write, field, value):
     assert list(call_graph(read(json.dumps(export)).spans).endpoints) == [("shop", "GET /a/{b}")]
 
 
-@pytest.mark.parametrize(("written", "wanted"), [
-    ("POST /bot123456789:AAHxyz-abc_defGhiJklMnopqrstuvw/sendMessage", "POST /bot{id}/sendMessage"),
-    ("POST /in/S3cretWebhookXyz", "POST /in/{id}"), ("GET /reset/x7kq2m", "GET /reset/{id}"), ("GET /s/k3j9x0qpl2mz", "GET /s/{id}"),
-    ("GET /password-reset/qwhzkrmvbxplnsdtyc", "GET /password-reset/{id}"), ("GET /d/qWxZrTkLmNpVbHsJ-aYc_e", "GET /d/{id}"),
-    ("GET /a/eyJhbGciOiJub25lIn0.eyJhIjoxfQ.abc/b", "GET /a/{id}/b"), ("charge sk_test_abcdefghijkl", "charge {id}"),
-    ("GET /a/api_key=opensesame/b", "GET /a/api_key={id}/b"), ("connect amqp://bot:opensesame@mq", "connect amqp://{id}@mq"),
-    ("SELECT a WHERE b='open ''x'", "SELECT a WHERE b='{id}'"), ("GET session:a8Xk2Lq9Zt4B", "GET session:{id}")])
+@pytest.mark.parametrize(
+    ("written", "wanted"),
+    [
+        ("POST /bot123456789:AAHxyz-abc_defGhiJklMnopqrstuvw/sendMessage", "POST /bot{id}/sendMessage"),
+        ("POST /in/S3cretWebhookXyz", "POST /in/{id}"),
+        ("GET /reset/x7kq2m", "GET /reset/{id}"),
+        ("GET /s/k3j9x0qpl2mz", "GET /s/{id}"),
+        ("GET /password-reset/qwhzkrmvbxplnsdtyc", "GET /password-reset/{id}"),
+        ("GET /d/qWxZrTkLmNpVbHsJ-aYc_e", "GET /d/{id}"),
+        ("GET /a/eyJhbGciOiJub25lIn0.eyJhIjoxfQ.abc/b", "GET /a/{id}/b"),
+        ("charge sk_test_abcdefghijkl", "charge {id}"),
+        ("GET /a/api_key=opensesame/b", "GET /a/api_key={id}/b"),
+        ("connect amqp://bot:opensesame@mq", "connect amqp://{id}@mq"),
+        ("SELECT a WHERE b='open ''x'", "SELECT a WHERE b='{id}'"),
+        ("GET session:a8Xk2Lq9Zt4B", "GET session:{id}"),
+    ],
+)
 def test_tokens_are_masked(written, wanted):
     assert endpoint(written) == wanted
 
 
-@pytest.mark.parametrize("name", [
-    "POST /oauth2/token/refresh", "GET /oauth2callback", "POST /password/reset-request", "GET /api/v1beta1/listObjectsV2",
-    "/storage.Buckets/GetS3ObjectVersion", "S3.ListObjectsV2", "GET /keys/{keyId}", "POST /token/validateAccessToken",
-    "GET /i18n/messages", "OrderController.getOrdersByUserIdAndStatus", "GET /订单/列表", "user's cart isn't empty"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "POST /oauth2/token/refresh",
+        "GET /oauth2callback",
+        "POST /password/reset-request",
+        "GET /api/v1beta1/listObjectsV2",
+        "/storage.Buckets/GetS3ObjectVersion",
+        "S3.ListObjectsV2",
+        "GET /keys/{keyId}",
+        "POST /token/validateAccessToken",
+        "GET /i18n/messages",
+        "OrderController.getOrdersByUserIdAndStatus",
+        "GET /订单/列表",
+        "user's cart isn't empty",
+    ],
+)
 def test_ordinary_names_are_kept(name):
     assert endpoint(name) == name
 
 
 def with_payment_api():
-    return tagged(requests(lambda at, draw: root(at, [Piece("shop", "POST", at + 100, at + 100 + draw(80_000), "client")])),
-                  {"http.url": "https://api.example.com/v1/charges"})
+    return tagged(
+        requests(lambda at, draw: root(at, [Piece("shop", "POST", at + 100, at + 100 + draw(80_000), "client")])),
+        {"http.url": "https://api.example.com/v1/charges"},
+    )
 
 
 @pytest.mark.parametrize("cores", [None, 4])

@@ -30,8 +30,12 @@ def steps(*roots: Piece, of=("shop", "GET /orders"), **how):
 def test_work_is_the_time_between_calls():
     found = steps(shop(asked("stock", "look", 100, 300), asked("payment", "pay", 350, 950)))
     assert plain(found) == (
-        ("work", (100 * US,)), ("call", "stock", "look", 1, 1, 1, (20 * US,)), ("work", (50 * US,)),
-        ("call", "payment", "pay", 1, 1, 1, (20 * US,)), ("work", (50 * US,)))
+        ("work", (100 * US,)),
+        ("call", "stock", "look", 1, 1, 1, (20 * US,)),
+        ("work", (50 * US,)),
+        ("call", "payment", "pay", 1, 1, 1, (20 * US,)),
+        ("work", (50 * US,)),
+    )
 
 
 def test_optional_call_has_its_probability_and_position():
@@ -40,7 +44,10 @@ def test_optional_call_has_its_probability_and_position():
     work, cache, between, stock, after = steps(*hits, miss)
     assert (cache.share, stock.share, stock.times) == (1, 0.25, 1)
     assert [step.samples_ns.tolist() for step in (work, between, after)] == [
-        [100 * US] * 4, [0, 0, 0, 100 * US], [800 * US, 800 * US, 800 * US, 100 * US]]
+        [100 * US] * 4,
+        [0, 0, 0, 100 * US],
+        [800 * US, 800 * US, 800 * US, 100 * US],
+    ]
     assert between.mean_ns == 25 * US
 
 
@@ -136,21 +143,43 @@ def test_ids_in_names_are_masked():
     assert list(found.endpoints) == [("shop", "GET /orders/{id}")] and found.endpoints["shop", "GET /orders/{id}"].requests == 3
 
 
-@pytest.mark.parametrize(("written", "route", "name"), [
-    ("GET", "/api/cart?session=1", "GET /api/cart"), ("HTTP GET", "/a/5", "GET /a/{id}"), ("HTTP/1.1 POST", "", "POST"),
-    ("get user-20150901", "", "get user-{id}"), ("order 8812", "", "order {id}"), ("C#Handler.Run", "", "C#Handler.Run"),
-    ("GET http://shop:80/a/77?b=1", "", "GET /a/{id}"), ("job 550e8400-e29b-41d4-a716-446655440000", "", "job {id}"),
-    ("oteldemo.CartService/GetCart", "", "oteldemo.CartService/GetCart"), ("S3.PutObject", "", "S3.PutObject"), ("\n", "", "-")])
+@pytest.mark.parametrize(
+    ("written", "route", "name"),
+    [
+        ("GET", "/api/cart?session=1", "GET /api/cart"),
+        ("HTTP GET", "/a/5", "GET /a/{id}"),
+        ("HTTP/1.1 POST", "", "POST"),
+        ("get user-20150901", "", "get user-{id}"),
+        ("order 8812", "", "order {id}"),
+        ("C#Handler.Run", "", "C#Handler.Run"),
+        ("GET http://shop:80/a/77?b=1", "", "GET /a/{id}"),
+        ("job 550e8400-e29b-41d4-a716-446655440000", "", "job {id}"),
+        ("oteldemo.CartService/GetCart", "", "oteldemo.CartService/GetCart"),
+        ("S3.PutObject", "", "S3.PutObject"),
+        ("\n", "", "-"),
+    ],
+)
 def test_endpoint_names_are_normalised(written, route, name):
     assert endpoint(written, route) == name
 
 
 def test_uninstrumented_databases_and_queues_are_inferred_from_tags():
-    text = json.loads(zipkin(numbered(shop(
-        Piece("shop", "SELECT orders", 100, 400, "client"), Piece("shop", "HGET", 500, 600, "client"),
-        Piece("shop", "orders publish", 700, 800, "producer", children=[Piece("mail", "receive", 750, 990, "consumer")])))))
-    tags = {"SELECT orders": {"db.system": "postgresql", "server.address": "10.0.0.7"}, "orders publish": {"messaging.system": "kafka"},
-            "HGET": {"db.system": "redis", "peer.service": "sessions:6379"}}
+    text = json.loads(
+        zipkin(
+            numbered(
+                shop(
+                    Piece("shop", "SELECT orders", 100, 400, "client"),
+                    Piece("shop", "HGET", 500, 600, "client"),
+                    Piece("shop", "orders publish", 700, 800, "producer", children=[Piece("mail", "receive", 750, 990, "consumer")]),
+                )
+            )
+        )
+    )
+    tags = {
+        "SELECT orders": {"db.system": "postgresql", "server.address": "10.0.0.7"},
+        "orders publish": {"messaging.system": "kafka"},
+        "HGET": {"db.system": "redis", "peer.service": "sessions:6379"},
+    }
     for span in text[0]:
         span["tags"] = tags.get(span["name"], {})
     spans = read(json.dumps(text)).spans

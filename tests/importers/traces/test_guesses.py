@@ -76,11 +76,20 @@ def with_trace_state(state):
     return otlp(numbered(*steady(count=50))).replace('"spanId"', f'"traceState": "{state}", "spanId"')
 
 
-@pytest.mark.parametrize(("write", "stated", "factor"), [
-    (with_sampler, ("probabilistic", 0.01), 100), (with_sampler, ("const", True), 1), (with_sampler, ("ratelimiting", 0.5), None),
-    (with_sampler, ("probabilistic", "nan"), None), (with_trace_state, ("ot=th:c",), 4), (with_trace_state, ("ot=th:0",), 1),
-    (with_trace_state, ("a=b,ot=rv:00000000000000;th:e666",), 10), (with_trace_state, ("ot=p:3",), 8),
-    (with_trace_state, ("x=th:c",), None)])
+@pytest.mark.parametrize(
+    ("write", "stated", "factor"),
+    [
+        (with_sampler, ("probabilistic", 0.01), 100),
+        (with_sampler, ("const", True), 1),
+        (with_sampler, ("ratelimiting", 0.5), None),
+        (with_sampler, ("probabilistic", "nan"), None),
+        (with_trace_state, ("ot=th:c",), 4),
+        (with_trace_state, ("ot=th:0",), 1),
+        (with_trace_state, ("a=b,ot=rv:00000000000000;th:e666",), 10),
+        (with_trace_state, ("ot=p:3",), 8),
+        (with_trace_state, ("x=th:c",), None),
+    ],
+)
 def test_a_sampling_rate_is_read_from_the_traces(write, stated, factor):
     found = call_graph(read(write(*stated)).spans)
     document, unsampled = scenario_of_traces(found, "shop"), scenario_of_traces(found, "shop", sampling_rate=1)
@@ -95,9 +104,13 @@ def test_the_options_are_read_as_people_write_them():
     assert parse_cores('{"订单": 2, "db": 8}') == parse_cores("订单=2， db = 8") == {"订单": 2, "db": 8}
 
 
-@pytest.mark.parametrize(("field", "value"), [
-    *(("sampling_rate", text) for text in ("0", 0.0, "10", "101%", "-0.1", "nan", "1/0", "half")),
-    *(("cores", text) for text in ("0", 0, "1.5", "1,000", "orders=", "nobody=2", "{", '{"orders": true}', "1000000"))])
+@pytest.mark.parametrize(
+    ("field", "value"),
+    [
+        *(("sampling_rate", text) for text in ("0", 0.0, "10", "101%", "-0.1", "nan", "1/0", "half")),
+        *(("cores", text) for text in ("0", 0, "1.5", "1,000", "orders=", "nobody=2", "{", '{"orders": true}', "1000000")),
+    ],
+)
 def test_invalid_options_are_refused_by_name(field, value):
     with pytest.raises(Mistake) as refusal:
         scenario_of_traces(graph(*steady(count=12)), "shop", **{field: value})
@@ -119,7 +132,11 @@ def test_a_broker_without_consumers_and_a_cache_without_a_database_get_no_compan
         span["tags"] = {"GET": {"db.system": "redis"}, "send": {"messaging.system": "kafka"}}.get(span["name"], {})
     document = scenario_of_traces(call_graph(read(json.dumps(export)).spans), "shop")
     assert {name: part["kind"] for name, part in parts(document).items()} == {
-        "clients": "clients", "shop": "service", "redis": "cache", "kafka": "store"}
+        "clients": "clients",
+        "shop": "service",
+        "redis": "cache",
+        "kafka": "store",
+    }
     assert "only store messages: kafka" in document["text"]["en"] and numbers(document)["latency_ms"]["max"] == pytest.approx(1)
 
 
@@ -143,8 +160,10 @@ def tarred(files):
 def test_an_archive_with_a_file_for_each_trace_equals_one_export(pack, name):
     export = jaeger(numbered(*steady(count=20)))
     files = {"traces/cut.json": export[:200].encode(), "__MACOSX/._0.json": b"\0\5", "README.md": b"# Traces"}
-    files |= {f"traces/{number}.JSON": json.dumps({"data": [trace]}).encode(("utf-8", "utf-8-sig", "utf-16")[number % 3])
-              for number, trace in enumerate(json.loads(export)["data"])}
+    files |= {
+        f"traces/{number}.JSON": json.dumps({"data": [trace]}).encode(("utf-8", "utf-8-sig", "utf-16")[number % 3])
+        for number, trace in enumerate(json.loads(export)["data"])
+    }
     document, (remark,) = scenario_of_file(pack(files), name)
     assert document == scenario_of_file(BytesIO(export.encode()), "shop.json")[0] and "traces/cut.json" in remark
 

@@ -13,9 +13,19 @@ from simulator.scenarios.mistake import Mistake
 from tests.importers.traces.mutated import mutated
 from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, read, told, zipkin, zipkin_1
 
-PIECES = numbered(Piece("shop", "GET /orders/7", 0, 900, "server", children=[
-    Piece("shop", "ask stock", 100, 500, "client", children=[Piece("stock", "ask", 200, 400, "server", failed=True)]),
-    Piece("shop", "paint ÄÖ 图", 600, 700)]))
+PIECES = numbered(
+    Piece(
+        "shop",
+        "GET /orders/7",
+        0,
+        900,
+        "server",
+        children=[
+            Piece("shop", "ask stock", 100, 500, "client", children=[Piece("stock", "ask", 200, 400, "server", failed=True)]),
+            Piece("shop", "paint ÄÖ 图", 600, 700),
+        ],
+    )
+)
 
 SAVED = {
     "utf-16": lambda text: text.encode("utf-16"),
@@ -75,7 +85,9 @@ def test_zipkin_record_can_hold_client_and_server_spans():
     annotations = [{"timestamp": time, "value": mark, "endpoint": endpoint} for mark, (time, endpoint) in times.items()]
     found = read(json.dumps([{"traceId": "a", "id": "b", "name": "ask", "timestamp": 1000, "duration": 500, "annotations": annotations}]))
     assert [(span.service, span.kind, span.start_ns, span.end_ns) for span in found.spans] == [
-        ("shop", "client", 1_000_000, 1_500_000), ("stock", "server", 1_100_000, 1_300_000)]
+        ("shop", "client", 1_000_000, 1_500_000),
+        ("stock", "server", 1_100_000, 1_300_000),
+    ]
 
 
 def test_truncated_last_line_is_skipped_and_reported():
@@ -95,20 +107,24 @@ def test_untimed_span_is_skipped_and_reported():
     assert read(json.dumps([*spans[:2], addition])) == read(json.dumps(spans[:2]))
 
 
-@pytest.mark.parametrize(("text", "said"), [
-    (b"", "The file is empty."),
-    (b" \n ", "contains no spans"),
-    (b"[]", "contains no spans"),
-    (b'{"data": [], "errors": [{"code": 404, "msg": "trace not found"}]}', "contains no spans"),
-    (b'{"resourceMetrics": [{"scopeMetrics": []}]}', "contains no spans"),
-    (b"services:\n  web:\n    image: nginx\n", "is not JSON"),
-    (zipkin_1(PIECES)[:-300].encode(), "Unexpected end of JSON"),
-    (otlp(PIECES).replace("}\n{", "}\n{,").encode(), "Invalid JSON at line 2"),
-    (b"[" * 100_000, "nested too deeply"),
-    (b'{"traceId": "1", "id": "2", "timestamp": ' + b"9" * 5000 + b"}", "a number with too many digits"),
-    (bytes(range(32)) * 9, "is not a text file"),
-    (b"PK\3\4", "archive is corrupt"),
-], ids=lambda value: str(value[:20]))
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        (b"", "The file is empty."),
+        (b" \n ", "contains no spans"),
+        (b"[]", "contains no spans"),
+        (b'{"data": [], "errors": [{"code": 404, "msg": "trace not found"}]}', "contains no spans"),
+        (b'{"resourceMetrics": [{"scopeMetrics": []}]}', "contains no spans"),
+        (b"services:\n  web:\n    image: nginx\n", "is not JSON"),
+        (zipkin_1(PIECES)[:-300].encode(), "Unexpected end of JSON"),
+        (otlp(PIECES).replace("}\n{", "}\n{,").encode(), "Invalid JSON at line 2"),
+        (b"[" * 100_000, "nested too deeply"),
+        (b'{"traceId": "1", "id": "2", "timestamp": ' + b"9" * 5000 + b"}", "a number with too many digits"),
+        (bytes(range(32)) * 9, "is not a text file"),
+        (b"PK\3\4", "archive is corrupt"),
+    ],
+    ids=lambda value: str(value[:20]),
+)
 def test_invalid_export_is_rejected_with_a_message(text, said):
     with pytest.raises(Mistake, match=said):
         read(text)

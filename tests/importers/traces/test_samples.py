@@ -12,10 +12,15 @@ from simulator.importers.traces.trees import subtree, trees
 from tests.importers.logs.reading import shared
 
 SAMPLES = {
-    "jaeger-bare-trace-ai-agent-57-spans-10-services.json": "Jaeger", "jaeger-nested-calls-9-services.json": "Jaeger",
-    "jaeger-parallel-overlapping-calls-7-services.json": "Jaeger", "otlp-json-in-jaeger-api-v3-result.json": "OpenTelemetry",
-    "otlp-json-lines-shop-incomplete-traces.jsonl": "OpenTelemetry", "otlp-json-nested-spans-one-service.json": "OpenTelemetry",
-    "otlp-json-one-request.json": "OpenTelemetry", "zipkin-v2-clock-skew.json": "Zipkin", "zipkin-v2-messaging-kafka.json": "Zipkin",
+    "jaeger-bare-trace-ai-agent-57-spans-10-services.json": "Jaeger",
+    "jaeger-nested-calls-9-services.json": "Jaeger",
+    "jaeger-parallel-overlapping-calls-7-services.json": "Jaeger",
+    "otlp-json-in-jaeger-api-v3-result.json": "OpenTelemetry",
+    "otlp-json-lines-shop-incomplete-traces.jsonl": "OpenTelemetry",
+    "otlp-json-nested-spans-one-service.json": "OpenTelemetry",
+    "otlp-json-one-request.json": "OpenTelemetry",
+    "zipkin-v2-clock-skew.json": "Zipkin",
+    "zipkin-v2-messaging-kafka.json": "Zipkin",
     "zipkin-v2-shared-spans-yelp.json": "Zipkin",
 }
 IN_ORDER = [name for name in SAMPLES if "ai-agent" not in name and "messaging" not in name]
@@ -53,10 +58,12 @@ def test_sample_self_times_and_critical_path(name):
     for stretch in path:
         critical[stretch.node.span.service] += stretch.end_ns - stretch.start_ns
     assert in_ms(critical) == pytest.approx(tree["critical_ms"], abs=1e-3)
-    assert [[segment.node.span.service, segment.node.span.operation] for segment in path] == [place
-                                                                                              for *place, _ms in tree["critical_path"]]
-    assert [(segment.end_ns - segment.start_ns) / 1e6
-            for segment in path] == pytest.approx([ms for *_place, ms in tree["critical_path"]], abs=1e-3)
+    assert [[segment.node.span.service, segment.node.span.operation] for segment in path] == [
+        place for *place, _ms in tree["critical_path"]
+    ]
+    assert [(segment.end_ns - segment.start_ns) / 1e6 for segment in path] == pytest.approx(
+        [ms for *_place, ms in tree["critical_path"]], abs=1e-3
+    )
 
 
 def own_ns(steps, service: str, found: Counter) -> Counter:

@@ -30,8 +30,14 @@ def numbers(document, seconds=5):
 
 def asked(service, name, start, work, *children, network=200):
     """The client and server spans of a call that begins at `start` and has service time `work`."""
-    return Piece(service, name, start, start + work + 2 * network, "client", children=[
-        Piece(service, name, start + network, start + network + work, "server", children=list(children))])
+    return Piece(
+        service,
+        name,
+        start,
+        start + work + 2 * network,
+        "client",
+        children=[Piece(service, name, start + network, start + network + work, "server", children=list(children))],
+    )
 
 
 def shop(count=1500, rate_per_s=20.0, seed=1):
@@ -58,7 +64,7 @@ def parts(document):
 
 @pytest.mark.proof
 def test_the_simulated_latencies_agree_with_the_traces():
-    (measured, simulated), = calibration(shop(), seconds=600).values()
+    ((measured, simulated),) = calibration(shop(), seconds=600).values()
     assert simulated == pytest.approx(measured, rel=0.1)
 
 
@@ -72,7 +78,7 @@ def test_queueing_delay_is_not_counted_as_service_time():
     found = graph(*roots)
     drawn = parts(scenario_of_traces(found, "queue"))["shop"]
     assert drawn["cores"] <= 2 and drawn["endpoints"][0]["steps"][0]["time"]["mean_ms"] < 9
-    (measured, simulated), = calibration(found, seconds=600).values()
+    ((measured, simulated),) = calibration(found, seconds=600).values()
     assert simulated["p50"] == pytest.approx(measured["p50"], rel=0.25)
 
 
@@ -87,14 +93,35 @@ def test_each_sample_becomes_a_scenario_that_runs(name):
 
 def test_slow_service_affects_only_its_callers():
     cart = [Piece("cart", "GET /cart", at, at + 5000, "server") for at in range(0, 2_000_000, 100_000)]
-    found = graph(*cart, *[Piece("shop", "GET /orders", at, at + 30_400, "server", children=[
-        Piece("shop", "look", at + 5000, at + 25_400, "client", children=[Piece("stock", "look", at + 5200, at + 25_200, "server")])])
-        for at in range(0, 2_000_000, 100_000)])
+    found = graph(
+        *cart,
+        *[
+            Piece(
+                "shop",
+                "GET /orders",
+                at,
+                at + 30_400,
+                "server",
+                children=[
+                    Piece(
+                        "shop",
+                        "look",
+                        at + 5000,
+                        at + 25_400,
+                        "client",
+                        children=[Piece("stock", "look", at + 5200, at + 25_200, "server")],
+                    )
+                ],
+            )
+            for at in range(0, 2_000_000, 100_000)
+        ],
+    )
     document = scenario_of_traces(found, "shop")
     drawn = [part | ({"speed": 0.5} if part["name"] == "stock" else {}) for part in document["config"]["parts"]]
     slower = with_config(parse(document), {"parts": drawn}).document()
-    before, after = ({request["name"]: request["latency_ms"]["p50"] for request in numbers(variant, 20)["requests"]}
-                     for variant in (document, slower))
+    before, after = (
+        {request["name"]: request["latency_ms"]["p50"] for request in numbers(variant, 20)["requests"]} for variant in (document, slower)
+    )
     assert after["shop.GET /orders"] - before["shop.GET /orders"] == pytest.approx(20, rel=0.15)
     assert after["cart.GET /cart"] == pytest.approx(before["cart.GET /cart"], rel=0.01)
 
@@ -102,18 +129,45 @@ def test_slow_service_affects_only_its_callers():
 def test_uninstrumented_peer_becomes_database_cache_or_queue():
     from tests.importers.traces.written import numbered, read, zipkin
 
-    tags = {"SELECT orders": {"db.system": "postgresql"}, "INSERT orders": {"db.system": "postgresql"}, "HGET": {"db.system": "redis"},
-            "orders publish": {"messaging.system": "kafka"}}
-    text = json.loads(zipkin(numbered(Piece("Shop-API", "GET /orders", 0, 1000, "server", children=[
-        Piece("Shop-API", "HGET", 50, 100, "client"), Piece("Shop-API", "SELECT orders", 100, 400, "client"),
-        Piece("Shop-API", "INSERT orders", 500, 700, "client"), Piece("Shop-API", "orders publish", 700, 800, "producer", children=[
-            Piece("mail", "receive", 750, 990, "consumer")])]))))
+    tags = {
+        "SELECT orders": {"db.system": "postgresql"},
+        "INSERT orders": {"db.system": "postgresql"},
+        "HGET": {"db.system": "redis"},
+        "orders publish": {"messaging.system": "kafka"},
+    }
+    text = json.loads(
+        zipkin(
+            numbered(
+                Piece(
+                    "Shop-API",
+                    "GET /orders",
+                    0,
+                    1000,
+                    "server",
+                    children=[
+                        Piece("Shop-API", "HGET", 50, 100, "client"),
+                        Piece("Shop-API", "SELECT orders", 100, 400, "client"),
+                        Piece("Shop-API", "INSERT orders", 500, 700, "client"),
+                        Piece(
+                            "Shop-API", "orders publish", 700, 800, "producer", children=[Piece("mail", "receive", 750, 990, "consumer")]
+                        ),
+                    ],
+                )
+            )
+        )
+    )
     for span in text[0]:
         span["tags"] = tags.get(span["name"], {})
     document = scenario_of_traces(call_graph(read(json.dumps(text)).spans), "shop")
     found = parts(document)
     assert {name: part["kind"] for name, part in found.items()} == {
-        "clients": "clients", "Shop-API": "service", "mail": "service", "postgresql": "store", "redis": "cache", "kafka": "queue"}
+        "clients": "clients",
+        "Shop-API": "service",
+        "mail": "service",
+        "postgresql": "store",
+        "redis": "cache",
+        "kafka": "queue",
+    }
     assert found["redis"]["target"] == "postgresql" and (found["kafka"]["target"], found["kafka"]["endpoint"]) == ("mail", "receive")
     calls = [(step["part"], step["endpoint"]) for step in found["Shop-API"]["endpoints"][0]["steps"] if step["do"] == "call"]
     assert calls == [("redis", "read"), ("postgresql", "read"), ("postgresql", "write"), ("kafka", "put")]
@@ -122,8 +176,16 @@ def test_uninstrumented_peer_becomes_database_cache_or_queue():
 
 def test_a_service_that_is_called_back_is_one_component():
     again = Piece("shop", "price", 300, 400, "server")
-    found = graph(Piece("shop", "GET /", 0, 1000, "server", children=[
-        Piece("cart", "list", 100, 900, "server", children=[again, Piece("cart", "list", 500, 800, "server")])]))
+    found = graph(
+        Piece(
+            "shop",
+            "GET /",
+            0,
+            1000,
+            "server",
+            children=[Piece("cart", "list", 100, 900, "server", children=[again, Piece("cart", "list", 500, 800, "server")])],
+        )
+    )
     document = scenario_of_traces(found, "shop")
     assert set(parts(document)) == {"clients", "shop", "cart"}
     summary = numbers(document)
@@ -132,8 +194,19 @@ def test_a_service_that_is_called_back_is_one_component():
 
 @pytest.mark.proof
 def test_a_recursive_call_becomes_a_delay_that_is_explained():
-    document = scenario_of_traces(graph(Piece("shop", "GET /", 0, 1000, "server", children=[
-        Piece("cart", "list", 100, 900, "server", children=[Piece("shop", "GET /", 300, 700, "server")])])), "shop")
+    document = scenario_of_traces(
+        graph(
+            Piece(
+                "shop",
+                "GET /",
+                0,
+                1000,
+                "server",
+                children=[Piece("cart", "list", 100, 900, "server", children=[Piece("shop", "GET /", 300, 700, "server")])],
+            )
+        ),
+        "shop",
+    )
     assert all("shop GET /" in text for text in document["text"].values())
     assert numbers(document)["latency_ms"]["max"] == pytest.approx(1)
 
@@ -161,9 +234,15 @@ def test_too_many_components_are_rejected_with_a_message():
         scenario_of_traces(graph(many), "shop")
 
 
-@pytest.mark.parametrize(("times", "wanted"), [
-    ([5, 5, 5], {"law": "deterministic", "mean_ms": 5}), ([1e-6], None), ([], None),
-    ([0, 4, 0.5], {"law": "empirical", "mean_ms": 1.5, "samples": "0 4 0.5"})])
+@pytest.mark.parametrize(
+    ("times", "wanted"),
+    [
+        ([5, 5, 5], {"law": "deterministic", "mean_ms": 5}),
+        ([1e-6], None),
+        ([], None),
+        ([0, 4, 0.5], {"law": "empirical", "mean_ms": 1.5, "samples": "0 4 0.5"}),
+    ],
+)
 def test_a_distribution_keeps_its_samples_in_order(times, wanted):
     assert distribution([time * 1e6 for time in times]) == wanted
 

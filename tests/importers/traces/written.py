@@ -50,10 +50,21 @@ def jaeger(pieces: list[Piece]) -> str:
         trace["processes"][f"p-{piece.service}"] = {"serviceName": piece.service, "tags": []}
         parent = [{"refType": "CHILD_OF", "traceID": f"{piece.trace:x}", "spanID": f"{piece.parent.id:016x}"}] if piece.parent else []
         tags = [{"key": "span.kind", "type": "string", "value": piece.kind}, {"key": "hostname", "type": "string", "value": "h"}]
-        trace["spans"].append({
-            "traceID": f"{piece.trace:x}", "spanID": f"{piece.id:016x}", "flags": 1, "operationName": piece.name, "references": parent,
-            "startTime": EPOCH_US + piece.start, "duration": piece.end - piece.start, "processID": f"p-{piece.service}", "warnings": None,
-            "tags": tags + [{"key": "error", "type": "bool", "value": True}] * piece.failed, "logs": [{"timestamp": 1, "fields": []}]})
+        trace["spans"].append(
+            {
+                "traceID": f"{piece.trace:x}",
+                "spanID": f"{piece.id:016x}",
+                "flags": 1,
+                "operationName": piece.name,
+                "references": parent,
+                "startTime": EPOCH_US + piece.start,
+                "duration": piece.end - piece.start,
+                "processID": f"p-{piece.service}",
+                "warnings": None,
+                "tags": tags + [{"key": "error", "type": "bool", "value": True}] * piece.failed,
+                "logs": [{"timestamp": 1, "fields": []}],
+            }
+        )
     return json.dumps({"data": list(traces.values()), "total": 0, "limit": 0, "offset": 0, "errors": None})
 
 
@@ -64,11 +75,19 @@ def jaeger_messages(pieces: list[Piece]) -> str:
         moment = datetime.fromtimestamp((EPOCH_US + piece.start) // 10**6, UTC)
         ids = {"traceId": _base64(piece.trace, 16), "spanId": _base64(piece.id, 8)}
         tags = [{"key": "span.kind", "vStr": piece.kind}] + [{"key": "error", "vType": "BOOL", "vBool": True}] * piece.failed
-        lines.append(json.dumps(ids | {
-            "operationName": piece.name, "process": {"serviceName": piece.service}, "tags": tags,
-            "references": [{"traceId": ids["traceId"], "spanId": _base64(piece.parent.id, 8)}] if piece.parent else [],
-            "startTime": f"{moment:%Y-%m-%dT%H:%M:%S}.{(EPOCH_US + piece.start) % 10**6:06}Z",
-            "duration": f"{(piece.end - piece.start) / 1e6:.6f}s"}))
+        lines.append(
+            json.dumps(
+                ids
+                | {
+                    "operationName": piece.name,
+                    "process": {"serviceName": piece.service},
+                    "tags": tags,
+                    "references": [{"traceId": ids["traceId"], "spanId": _base64(piece.parent.id, 8)}] if piece.parent else [],
+                    "startTime": f"{moment:%Y-%m-%dT%H:%M:%S}.{(EPOCH_US + piece.start) % 10**6:06}Z",
+                    "duration": f"{(piece.end - piece.start) / 1e6:.6f}s",
+                }
+            )
+        )
     return "\n".join(lines)
 
 
@@ -80,8 +99,14 @@ def zipkin(pieces: list[Piece]) -> str:
     """Zipkin v2: a list of traces, as in the API's search response."""
     traces = {}
     for piece in pieces:
-        span = {"traceId": f"{piece.trace:032x}", "id": f"{piece.id:016x}", "name": piece.name, "timestamp": EPOCH_US + piece.start,
-                "duration": piece.end - piece.start, "localEndpoint": {"serviceName": piece.service}}
+        span = {
+            "traceId": f"{piece.trace:032x}",
+            "id": f"{piece.id:016x}",
+            "name": piece.name,
+            "timestamp": EPOCH_US + piece.start,
+            "duration": piece.end - piece.start,
+            "localEndpoint": {"serviceName": piece.service},
+        }
         span |= {"kind": piece.kind.upper()} if piece.kind != "internal" else {}
         span |= {"parentId": f"{piece.parent.id:016x}"} if piece.parent else {}
         span |= {"tags": {"error": "", "http.method": "GET"}} if piece.failed else {}
@@ -110,12 +135,19 @@ def zipkin_1(pieces: list[Piece]) -> str:
     for piece in pieces:
         endpoint = {"serviceName": piece.service, "ipv4": "10.0.0.1", "port": 80}
         moments = zip(marks.get(piece.kind, ()), (piece.start, piece.end), strict=False)
-        spans.append({
-            "traceId": f"{piece.trace:032x}", "id": f"{piece.id:016x}", "name": piece.name, "timestamp": EPOCH_US + piece.start,
-            "duration": piece.end - piece.start, "parentId": f"{piece.parent.id:016x}" if piece.parent else None,
-            "annotations": [{"timestamp": EPOCH_US + moment, "value": mark, "endpoint": endpoint} for mark, moment in moments],
-            "binaryAnnotations": [{"key": "lc", "value": "", "endpoint": endpoint}] * (piece.kind == "internal")
-            + [{"key": "error", "value": "500", "endpoint": endpoint}] * piece.failed})
+        spans.append(
+            {
+                "traceId": f"{piece.trace:032x}",
+                "id": f"{piece.id:016x}",
+                "name": piece.name,
+                "timestamp": EPOCH_US + piece.start,
+                "duration": piece.end - piece.start,
+                "parentId": f"{piece.parent.id:016x}" if piece.parent else None,
+                "annotations": [{"timestamp": EPOCH_US + moment, "value": mark, "endpoint": endpoint} for mark, moment in moments],
+                "binaryAnnotations": [{"key": "lc", "value": "", "endpoint": endpoint}] * (piece.kind == "internal")
+                + [{"key": "error", "value": "500", "endpoint": endpoint}] * piece.failed,
+            }
+        )
     return json.dumps(spans)
 
 
@@ -123,12 +155,20 @@ def otlp(pieces: list[Piece]) -> str:
     """One collector request per line, as the collector's file exporter writes them."""
     lines = []
     for service in dict.fromkeys(piece.service for piece in pieces):
-        spans = [{
-            "traceId": f"{piece.trace:032x}", "spanId": f"{piece.id:016x}",
-            "parentSpanId": f"{piece.parent.id:016x}" if piece.parent else "",
-            "name": piece.name, "kind": KINDS[piece.kind], "startTimeUnixNano": f"{EPOCH_US + piece.start}000",
-            "endTimeUnixNano": f"{EPOCH_US + piece.end}000", "status": {"code": 2} if piece.failed else {}}
-            for piece in pieces if piece.service == service]
+        spans = [
+            {
+                "traceId": f"{piece.trace:032x}",
+                "spanId": f"{piece.id:016x}",
+                "parentSpanId": f"{piece.parent.id:016x}" if piece.parent else "",
+                "name": piece.name,
+                "kind": KINDS[piece.kind],
+                "startTimeUnixNano": f"{EPOCH_US + piece.start}000",
+                "endTimeUnixNano": f"{EPOCH_US + piece.end}000",
+                "status": {"code": 2} if piece.failed else {},
+            }
+            for piece in pieces
+            if piece.service == service
+        ]
         resource = {"attributes": [{"key": "service.name", "value": {"stringValue": service}}]}
         lines.append(json.dumps({"resourceSpans": [{"resource": resource, "scopeSpans": [{"scope": {}, "spans": spans}]}]}))
     return "\n".join(lines) + "\n"
@@ -160,9 +200,17 @@ def plain(step) -> tuple:
 
 def told(found) -> dict:
     """A comparable form of the whole call graph."""
-    return {place: (endpoint.requests, endpoint.root_requests, endpoint.failed, plain(endpoint.steps), plain(endpoint.async_calls),
-                    endpoint.latency_ns.tolist())
-            for place, endpoint in found.endpoints.items()} | {"kinds": found.kinds}
+    return {
+        place: (
+            endpoint.requests,
+            endpoint.root_requests,
+            endpoint.failed,
+            plain(endpoint.steps),
+            plain(endpoint.async_calls),
+            endpoint.latency_ns.tolist(),
+        )
+        for place, endpoint in found.endpoints.items()
+    } | {"kinds": found.kinds}
 
 
 def played_ns(found, place) -> float:

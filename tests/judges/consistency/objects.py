@@ -176,8 +176,18 @@ def history(seed, kind, count=7, clients=3, lost=0.15):
         ready = [candidate for candidate in running if candidate["done"] or thing.may(candidate["f"])]
         if len(made) < count and idle and (not ready or chance.random() < 0.45):
             f, value = thing.asked(len(made))
-            made.append({"id": len(made), "client": idle.pop(0), "f": f, "value": value, "result": None, "begins": place, "ends": None,
-                         "done": False})
+            made.append(
+                {
+                    "id": len(made),
+                    "client": idle.pop(0),
+                    "f": f,
+                    "value": value,
+                    "result": None,
+                    "begins": place,
+                    "ends": None,
+                    "done": False,
+                }
+            )
             running.append(made[-1])
             place += 1
         elif not ready:
@@ -222,7 +232,7 @@ def after(kind, state, operation):
     places = range(len(state)) if kind == "unordered-queue" else range(min(1, len(state)))
     if known and operation.result is None:
         return [] if state else [state]
-    return [(*state[:place], *state[place + 1:]) for place in places if not known or state[place] == operation.result]
+    return [(*state[:place], *state[place + 1 :]) for place in places if not known or state[place] == operation.result]
 
 
 FIRST = {"lock": False, "set": (), "counter": 0, "text": "", "queue": (), "unordered-queue": ()}

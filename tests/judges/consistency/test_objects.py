@@ -11,8 +11,14 @@ from tests.judges.consistency.objects import explained, history
 from tests.proof import seeds
 
 RIGHT = [objects.Lock, objects.Set, objects.Counter, objects.Text, objects.Queue, objects.SeenEmpty]
-BROKEN = [objects.LockHeldTwice, objects.SetThatLoses, objects.CounterThatLoses, objects.TextThatForgets, objects.QueueThatRepeats,
-          objects.OvertakingQueue]
+BROKEN = [
+    objects.LockHeldTwice,
+    objects.SetThatLoses,
+    objects.CounterThatLoses,
+    objects.TextThatForgets,
+    objects.QueueThatRepeats,
+    objects.OvertakingQueue,
+]
 YES = {True: "yes", False: "no"}
 tried = pytest.mark.parametrize("tried", seeds(60, 1500, first=0))
 
@@ -61,11 +67,12 @@ def test_conflicts_and_witnesses_are_valid(kind, tried):
 def in_order(made, witness):
     """Assert that the witness is legal and respects real-time order."""
     order = [made.by_id[id_] for id_ in witness]
-    assert {operation.id
-            for operation in made.operations if operation.outcome == "ok"} <= set(witness) and len(set(witness)) == len(witness)
+    assert {operation.id for operation in made.operations if operation.outcome == "ok"} <= set(witness) and len(set(witness)) == len(
+        witness
+    )
     states = [objects.FIRST[made.kind]]
     for place, operation in enumerate(order):
-        assert not any(later.ends is not None and later.ends < operation.begins for later in order[place + 1:])
+        assert not any(later.ends is not None and later.ends < operation.begins for later in order[place + 1 :])
         states = [new for state in states for new in objects.after(made.kind, state, operation)]
         assert states, (operation.id, witness)
 
@@ -89,8 +96,11 @@ def test_contended_lock_conflict_names_the_two_holders():
         place += 3
     made[10], made[11] = operation(10, "c10", "acquire", 10, place), operation(11, "c11", "acquire", 11, place + 1)
     found = verdict(History(tuple(made)))
-    assert (found.verdict, found.conflict, found.template.format(**found.values)) == ("no", (10, 11),
-                                                                                      "c11 acquired the lock while c10 held it.")
+    assert (found.verdict, found.conflict, found.template.format(**found.values)) == (
+        "no",
+        (10, 11),
+        "c11 acquired the lock while c10 held it.",
+    )
 
 
 def operation(number, client, f, begins, ends):

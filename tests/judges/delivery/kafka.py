@@ -30,8 +30,10 @@ class Kafka:
         self.unseen = sum(len(records - self.read) for records in known)
 
     def operation(self, process, f, value, result=None, kind="ok"):
-        self.entries += [{"type": "invoke", "process": process, "f": f, "value": value},
-                         {"type": kind, "process": process, "f": f, "value": result or value}]
+        self.entries += [
+            {"type": "invoke", "process": process, "f": f, "value": value},
+            {"type": kind, "process": process, "f": f, "value": result or value},
+        ]
 
     def new(self):
         self.count += 1
@@ -63,7 +65,7 @@ class Kafka:
         consumer, got = consumer or self.random.choice([10, 11]), {}
         for key in KEYS:
             first = self.positions.get((consumer, key), 0)
-            got[key] = self.log[key][first:None if everything else first + self.random.randrange(4)]
+            got[key] = self.log[key][first : None if everything else first + self.random.randrange(4)]
             self.positions[consumer, key] = first + len(got[key])
             self.read |= {record for _offset, record in got[key]}
         self.operation(consumer, "poll", [["poll"]], [["poll", got]])

@@ -16,8 +16,19 @@ class Log:
     def told(self, client, f, key, value, result, outcome="ok"):
         """Record an operation. Operations are sequential and take 1 ns each."""
         self.now += 2
-        self.rows.append({"id": len(self.rows), "client": client, "f": f, "key": key, "value": value, "result": result,
-                          "invoked_ns": self.now - 1, "completed_ns": self.now, "outcome": outcome})
+        self.rows.append(
+            {
+                "id": len(self.rows),
+                "client": client,
+                "f": f,
+                "key": key,
+                "value": value,
+                "result": result,
+                "invoked_ns": self.now - 1,
+                "completed_ns": self.now,
+                "outcome": outcome,
+            }
+        )
 
     def append(self, key, record):
         """Return the record's offset."""

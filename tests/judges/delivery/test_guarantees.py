@@ -11,9 +11,12 @@ from tests.judges.delivery import logs
 from tests.proof import seeds
 
 BROKEN = {
-    logs.Loses: ("one_log", {"inconsistent-offsets"}), logs.Repeats: ("at_most_once", {"duplicate"}),
-    logs.ReadsAgain: ("at_most_once", {"read-twice"}), logs.LeavesOut: ("at_least_once", {"lost-write"}),
-    logs.Overtakes: ("in_order", {"nonmonotonic-send"}), logs.KeepsRefused: ("one_log", {"aborted-read"}),
+    logs.Loses: ("one_log", {"inconsistent-offsets"}),
+    logs.Repeats: ("at_most_once", {"duplicate"}),
+    logs.ReadsAgain: ("at_most_once", {"read-twice"}),
+    logs.LeavesOut: ("at_least_once", {"lost-write"}),
+    logs.Overtakes: ("in_order", {"nonmonotonic-send"}),
+    logs.KeepsRefused: ("one_log", {"aborted-read"}),
 }
 tried = pytest.mark.parametrize("tried", seeds(40, 1000, first=0))
 
@@ -70,15 +73,22 @@ def test_verdict_is_unknown_without_consumer():
 
 
 @pytest.mark.quick_rows(
-    "ReadsAgain-<lambda>2", "LeavesOut-<lambda>2", "Overtakes-<lambda>1", "Overtakes-<lambda>2", "KeepsRefused-<lambda>2")
-@pytest.mark.parametrize("write", [lambda rows: "".join(jepsen.edn_lines(rows)), lambda rows: "".join(jepsen.json_lines(rows)),
-                                   lambda rows: "\n".join(map(json.dumps, rows))])
+    "ReadsAgain-<lambda>2", "LeavesOut-<lambda>2", "Overtakes-<lambda>1", "Overtakes-<lambda>2", "KeepsRefused-<lambda>2"
+)
+@pytest.mark.parametrize(
+    "write",
+    [
+        lambda rows: "".join(jepsen.edn_lines(rows)),
+        lambda rows: "".join(jepsen.json_lines(rows)),
+        lambda rows: "\n".join(map(json.dumps, rows)),
+    ],
+)
 @pytest.mark.parametrize("kind", [logs.Log, *BROKEN])
 def test_an_exported_history_gets_the_same_verdicts(kind, write):
     for seed in range(10):
         log = kind(seed)
         made = log.history()
-        found, = read(write(log.rows))
+        (found,) = read(write(log.rows))
         assert [verdict.row() for verdict in judge(found.history)] == [verdict.row() for verdict in judge(made)], seed
 
 
@@ -95,9 +105,9 @@ KAFKA = """
 
 
 def test_jepsen_kafka_workload_histories_are_checked():
-    right, = read(KAFKA % "[1 2] ")
+    (right,) = read(KAFKA % "[1 2] ")
     assert {verdict.verdict for verdict in judge(right.history)} == {"yes"} and not right.transactional
-    wrong, = read(KAFKA % "")
+    (wrong,) = read(KAFKA % "")
     found = {verdict.model: verdict.more.get("anomaly") for verdict in judge(wrong.history) if verdict.verdict == "no"}
     assert found == {"exactly_once": "lost-write", "at_least_once": "lost-write", "in_order": "poll-skip"}
     assert lost(wrong.history) == {0: [0, 3]}

@@ -17,7 +17,8 @@ def levels(transactions):
         "serializable": any(_serial(choice, {}, [], False) for choice in choices),
         "snapshot-isolation": any(_snapshots(choice) for choice in choices),
         "repeatable-read": any(_versions(choice, True) for choice in choices),
-        "read-committed": any(_versions(choice, False) for choice in choices)}
+        "read-committed": any(_versions(choice, False) for choice in choices),
+    }
     blind = any(_blind(txn) for txn in sure)
     return {level: None if blind and level in ("repeatable-read", "read-committed") else holds for level, holds in found.items()}
 
@@ -82,7 +83,7 @@ def _blind(txn):
             own[key] = value
         elif key in own:
             mine = own[key]
-            if (value or [])[-len(mine):] != mine if isinstance(mine, list) else value != mine:
+            if (value or [])[-len(mine) :] != mine if isinstance(mine, list) else value != mine:
                 return True
     return False
 
@@ -131,7 +132,7 @@ def _version(txn, key, value, writers, order, own):
     whole, place = [], 0
     for turn, writer in enumerate(order):
         if writer == txn.id:
-            whole += writers[writer][:len([step for step in _before(txn, key, value) if step.f == "append" and step.key == key])]
+            whole += writers[writer][: len([step for step in _before(txn, key, value) if step.f == "append" and step.key == key])]
             return place if whole == value else None
         if len(whole) == len(value):
             return place if whole == value else None
@@ -141,7 +142,7 @@ def _version(txn, key, value, writers, order, own):
 
 
 def _before(txn, key, value):
-    return txn.steps[:next(number for number, step in enumerate(txn.steps) if step.f == READ and step.key == key and step.value is value)]
+    return txn.steps[: next(number for number, step in enumerate(txn.steps) if step.f == READ and step.key == key and step.value is value)]
 
 
 def _acyclic(edges):

@@ -51,6 +51,7 @@ def test_corrupted_read_verdict_matches_oracle_and_explanation_holds(lists, trie
 @pytest.mark.parametrize("read", [[2, 3], [1, 3], [3], [3, 4], [3, 2, 1]])
 def test_the_appends_of_a_transaction_are_read_whole_and_in_order(read):
     steps = [[["append", "x", value] for value in (1, 2, 3)], [["append", "x", 4]], [["r", "x", read]]]
-    entries = [{"type": kind, "process": process, "f": "txn", "value": value}
-               for kind in ("invoke", "ok") for process, value in enumerate(steps)]
+    entries = [
+        {"type": kind, "process": process, "f": "txn", "value": value} for kind in ("invoke", "ok") for process, value in enumerate(steps)
+    ]
     assert set(check(entries)) - {"G1b"} == {"incompatible-order"}

@@ -19,7 +19,7 @@ def judged(*lines, initial=None):
     for line in lines:
         steps = [[f, key, json.loads(value)] for f, key, value in (step.split(maxsplit=2) for step in line.split(", "))]
         entries += [{"type": kind, "process": 0, "f": "txn", "value": steps} for kind in ("invoke", "ok")]
-    history, = read("\n".join(map(json.dumps, entries)))
+    (history,) = read("\n".join(map(json.dumps, entries)))
     assert history.transactional
     return judge(History(history.history.operations, initial=initial))
 
@@ -33,11 +33,14 @@ def names(found):
 
 
 def test_anomaly_explanation_text():
-    skew, = judged("r x null, w y 1", "r y null, w x 1").anomalies
+    (skew,) = judged("r x null, w y 1", "r y null, w x 1").anomalies
     assert skew.template == (
-        "At least two consecutive transactions in this cycle each missed a write by the next transaction, so no serial order exists.")
+        "At least two consecutive transactions in this cycle each missed a write by the next transaction, so no serial order exists."
+    )
     assert [link.template.format(**link.values) for link in skew.links] == [
-        "T0 read null from x and did not see 1, which T1 wrote.", "T1 read null from y and did not see 1, which T0 wrote."]
+        "T0 read null from x and did not see 1, which T1 wrote.",
+        "T1 read null from y and did not see 1, which T0 wrote.",
+    ]
 
 
 def test_future_and_thin_air_reads_are_detected():
@@ -49,8 +52,14 @@ def test_future_and_thin_air_reads_are_detected():
 def test_internal_anomaly_verdict_per_isolation_level():
     found = judged("w x 1", "w x 2, r x 1")
     assert names(found) == ["internal"]
-    assert verdicts(found) == {"strict-serializable": "no", "serializable": "no", "snapshot-isolation": "no", "repeatable-read": "unknown",
-                               "read-committed": "unknown", "read-uncommitted": "yes"}
+    assert verdicts(found) == {
+        "strict-serializable": "no",
+        "serializable": "no",
+        "snapshot-isolation": "no",
+        "repeatable-read": "unknown",
+        "read-committed": "unknown",
+        "read-uncommitted": "yes",
+    }
 
 
 def test_registers_can_have_initial_value():
@@ -69,20 +78,25 @@ def test_duplicate_writes_are_checked_where_decidable():
     assert verdicts(judged("w x 1", "w x 1", "r x 1, r y 5"))["serializable"] == "no"
 
 
-@pytest.mark.parametrize(("line", "said"), [
-    ("w x 1, append x 2", "{key} cannot be checked, because it has both writes and appends."),
-    ("inc x 1, r x 1", "These operation types cannot be checked: {kinds}."),
-])
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("w x 1, append x 2", "{key} cannot be checked, because it has both writes and appends."),
+        ("inc x 1, r x 1", "These operation types cannot be checked: {kinds}."),
+    ],
+)
 def test_only_registers_and_lists_are_checked(line, said):
     assert {verdict.template for verdict in judged(line).verdicts} == {said}
 
 
 def test_processes_and_invocations_are_optional():
-    paper = ('{:type :invoke :value [[:append x 1]]} {:type :ok :value [[:append x 1]]}'
-             '{:type :invoke :value [[:r x nil]]} {:type :ok :value [[:r x nil]]}')
-    history, = read(paper)
+    paper = (
+        "{:type :invoke :value [[:append x 1]]} {:type :ok :value [[:append x 1]]}"
+        "{:type :invoke :value [[:r x nil]]} {:type :ok :value [[:r x nil]]}"
+    )
+    (history,) = read(paper)
     assert history.transactional and verdicts(judge(history.history))["strict-serializable"] == "no"
-    history, = read('{:type :ok :value [[:append x 1]]} {:type :ok :value [[:r x nil]]}')
+    (history,) = read("{:type :ok :value [[:append x 1]]} {:type :ok :value [[:r x nil]]}")
     assert set(verdicts(judge(history.history)).values()) == {"yes"}, "without beginnings, they ran at the same time"
 
 
@@ -92,7 +106,7 @@ def test_a_round_trip_changes_no_verdict(seed):
     rows = [operation.row() | {"outcome": None if operation.completed_ns is None else operation.outcome} for operation in made.operations]
     known = judge(made)
     for text in ("".join(jepsen.edn_lines(rows)), "".join(jepsen.json_lines(rows)), "\n".join(map(json.dumps, rows))):
-        again, = read(text)
+        (again,) = read(text)
         found = judge(again.history)
         assert again.transactional and (verdicts(found), names(found)) == (verdicts(known), names(known))
 
@@ -102,7 +116,7 @@ def test_exhausted_search_reports_unknown():
     ended = [completion | {"process": number} for number, completion in enumerate(entry for entry in entries if entry["type"] == "ok")]
     Random(1).shuffle(ended)
     text = "\n".join(json.dumps(record) for kind in ("invoke", "ok") for record in (entry | {"type": kind} for entry in ended))
-    history, = read(text)
+    (history,) = read(text)
     assert verdicts(judge(history.history))["snapshot-isolation"] == "yes"
     short = judge(history.history, steps=20)
     assert short.verdicts[2].verdict == "unknown" and short.verdicts[2].values["steps"] >= 20

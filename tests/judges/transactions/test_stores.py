@@ -7,13 +7,28 @@ from simulator.judges.transactions.judging import judge
 from tests.judges.transactions import stores
 from tests.proof import seeds
 
-LEVELS = {"strict-serializable": stores.Store, "serializable": stores.Stale, "snapshot-isolation": stores.Snapshots,
-          "read-committed": stores.ReadCommitted}
+LEVELS = {
+    "strict-serializable": stores.Store,
+    "serializable": stores.Stale,
+    "snapshot-isolation": stores.Snapshots,
+    "read-committed": stores.ReadCommitted,
+}
 TWINS = {
-    "G0": stores.Dirty, "G1a": stores.Dirty, "G1b": stores.Torn, "G1c": stores.Dirty, "lost-update": stores.NoFirstCommitter,
-    "G-single-item": stores.ReadCommitted, "G-nonadjacent-item": stores.Sites, "G2-item": stores.Snapshots, "internal": stores.Forgetful,
-    "duplicate-elements": stores.Twice, "incompatible-order": stores.Reordered, "G-single-item-realtime": stores.Stale,
-    "thin-air-read": stores.Inventive, "future-read": stores.Hasty}
+    "G0": stores.Dirty,
+    "G1a": stores.Dirty,
+    "G1b": stores.Torn,
+    "G1c": stores.Dirty,
+    "lost-update": stores.NoFirstCommitter,
+    "G-single-item": stores.ReadCommitted,
+    "G-nonadjacent-item": stores.Sites,
+    "G2-item": stores.Snapshots,
+    "internal": stores.Forgetful,
+    "duplicate-elements": stores.Twice,
+    "incompatible-order": stores.Reordered,
+    "G-single-item-realtime": stores.Stale,
+    "thin-air-read": stores.Inventive,
+    "future-read": stores.Hasty,
+}
 
 
 @pytest.mark.parametrize("tried", seeds(30, 1000))

@@ -8,8 +8,13 @@ from tests.stack import Visitor, children, forget_peak, peak_mb, wait_until
 
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
-POOL = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Pool", "duration_s": 1,
-        "config": {"arrivals": {"law": "poisson", "rate_per_s": 100}, "service": {"law": "exponential", "mean_ms": 5}}}
+POOL = {
+    "format": "distviz-scenario/1",
+    "system": "load_balancer",
+    "title": "Pool",
+    "duration_s": 1,
+    "config": {"arrivals": {"law": "poisson", "rate_per_s": 100}, "service": {"law": "exponential", "mean_ms": 5}},
+}
 JOB = {"format": "distviz-scenario/1", "system": "map_reduce", "title": "Job", "duration_s": 30, "config": {"splits": 1, "workers": 2}}
 
 
@@ -21,8 +26,14 @@ EXPERIMENTS = {
     "1,000 values": {"document": POOL, "axes": means(1000), "seeds": 20, "warm_up_s": 0},
     "all pairs of 141 values": {"document": POOL, "axes": means(141), "seeds": 20, "warm_up_s": 0},
     "1,000 values of a system's own metrics": {"document": JOB, "axes": [{"path": "slowness", "values": list(range(1, 1001))}], "seeds": 2},
-    "50 sizings": {"document": POOL, "kind": "sizing", "axes": means(50), "seeds": 50, "warm_up_s": 0,
-                   "sizing": {"low": 1, "high": 32, "below_ms": 7}},
+    "50 sizings": {
+        "document": POOL,
+        "kind": "sizing",
+        "axes": means(50),
+        "seeds": 50,
+        "warm_up_s": 0,
+        "sizing": {"low": 1, "high": 32, "below_ms": 7},
+    },
 }
 FILES = ("results.csv", "results.json", "results.parquet", "replications.csv", "replications.parquet", "report.html", "cells/0/")
 

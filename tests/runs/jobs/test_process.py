@@ -99,9 +99,11 @@ def test_other_exit_is_not_reported_as_limit(started):
 
 @pytest.mark.proof
 def test_job_dies_with_parent_even_while_holding_gil():
-    script = ("import django, os; django.setup(); from tests.runs.jobs.test_process import *; one = JobProcess()\n"
-              "next(jobs := one.messages(Job(work.hold_the_interpreter, (), Limits(600, 600)), lambda: None))\n"
-              "print(one.pid, flush=True); os.kill(os.getpid(), 9)")
+    script = (
+        "import django, os; django.setup(); from tests.runs.jobs.test_process import *; one = JobProcess()\n"
+        "next(jobs := one.messages(Job(work.hold_the_interpreter, (), Limits(600, 600)), lambda: None))\n"
+        "print(one.pid, flush=True); os.kill(os.getpid(), 9)"
+    )
     with subprocess.Popen([sys.executable, "-c", script], cwd=ROOT, stdout=subprocess.PIPE) as parent:
         pid = int(parent.stdout.readline())
     wait_until(lambda: not alive(pid), what="the end of the job")

@@ -35,8 +35,14 @@ def own(tmp_path_factory):
     call_command("new-system", "faulty", systems=systems)
     source = systems / "faulty.py"
     source.write_text(source.read_text().replace("        self.last += 1\n", FAULTS))
-    stack = Stack(tmp_path_factory.mktemp("var"), DISTVIZ_SYSTEMS=str(systems), DISTVIZ_WORKERS="1", DISTVIZ_MEMORY_MB=str(MEMORY_MB),
-                  DISTVIZ_TASK_S=str(TASK_S), DISTVIZ_LEASE_S=str(LEASE_S)).start()
+    stack = Stack(
+        tmp_path_factory.mktemp("var"),
+        DISTVIZ_SYSTEMS=str(systems),
+        DISTVIZ_WORKERS="1",
+        DISTVIZ_MEMORY_MB=str(MEMORY_MB),
+        DISTVIZ_TASK_S=str(TASK_S),
+        DISTVIZ_LEASE_S=str(LEASE_S),
+    ).start()
     assert small_run_finishes(Visitor(stack))
     yield stack
     stack.stop()
@@ -142,16 +148,21 @@ def test_request_job_ends_on_disconnect_and_does_not_block_others(own):
     path = start(visitor, HANGS)
     with impatient(visitor, f"{path}why/?event=100000"), impatient(visitor, f"{path}why/?event=100001"):
         wait_until(lambda: len(blocked(children(web))) == 2)
-        history = '{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}'
+        history = "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}"
         assert Visitor(own).post("/api/judge/", {"history": history})["histories"]
     wait_until(lambda: not blocked(children(web)), TASK_S / 2, "the end of both jobs")
     visitor.post(f"{path}cancel/", {})
 
 
 def test_challenge_with_out_of_memory_solution_is_rejected(own):
-    challenge = {"format": "distviz-challenge/1", "title": "More clients", "scenario": document(HEALTHY),
-                 "rules": {"options": [{"path": "clients", "title": "Clients", "least": 1, "most": 50}]},
-                 "goals": [{"kind": "promise", "broken": True}], "solution": {"options": {"clients": GROWS}}}
+    challenge = {
+        "format": "distviz-challenge/1",
+        "title": "More clients",
+        "scenario": document(HEALTHY),
+        "rules": {"options": [{"path": "clients", "title": "Clients", "least": 1, "most": 50}]},
+        "goals": [{"kind": "promise", "broken": True}],
+        "solution": {"options": {"clients": GROWS}},
+    }
     status, body = response(Visitor(own).post, "/api/challenges/", {"document": challenge})
     assert status == 413 and body["error"].startswith("Memory limit reached"), body
 

@@ -66,7 +66,7 @@ def test_json_has_the_file_the_line_and_the_seed(own):
     own.save("lease_lock.py", changed(on_write("print(src)", "{}[src]")))
     code, text = check(own, "--json")
     result = json.loads(text)
-    finding, = {entry["name"]: entry for entry in result["reports"][0]["checks"]}["runs"]["findings"]
+    (finding,) = {entry["name"]: entry for entry in result["reports"][0]["checks"]}["runs"]["findings"]
     assert (code, result["ok"], result["reports"][0]["warnings"]) == (1, False, 1)
     assert (finding["file"], finding["source"], finding["seed"]) == (str(own.path / "lease_lock.py"), "{}[src]", 1)
 
@@ -102,13 +102,17 @@ def test_files_that_do_not_load_fail_and_keys_select_among_them(own):
         assert (code, [report["key"] for report in json.loads(text)["reports"] if report["kind"] == "file"]) == (1, files)
 
 
-@pytest.mark.parametrize(("files", "words", "sentence"), [
-    ({}, [], "has no system or strategy"),
-    ({"lease_lock.py": CORRECT}, ["lease-lok"], "There is no system or strategy lease-lok. Did you mean lease_lock?"),
-    ({"lease_lock.py": CORRECT}, ["--seeds", "0"], "seeds must be an integer"),
-    ({"notes.py": "x = 1\n"}, ["notes"], "notes.py registers nothing"),
-    ({}, ["--systems", "no-such-folder"], "no-such-folder is not a folder."),
-], ids=["empty", "key", "seeds", "unregistered", "folder"])
+@pytest.mark.parametrize(
+    ("files", "words", "sentence"),
+    [
+        ({}, [], "has no system or strategy"),
+        ({"lease_lock.py": CORRECT}, ["lease-lok"], "There is no system or strategy lease-lok. Did you mean lease_lock?"),
+        ({"lease_lock.py": CORRECT}, ["--seeds", "0"], "seeds must be an integer"),
+        ({"notes.py": "x = 1\n"}, ["notes"], "notes.py registers nothing"),
+        ({}, ["--systems", "no-such-folder"], "no-such-folder is not a folder."),
+    ],
+    ids=["empty", "key", "seeds", "unregistered", "folder"],
+)
 def test_unusable_input_exits_with_2(own, files, words, sentence):
     for name, text in files.items():
         own.save(name, text)

@@ -38,15 +38,18 @@ def test_an_import_of_an_earlier_cell_is_recognised(define):
     from random import choice
 
     define(changed(on_write(f"choice([1])  {MARK}")), choice=choice)
-    finding, = check_system("lease_lock", only=["purity"]).findings
+    (finding,) = check_system("lease_lock", only=["purity"]).findings
     assert finding.location.file == CELL and finding.location.text.endswith(MARK) and "random.choice()" in finding.message
 
 
-@pytest.mark.parametrize(("arguments", "sentence"), [
-    ({"key": "rafft"}, "There is no system rafft. Did you mean raft?"),
-    ({"key": "raft", "seeds": 0}, "seeds must be an integer from 1"),
-    ({"key": "raft", "only": ["speed"]}, "There is no check speed. The checks are: purity, "),
-])
+@pytest.mark.parametrize(
+    ("arguments", "sentence"),
+    [
+        ({"key": "rafft"}, "There is no system rafft. Did you mean raft?"),
+        ({"key": "raft", "seeds": 0}, "seeds must be an integer from 1"),
+        ({"key": "raft", "only": ["speed"]}, "There is no check speed. The checks are: purity, "),
+    ],
+)
 def test_an_invalid_argument_gets_one_sentence(arguments, sentence):
     with pytest.raises(Mistake) as refused:
         check_system(**arguments)

@@ -59,7 +59,7 @@ def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
 @pytest.mark.parametrize("checks", [{}, UNCHECKED], ids=["checked", "unchecked"])
 def test_every_reserved_name_is_refused_by_every_command(own, checks):
     for name in (name for name in RESERVED if not checks or name not in SETTINGS):
-        finding, = checked(own, changed(checks | in_begin(f"self.{name} = 0")), "declarations").findings
+        (finding,) = checked(own, changed(checks | in_begin(f"self.{name} = 0")), "declarations").findings
         assert finding.location.text == f"self.{name} = 0"
         for text in (finding.message, *(refusal(own, command) for command in COMMANDS)):
             assert f"Storage.{name} is reserved by the engine" in text
@@ -78,7 +78,8 @@ def test_a_stale_scenario_is_reported_as_refused_with_the_line_of_its_field(own,
     own.save("lease-lock-first.json", text)
     line = text.splitlines().index('   "target": "server-0"') + 1
     assert refusal(own, command, "lease-lock-first").startswith(
-        f"The scenario lease-lock-first was refused: lease-lock-first.json, line {line}: actions.1.target must be")
+        f"The scenario lease-lock-first was refused: lease-lock-first.json, line {line}: actions.1.target must be"
+    )
 
 
 @both_commands
@@ -87,11 +88,24 @@ def test_a_broken_file_is_not_reported_as_an_unknown_key(own, command):
     assert refusal(own, command).startswith("The system lease-lock could not be loaded: lease_lock.py, line 1: SyntaxError")
 
 
-@pytest.mark.parametrize(("field", "line"), [("", 1), ("config", 3), ("config.seed", 4), ("seed", 7), ("actions.1.kind", 6),
-                                             ("actions.1.missing", 6), ("actions.0", 5), ("title.x", 2)])
+@pytest.mark.parametrize(
+    ("field", "line"),
+    [
+        ("", 1),
+        ("config", 3),
+        ("config.seed", 4),
+        ("seed", 7),
+        ("actions.1.kind", 6),
+        ("actions.1.missing", 6),
+        ("actions.0", 5),
+        ("title.x", 2),
+    ],
+)
 def test_the_line_of_a_json_field(field, line):
-    text = ('{\n"title": "a \\"seed\\": [ {",\n"config": {"a": [],\n "seed": 1},\n"actions": [{"kind": "crash"},\n {"kind": 5}],\n'
-            '"other": {}, "seed": -1}')
+    text = (
+        '{\n"title": "a \\"seed\\": [ {",\n"config": {"a": [],\n "seed": 1},\n"actions": [{"kind": "crash"},\n {"kind": 5}],\n'
+        '"other": {}, "seed": -1}'
+    )
     assert line_of_field(text, field) == line
 
 
@@ -122,16 +136,32 @@ def test_mypy_reports_misspellings_against_the_installed_package(wheel, tmp_path
     with ZipFile(wheel) as packed:
         packed.extractall(packages, [name for name in packed.namelist() if name.endswith((".py", ".pyi", "py.typed"))])
     (packages / "needed.pth").write_text("\n".join(path for path in sys.path if path.endswith("site-packages")))
-    misspelt = {"self.send(self.holder": "self.sned(self.holder", "= self.waiting[0]": "= self.wating[0]",
-                "options.lease_ms": "options.leese_ms", "!= storage.highest": "!= storage.higest", "m.token < self": "m.tokn < self",
-                "config.clients": "config.client"}
+    misspelt = {
+        "self.send(self.holder": "self.sned(self.holder",
+        "= self.waiting[0]": "= self.wating[0]",
+        "options.lease_ms": "options.leese_ms",
+        "!= storage.highest": "!= storage.higest",
+        "m.token < self": "m.tokn < self",
+        "config.clients": "config.client",
+    }
     project.mkdir()
     (project / "correct.py").write_text(CORRECT, encoding="utf-8")
     (project / "token_ring.py").write_text(example("add-a-system.md"), encoding="utf-8")
     (project / "misspelt.py").write_text(changed(misspelt), encoding="utf-8")
-    done = subprocess.run([sys.executable, "-m", "mypy", "--python-executable", environment / "bin" / "python", "."],
-                          cwd=project, capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        [sys.executable, "-m", "mypy", "--python-executable", environment / "bin" / "python", "."],
+        cwd=project,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     errors = [line for line in done.stdout.splitlines() if ": error: " in line]
     assert all(line.startswith("misspelt.py") for line in errors), done.stdout
     assert sorted(line.partition('has no attribute "')[2].partition('"')[0] for line in errors) == [
-        "client", "higest", "leese_ms", "sned", "tokn", "wating"], done.stdout
+        "client",
+        "higest",
+        "leese_ms",
+        "sned",
+        "tokn",
+        "wating",
+    ], done.stdout

@@ -85,10 +85,16 @@ MISTAKES = {
         "unchecked dict": (FAILURE, "in place", UNCHECKED | in_begin("self.last = {}") | on_write("self.last.update(a=m.token)  # here")),
         "unchecked set": (FAILURE, "left a set", UNCHECKED | in_begin("self.writers = set()  # here")),
         "module dict": (FAILURE, "LAST was changed", at_top("LAST = {}") | on_write("LAST[src] = True  # here")),
-        "module counter": (FAILURE, "IDS was changed", at_top("import itertools", "IDS = itertools.count()")
-                           | on_write("next(IDS)  # here")),
-        "class attribute": (FAILURE, "log", {'role = "storage"': 'role = "storage"\n    log = []'}
-                            | on_write("Storage.log.append(1)  # here")),
+        "module counter": (
+            FAILURE,
+            "IDS was changed",
+            at_top("import itertools", "IDS = itertools.count()") | on_write("next(IDS)  # here"),
+        ),
+        "class attribute": (
+            FAILURE,
+            "log",
+            {'role = "storage"': 'role = "storage"\n    log = []'} | on_write("Storage.log.append(1)  # here"),
+        ),
         "default argument": (FAILURE, "log was changed", {"m: Write, src: str": "m, src, log=[]"} | on_write("log.append(1)  # here")),
         "other node": (FAILURE, "field fence of client-", marked(ON_WRITE) | on_write('vars(self.cluster)["nodes"][src].fence = -1')),
         "receiver": (FAILURE, "Client has no handler for the message Write", on_write("self.send(src, m)  # here")),
@@ -96,33 +102,58 @@ MISTAKES = {
         "exception": (FAILURE, "Storage.on_write raised KeyError", on_write("{}[src]  # here")),
         "boolean invariant": (FAILURE, "returned True", {"< last else None": "< last else True"} | marked("-> Breach | None:")),
         "gauge": (FAILURE, "ZeroDivisionError", {"config=Config,": 'config=Config, gauges={"g": ("G", "", lambda w: 1 / 0)},  # here'}),
-        "storm": (WARNING, "message storm", marked("Grant, Write),") | ECHO
-                  | {"def on_start(self) -> None:": 'def on_start(self):\n        self.send("storage-0", Write(0))'}),
+        "storm": (
+            WARNING,
+            "message storm",
+            marked("Grant, Write),")
+            | ECHO
+            | {"def on_start(self) -> None:": 'def on_start(self):\n        self.send("storage-0", Write(0))'},
+        ),
     },
     "repeatability": {
-        "hidden clock": (FAILURE, "Two runs with the same seed differ. The first difference is in Storage.on_write",
-                         at_top("import time", "now = vars(time)['perf_counter_ns']") | marked(ON_WRITE) | on_write("self.at = now()")),
-        "metric with an effect": (FAILURE, "same seed differ", at_top("import functools", "@functools.cache", "def log(): return []")
-                                  | marked(ON_WRITE) | on_write("log().append(1)", "self.count = len(log())")),
+        "hidden clock": (
+            FAILURE,
+            "Two runs with the same seed differ. The first difference is in Storage.on_write",
+            at_top("import time", "now = vars(time)['perf_counter_ns']") | marked(ON_WRITE) | on_write("self.at = now()"),
+        ),
+        "metric with an effect": (
+            FAILURE,
+            "same seed differ",
+            at_top("import functools", "@functools.cache", "def log(): return []")
+            | marked(ON_WRITE)
+            | on_write("log().append(1)", "self.count = len(log())"),
+        ),
     },
     "hash-order": {
         "set": (FAILURE, "PYTHONHASHSEED", on_write(f"self.order = tuple({PEERS} | set('abcdefgh'))  # here")),
     },
     "faults": {
-        "restart": (FAILURE, "after crash storage-0 at 0.1 s, then restart storage-0",
-                    {ON_WRITE: f"def on_restart(self): self.log[0]  # here\n    {ON_WRITE}"} | in_begin("self.log = ()")),
+        "restart": (
+            FAILURE,
+            "after crash storage-0 at 0.1 s, then restart storage-0",
+            {ON_WRITE: f"def on_restart(self): self.log[0]  # here\n    {ON_WRITE}"} | in_begin("self.log = ()"),
+        ),
         "duplicate": (FAILURE, "duplicate_link", in_begin("self._m = None") | on_write("assert m is not self._m  # here", "self._m = m")),
-        "clock": (FAILURE, "skew", in_begin("self.at = -10**12")
-                  | on_write("assert self.clock() >= self.at  # here", "self.at = self.clock()")),
+        "clock": (
+            FAILURE,
+            "skew",
+            in_begin("self.at = -10**12") | on_write("assert self.clock() >= self.at  # here", "self.at = self.clock()"),
+        ),
         "lost state": (WARNING, "add restart_wiped to refuses=", marked(INVARIANT) | {"0 < now < last": "now < last"}),
     },
     "invariants": {
-        "no fence": (FAILURE, "tokens_rise is violated without a planted bug", marked(INVARIANT)
-                     | {"m.token < self.highest and": "False and"}),
+        "no fence": (
+            FAILURE,
+            "tokens_rise is violated without a planted bug",
+            marked(INVARIANT) | {"m.token < self.highest and": "False and"},
+        ),
     },
     "planted-bugs": {
-        "no effect": (WARNING, "No hunt found the planted bug no_fencing in 12 seeds",
-                      {'not self.lacks("no_fencing"):': '(self.lacks("no_fencing") or True):  # here'}),
+        "no effect": (
+            WARNING,
+            "No hunt found the planted bug no_fencing in 12 seeds",
+            {'not self.lacks("no_fencing"):': '(self.lacks("no_fencing") or True):  # here'},
+        ),
         "no lacks": (WARNING, "does not use lacks()", {'not self.lacks("no_fencing"):': 'self.options.faulty != "no_fencing":  # here'}),
     },
     "coverage": {
@@ -155,7 +186,7 @@ HARMLESS = {
 
 
 def assert_found(findings, source, severity, words):
-    line, = [number for number, text in enumerate(source.splitlines(), 1) if text.endswith(MARK)]
+    (line,) = [number for number, text in enumerate(source.splitlines(), 1) if text.endswith(MARK)]
     matching = [finding for finding in findings if words in str(finding)]
     assert matching, [str(finding) for finding in findings]
     assert (matching[0].severity, matching[0].location.line) == (severity, line), str(matching[0])
@@ -186,14 +217,21 @@ def test_harmless_code_has_no_finding(own, name):
     assert report.findings == []
 
 
-@pytest.mark.parametrize(("words", "changes"), [
-    ("Storage.on_write did not return", on_write("while True: pass  # here")),
-    ("Storage.on_write did not return", on_write("while True: self.send(src, Grant(1))  # here")),
-    ("Storage.begin did not return", in_begin("while True: pass  # here")),
-    ("tokens_rise did not return", {'    world.ghost["last"] = now': "    while True: pass  # here"}),
-    ("Simulated time stopped advancing", {ON_WRITE: f'def on_work_timeout(self): self.set_timer("work", 0)  # here\n    {ON_WRITE}'}
-     | on_write("self.on_work_timeout()")),
-], ids=["loop", "sending loop", "begin", "invariant", "zero delay"])
+@pytest.mark.parametrize(
+    ("words", "changes"),
+    [
+        ("Storage.on_write did not return", on_write("while True: pass  # here")),
+        ("Storage.on_write did not return", on_write("while True: self.send(src, Grant(1))  # here")),
+        ("Storage.begin did not return", in_begin("while True: pass  # here")),
+        ("tokens_rise did not return", {'    world.ghost["last"] = now': "    while True: pass  # here"}),
+        (
+            "Simulated time stopped advancing",
+            {ON_WRITE: f'def on_work_timeout(self): self.set_timer("work", 0)  # here\n    {ON_WRITE}'}
+            | on_write("self.on_work_timeout()"),
+        ),
+    ],
+    ids=["loop", "sending loop", "begin", "invariant", "zero delay"],
+)
 def test_an_endless_loop_is_reported_and_later_runs_are_skipped(own, monkeypatch, words, changes):
     monkeypatch.setattr(watchdog, "LIMIT_S", 0.5)
     source = changed(changes)
@@ -204,7 +242,7 @@ def test_an_endless_loop_is_reported_and_later_runs_are_skipped(own, monkeypatch
 
 def test_a_message_storm_within_one_slice_is_stopped(own, monkeypatch):
     monkeypatch.setattr(watchdog, "LIMIT_S", 0.5)
-    finding, = checked(own, changed(ECHO), "runs").failures
+    (finding,) = checked(own, changed(ECHO), "runs").failures
     assert "message storm" in finding.advice
 
 
@@ -220,7 +258,7 @@ def test_a_loop_that_catches_exceptions_is_stopped_outside_the_main_thread(own, 
 
 def test_a_helper_module_is_checked_too(own):
     own.save("_jitter.py", "import random\n\ndef jitter():\n    return random.random()\n")
-    finding, = checked(own, changed(at_top("from _jitter import jitter") | on_write("jitter()")), "purity").findings
+    (finding,) = checked(own, changed(at_top("from _jitter import jitter") | on_write("jitter()")), "purity").findings
     assert finding.location[:2] == (str(own.path / "_jitter.py"), 4)
 
 
@@ -231,7 +269,8 @@ def test_a_scenario_that_shows_a_limit_is_a_warning_and_is_not_hunted(own):
     source = changed({'    world.ghost["last"] = now': '    world.ghost["last"] = max(now, last)'})
     report = checked(own, source, "runs", "invariants", seeds=2)
     assert [(finding.severity, finding.command) for finding in report.checks[0].findings] == [
-        (WARNING, ("simulate", "lost-disks", "--seed", "1"))]
+        (WARNING, ("simulate", "lost-disks", "--seed", "1"))
+    ]
     assert not any("lost-disks" in finding.context for finding in report.checks[1].findings)
 
 

@@ -15,13 +15,19 @@ pytestmark = pytest.mark.proof
 NAME = "shortest_expected_delay"
 DECORATOR = {'ip_vs_sed",\n': f'ip_vs_sed",  {MARK}\n'}
 MISTAKES = {
-    "random": ("purity", "uniform(key", {"from typing": "import random\nfrom typing",
-                                         "return best": "return random.choice(servers)  # here"}),
+    "random": (
+        "purity",
+        "uniform(key",
+        {"from typing": "import random\nfrom typing", "return best": "return random.choice(servers)  # here"},
+    ),
     "position": ("picks", "pick returned 0 when the eligible servers were 1, 3, 4", DECORATOR | {"return best": "return 0"}),
     "one server": ("picks", "IndexError", {"return best": "return servers[1]  # here"}),
     "loop": ("picks", "pick did not return", {"return best": "while count == 1: pass  # here\n    return best"}),
-    "global": ("picks", "different picks", DECORATOR | {"class Short": "TURN = [0]\nclass Short",
-                                                         "return best": "TURN[0] += 1\n    return servers[TURN[0] // 7 % count]"}),
+    "global": (
+        "picks",
+        "different picks",
+        DECORATOR | {"class Short": "TURN = [0]\nclass Short", "return best": "TURN[0] += 1\n    return servers[TURN[0] // 7 % count]"},
+    ),
     "params": ("picks", "17 numbers", {'ip_vs_sed",\n': 'ip_vs_sed", params=lambda config: [0] * 17,  # here\n'}),
     "python": ("compilation", "Numba cannot compile", {"return best": "return best if hasattr(open, 'x') else best  # here"}),
     "title": ("documentation", "no title", DECORATOR | {'N_("Shortest expected delay")': '""'}),
@@ -39,7 +45,7 @@ def test_a_mistake_is_found_at_its_line(own, monkeypatch, mistake):
     check, words, changes = MISTAKES[mistake]
     source = changed(changes, example("add-a-strategy.md"))
     own.save(f"{NAME}.py", source)
-    (name, finding), = [(result.name, finding) for result in check_strategy(NAME).checks for finding in result.findings]
+    ((name, finding),) = [(result.name, finding) for result in check_strategy(NAME).checks for finding in result.findings]
     assert name == check and words in str(finding)
     assert finding.location.text.endswith(MARK)
 

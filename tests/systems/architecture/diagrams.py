@@ -8,8 +8,12 @@ from simulator.engine.clock import S
 from simulator.engine.simulation import plan
 from simulator.systems.architecture.facts import ARCHITECTURE
 
-ROUGH = {"rate_per_s": 1.0, "mean_duration_ms": 800, "until_share": 0.5,
-         "faults": ["crash", "pause", "partition", "cut", "delay_link", "lose", "isolate"]}
+ROUGH = {
+    "rate_per_s": 1.0,
+    "mean_duration_ms": 800,
+    "until_share": 0.5,
+    "faults": ["crash", "pause", "partition", "cut", "delay_link", "lose", "isolate"],
+}
 
 
 def built(config, seed=1, seconds=60, keep=True, warm_up_s=0):
@@ -48,8 +52,12 @@ def clients(rate_per_s, **more):
 def service(name, time=None, *callees, errors=0.0, **more):
     """A service with one endpoint: some work, then a call to each of `callees`."""
     steps = [{"do": "work", "time": time}] if time else []
-    return {"kind": "service", "name": name,
-            "endpoints": [{"steps": steps + [{"do": "call", "part": part} for part in callees], "errors": errors}], **more}
+    return {
+        "kind": "service",
+        "name": name,
+        "endpoints": [{"steps": steps + [{"do": "call", "part": part} for part in callees], "errors": errors}],
+        **more,
+    }
 
 
 def link(source, target, **more):
@@ -73,39 +81,116 @@ def shop(faulty="none", **more):
 
     return {
         "parts": [
-            clients(40, name="customers", people=200, things=300, patience_ms=800, asks=[
-                {"part": "frontend", "endpoint": name, "share": share} for name, share in (("browse", 4), ("rate", 1), ("checkout", 1))]),
-            {"kind": "service", "name": "frontend", "instances": 3, "cores": 2, "endpoints": [
-                {"name": "browse", "steps": [work(2), call("catalogue", "read")]}, {"name": "rate",
-                    "steps": [work(2), call("catalogue", "write")]},
-                {"name": "checkout", "steps": [work(3), call("orders", "place")]}]},
+            clients(
+                40,
+                name="customers",
+                people=200,
+                things=300,
+                patience_ms=800,
+                asks=[
+                    {"part": "frontend", "endpoint": name, "share": share} for name, share in (("browse", 4), ("rate", 1), ("checkout", 1))
+                ],
+            ),
+            {
+                "kind": "service",
+                "name": "frontend",
+                "instances": 3,
+                "cores": 2,
+                "endpoints": [
+                    {"name": "browse", "steps": [work(2), call("catalogue", "read")]},
+                    {"name": "rate", "steps": [work(2), call("catalogue", "write")]},
+                    {"name": "checkout", "steps": [work(3), call("orders", "place")]},
+                ],
+            },
             {"kind": "cache", "name": "catalogue", "target": "products", "ttl_s": 30},
             {"kind": "store", "name": "products", "instances": 3, "failover_s": 1},
-            {"kind": "service", "name": "orders", "instances": 2, "cores": 2, "endpoints": [{"name": "place", "steps": [work(2), {
-                "do": "saga", "steps": [{"part": "payment", "endpoint": "charge", "undo": "refund"},
-                                        {"part": "shipping", "endpoint": "ship", "undo": "cancel"}],
-            }, call("mails", "put", needed=False)]}]},
-            {"kind": "service", "name": "payment", "instances": 2, "endpoints": [
-                {"name": "charge", "steps": [work(4)], "deed": "payment"}, {"name": "refund", "steps": [work(1)], "undoes": "payment"}]},
-            {"kind": "service", "name": "shipping", "instances": 2, "endpoints": [
-                {"name": "ship", "steps": [work(5)], "errors": 0.05, "deed": "shipment"}, {"name": "cancel", "steps": [work(1)],
-                    "undoes": "shipment"}]},
+            {
+                "kind": "service",
+                "name": "orders",
+                "instances": 2,
+                "cores": 2,
+                "endpoints": [
+                    {
+                        "name": "place",
+                        "steps": [
+                            work(2),
+                            {
+                                "do": "saga",
+                                "steps": [
+                                    {"part": "payment", "endpoint": "charge", "undo": "refund"},
+                                    {"part": "shipping", "endpoint": "ship", "undo": "cancel"},
+                                ],
+                            },
+                            call("mails", "put", needed=False),
+                        ],
+                    }
+                ],
+            },
+            {
+                "kind": "service",
+                "name": "payment",
+                "instances": 2,
+                "endpoints": [
+                    {"name": "charge", "steps": [work(4)], "deed": "payment"},
+                    {"name": "refund", "steps": [work(1)], "undoes": "payment"},
+                ],
+            },
+            {
+                "kind": "service",
+                "name": "shipping",
+                "instances": 2,
+                "endpoints": [
+                    {"name": "ship", "steps": [work(5)], "errors": 0.05, "deed": "shipment"},
+                    {"name": "cancel", "steps": [work(1)], "undoes": "shipment"},
+                ],
+            },
             {"kind": "queue", "name": "mails", "target": "mailer"},
             service("mailer", constant(20)),
         ],
-        "links": [{"source": "customers", "target": "frontend", "timeout_ms": None, "delay": delay}] + [
-            {"source": source, "target": target, "delay": delay, **retried} for source, target in (
-                ("frontend", "catalogue"), ("frontend", "orders"), ("catalogue", "products"), ("orders", "payment"), ("orders", "shipping"),
-                ("orders", "mails"), ("mails", "mailer"))],
-        "agreements": [{"deeds": ["payment", "shipment"], "within_s": 5}], "faulty": faulty, **more}
+        "links": [{"source": "customers", "target": "frontend", "timeout_ms": None, "delay": delay}]
+        + [
+            {"source": source, "target": target, "delay": delay, **retried}
+            for source, target in (
+                ("frontend", "catalogue"),
+                ("frontend", "orders"),
+                ("catalogue", "products"),
+                ("orders", "payment"),
+                ("orders", "shipping"),
+                ("orders", "mails"),
+                ("mails", "mailer"),
+            )
+        ],
+        "agreements": [{"deeds": ["payment", "shipment"], "within_s": 5}],
+        "faulty": faulty,
+        **more,
+    }
 
 
 def fortress():
     """A gateway with every defence, a layer 4 balancer, a service with little memory, and a database with a disk."""
-    gateway = {"kind": "gateway", "target": "balancer", "connections": 20, "sheds_from": 0.5, "streams": 3, "counts_cancelled": True,
-               "rate_per_s": 20, "account_rate_per_s": 20, "burst": 5, "handshake_ms": 1, "authentication_ms": 1}
+    gateway = {
+        "kind": "gateway",
+        "target": "balancer",
+        "connections": 20,
+        "sheds_from": 0.5,
+        "streams": 3,
+        "counts_cancelled": True,
+        "rate_per_s": 20,
+        "account_rate_per_s": 20,
+        "burst": 5,
+        "handshake_ms": 1,
+        "authentication_ms": 1,
+    }
     app = service("app", at_rate(50), instances=3, memory_mb=4)
     app["endpoints"][0]["steps"].append({"do": "call", "part": "store", "endpoint": "write"})
-    return {"parts": [clients(40, people=10, patience_ms=500), clients(40, name="bots", people=1, resets=True, hostile=True),
-                      clients(10, name="strangers", anonymous=True, hostile=True), gateway,
-                      {"kind": "balancer", "target": "app", "connection_s": 2}, app, {"kind": "store", "instances": 2, "flush_ms": 5}]}
+    return {
+        "parts": [
+            clients(40, people=10, patience_ms=500),
+            clients(40, name="bots", people=1, resets=True, hostile=True),
+            clients(10, name="strangers", anonymous=True, hostile=True),
+            gateway,
+            {"kind": "balancer", "target": "app", "connection_s": 2},
+            app,
+            {"kind": "store", "instances": 2, "flush_ms": 5},
+        ]
+    }

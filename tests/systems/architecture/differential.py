@@ -16,8 +16,12 @@ def figures(config, seed, seconds):
     """The product's summary as a flat dictionary."""
     summary = go(built(config, seed, seconds, keep=False), seconds).summary()
     metrics = {row["key"]: row["value"] for row in summary["metrics"]}
-    found = {"ok": summary["operations"]["ok"], "failed": summary["operations"]["fail"] + summary["operations"]["info"],
-             "retries": metrics.get("retries", 0), "hit_share": metrics.get("hits")}
+    found = {
+        "ok": summary["operations"]["ok"],
+        "failed": summary["operations"]["fail"] + summary["operations"]["info"],
+        "retries": metrics.get("retries", 0),
+        "hit_share": metrics.get("hits"),
+    }
     if found["ok"]:
         found |= {f"{name}_ms": summary["latency_ms"][name] for name in ("mean", "p50", "p90", "p99", "max")}
     for part in summary["parts"]:

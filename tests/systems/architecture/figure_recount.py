@@ -33,7 +33,11 @@ def builtin(key: str, seconds: float, **changes: object) -> dict:
     document = library.builtin()[f"architecture-{key}"].document()
     actions = [action | {"at_ns": action["at_ns"] + 1} for action in document["actions"] if action["at_ns"] + 1 < seconds * S]
     return {name: document[name] for name in ("format", "title", "system", "seed", "config")} | {
-        "duration_s": seconds, "warm_up_s": 0, "actions": actions, **changes}
+        "duration_s": seconds,
+        "warm_up_s": 0,
+        "actions": actions,
+        **changes,
+    }
 
 
 def p99_ms(latencies_ns: list[float]) -> float | None:
@@ -49,12 +53,18 @@ class Recount:
         self.parts = {part["name"]: part for part in scenario.config["parts"]}
         self._timeouts = {(link["source"], link["target"]): link["timeout_ms"] for link in scenario.config["links"]}
         self.calls = [
-            Call(row["request"], row["caller"] and row["caller"].rpartition("-")[0], row["endpoint"].partition(".")[0], row["attempt"],
-                 row["outcome"], *(inf if row[f"{name}_ns"] is None else row[f"{name}_ns"]
-                                   for name in ("sent", "arrived", "began", "left", "done")))
+            Call(
+                row["request"],
+                row["caller"] and row["caller"].rpartition("-")[0],
+                row["endpoint"].partition(".")[0],
+                row["attempt"],
+                row["outcome"],
+                *(inf if row[f"{name}_ns"] is None else row[f"{name}_ns"] for name in ("sent", "arrived", "began", "left", "done")),
+            )
             for block in play.prepare(scenario).columns("calls")
             for row in (dict(zip(block, values, strict=True)) for values in zip(*block.values(), strict=True))
-            if row["caller"] or row["endpoint"].partition(".")[2].isdecimal()]
+            if row["caller"] or row["endpoint"].partition(".")[2].isdecimal()
+        ]
         self._requests = {call.request: call for call in self.calls if call.source is None}
         self._by_caller: dict[tuple[int, str | None], list[Call]] = defaultdict(list)
         for call in self.calls:
@@ -84,27 +94,40 @@ class Recount:
         sent = [call for call in users if from_ns < call.sent <= until_ns]
         ended = [call for call in users if from_ns < min(call.done, self._gives_up(call)) <= until_ns]
         return {
-            "rate": len(sent) / seconds, "retries": sum(call.attempt > 1 for call in sent) / seconds,
+            "rate": len(sent) / seconds,
+            "retries": sum(call.attempt > 1 for call in sent) / seconds,
             "attack_rate": sum(from_ns < call.sent <= until_ns for call in calls if self._is_attack(call)) / seconds,
             "errors": fmean(call.outcome != "ok" or call.done >= self._gives_up(call) for call in ended) if ended else None,
-            "rejected": sum(from_ns < call.done <= until_ns and self._is_refused(call) for call in users) / seconds}
+            "rejected": sum(from_ns < call.done <= until_ns and self._is_refused(call) for call in users) / seconds,
+        }
 
     def latency(self, name: str, from_ns: int, until_ns: int) -> dict[str, float | None]:
         """The p99 of a component's successful calls, and the mean of all that it admitted."""
-        ended = [call for call in self.calls
-                 if call.target == name and from_ns < call.done <= until_ns and call.arrived < inf and not self._is_attack(call)]
-        admitted = [call.left - call.arrived for call in ended
-                    if call.outcome == "ok" or (call.left > call.arrived and not self._is_refused(call))]
-        return {"p99_ms": p99_ms([call.left - call.arrived for call in ended if call.outcome == "ok"]),
-                "mean_ms": fmean(admitted) / MS if admitted else None}
+        ended = [
+            call
+            for call in self.calls
+            if call.target == name and from_ns < call.done <= until_ns and call.arrived < inf and not self._is_attack(call)
+        ]
+        admitted = [
+            call.left - call.arrived for call in ended if call.outcome == "ok" or (call.left > call.arrived and not self._is_refused(call))
+        ]
+        return {
+            "p99_ms": p99_ms([call.left - call.arrived for call in ended if call.outcome == "ok"]),
+            "mean_ms": fmean(admitted) / MS if admitted else None,
+        }
 
     def goodput(self, from_ns: int, until_ns: int) -> dict[str, float | None]:
         """The outcomes of the requests of real users."""
         requests, seconds = [call for call in self._requests.values() if not self._is_attack(call)], (until_ns - from_ns) / S
         ended = [call for call in requests if from_ns < call.done <= until_ns]
         served = [call.done - call.sent for call in ended if call.outcome == "ok"]
-        return {"sent": sum(from_ns < call.sent <= until_ns for call in requests) / seconds, "offered": len(ended) / seconds,
-                "served": len(served) / seconds, "failed": (len(ended) - len(served)) / seconds, "p99_ms": p99_ms(served)}
+        return {
+            "sent": sum(from_ns < call.sent <= until_ns for call in requests) / seconds,
+            "offered": len(ended) / seconds,
+            "served": len(served) / seconds,
+            "failed": (len(ended) - len(served)) / seconds,
+            "p99_ms": p99_ms(served),
+        }
 
     def refusals(self, from_ns: int, until_ns: int) -> dict[str, float]:
         """By component, the rate of real users' requests that failed because it refused their last attempt."""
@@ -131,4 +154,5 @@ class Recount:
             "cold_starts": sum(call.outcome != "limited" and call.began > call.arrived for call in calls),
             "cold_per_s": sum(call.outcome != "limited" and call.began > call.arrived for call in recent) / seconds,
             "warm_per_s": sum(call.began == call.arrived for call in recent) / seconds,
-            "throttled_per_s": sum(call.outcome == "limited" for call in recent) / seconds}
+            "throttled_per_s": sum(call.outcome == "limited" for call in recent) / seconds,
+        }

@@ -17,6 +17,11 @@ def observed(config, seconds, *actions, seed=1, warm_up_s=0):
     columns = run.columns("calls", np.concatenate([np.zeros((0, len(LogColumn)), np.int64), *blocks]))
     times = tables["samples"]["t_ns"] / S
     return SimpleNamespace(
-        run=run, summary=(summary := run.summary()), metrics={row["key"]: row["value"] for row in summary["metrics"]}, times=times,
+        run=run,
+        summary=(summary := run.summary()),
+        metrics={row["key"]: row["value"] for row in summary["metrics"]},
+        times=times,
         calls=[SimpleNamespace(**dict(zip(columns, row, strict=True))) for row in zip(*columns.values(), strict=True)],
-        levels=lambda name: tables["levels"][name].reshape(len(times), -1), tables=tables)
+        levels=lambda name: tables["levels"][name].reshape(len(times), -1),
+        tables=tables,
+    )

@@ -41,10 +41,18 @@ class Generator:
         if not self.exact:
             delays += [{"law": "none"}, {"law": "uniform", "minimum_ms": 1, "maximum_ms": 4}, {"law": "exponential", "mean_ms": 2}]
         self.links[source, target] = {
-            "source": source, "target": target, "delay": self.rng.choice(delays), "tries": self.rng.choice([1, 2, 2, 3]),
-            "timeout_ms": self.maybe(0.5, self.between(30, 90) * (depth + 1)), "backoff_ms": 0 if self.exact else self.between(5, 40),
-            "backoff_most_ms": self.between(20, 100), "multiplier": self.between(1, 3), "grpc_jitter": self.maybe(0.5, True, False),
-            "budget": self.maybe(0.3, self.rng.randint(3, 12), 0), "ratio": self.rng.choice([0.1, 0.25, 0.5])}
+            "source": source,
+            "target": target,
+            "delay": self.rng.choice(delays),
+            "tries": self.rng.choice([1, 2, 2, 3]),
+            "timeout_ms": self.maybe(0.5, self.between(30, 90) * (depth + 1)),
+            "backoff_ms": 0 if self.exact else self.between(5, 40),
+            "backoff_most_ms": self.between(20, 100),
+            "multiplier": self.between(1, 3),
+            "grpc_jitter": self.maybe(0.5, True, False),
+            "budget": self.maybe(0.3, self.rng.randint(3, 12), 0),
+            "ratio": self.rng.choice([0.1, 0.25, 0.5]),
+        }
         if self.flaky:
             self.links[source, target] |= {"tries": 2, "budget": 0}
 
@@ -66,8 +74,14 @@ class Generator:
     def call(self, source, rate, depth):
         times, share = self.maybe(0.2, 2, 1), self.maybe(0.25, self.share(0.5, 0.9), 1.0)
         name = self.callee(source, rate * times * (share or 1), self.rng.randint(max(depth - 2, 0), depth - 1))
-        return {"do": "call", "part": name, "endpoint": self.maybe(0.3, "write", "read") if name.startswith("store") else "",
-                "times": times, "share": share, "needed": self.maybe(0.2, False, True)}
+        return {
+            "do": "call",
+            "part": name,
+            "endpoint": self.maybe(0.3, "write", "read") if name.startswith("store") else "",
+            "times": times,
+            "share": share,
+            "needed": self.maybe(0.2, False, True),
+        }
 
     def steps(self, name, rate, depth, work):
         steps = [{"do": "work", "time": work}, *self.maybe(0.3, [{"do": "pause", "time": self.time(2, 15)}], [])]
@@ -82,40 +96,75 @@ class Generator:
         threads = self.maybe(0.5, self.rng.randint(cores, cores + 2) + 5 * depth)
         steps = self.steps(name, rate, depth, self.work(rate, instances * cores * speed))
         errors = self.share(0.4, 0.6) if self.flaky and not depth else self.maybe(0.4, self.share(0.05, 0.3), 0.0)
-        return {"instances": instances, "cores": cores, "speed": speed, "threads": threads,
-                "backlog": self.maybe(0.7, self.rng.randint(0, 4)) if threads else None,
-                "endpoints": [{"steps": steps, "errors": errors}]}
+        return {
+            "instances": instances,
+            "cores": cores,
+            "speed": speed,
+            "threads": threads,
+            "backlog": self.maybe(0.7, self.rng.randint(0, 4)) if threads else None,
+            "endpoints": [{"steps": steps, "errors": errors}],
+        }
 
     def store(self, name, rate, depth):
         cores = self.rng.randint(1, 3)
-        return {"instances": self.rng.randint(1, 2), "cores": cores, "read": self.work(rate, cores), "write": self.work(rate, cores),
-                "reads": self.rng.choice(["leader", "any"]), "connections": self.maybe(0.5, cores + self.rng.randint(0, 3))}
+        return {
+            "instances": self.rng.randint(1, 2),
+            "cores": cores,
+            "read": self.work(rate, cores),
+            "write": self.work(rate, cores),
+            "reads": self.rng.choice(["leader", "any"]),
+            "connections": self.maybe(0.5, cores + self.rng.randint(0, 3)),
+        }
 
     def balancer(self, name, rate, depth):
         return {"work": self.time(0.1, 1), "target": self.callee(name, rate, depth - 1, ["service"])}
 
     def cache(self, name, rate, depth):
-        by_key = {"capacity": self.maybe(0.7, self.rng.randint(3, 30)), "ttl_s": self.maybe(0.7, self.between(0.02, 0.5)),
-                  "shared": self.maybe(0.5, True, False)}
-        return {"work": self.time(0.1, 1), "target": self.callee(name, rate * 0.7, depth - 1, ["service", "store"]),
-                **self.maybe(0.7, by_key, {"hit_share": self.share(0.2, 0.8)})}
+        by_key = {
+            "capacity": self.maybe(0.7, self.rng.randint(3, 30)),
+            "ttl_s": self.maybe(0.7, self.between(0.02, 0.5)),
+            "shared": self.maybe(0.5, True, False),
+        }
+        return {
+            "work": self.time(0.1, 1),
+            "target": self.callee(name, rate * 0.7, depth - 1, ["service", "store"]),
+            **self.maybe(0.7, by_key, {"hit_share": self.share(0.2, 0.8)}),
+        }
 
     def queue(self, name, rate, depth):
-        return {"work": self.time(0.1, 1), "target": self.callee(name, rate, depth - 1, ["service", "service", "function"]),
-                "at_once": self.rng.randint(2, 8), "tries": self.rng.randint(1, 3)}
+        return {
+            "work": self.time(0.1, 1),
+            "target": self.callee(name, rate, depth - 1, ["service", "service", "function"]),
+            "at_once": self.rng.randint(2, 8),
+            "tries": self.rng.randint(1, 3),
+        }
 
     def function(self, name, rate, depth):
-        return {"steps": self.steps(name, rate, depth, self.time(5, 30)), "start": self.time(10, 60),
-                "limit": self.rng.randint(2, 6) + 5 * depth, "keep_alive_s": self.maybe(0.5, self.between(0.02, 0.3), 600),
-                "wait_s": self.maybe(0.4, self.between(0.005, 0.05))}
+        return {
+            "steps": self.steps(name, rate, depth, self.time(5, 30)),
+            "start": self.time(10, 60),
+            "limit": self.rng.randint(2, 6) + 5 * depth,
+            "keep_alive_s": self.maybe(0.5, self.between(0.02, 0.3), 600),
+            "wait_s": self.maybe(0.4, self.between(0.005, 0.05)),
+        }
 
     def clients(self, name, rate, front, depth):
-        arrivals = {"law": "deterministic", "rate_per_s": 1e9 / round(1e9 / rate)} if self.exact else self.maybe(
-            0.7, {"law": "poisson", "rate_per_s": rate}, {"law": "closed", "clients": 8, "think_ms": 6000 / rate})
+        arrivals = (
+            {"law": "deterministic", "rate_per_s": 1e9 / round(1e9 / rate)}
+            if self.exact
+            else self.maybe(0.7, {"law": "poisson", "rate_per_s": rate}, {"law": "closed", "clients": 8, "think_ms": 6000 / rate})
+        )
         patience_ms = self.between(8, 25) * (depth + 1) if self.hurried else self.maybe(0.4, self.between(25, 70) * (depth + 1))
         self.link(name, front, depth)
-        return {"kind": "clients", "name": name, "arrivals": arrivals, "asks": [{"part": front}], "things": 1 if self.exact else 50,
-                "skew": self.between(0, 1.2), "patience_ms": patience_ms}
+        return {
+            "kind": "clients",
+            "name": name,
+            "arrivals": arrivals,
+            "asks": [{"part": front}],
+            "things": 1 if self.exact else 50,
+            "skew": self.between(0, 1.2),
+            "patience_ms": patience_ms,
+        }
 
 
 class PatternGenerator(Generator):
@@ -128,16 +177,25 @@ class PatternGenerator(Generator):
     def routes(self, name, rate, depth):
         """In an exact diagram only one route of a path has a weight."""
         weights = self.rng.sample([1, 0, 0], 3) if self.exact else [self.between(0.2, 3) for _ in range(self.rng.randint(2, 3))]
-        return [{"target": self.callee(name, rate * max(weight / sum(weights), 0.1), self.rng.randint(0, depth - 1), ["service"]),
-                 "weight": weight} for weight in weights]
+        return [
+            {
+                "target": self.callee(name, rate * max(weight / sum(weights), 0.1), self.rng.randint(0, depth - 1), ["service"]),
+                "weight": weight,
+            }
+            for weight in weights
+        ]
 
     def balancer(self, name, rate, depth):
         by_path = {"target": self.callee(name, rate, 0, ["service"]), "path": "/path"}
         return {"work": self.time(0.1, 1), "routes": [*self.routes(name, rate, depth), by_path]}
 
     def queue(self, name, rate, depth):
-        return {"work": self.time(0.1, 1), "routes": self.routes(name, rate, depth), "at_once": self.rng.randint(2, 8),
-                "tries": self.rng.randint(1, 3)}
+        return {
+            "work": self.time(0.1, 1),
+            "routes": self.routes(name, rate, depth),
+            "at_once": self.rng.randint(2, 8),
+            "tries": self.rng.randint(1, 3),
+        }
 
     def call(self, source, rate, depth):
         if self.rng.random() < 0.3:
@@ -149,15 +207,29 @@ class PatternGenerator(Generator):
         """A read, and sometimes a write, with a new look-aside cache and a new database or service."""
         cache = f"aside{len(self.parts)}"
         by_key = {"capacity": self.maybe(0.7, self.rng.randint(3, 30)), "ttl_s": self.maybe(0.7, self.between(0.02, 0.5))}
-        self.parts.append({"kind": "cache", "name": cache, "work": self.time(0.1, 1), "instances": self.rng.randint(1, 3),
-                           "forgets": self.maybe(0.8, True, False), "passed_over": self.maybe(0.7, True, False),
-                           **self.maybe(0.7, by_key, {"hit_share": self.share(0.2, 0.8)})})
+        self.parts.append(
+            {
+                "kind": "cache",
+                "name": cache,
+                "work": self.time(0.1, 1),
+                "instances": self.rng.randint(1, 3),
+                "forgets": self.maybe(0.8, True, False),
+                "passed_over": self.maybe(0.7, True, False),
+                **self.maybe(0.7, by_key, {"hit_share": self.share(0.2, 0.8)}),
+            }
+        )
         self.link(source, cache, 0)
         if self.rng.random() < 0.3:  # lookups time out
             self.links[source, cache]["timeout_ms"] = self.between(1, 6)
         target = self.callee(source, rate, 0, ["store", "store", "service"])
-        read = {"do": "call", "part": target, "cache": cache, "times": self.maybe(0.3, 2, 1), "needed": self.maybe(0.3, False, True),
-                "share": self.maybe(0.3, self.share(0.5, 0.9), 1.0)}
+        read = {
+            "do": "call",
+            "part": target,
+            "cache": cache,
+            "times": self.maybe(0.3, 2, 1),
+            "needed": self.maybe(0.3, False, True),
+            "share": self.maybe(0.3, self.share(0.5, 0.9), 1.0),
+        }
         return [read, *[read | {"endpoint": "write", "share": self.share(0.1, 0.5)}] * target.startswith("store")]
 
     def steps(self, name, rate, depth, work):
@@ -182,7 +254,11 @@ def diagram(seed, exact=False, patterns=False):
     generator = (PatternGenerator if patterns else Generator)(seed, exact)
     depth, groups = generator.rng.choice([1, 2, 2, 3]), generator.rng.choice([1, 2])
     front = generator.callee("users0", RATE_PER_S, depth)
-    clients = [generator.clients(f"users{group}", RATE_PER_S / groups * generator.between(0.8, 1.2), front, depth)
-               for group in range(groups)]
-    return {"parts": clients + generator.parts, "links": list(generator.links.values()),
-            **generator.maybe(0.3, {"finishes_late_work": True}, {})}
+    clients = [
+        generator.clients(f"users{group}", RATE_PER_S / groups * generator.between(0.8, 1.2), front, depth) for group in range(groups)
+    ]
+    return {
+        "parts": clients + generator.parts,
+        "links": list(generator.links.values()),
+        **generator.maybe(0.3, {"finishes_late_work": True}, {}),
+    }

@@ -60,7 +60,7 @@ class Model:
         self.turn, self.spent_tokens, self.count, self.latencies = Counter(), Counter(), Counter(), []
         for part in config.parts:
             if part.kind == "clients":
-                weights = list(itertools.accumulate(rank ** -part.skew for rank in range(1, part.things + 1)))
+                weights = list(itertools.accumulate(rank**-part.skew for rank in range(1, part.things + 1)))
                 for _ in range(getattr(part.arrivals, "clients", 1)):
                     self.env.process(self.client(part, weights))
 
@@ -68,9 +68,16 @@ class Model:
         threads = getattr(part, "threads", None) or getattr(part, "connections", None)
         cores = None if part.kind == "function" else getattr(part, "cores", QUEUE_CORES)
         return SimpleNamespace(
-            part=part, cores=Pool(self.env, cores), threads=Pool(self.env, threads), backlog=getattr(part, "backlog", 0),
-            deliveries=Pool(self.env, getattr(part, "at_once", None)), environments=Pool(self.env, getattr(part, "limit", None)),
-            idle_since=[], entries=OrderedDict(), fetches={})
+            part=part,
+            cores=Pool(self.env, cores),
+            threads=Pool(self.env, threads),
+            backlog=getattr(part, "backlog", 0),
+            deliveries=Pool(self.env, getattr(part, "at_once", None)),
+            environments=Pool(self.env, getattr(part, "limit", None)),
+            idle_since=[],
+            entries=OrderedDict(),
+            fetches={},
+        )
 
     # Random draws
 
@@ -111,8 +118,11 @@ class Model:
     def request(self, part, weights):
         asks = part.asks or [Ask(part=next(other.name for other in self.config.parts if other.kind != "clients"))]
         ask, began = self.rng.choices(asks, [ask.share for ask in asks])[0], self.env.now
-        request = SimpleNamespace(key=self.rng.choices(range(part.things), cum_weights=weights)[0],
-                                  deadline=began + round(part.patience_ms * MS) if part.patience_ms else inf, over=False)
+        request = SimpleNamespace(
+            key=self.rng.choices(range(part.things), cum_weights=weights)[0],
+            deadline=began + round(part.patience_ms * MS) if part.patience_ms else inf,
+            over=False,
+        )
         if (yield from self.call(part.name, ask.part, ask.endpoint, request)):
             self.latencies.append((self.env.now - began) / MS)
         else:

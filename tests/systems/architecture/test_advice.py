@@ -25,8 +25,14 @@ def component(dice, name, steps, capacity):
         return {"kind": kind, "name": name, "cores": cores, "read": work, "connections": dice.choice((None, None, 3, 20))}
     steps = [{"do": "work", "time": work}, *steps]
     if kind == "function":
-        return {"kind": kind, "name": name, "steps": steps, "start": constant(1), "limit": cores * dice.choice((1, 4, 20)),
-                "wait_s": dice.choice((None, 1000))}
+        return {
+            "kind": kind,
+            "name": name,
+            "steps": steps,
+            "start": constant(1),
+            "limit": cores * dice.choice((1, 4, 20)),
+            "wait_s": dice.choice((None, 1000)),
+        }
     return {"kind": kind, "name": name, "cores": cores, "threads": dice.choice((None, None, 2, 8, 50)), "endpoints": [{"steps": steps}]}
 
 
@@ -55,7 +61,7 @@ def diagram(seed):
 def doubled(config, number):
     part = config["parts"][number]
     larger = part | {name: 2 * part[name] for name in CAPACITIES if part.get(name)}
-    return config | {"parts": [*config["parts"][:number], larger, *config["parts"][number + 1:]]}
+    return config | {"parts": [*config["parts"][:number], larger, *config["parts"][number + 1 :]]}
 
 
 def outcome(config, seed):
@@ -73,8 +79,11 @@ def regret(seed):
     if done > 0.9 * RATE * SECONDS:
         return None
     assert not found["served"] and found["bottleneck_details"]["saturated"], seed
-    gains = {part.get("name", part["kind"]): outcome(doubled(config, number), seed)[0] / done - 1
-             for number, part in enumerate(config["parts"]) if number}
+    gains = {
+        part.get("name", part["kind"]): outcome(doubled(config, number), seed)[0] / done - 1
+        for number, part in enumerate(config["parts"])
+        if number
+    }
     if max(gains.values()) < MATERIAL:
         return None
     return max(gain for name, gain in gains.items() if name != found["bottleneck"]) - gains[found["bottleneck"]]

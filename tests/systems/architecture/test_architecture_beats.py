@@ -123,8 +123,9 @@ COMPARISONS = {
     "functions-or-servers": lambda functions, servers: 2.5 < metric(servers, "cost_per_h") / metric(functions, "cost_per_h") < 3.5,
     "account-limit": lambda shared, reserved: 600 < metric(shared, "orders_refused") < 900 and metric(reserved, "orders_refused") == 0,
     "half-open": lambda table, cookies: not table["served"] and cookies["served"],
-    "autoscaling": lambda high, low: (high["operations"]["fail"] > 2 * low["operations"]["fail"]
-                                      and metric(high, "cost_per_h") < metric(low, "cost_per_h")),
+    "autoscaling": lambda high, low: (
+        high["operations"]["fail"] > 2 * low["operations"]["fail"] and metric(high, "cost_per_h") < metric(low, "cost_per_h")
+    ),
     "rolling-deploy": lambda abrupt, sleeps: 130 < abrupt["operations"]["fail"] < 190 and sleeps["operations"]["fail"] == 0,
     "circuit-breaker": lambda breaker, timeout: 20 * breaker["operations"]["fail"] < timeout["operations"]["fail"],
     "three-layers": lambda each, lowest: metric(each, "retries") > 10 * metric(lowest, "retries"),

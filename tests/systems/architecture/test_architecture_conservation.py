@@ -16,23 +16,43 @@ SECONDS = 10
 def serverless():
     """Events for a function that is throttled and times out, and a second queue whose worker fails."""
     work = [{"do": "work", "time": at_rate(10)}, {"do": "call", "part": "mails"}]
-    return {"parts": [clients(30, patience_ms=300), service("api", at_rate(100), "events", threads=2, backlog=3),
-                      {"kind": "queue", "name": "events", "target": "function", "events": True, "error_pause_s": 0.5, "age_s": 3},
-                      {"kind": "function", "steps": work, "limit": 4, "timeout_s": 0.25, "start": constant(50)},
-                      {"kind": "queue", "name": "mails", "target": "mailer", "tries": 2}, service("mailer", at_rate(100), errors=0.3)]}
+    return {
+        "parts": [
+            clients(30, patience_ms=300),
+            service("api", at_rate(100), "events", threads=2, backlog=3),
+            {"kind": "queue", "name": "events", "target": "function", "events": True, "error_pause_s": 0.5, "age_s": 3},
+            {"kind": "function", "steps": work, "limit": 4, "timeout_s": 0.25, "start": constant(50)},
+            {"kind": "queue", "name": "mails", "target": "mailer", "tries": 2},
+            service("mailer", at_rate(100), errors=0.3),
+        ]
+    }
 
 
 def routed():
     """Routes to two services that use cache-aside and call back, and a queue with competing consumers."""
-    steps = [{"do": "call", "part": "store", "cache": "cache", "times": 2}, {"do": "call", "part": "blue", "endpoint": "back"},
-             {"do": "call", "part": "store", "endpoint": "write", "cache": "cache", "share": 0.2}, {"do": "call", "part": "jobs"}]
-    apps = [{"kind": "service", "name": name, "instances": 2, "threads": 4, "endpoints": [{"steps": steps}, {"name": "back"}]}
-            for name in ("blue", "green")]
-    return {"parts": [clients(40, patience_ms=500, things=50), {"kind": "balancer", "routes": [{"target": "blue"}, {"target": "green"}]},
-                      *apps, {"kind": "cache", "instances": 2}, {"kind": "store", "instances": 2, "reads": "any", "failover_s": 1},
-                      {"kind": "queue", "name": "jobs", "routes": [{"target": "fast"}, {"target": "flaky"}], "tries": 2},
-                      service("fast", at_rate(200)), service("flaky", at_rate(100), errors=0.5)],
-            "links": [{"source": "balancer", "target": name, "tries": 2, "timeout_ms": 200} for name in ("blue", "green")]}
+    steps = [
+        {"do": "call", "part": "store", "cache": "cache", "times": 2},
+        {"do": "call", "part": "blue", "endpoint": "back"},
+        {"do": "call", "part": "store", "endpoint": "write", "cache": "cache", "share": 0.2},
+        {"do": "call", "part": "jobs"},
+    ]
+    apps = [
+        {"kind": "service", "name": name, "instances": 2, "threads": 4, "endpoints": [{"steps": steps}, {"name": "back"}]}
+        for name in ("blue", "green")
+    ]
+    return {
+        "parts": [
+            clients(40, patience_ms=500, things=50),
+            {"kind": "balancer", "routes": [{"target": "blue"}, {"target": "green"}]},
+            *apps,
+            {"kind": "cache", "instances": 2},
+            {"kind": "store", "instances": 2, "reads": "any", "failover_s": 1},
+            {"kind": "queue", "name": "jobs", "routes": [{"target": "fast"}, {"target": "flaky"}], "tries": 2},
+            service("fast", at_rate(200)),
+            service("flaky", at_rate(100), errors=0.5),
+        ],
+        "links": [{"source": "balancer", "target": name, "tries": 2, "timeout_ms": 200} for name in ("blue", "green")],
+    }
 
 
 DIAGRAMS = {"routed": routed, "shop": shop, "fortress": fortress, "serverless": serverless}
@@ -73,8 +93,11 @@ def recount_requests(summary, rows, sent):
 def recount_components(summary, rows):
     for part in summary["parts"]:
         if part["kind"] != "clients":
-            answers = Counter(row["outcome"] == "ok" for row in rows if row["caller"] and row["left_ns"] is not None
-                              and row["endpoint"].startswith(part["name"] + "."))
+            answers = Counter(
+                row["outcome"] == "ok"
+                for row in rows
+                if row["caller"] and row["left_ns"] is not None and row["endpoint"].startswith(part["name"] + ".")
+            )
             assert (part["answered"], part["failed"]) == (answers[True], answers[False]), part["name"]
 
 
@@ -85,8 +108,10 @@ def recount_messages(summary, rows, samples):
     for queue in summary["queues"]:
         deliveries = [row for row in rows if row["endpoint"] == queue["name"] + ".(hands on)"]
         responses = {(row["request"], row["done_ns"]) for row in rows if row["caller"] == queue["name"] + "-0" and row["outcome"] == "ok"}
-        fates = Counter("pending" if row["outcome"] == "open" else "processed" if (row["request"], row["left_ns"]) in responses else "other"
-                        for row in deliveries)
+        fates = Counter(
+            "pending" if row["outcome"] == "open" else "processed" if (row["request"], row["left_ns"]) in responses else "other"
+            for row in deliveries
+        )
         assert queue["accepted"] == len(deliveries) == sum(queue[name] for name in ("processed", "dead_letters", "lost", "pending"))
         assert (queue["pending"], queue["lost"]) == (fates["pending"], 0)
         assert fates["processed"] <= queue["processed"] <= fates["processed"] + resumed(rows, queue["name"], deliveries)
@@ -121,8 +146,9 @@ def test_sampled_queue_lengths_and_utilisation_match_the_calls():
     run = go(built({"parts": [clients(100), service("app", None, "db", threads=3), store]}, seconds=SECONDS), SECONDS)
     run.recording.drain()
     columns = run.columns("calls", np.concatenate([*run.recording._calls, run.unfinished("calls")]))
-    arrived, began, left = (np.array([np.inf if ns is None else ns for ns in columns[f"{name}_ns"]]) for name in ("arrived", "began",
-                                                                                                                  "left"))
+    arrived, began, left = (
+        np.array([np.inf if ns is None else ns for ns in columns[f"{name}_ns"]]) for name in ("arrived", "began", "left")
+    )
     at_app, at_db = (np.array(columns["instance"]) == name for name in ("app-0", "db-0"))
     tables, summary = run.tables(), run.summary()
     times, levels = tables["samples"]["t_ns"], tables["levels"]
@@ -138,4 +164,4 @@ def test_sampled_queue_lengths_and_utilisation_match_the_calls():
     assert summary["parts"][2]["utilisation"] == pytest.approx(is_busy.mean(), abs=0.002)
     for sample in range(500, len(times), 100):
         end = int(times[sample]) // (S // 10_000)
-        assert tables["samples"]["busiest"][sample] == pytest.approx(100 * is_busy[end - 20_000:end].mean(), abs=0.5)
+        assert tables["samples"]["busiest"][sample] == pytest.approx(100 * is_busy[end - 20_000 : end].mean(), abs=0.5)

@@ -71,9 +71,20 @@ def test_maximum_below_minimum_is_rejected():
 
 
 def web(rate_per_s, time=None, instances=2, cores=1, **autoscaling):
-    return {"parts": [clients(rate_per_s), service("web", time or constant(20), instances=instances, cores=cores, price=3.0,
-                                                   autoscaling={"target_utilisation": 0.5, "max_instances": 30, **autoscaling})],
-            "links": [link("clients", "web", delay={"law": "constant", "delay_ms": 5})]}
+    return {
+        "parts": [
+            clients(rate_per_s),
+            service(
+                "web",
+                time or constant(20),
+                instances=instances,
+                cores=cores,
+                price=3.0,
+                autoscaling={"target_utilisation": 0.5, "max_instances": 30, **autoscaling},
+            ),
+        ],
+        "links": [link("clients", "web", delay={"law": "constant", "delay_ms": 5})],
+    }
 
 
 @pytest.mark.parametrize(("cores", "request_cores"), [(1, None), (2, None), (2, 0.5)])

@@ -14,10 +14,14 @@ def shop(cache=None, step=None, db=None, users=None, writes=0):
         return {"name": name, "steps": [{"do": "call", "part": "db", "endpoint": name, "cache": "cache", **(step or {})}]}
 
     asks = [{"part": "app", "endpoint": "read", "share": 1 - writes}, {"part": "app", "endpoint": "write", "share": writes}]
-    return {"parts": [clients(400, asks=asks, **(users or {})),
-                      {"kind": "service", "name": "app", "endpoints": [endpoint("read"), endpoint("write")]},
-                      {"kind": "cache", "work": constant(0.1), **(cache or {})},
-                      {"kind": "store", "name": "db", "read": constant(1), "write": constant(1), **(db or {})}]}
+    return {
+        "parts": [
+            clients(400, asks=asks, **(users or {})),
+            {"kind": "service", "name": "app", "endpoints": [endpoint("read"), endpoint("write")]},
+            {"kind": "cache", "work": constant(0.1), **(cache or {})},
+            {"kind": "store", "name": "db", "read": constant(1), "write": constant(1), **(db or {})},
+        ]
+    }
 
 
 def lookups(run):
@@ -46,9 +50,15 @@ def test_repetitions_hit_independently():
     assert (latency["p50"], latency["p99"]) == pytest.approx((0.4 + 2 * 1.1, 0.4 + 4 * 1.1), rel=0.03)
 
 
-@pytest.mark.parametrize(("cache", "expected"), [
-    ({"capacity": 30, "ttl_s": None}, 0.3), ({"capacity": 10, "instances": 4, "ttl_s": None}, 0.4),
-    ({"ttl_s": 0.5}, 2 / 3), ({"ttl_s": 0.5, "instances": 3}, 2 / 3)])
+@pytest.mark.parametrize(
+    ("cache", "expected"),
+    [
+        ({"capacity": 30, "ttl_s": None}, 0.3),
+        ({"capacity": 10, "instances": 4, "ttl_s": None}, 0.4),
+        ({"ttl_s": 0.5}, 2 / 3),
+        ({"ttl_s": 0.5, "instances": 3}, 2 / 3),
+    ],
+)
 def test_hit_rate_by_key_matches_theory(cache, expected):
     """With uniform keys, LRU hits capacity / keys. A TTL of T hits rT / (1 + rT), where r is the rate of one key."""
     hits, misses = lookups(drained(shop(cache, users={"things": 100, "skew": 0}), 40))

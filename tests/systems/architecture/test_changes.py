@@ -15,16 +15,28 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 def lookup(**more):
     """Cached pages, and orders that are never cached."""
+
     def asked(name, part):
         return {"name": name, "steps": [{"do": "call", "part": part, "endpoint": "read"}]}
 
-    parts = [clients(40, name="readers", things=50, asks=[{"part": "site", "endpoint": name} for name in ("page", "order")]),
-             {"kind": "service", "name": "site", "endpoints": [asked("page", "memory"), asked("order", "orders")]},
-             {"kind": "cache", "name": "memory", "target": "pages", "ttl_s": None, "work": constant(1), "passed_over": False},
-             *[{"kind": "store", "name": name, "read": constant(20)} for name in ("pages", "orders")]]
+    parts = [
+        clients(40, name="readers", things=50, asks=[{"part": "site", "endpoint": name} for name in ("page", "order")]),
+        {"kind": "service", "name": "site", "endpoints": [asked("page", "memory"), asked("order", "orders")]},
+        {"kind": "cache", "name": "memory", "target": "pages", "ttl_s": None, "work": constant(1), "passed_over": False},
+        *[{"kind": "store", "name": name, "read": constant(20)} for name in ("pages", "orders")],
+    ]
     links = [*chain(["readers", "site", "memory", "pages"]), *chain(["site", "orders"])]
-    return parse({"format": "distviz-scenario/1", "system": "architecture", "title": "Drawn", "duration_s": 40, "seed": 3,
-                  "config": {"parts": parts, "links": links}, **more})
+    return parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": "architecture",
+            "title": "Drawn",
+            "duration_s": 40,
+            "seed": 3,
+            "config": {"parts": parts, "links": links},
+            **more,
+        }
+    )
 
 
 def test_cache_crash_fails_only_requests_that_use_the_cache():

@@ -13,8 +13,14 @@ from tests.systems.architecture.observed import observed
 
 pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
 TIMEOUT_MS = 60
-FAULTS = ((5, "slower", "api-0", {"factor": 8}), (10, "slower", "api-0", {"factor": 1}), (14, "crash", "api-0"), (18, "restart", "api-0"),
-          (22, "cut", "clients-0->api-0"), (25, "heal", ""))
+FAULTS = (
+    (5, "slower", "api-0", {"factor": 8}),
+    (10, "slower", "api-0", {"factor": 1}),
+    (14, "crash", "api-0"),
+    (18, "restart", "api-0"),
+    (22, "cut", "clients-0->api-0"),
+    (25, "heal", ""),
+)
 
 
 class Reference:
@@ -47,11 +53,26 @@ class Reference:
 @pytest.mark.parametrize("seed", range(12))
 def test_every_attempt_and_sample_agrees_with_a_replay(seed):
     rng = random.Random(seed)
-    options = {"window": rng.randint(4, 40), "min_calls": rng.randint(2, 40), "failure_threshold": rng.choice([0.25, 0.5, 0.75]),
-               "open_s": rng.choice([0.03, 0.5, 2]), "half_open_calls": rng.randint(1, 12)}
-    config = {"parts": [clients(80), service("api", at_rate(60), errors=rng.choice([0, 0.1]), cores=20)],
-              "links": [link("clients", "api", timeout_ms=TIMEOUT_MS, tries=rng.randint(1, 3), circuit_breaker=options,
-                             delay={"law": "constant", "delay_ms": 1})]}
+    options = {
+        "window": rng.randint(4, 40),
+        "min_calls": rng.randint(2, 40),
+        "failure_threshold": rng.choice([0.25, 0.5, 0.75]),
+        "open_s": rng.choice([0.03, 0.5, 2]),
+        "half_open_calls": rng.randint(1, 12),
+    }
+    config = {
+        "parts": [clients(80), service("api", at_rate(60), errors=rng.choice([0, 0.1]), cores=20)],
+        "links": [
+            link(
+                "clients",
+                "api",
+                timeout_ms=TIMEOUT_MS,
+                tries=rng.randint(1, 3),
+                circuit_breaker=options,
+                delay={"law": "constant", "delay_ms": 1},
+            )
+        ],
+    }
     seen = observed(config, 40, *FAULTS, (35, "rate", "", {"factor": 0}), seed=seed)
     attempts, events, reference = [call for call in seen.calls if call.caller], [], Reference(options)
     for call in attempts:
@@ -66,10 +87,12 @@ def test_every_attempt_and_sample_agrees_with_a_replay(seed):
             reference.record(at_ns, flag)
     times, states = zip(*reference.changes, strict=True)
     assert [BreakerState(state).name.lower() for state in seen.levels("breaker")[:, 0]] == [
-        states[bisect_right(times, round(at * S)) - 1] for at in seen.times]
+        states[bisect_right(times, round(at * S)) - 1] for at in seen.times
+    ]
     assert seen.metrics["breaker_openings"] == states.count("open") > 2 and states.count("closed") > 1
     assert seen.metrics["breaker_open_s"] * S == pytest.approx(
-        sum(end - start for start, end, state in zip(times, [*times[1:], 40 * S], states, strict=True) if state != "closed"))
+        sum(end - start for start, end, state in zip(times, [*times[1:], 40 * S], states, strict=True) if state != "closed")
+    )
     short = [call for call in attempts if call.outcome == "circuit_open"]
     assert len(short) == seen.metrics["short_circuits"] and all(call.done_ns == call.sent_ns and not call.instance for call in short)
 
@@ -84,8 +107,11 @@ def test_defaults_open_after_100_calls_and_try_10_a_minute_later():
 @pytest.mark.parametrize("fault", [("crash", "restart"), ("pause", "resume")])
 def test_a_trial_call_whose_caller_fails_does_not_keep_the_breaker_half_open(fault):
     breaker = {"window": 2, "open_s": 1, "half_open_calls": 1}
-    config = {"parts": [clients(50), service("app", None, "api"), service("api", constant(500), cores=100)],
-              "links": [link("app", "api", timeout_ms=600, circuit_breaker=breaker)], "detection_ms": 0}
+    config = {
+        "parts": [clients(50), service("app", None, "api"), service("api", constant(500), cores=100)],
+        "links": [link("app", "api", timeout_ms=600, circuit_breaker=breaker)],
+        "detection_ms": 0,
+    }
     run = go(built(config), 1.3, (0, "crash", "api-0"), (0.5, "restart", "api-0"))
     assert run.state.breakers["state"].max() == BreakerState.HALF_OPEN
     go(run, 10, (1.3, fault[0], "app-0"), (3, fault[1], "app-0"))
@@ -93,8 +119,10 @@ def test_a_trial_call_whose_caller_fails_does_not_keep_the_breaker_half_open(fau
 
 
 def test_a_cache_behind_an_open_breaker_is_bypassed():
-    config = {"parts": [clients(50), service("app", None, "cache"), {"kind": "cache", "target": "store"}, {"kind": "store"}],
-              "links": [link("app", "cache", timeout_ms=10, circuit_breaker={"window": 10})]}
+    config = {
+        "parts": [clients(50), service("app", None, "cache"), {"kind": "cache", "target": "store"}, {"kind": "store"}],
+        "links": [link("app", "cache", timeout_ms=10, circuit_breaker={"window": 10})],
+    }
     summary = go(built(config), 20, (0, "pause", "cache-0")).summary()
     assert 10 <= summary["operations"]["fail"] <= 13 and summary["operations"]["ok"] > 900
 

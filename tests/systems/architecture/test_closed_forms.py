@@ -25,8 +25,10 @@ def in_a_row(*parts, **each_link):
 
 def occupancy(load, servers, places):
     """The distribution of the number of calls in an M/M/c/K queue."""
-    weights = [load**n / factorial(n) if n <= servers else load**servers / factorial(servers) * (load / servers) ** (n - servers)
-               for n in range(places + 1)]
+    weights = [
+        load**n / factorial(n) if n <= servers else load**servers / factorial(servers) * (load / servers) ** (n - servers)
+        for n in range(places + 1)
+    ]
     total = sum(weights)
     return [weight / total for weight in weights]
 
@@ -40,7 +42,11 @@ def mm1(rng):
     rate = RATE / rng.uniform(0.2, 0.5)
     mean_ms = 1000 / (rate - RATE)
     return in_a_row(clients(RATE), service("app", at_rate(rate))), {
-        "mean_ms": mean_ms, "p50_ms": mean_ms * log(2), "p99_ms": mean_ms * log(100), "app.utilisation": RATE / rate}
+        "mean_ms": mean_ms,
+        "p50_ms": mean_ms * log(2),
+        "p99_ms": mean_ms * log(100),
+        "app.utilisation": RATE / rate,
+    }
 
 
 def thread_pool(rng):
@@ -56,8 +62,11 @@ def mmck(rng):
     load = cores * rng.uniform(0.9, 1.5)
     shares = occupancy(load, cores, cores + spare + backlog)
     app = service("app", at_rate(RATE / load), cores=cores, threads=cores + spare, backlog=backlog)
-    return in_a_row(clients(RATE), app), {"failed/ok": shares[-1] / (1 - shares[-1]), "app.utilisation": load * (1 - shares[-1]) / cores,
-                                          "mean_ms": mean_calls(shares) / (RATE * (1 - shares[-1])) * 1000}
+    return in_a_row(clients(RATE), app), {
+        "failed/ok": shares[-1] / (1 - shares[-1]),
+        "app.utilisation": load * (1 - shares[-1]) / cores,
+        "mean_ms": mean_calls(shares) / (RATE * (1 - shares[-1])) * 1000,
+    }
 
 
 def erlang_b(rng):
@@ -65,20 +74,26 @@ def erlang_b(rng):
     size = rng.randint(2, 10)
     load = size * rng.uniform(0.9, 1.5)
     time, lost = rng.choice([at_rate(RATE / load), constant(1000 * load / RATE)]), occupancy(load, size, size)[-1]
-    pool = rng.choice([{"kind": "store", "cores": size, "connections": size, "read": time},
-                       {"kind": "function", "limit": size, "provisioned": size, "steps": [{"do": "work", "time": time}]}])
+    pool = rng.choice(
+        [
+            {"kind": "store", "cores": size, "connections": size, "read": time},
+            {"kind": "function", "limit": size, "provisioned": size, "steps": [{"do": "work", "time": time}]},
+        ]
+    )
     return in_a_row(clients(RATE), pool | {"name": "pool"}), {"failed/ok": lost / (1 - lost), "pool.utilisation": load * (1 - lost) / size}
 
 
 def mg1(rng):
     """The Pollaczek-Khinchine formula, with two client groups and a delay in each direction."""
     busy, delay = rng.uniform(0.3, 0.6), {"law": "exponential", "minimum_ms": 1, "mean_ms": 2}
-    law, scv = rng.choice([({"law": "deterministic"}, 0), ({"law": "erlang", "stages": 3}, 1 / 3),
-                           ({"law": "hyperexponential", "scv": 2}, 2)])
+    law, scv = rng.choice(
+        [({"law": "deterministic"}, 0), ({"law": "erlang", "stages": 3}, 1 / 3), ({"law": "hyperexponential", "scv": 2}, 2)]
+    )
     work_ms = 1000 * busy / RATE
     parts = [clients(RATE / 2, name="left"), clients(RATE / 2, name="right"), service("app", law | {"mean_ms": work_ms})]
     return {"parts": parts, "links": [link(name, "app", delay=delay) for name in ("left", "right")]}, {
-        "mean_ms": 6 + work_ms * (1 + busy * (1 + scv) / (2 * (1 - busy)))}
+        "mean_ms": 6 + work_ms * (1 + busy * (1 + scv) / (2 * (1 - busy)))
+    }
 
 
 def jackson(rng):
@@ -117,8 +132,10 @@ def fork_join(rng):
     count = rng.randint(2, 8)
     back = {"kind": "service", "name": "back", "endpoints": [{"steps": [{"do": "pause", "time": at_rate(100)}]}]}
     front = {"kind": "service", "endpoints": [{"steps": [{"do": "together", "branches": [[{"do": "call", "part": "back"}]] * count}]}]}
-    return in_a_row(clients(RATE / 2), front, back), {"mean_ms": sum(10 / n for n in range(1, count + 1)),
-                                                      "p90_ms": -10 * log(1 - 0.9 ** (1 / count))}
+    return in_a_row(clients(RATE / 2), front, back), {
+        "mean_ms": sum(10 / n for n in range(1, count + 1)),
+        "p90_ms": -10 * log(1 - 0.9 ** (1 / count)),
+    }
 
 
 def layered_retries(rng):
@@ -173,8 +190,22 @@ def ttl(rng):
     return cached(keys, skew, ttl_s=ttl_s), {"hit_share": hits}
 
 
-FAMILIES = (mm1, thread_pool, mmck, erlang_b, mg1, jackson, round_robin, machine_repairman, fork_join, layered_retries, deadline,
-            dead_letters, lru, ttl)
+FAMILIES = (
+    mm1,
+    thread_pool,
+    mmck,
+    erlang_b,
+    mg1,
+    jackson,
+    round_robin,
+    machine_repairman,
+    fork_join,
+    layered_retries,
+    deadline,
+    dead_letters,
+    lru,
+    ttl,
+)
 
 
 @pytest.mark.quick_rows("layered_retries-1", "deadline-1")

@@ -10,8 +10,11 @@ BACKENDS = {
     "service": service("back", LONG),
     "store": {"kind": "store", "name": "back", "cores": 1, "read": LONG},
     "function": {"kind": "function", "name": "back", "limit": 1, "start": constant(0.001), "steps": [{"do": "work", "time": LONG}]},
-    "branch": {"kind": "service", "name": "back",
-               "endpoints": [{"steps": [{"do": "together", "branches": [[{"do": "work", "time": LONG}]]}]}]},
+    "branch": {
+        "kind": "service",
+        "name": "back",
+        "endpoints": [{"steps": [{"do": "together", "branches": [[{"do": "work", "time": LONG}]]}]}],
+    },
 }
 
 
@@ -45,11 +48,16 @@ def test_work_ending_exactly_at_the_deadline_succeeds():
     assert go(behind_a_front(service("back", constant(50))), 1.9).summary()["parts"][-1]["answered"] == 1
 
 
-@pytest.mark.parametrize(("actions", "busy_ms", "answered"), [
-    ([(1.16, "slower", "back-0", {"factor": 100})], 50, 0),
-    ([(1.16, "pause", "back-0"), (1.3, "resume", "back-0")], 10, 0),
-    ([(1.16, "pause", "back-0"), (1.17, "resume", "back-0")], 20, 1),
-    ([(1.16, "pause", "back-0"), (1.17, "crash", "back-0")], 10, 0)], ids=["slowed", "paused past it", "paused briefly", "crashed"])
+@pytest.mark.parametrize(
+    ("actions", "busy_ms", "answered"),
+    [
+        ([(1.16, "slower", "back-0", {"factor": 100})], 50, 0),
+        ([(1.16, "pause", "back-0"), (1.3, "resume", "back-0")], 10, 0),
+        ([(1.16, "pause", "back-0"), (1.17, "resume", "back-0")], 20, 1),
+        ([(1.16, "pause", "back-0"), (1.17, "crash", "back-0")], 10, 0),
+    ],
+    ids=["slowed", "paused past it", "paused briefly", "crashed"],
+)
 def test_a_fault_moves_the_end_of_the_work_but_not_the_deadline(actions, busy_ms, answered):
     """Cores of a paused instance are not busy."""
     back = go(behind_a_front(service("back", constant(20))), 1.9, *actions).summary()["parts"][-1]

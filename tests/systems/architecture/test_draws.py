@@ -31,8 +31,7 @@ def layers(attempts, last, **each_link):
     names = ["clients", *[f"layer_{number}" for number in range(len(attempts) - 1)], last["name"]]
     links = [edge | {"tries": tries, "backoff_ms": 0} for edge, tries in zip(chain(names), attempts, strict=True)]
     links[-1] |= each_link
-    return {"parts": [clients(200), *[service(name, None, after) for name, after in pairwise(names[1:])], last],
-            "links": links}
+    return {"parts": [clients(200), *[service(name, None, after) for name, after in pairwise(names[1:])], last], "links": links}
 
 
 @pytest.mark.quick_rows("(2, 2)-0.3")
@@ -53,8 +52,18 @@ def test_each_attempt_draws_its_own_delays():
 
 def test_four_paths_to_one_endpoint_fail_independently():
     """The second service's first call and the first service's second call must not share a random stream."""
-    assert_fails_with(1 - 0.8**4, {"parts": [clients(200), service("front", None, "left", "right"), service("left", None, "api", "api"),
-                                             service("right", None, "api", "api"), service("api", errors=0.2)]})
+    assert_fails_with(
+        1 - 0.8**4,
+        {
+            "parts": [
+                clients(200),
+                service("front", None, "left", "right"),
+                service("left", None, "api", "api"),
+                service("right", None, "api", "api"),
+                service("api", errors=0.2),
+            ]
+        },
+    )
 
 
 def test_repeated_calls_in_two_layers_fail_independently():
@@ -68,7 +77,7 @@ def test_groups_of_clients_draw_independently():
     groups = [{"kind": "clients", "name": name, "arrivals": {"law": "deterministic", "rate_per_s": 100}} for name in ("a", "b", "c")]
     found = calls({"parts": [*groups, service("app", at_rate(1000), errors=0.5, cores=100)]}, 20)
     served = np.flatnonzero(found["instance"] == "app-0")
-    served = served[np.argsort(found["request"][served])][:3 * 1900]
+    served = served[np.argsort(found["request"][served])][: 3 * 1900]
     for values in ((found["left_ns"] - found["began_ns"])[served], found["outcome"][served] == "ok"):
         correlations = np.corrcoef(values.astype(float).reshape(-1, 3).T)
         assert np.abs(correlations[np.triu_indices(3, 1)]).max() < 4 / sqrt(1900)
@@ -76,8 +85,10 @@ def test_groups_of_clients_draw_independently():
 
 def test_client_groups_do_not_share_user_identities():
     """One group only writes and the other only reads, so read-your-writes cannot be violated."""
-    groups = [clients(50, name=endpoint + "rs", people=5, things=1, asks=[{"part": "store", "endpoint": endpoint}])
-              for endpoint in ("write", "read")]
+    groups = [
+        clients(50, name=endpoint + "rs", people=5, things=1, asks=[{"part": "store", "endpoint": endpoint}])
+        for endpoint in ("write", "read")
+    ]
     store = {"kind": "store", "instances": 3, "reads": "any", "lag": constant(200)}
     assert go(built({"parts": [*groups, store]}, seconds=5), 5).summary()["breaches"] == []
 

@@ -23,8 +23,12 @@ def service(name, *steps, **more):
 
 def document(*parts, ask=None, **more):
     """100 evenly spaced requests to the first component."""
-    clients = {"kind": "clients", "name": "users", "arrivals": {"law": "deterministic", "rate_per_s": 1},
-               "asks": [{"part": parts[0]["name"], **(ask or {})}]}
+    clients = {
+        "kind": "clients",
+        "name": "users",
+        "arrivals": {"law": "deterministic", "rate_per_s": 1},
+        "asks": [{"part": parts[0]["name"], **(ask or {})}],
+    }
     return {"format": FORMAT, "system": "architecture", "duration_s": 100.9, "config": {"parts": [clients, *parts]}, **more}
 
 
@@ -66,9 +70,13 @@ def test_an_asynchronous_call_is_made_but_neither_delays_nor_fails_its_caller():
     assert down["operations"]["fail"] == 0 and down["parts"][2]["answered"] == 0
 
 
-@pytest.mark.parametrize("step", [
-    *({"do": "work", "time": {"law": "empirical", "samples": text}} for text in ("", "0 0", "1 -1 5", "nan", "inf", "1,2")),
-    *({"do": "call", "part": "stock", "counts": text} for text in ("1.5", "-1", "100001", "x", "nan"))])
+@pytest.mark.parametrize(
+    "step",
+    [
+        *({"do": "work", "time": {"law": "empirical", "samples": text}} for text in ("", "0 0", "1 -1 5", "nan", "inf", "1,2")),
+        *({"do": "call", "part": "stock", "counts": text} for text in ("1.5", "-1", "100001", "x", "nan")),
+    ],
+)
 def test_invalid_samples_are_refused(step):
     with pytest.raises(Mistake, match="separated by spaces"):
         parse(document(service("shop", step), service("stock")))

@@ -50,13 +50,32 @@ def test_calls_per_request(case):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("parts", "calls"), [
-    ([{"kind": "balancer", "routes": [{"target": "heavy"}, {"target": "store", "weight": 3}]}, service("heavy", call("store", times=8))],
-     2 + 8 / 4),
-    ([service("app", call("store", cache="cache", times=5)), {"kind": "cache", "hit_share": 0.9}], 1 + 5 * (1 + 2 * 0.1)),
-    ([service("app", call("store", endpoint="write", cache="cache")), {"kind": "cache", "hit_share": 0.9}], 3),
-    ([{"kind": "service", "name": "a", "endpoints": [{"steps": [call("b", times=2)]}, {"name": "back", "steps": [call("store")]}]},
-      service("b", call("a", endpoint="back"))], 1 + 2 * 3)], ids=["routes", "cache-aside", "invalidation", "callback"])
+@pytest.mark.parametrize(
+    ("parts", "calls"),
+    [
+        (
+            [
+                {"kind": "balancer", "routes": [{"target": "heavy"}, {"target": "store", "weight": 3}]},
+                service("heavy", call("store", times=8)),
+            ],
+            2 + 8 / 4,
+        ),
+        ([service("app", call("store", cache="cache", times=5)), {"kind": "cache", "hit_share": 0.9}], 1 + 5 * (1 + 2 * 0.1)),
+        ([service("app", call("store", endpoint="write", cache="cache")), {"kind": "cache", "hit_share": 0.9}], 3),
+        (
+            [
+                {
+                    "kind": "service",
+                    "name": "a",
+                    "endpoints": [{"steps": [call("b", times=2)]}, {"name": "back", "steps": [call("store")]}],
+                },
+                service("b", call("a", endpoint="back")),
+            ],
+            1 + 2 * 3,
+        ),
+    ],
+    ids=["routes", "cache-aside", "invalidation", "callback"],
+)
 def test_calls_per_request_of_patterns(parts, calls):
     assert calls_of_a_request(before_database(*parts)) == pytest.approx(calls, rel=0.01)
 

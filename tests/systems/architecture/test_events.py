@@ -13,10 +13,15 @@ def events(rate_per_s, errors=0.0, arrivals="poisson", queue=None, **function):
     """Clients in front of an event queue, whose function calls a service with the given error rate."""
     drawn = clients(rate_per_s)
     drawn["arrivals"]["law"] = arrivals
-    return {"parts": [drawn, {"kind": "queue", "target": "function", "events": True, **(queue or {})},
-                      {"kind": "function", "steps": [{"do": "call", "part": "app"}]} | function,
-                      service("app", constant(100), errors=errors, cores=1000)],
-            "links": [link("clients", "queue"), link("function", "app")]}
+    return {
+        "parts": [
+            drawn,
+            {"kind": "queue", "target": "function", "events": True, **(queue or {})},
+            {"kind": "function", "steps": [{"do": "call", "part": "app"}]} | function,
+            service("app", constant(100), errors=errors, cores=1000),
+        ],
+        "links": [link("clients", "queue"), link("function", "app")],
+    }
 
 
 def dead(run):
@@ -27,8 +32,11 @@ def attempts(run):
     """The times at which the function was called, in whole seconds."""
     messages = run.tables()["messages"]
     function = next(node.index for node in run.cluster.ordered if node.id == "function-0")
-    return [round(at / 1e9) for at, kind, dst in zip(messages["sent_ns"], messages["kind"], messages["dst"], strict=True)
-            if kind == 0 and dst == function]
+    return [
+        round(at / 1e9)
+        for at, kind, dst in zip(messages["sent_ns"], messages["kind"], messages["dst"], strict=True)
+        if kind == 0 and dst == function
+    ]
 
 
 def test_failed_event_is_retried_after_1_and_2_minutes_then_dead_lettered():

@@ -18,13 +18,25 @@ LOAD, TILLS = "parts.0.arrivals.rate_per_s", "parts.1.instances"
 
 
 def scenario(parts, links, seconds=60, **more):
-    return parse({"format": "distviz-scenario/1", "system": "architecture", "title": "Drawn", "duration_s": seconds,
-                  "config": {"parts": parts, "links": links}, **more})
+    return parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": "architecture",
+            "title": "Drawn",
+            "duration_s": seconds,
+            "config": {"parts": parts, "links": links},
+            **more,
+        }
+    )
 
 
 def tills(rate_per_s=100, seconds=60, below_ms=60, **more):
-    return scenario([clients(rate_per_s, name="people"), service("till", at_rate(100), **more)], [link("people", "till")], seconds,
-                    objective={"below_ms": below_ms})
+    return scenario(
+        [clients(rate_per_s, name="people"), service("till", at_rate(100), **more)],
+        [link("people", "till")],
+        seconds,
+        objective={"below_ms": below_ms},
+    )
 
 
 # Theory of M/M/c: rates in 1/s, times in s
@@ -121,8 +133,12 @@ def test_record_has_instance_cost_and_latency_per_request_type():
 
 
 @pytest.mark.quick_rows(
-    "architecture-cache-flushed", "architecture-retry-storm", "architecture-cold-starts", "architecture-stolen-tokens",
-    "architecture-lying-replica")
+    "architecture-cache-flushed",
+    "architecture-retry-storm",
+    "architecture-cold-starts",
+    "architecture-stolen-tokens",
+    "architecture-lying-replica",
+)
 @pytest.mark.parametrize("key", [key for key, document in builtin().items() if document.system == "architecture"])
 def test_every_architecture_can_be_replicated_and_its_options_varied(key):
     whole = builtin()[key]

@@ -19,37 +19,60 @@ def external(ms, **more):
 
 
 def behind_app(ext, users=None, threads=10, **to_ext):
-    return {"parts": [users or clients(100), service("app", at_rate(1000), "ext", threads=threads), ext],
-            "links": [link("clients", "app"), link("app", "ext", **to_ext)]}
+    return {
+        "parts": [users or clients(100), service("app", at_rate(1000), "ext", threads=threads), ext],
+        "links": [link("clients", "app"), link("app", "ext", **to_ext)],
+    }
 
 
 IMPATIENT, BACKOFF = clients(100, patience_ms=100), {"tries": 4, "backoff_ms": 200}
 CASES = {
-    "timeouts fill a pool": (behind_app(external(2000), timeout_ms=200),
-                             r"ext is too slow: 100 % of the calls to ext time out, and \S+ requests are queued at app\."),
-    "timeouts without a pool": (behind_app(external(2000), threads=None, timeout_ms=200),
-                                r"ext is too slow: 100 % of the calls to ext time out\."),
+    "timeouts fill a pool": (
+        behind_app(external(2000), timeout_ms=200),
+        r"ext is too slow: 100 % of the calls to ext time out, and \S+ requests are queued at app\.",
+    ),
+    "timeouts without a pool": (
+        behind_app(external(2000), threads=None, timeout_ms=200),
+        r"ext is too slow: 100 % of the calls to ext time out\.",
+    ),
     "deadline": (behind_app(external(500), IMPATIENT), r"ext is too slow: 100 % of the calls to ext time out.*"),
     "deadline behind few threads": (behind_app(external(500), IMPATIENT, threads=2), r"ext is too slow: .*"),
     "timeout further up": (
         behind_app(external(500), threads=None) | {"links": [link("clients", "app", timeout_ms=100), link("app", "ext")]},
-        r"ext is too slow: 100 % of the calls to app time out\."),
-    "slow caller of a quick one": ({"parts": [clients(10), service("app", constant(2000), "ext", cores=64), external(60)],
-                                    "links": [link("clients", "app", timeout_ms=100)]}, r"app is too slow: .*"),
-    "slow link": (behind_app(external(1), threads=None, timeout_ms=200, delay={"law": "constant", "delay_ms": 150}),
-                  r"Because of the network delay to ext, 100 % of the calls to ext time out\."),
+        r"ext is too slow: 100 % of the calls to app time out\.",
+    ),
+    "slow caller of a quick one": (
+        {
+            "parts": [clients(10), service("app", constant(2000), "ext", cores=64), external(60)],
+            "links": [link("clients", "app", timeout_ms=100)],
+        },
+        r"app is too slow: .*",
+    ),
+    "slow link": (
+        behind_app(external(1), threads=None, timeout_ms=200, delay={"law": "constant", "delay_ms": 150}),
+        r"Because of the network delay to ext, 100 % of the calls to ext time out\.",
+    ),
     "timeout of a function": ({"parts": [clients(10), function("app", waits(2000), timeout_s=0.5)]}, r"app is too slow: 100 % .*"),
-    "back-off fills a pool": (behind_app(external(1, errors=1.0), **BACKOFF),
-                              r"ext returns errors for 100 % of its calls, and \S+ requests are queued at app\."),
-    "back-off fills a queue": ({"parts": [clients(100), queue(tries=4), service("worker", None, "ext"), external(1, errors=1.0)],
-                                "links": [link("jobs", "worker", backoff_ms=200)]},
-                               r"ext returns errors for 100 % of its calls, and \S+ messages are queued in jobs\."),
-    "too few threads for the deadline": (behind_app(external(50), clients(100, patience_ms=1000), threads=2),
-                                         r"app is saturated: all its threads are in use, .*"),
+    "back-off fills a pool": (
+        behind_app(external(1, errors=1.0), **BACKOFF),
+        r"ext returns errors for 100 % of its calls, and \S+ requests are queued at app\.",
+    ),
+    "back-off fills a queue": (
+        {
+            "parts": [clients(100), queue(tries=4), service("worker", None, "ext"), external(1, errors=1.0)],
+            "links": [link("jobs", "worker", backoff_ms=200)],
+        },
+        r"ext returns errors for 100 % of its calls, and \S+ messages are queued in jobs\.",
+    ),
+    "too few threads for the deadline": (
+        behind_app(external(50), clients(100, patience_ms=1000), threads=2),
+        r"app is saturated: all its threads are in use, .*",
+    ),
     "a few errors in a full pool": (behind_app(external(200, errors=0.1)), r"app is saturated: all its threads are in use, .*"),
     "retries make up for timeouts": (
         behind_app(service("ext", at_rate(100), cores=64), threads=None, timeout_ms=30, tries=6, backoff_ms=1),
-        r"No component is saturated\. .*"),
+        r"No component is saturated\. .*",
+    ),
 }
 
 
@@ -64,16 +87,34 @@ def test_diagnosis_names_the_cause(case):
 OPTIONAL = [{"do": "call", "part": "ads", "needed": False}, {"do": "call", "part": "ext"}]
 ORIGINS = {
     "errors": (behind_app(external(1, errors=0.3), tries=2), (), "100 % of the failures are errors returned by ext."),
-    "crash that is over": (behind_app(external(1)), ((2, "crash", "ext-0"), (6, "restart", "ext-0")),
-                           "100 % of the failures occurred while instances of ext were down."),
-    "pause that is over": (behind_app(external(1), IMPATIENT, threads=None), ((2, "pause", "ext-0"), (6, "resume", "ext-0")),
-                           "100 % of the failures are timeouts while waiting for ext."),
+    "crash that is over": (
+        behind_app(external(1)),
+        ((2, "crash", "ext-0"), (6, "restart", "ext-0")),
+        "100 % of the failures occurred while instances of ext were down.",
+    ),
+    "pause that is over": (
+        behind_app(external(1), IMPATIENT, threads=None),
+        ((2, "pause", "ext-0"), (6, "resume", "ext-0")),
+        "100 % of the failures are timeouts while waiting for ext.",
+    ),
     "beside an optional overload": (
-        {"parts": [clients(100), {"kind": "service", "endpoints": [{"steps": OPTIONAL}]}, service("ads", at_rate(50)),
-                   external(1, errors=0.5)], "links": [link("clients", "service")]},
-        (), "100 % of the failures are errors returned by ext."),
-    "dead letters": ({"parts": [clients(5), queue(tries=2), service("worker", None, "ext"), external(1, errors=1.0)]}, (),
-                     "100 % of the failures are errors returned by ext."),
+        {
+            "parts": [
+                clients(100),
+                {"kind": "service", "endpoints": [{"steps": OPTIONAL}]},
+                service("ads", at_rate(50)),
+                external(1, errors=0.5),
+            ],
+            "links": [link("clients", "service")],
+        },
+        (),
+        "100 % of the failures are errors returned by ext.",
+    ),
+    "dead letters": (
+        {"parts": [clients(5), queue(tries=2), service("worker", None, "ext"), external(1, errors=1.0)]},
+        (),
+        "100 % of the failures are errors returned by ext.",
+    ),
     "explained by the bottleneck": (CASES["too few threads for the deadline"][0], (), None),
 }
 
@@ -122,7 +163,8 @@ def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
     planted = {seed: found for seed in some if (found := with_a_slow_component(seed))}
     named = {seed: summary(config, seconds=40)["bottleneck_details"] for seed, (config, _name) in planted.items()}
     assert planted and {seed: (found["component"], found["resource"]) for seed, found in named.items()} == {
-        seed: (name, "slow") for seed, (_config, name) in planted.items()}
+        seed: (name, "slow") for seed, (_config, name) in planted.items()
+    }
 
 
 @pytest.mark.parametrize("some", seeds(4, 200))

@@ -15,6 +15,7 @@ pytestmark = pytest.mark.proof
 
 def row_of(figures: dict, row: int) -> dict[str, np.ndarray]:
     """One row of the table, with the columns that were left out."""
+
     class Row(dict):
         def __missing__(self, _name):
             return np.zeros(1000)
@@ -26,13 +27,15 @@ def row_of(figures: dict, row: int) -> dict[str, np.ndarray]:
 def test_figures_match_a_recount_of_the_calls(key, seconds):
     document = builtin(key, seconds)
     recount, segments = Recount(document), list(play.prepare(parse(document)).segments())
-    for number, segment in list(enumerate(segments))[1::len(segments) // 6]:
+    for number, segment in list(enumerate(segments))[1 :: len(segments) // 6]:
         row = row_of(segment.tables["figures"], number % 21)
         until_ns, span_ns = int(row["t_ns"][0]), int(row["span_ns"][0])
         assert span_ns == min(S, until_ns)
         for index, ends in enumerate(segment.tables["meta"]["figures"]["links"]):
-            rates = {name: row[f"link_{column}"][index] * S / span_ns
-                     for name, column in (("rate", "sent"), ("retries", "retries"), ("attack_rate", "attack"), ("rejected", "rejected"))}
+            rates = {
+                name: row[f"link_{column}"][index] * S / span_ns
+                for name, column in (("rate", "sent"), ("retries", "retries"), ("attack_rate", "attack"), ("rejected", "rejected"))
+            }
             errors = row["link_failed"][index] / row["link_ended"][index] if row["link_ended"][index] else None
             assert rates | {"errors": errors} == pytest.approx(recount.traffic(*ends, until_ns - span_ns, until_ns)), (ends, until_ns)
         for index, name in enumerate(recount.parts):
@@ -56,8 +59,10 @@ def test_sliding_p99_equals_that_of_each_window_sorted(length):
 
 def test_latency_parts_and_utilisation_match_queueing_theory():
     """M/M/1 at 60 % with a mean of 10 ms queues for 15 ms. The caller adds 1 ms of work on plenty of cores."""
-    config = {"parts": [clients(60), service("app", constant(1), "db", cores=64), service("db", at_rate(100))],
-              "links": chain(["clients", "app", "db"])}
+    config = {
+        "parts": [clients(60), service("app", constant(1), "db", cores=64), service("db", at_rate(100))],
+        "links": chain(["clients", "app", "db"]),
+    }
     row = row_of(go(built(config, seconds=12_000), 600).tables()["figures"], -1)
     assert row["span_ns"] == 600 * S
     assert row["utilisation"][2] == pytest.approx(0.6, rel=0.03)

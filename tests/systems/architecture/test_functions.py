@@ -31,8 +31,10 @@ def test_cold_start_rate_matches_simfaas_and_theory():
 
 
 @pytest.mark.quick_rows("1-5-latest-0.1518")
-@pytest.mark.parametrize(("rate_per_s", "keep_alive_s", "first", "cold"), [
-    (1, 5, "youngest", 0.1436), (1, 5, "latest", 0.1518), (2, 3, "youngest", 0.1446), (2, 3, "latest", 0.1575)])
+@pytest.mark.parametrize(
+    ("rate_per_s", "keep_alive_s", "first", "cold"),
+    [(1, 5, "youngest", 0.1436), (1, 5, "latest", 0.1518), (2, 3, "youngest", 0.1446), (2, 3, "latest", 0.1575)],
+)
 def test_environment_reuse_order_determines_cold_start_rate(rate_per_s, keep_alive_s, first, cold):
     config = function(rate_per_s, steps=exponential(1000), start=constant(0.0001), keep_alive_s=keep_alive_s, first=first)
     assert metrics(go(built(config, seconds=200_000, keep=False), 200_000))["cold"] == pytest.approx(cold, rel=0.02)
@@ -111,6 +113,7 @@ def test_function_timeout_aborts_the_call_and_destroys_its_environment():
 
 def test_slow_cold_start_counts_against_the_function_timeout():
     """A start aborted after 2 s is repeated: 3 s fit into a timeout of 5 s, and 12 s do not, unless a start may take 15 s."""
+
     def outcomes(start_ms, limit_s):
         config = function(1, "deterministic", steps=working(100), start=constant(start_ms), timeout_s=5, start_timeout_s=limit_s)
         summary = go(built(config, seconds=60, keep=False), 60).summary()
@@ -127,9 +130,12 @@ def test_rate_limit_throttles_despite_idle_environments():
 
 @pytest.mark.parametrize(("reserved", "cured"), [(None, False), (40, True)])
 def test_reserved_concurrency_protects_from_account_limit_exhaustion(reserved, cured):
-    parts = [clients(50, name="few", asks=[{"part": "small"}]), clients(200, name="many", asks=[{"part": "large"}]),
-             {"kind": "function", "name": "small", "steps": working(200), "reserved": reserved},
-             {"kind": "function", "name": "large", "steps": working(1000)}]
+    parts = [
+        clients(50, name="few", asks=[{"part": "small"}]),
+        clients(200, name="many", asks=[{"part": "large"}]),
+        {"kind": "function", "name": "small", "steps": working(200), "reserved": reserved},
+        {"kind": "function", "name": "large", "steps": working(1000)},
+    ]
     run = go(built({"parts": parts, "functions_at_work": 100}, seconds=60, keep=False), 60)
     small, large = run.state.pools["refused"].tolist()
     assert large > 60 * 80 and (small == 0 if cured else small > 60 * 50 / 4)

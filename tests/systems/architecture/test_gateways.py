@@ -8,8 +8,12 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def attacked(good_per_s, bad_per_s, hold_s, **gateway):
-    parts = [clients(good_per_s, name="users"), clients(bad_per_s, name="attackers", stalls=True, hostile=True),
-             {"kind": "gateway", "target": "site", "header_s": hold_s, **gateway}, service("site", constant(100), cores=1000)]
+    parts = [
+        clients(good_per_s, name="users"),
+        clients(bad_per_s, name="attackers", stalls=True, hostile=True),
+        {"kind": "gateway", "target": "site", "header_s": hold_s, **gateway},
+        service("site", constant(100), cores=1000),
+    ]
     for part in parts[:2]:
         part["asks"] = [{"part": "gateway"}]
     return {"parts": parts, "links": [link("users", "gateway"), link("attackers", "gateway"), link("gateway", "site")]}
@@ -40,29 +44,43 @@ def test_slowloris_exhausts_connections():
     assert refused_share(go(built(config, seconds=4000, keep=False, warm_up_s=400), 4000)) == pytest.approx(0.1579, rel=0.03)
 
 
-@pytest.mark.parametrize(("limit", "served"), [
-    ({"burst": 5, "delay": 0}, [0, 100, 200, 300, 400, 500]), ({"burst": 5, "delay": None}, [0] * 6),
-    ({"burst": 8, "delay": 3}, [0, 0, 0, 0, 100, 200, 300, 400, 500])])
+@pytest.mark.parametrize(
+    ("limit", "served"),
+    [
+        ({"burst": 5, "delay": 0}, [0, 100, 200, 300, 400, 500]),
+        ({"burst": 5, "delay": None}, [0] * 6),
+        ({"burst": 8, "delay": 3}, [0, 0, 0, 0, 100, 200, 300, 400, 500]),
+    ],
+)
 def test_rate_limit_delays_or_rejects_like_nginx(limit, served):
     """Rate 10 a second, twenty requests at once."""
     crowd = clients(20, people=1, asks=[{"part": "gateway"}])
     crowd["arrivals"] = {"law": "deterministic", "rate_per_s": 1_000_000}
-    config = {"parts": [crowd, {"kind": "gateway", "target": "site", "connections": None, "rate_per_s": 10, "work": constant(0.0001),
-                                **limit}, service("site")],
-              "links": chain(["clients", "gateway", "site"])}
+    config = {
+        "parts": [
+            crowd,
+            {"kind": "gateway", "target": "site", "connections": None, "rate_per_s": 10, "work": constant(0.0001), **limit},
+            service("site"),
+        ],
+        "links": chain(["clients", "gateway", "site"]),
+    }
     run = go(built(config, seconds=2), 2, (0.000_020_5, "rate", "", {"factor": 0.0}))  # after twenty requests
     calls = run.tables()["messages"]
-    answers = [round(at / 1e6) for at, kind, src in zip(calls["arrive_ns"], calls["kind"], calls["src"],
-                                                        strict=True) if kind == 1 and src == 2]
+    answers = [
+        round(at / 1e6) for at, kind, src in zip(calls["arrive_ns"], calls["kind"], calls["src"], strict=True) if kind == 1 and src == 2
+    ]
     assert sorted(answers) == served
 
 
 def guarded(users, attackers, site, seconds, **gateway):
     """A finished run with users and attackers, each given as (rate, options)."""
     asks = [{"part": "gateway"}]
-    parts = [clients(users[0], name="users", asks=asks, **users[1]),
-             clients(attackers[0], name="attackers", hostile=True, asks=asks, **attackers[1]),
-             {"kind": "gateway", "target": "site", "connections": None, "work": constant(0.001), **gateway}, site]
+    parts = [
+        clients(users[0], name="users", asks=asks, **users[1]),
+        clients(attackers[0], name="attackers", hostile=True, asks=asks, **attackers[1]),
+        {"kind": "gateway", "target": "site", "connections": None, "work": constant(0.001), **gateway},
+        site,
+    ]
     links = [link("users", "gateway", delay={"law": "constant", "delay_ms": 10}), link("attackers", "gateway"), link("gateway", "site")]
     return go(built({"parts": parts, "links": links}, seconds=seconds, keep=False), seconds)
 

@@ -37,8 +37,9 @@ def test_memory_limit_rejection_rate_matches_erlang_b():
 
 
 def writing(rate_per_s, **store):
-    return {"parts": [clients(rate_per_s, asks=[{"part": "store", "endpoint": "write"}]),
-                      {"kind": "store", "write": constant(0.001), **store}]}
+    return {
+        "parts": [clients(rate_per_s, asks=[{"part": "store", "endpoint": "write"}]), {"kind": "store", "write": constant(0.001), **store}]
+    }
 
 
 @pytest.mark.parametrize(("rate_per_s", "mean_ms"), [(1, 10), (2000, 15)])
@@ -66,8 +67,10 @@ def test_write_reaches_hundreds_of_replicas():
 
 @pytest.mark.parametrize("cut", [[], [(1.9, "cut", "app-0->clients-0")]])
 def test_tens_of_thousands_of_calls_can_expire_at_once(cut):
-    config = {"parts": [clients(30_000, patience_ms=100), service("app", constant(2000))],
-              "links": chain(["clients", "app"], delay={"law": "constant", "delay_ms": 1})}
+    config = {
+        "parts": [clients(30_000, patience_ms=100), service("app", constant(2000))],
+        "links": chain(["clients", "app"], delay={"law": "constant", "delay_ms": 1}),
+    }
     run = go(built(config, seconds=3), 3, (1, "rate", "", {"factor": 0.0}), *cut)
     assert done(run, "app") == [run.state.clients["sent"][0]]
     assert run.cells["free_rows"] == len(run.state.tasks)

@@ -6,8 +6,10 @@ from tests.proof import seeds
 from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
-RESTING = {"parts": [clients(3), {"kind": "function", "limit": 10_000, "steps": [{"do": "work", "time": constant(1000)}]}],
-           "links": chain(["clients", "function"])}
+RESTING = {
+    "parts": [clients(3), {"kind": "function", "limit": 10_000, "steps": [{"do": "work", "time": constant(1000)}]}],
+    "links": chain(["clients", "function"]),
+}
 
 
 def breaches(faulty, seed):
@@ -41,17 +43,28 @@ def test_idle_functions_do_not_accumulate_extra_burst_capacity(twin, broken):
 
 
 CROWD, TIMED = {"concurrency": 5, "start": constant(100)}, {"start": constant(12_000), "timeout_s": 5, "start_timeout_s": 10}
-OF_FUNCTIONS = {"crowds_environments": ("room", CROWD), "lends_what_is_reserved": ("account", {"reserved": 10}),
-                "overlooks_slow_starts": ("time_out", TIMED), "forgets_events": ("done_or_put_aside", {}),
-                "mixes_tenants": ("own_globals", {"each_thing": True})}
+OF_FUNCTIONS = {
+    "crowds_environments": ("room", CROWD),
+    "lends_what_is_reserved": ("account", {"reserved": 10}),
+    "overlooks_slow_starts": ("time_out", TIMED),
+    "forgets_events": ("done_or_put_aside", {}),
+    "mixes_tenants": ("own_globals", {"each_thing": True}),
+}
 
 
 def two_functions(more):
     """Calls arrive both synchronously and as events; a second function takes all the concurrency that it can get."""
     steps = [{"do": "work", "time": constant(300)}]
-    return {"parts": [clients(20, asks=[{"part": "small"}, {"part": "queue"}]), clients(200, name="crowd", asks=[{"part": "large"}]),
-                      {"kind": "queue", "target": "small", "events": True}, {"kind": "function", "name": "small", "steps": steps, **more},
-                      {"kind": "function", "name": "large", "steps": steps}], "functions_at_work": 40}
+    return {
+        "parts": [
+            clients(20, asks=[{"part": "small"}, {"part": "queue"}]),
+            clients(200, name="crowd", asks=[{"part": "large"}]),
+            {"kind": "queue", "target": "small", "events": True},
+            {"kind": "function", "name": "small", "steps": steps, **more},
+            {"kind": "function", "name": "large", "steps": steps},
+        ],
+        "functions_at_work": 40,
+    }
 
 
 @pytest.mark.parametrize("tried", seeds(6, 1000, pieces=5))
@@ -105,6 +118,12 @@ def test_saga_compensates_when_deadline_passes_between_attempts():
 
 @pytest.mark.parametrize("threads", [None, 5])
 def test_lost_compensation_is_resent_after_a_crash(threads):
-    run = go(doomed_saga(threads), 20, (1.15, "cut", "orders-0->payment-0"), (1.5, "crash", "orders-0"), (2, "heal", ""),
-             (3, "restart", "orders-0"))
+    run = go(
+        doomed_saga(threads),
+        20,
+        (1.15, "cut", "orders-0->payment-0"),
+        (1.5, "crash", "orders-0"),
+        (2, "heal", ""),
+        (3, "restart", "orders-0"),
+    )
     assert (answered(run, "payment"), run.cluster.telling.breaches) == (2, {})

@@ -12,8 +12,9 @@ ONLY_RECORDS = {"records", "feature_records"}  # their layouts enter the cache k
 
 
 def test_every_compiled_module_is_part_of_the_cache_key():
-    modules = {f"{kernel.__name__}.{module.name}" for module in iter_modules(kernel.__path__)
-               if module.name not in NOT_COMPILED | ONLY_RECORDS}
+    modules = {
+        f"{kernel.__name__}.{module.name}" for module in iter_modules(kernel.__path__) if module.name not in NOT_COMPILED | ONLY_RECORDS
+    }
     assert modules - {module.__name__ for module in KERNEL} == set()
 
 

@@ -11,18 +11,33 @@ NAMES = ["订单服务", "Orders DB", "cart-service", "api.v2", "=1+1", "<b>", "
 
 
 def scenario():
-    chain = [service(name, constant(1), *NAMES[number + 1:number + 2], instances=2) for number, name in enumerate(NAMES)]
+    chain = [service(name, constant(1), *NAMES[number + 1 : number + 2], instances=2) for number, name in enumerate(NAMES)]
     actions = [(kind, f"{name}-1", {}) for name in NAMES for kind in ("crash", "restart")]
     actions += [("cut", f"{name}-0->{NAMES[-1]}-1", {}) for name in NAMES]
     actions += [("partition", "", {"groups": "|".join(",".join(f"{name}-{side}" for name in NAMES) for side in (0, 1))}), ("heal", "", {})]
-    return {"format": "distviz-scenario/1", "system": "architecture", "duration_s": 2, "config": {"parts": [clients(10), *chain]},
-            "actions": [{"at_ns": 10**9 + number * 10**6, "kind": kind, "target": target, "params": params}
-                        for number, (kind, target, params) in enumerate(actions)]}
+    return {
+        "format": "distviz-scenario/1",
+        "system": "architecture",
+        "duration_s": 2,
+        "config": {"parts": [clients(10), *chain]},
+        "actions": [
+            {"at_ns": 10**9 + number * 10**6, "kind": kind, "target": target, "params": params}
+            for number, (kind, target, params) in enumerate(actions)
+        ],
+    }
 
 
-@pytest.mark.parametrize(("text", "name"), [
-    *[(name, name) for name in NAMES], (" a,b|c->d\n", "a;b/c→d"), ("", "component"), ("a\u202eb\tc", "a b c"), ("-->>", "-→>"),
-    ("x" * 39 + " y", "x" * 39)])
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        *[(name, name) for name in NAMES],
+        (" a,b|c->d\n", "a;b/c→d"),
+        ("", "component"),
+        ("a\u202eb\tc", "a b c"),
+        ("-->>", "-→>"),
+        ("x" * 39 + " y", "x" * 39),
+    ],
+)
 def test_any_text_becomes_a_valid_name(text, name):
     assert valid_name(text) == name == valid_name(name)
 
@@ -41,6 +56,11 @@ def test_nemesis_injects_and_repairs_every_fault():
 
 def test_publications_with_the_same_dotted_name_stay_apart():
     step = {"do": "publish", "part": "store", "queue": "queue"}
-    parts = [clients(10), {"kind": "service", "name": "api", "endpoints": [{"name": "v2", "steps": [step]}]},
-             {"kind": "function", "name": "api.v2", "steps": [step]}, {"kind": "store"}, {"kind": "queue", "target": "store"}]
+    parts = [
+        clients(10),
+        {"kind": "service", "name": "api", "endpoints": [{"name": "v2", "steps": [step]}]},
+        {"kind": "function", "name": "api.v2", "steps": [step]},
+        {"kind": "store"},
+        {"kind": "queue", "target": "store"},
+    ]
     assert [publication.name for publication in built({"parts": parts}).program.publications] == ["api.v2", "api.v2 1"]

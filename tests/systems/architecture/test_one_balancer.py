@@ -22,14 +22,30 @@ MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}
 def test_balancer_component_matches_the_load_balancer_system(strategy):
     """Each request reaches the same instance at the same time, and leaves it at the same time."""
     delay = {"law": "constant", "delay_ms": 0.001}
-    alone = balancer({"arrivals": {"law": "poisson", "rate_per_s": RATE}, "service": WORK, "servers": [{"count": SERVERS}],
-                      "strategy": {"name": strategy}, "sources": {"population": 100, "skew": 0.0}, "client_delay": delay}, 5 * S)
+    alone = balancer(
+        {
+            "arrivals": {"law": "poisson", "rate_per_s": RATE},
+            "service": WORK,
+            "servers": [{"count": SERVERS}],
+            "strategy": {"name": strategy},
+            "sources": {"population": 100, "skew": 0.0},
+            "client_delay": delay,
+        },
+        5 * S,
+    )
     alone.advance(5 * S)
     served = sorted((row["server"], row["at_server"], row["depart"]) for row in requests(alone))
-    run = built({"parts": [clients(RATE, people=100),
-                           {"kind": "balancer", "target": "app", "strategy": {"name": strategy}, "work": MICROSECOND, "cores": 1000},
-                           service("app", WORK, instances=SERVERS)],
-                 "links": chain(["clients", "balancer", "app"])}, seconds=5)
+    run = built(
+        {
+            "parts": [
+                clients(RATE, people=100),
+                {"kind": "balancer", "target": "app", "strategy": {"name": strategy}, "work": MICROSECOND, "cores": 1000},
+                service("app", WORK, instances=SERVERS),
+            ],
+            "links": chain(["clients", "balancer", "app"]),
+        },
+        seconds=5,
+    )
     run.recording.at_most = None
     assert len(served) > 1500
     assert served_by(go(run, 5), "app-0") == served
@@ -63,8 +79,10 @@ def test_every_delivered_call_is_completed_or_in_progress():
 
 def test_in_flight_equals_sent_minus_delivered():
     """At 100/s, a call and its response take 50 ms each: 10 messages are in flight."""
-    config = {"parts": [clients(100), service("app", MICROSECOND, cores=1000)],
-              "links": [{"source": "clients", "target": "app", "timeout_ms": None, "delay": {"law": "constant", "delay_ms": 50}}]}
+    config = {
+        "parts": [clients(100), service("app", MICROSECOND, cores=1000)],
+        "links": [{"source": "clients", "target": "app", "timeout_ms": None, "delay": {"law": "constant", "delay_ms": 50}}],
+    }
     run = go(built(config, seconds=20), 20)
     totals, samples = run.keyframe()["totals"], run.tables()["samples"]
     assert totals["sent"] == samples["sent"].sum() and totals["delivered"] == samples["delivered"].sum()

@@ -14,25 +14,43 @@ def orders(way, faulty="none", remembers=True, **more):
     return {
         "parts": [
             clients(200, name="customers", patience_ms=1000),
-            {"kind": "service", "name": "orders", "instances": 2, "endpoints": [
-                {"name": "place", "steps": [{"do": "work", "time": constant(1)}, {
-                    "do": "publish", "part": "ledger", "queue": "events", "way": way, "within_s": 3}]}]},
+            {
+                "kind": "service",
+                "name": "orders",
+                "instances": 2,
+                "endpoints": [
+                    {
+                        "name": "place",
+                        "steps": [
+                            {"do": "work", "time": constant(1)},
+                            {"do": "publish", "part": "ledger", "queue": "events", "way": way, "within_s": 3},
+                        ],
+                    }
+                ],
+            },
             {"kind": "store", "name": "ledger", "write": constant(1)},
             {"kind": "queue", "name": "events", "target": "shipping"},
-            {"kind": "service", "name": "shipping", "remembers": remembers, "endpoints": [
-                {"name": "ship", "steps": [{"do": "work", "time": constant(1)}], "deed": "parcel"}]},
+            {
+                "kind": "service",
+                "name": "shipping",
+                "remembers": remembers,
+                "endpoints": [{"name": "ship", "steps": [{"do": "work", "time": constant(1)}], "deed": "parcel"}],
+            },
         ],
-        "links": [link("customers", "orders")] + [
-            link(source, target, **slow) for source, target in (("orders", "ledger"), ("orders", "events"), ("ledger", "events"))],
-        "faulty": faulty, **more}
+        "links": [link("customers", "orders")]
+        + [link(source, target, **slow) for source, target in (("orders", "ledger"), ("orders", "events"), ("ledger", "events"))],
+        "faulty": faulty,
+        **more,
+    }
 
 
 def metrics(run):
     return {row["key"]: row["value"] for row in run.summary()["metrics"]}
 
 
-@pytest.mark.parametrize(("way", "rows", "messages"), [
-    ("write_first", True, False), ("publish_first", False, True), ("outbox", False, False)])
+@pytest.mark.parametrize(
+    ("way", "rows", "messages"), [("write_first", True, False), ("publish_first", False, True), ("outbox", False, False)]
+)
 def test_crash_during_dual_write_loses_one_write_without_an_outbox(way, rows, messages):
     run = go(built(orders(way), seconds=10), 10, (2, "crash", "orders-0"), (3, "restart", "orders-0"), (4, "rate", "", {"factor": 0}))
     found = metrics(run)

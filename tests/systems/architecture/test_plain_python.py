@@ -47,8 +47,7 @@ def test_faults_have_the_same_effect(machine_code, drawing):
 @pytest.mark.quick_rows("ring_hash1")
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: strategy["name"])
 def test_strategies_match_when_interpreted(machine_code, strategy):
-    parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy},
-             service("app", at_rate(20), instances=4)]
+    parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy}, service("app", at_rate(20), instances=4)]
     plain, compiled = both_ways(machine_code, {"parts": parts, "links": chain(["clients", "balancer", "app"])}, 4)
     assert plain == compiled
 

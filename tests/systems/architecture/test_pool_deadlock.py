@@ -19,14 +19,24 @@ def component(name, *endpoints, **more):
 
 def burst(count, part="a"):
     """Clients that all send a request at the same moment, once a second."""
-    return [{"kind": "clients", "name": f"{part} user {number}", "arrivals": {"law": "deterministic", "rate_per_s": 1},
-             "asks": [{"part": part}]} for number in range(count)]
+    return [
+        {
+            "kind": "clients",
+            "name": f"{part} user {number}",
+            "arrivals": {"law": "deterministic", "rate_per_s": 1},
+            "asks": [{"part": part}],
+        }
+        for number in range(count)
+    ]
 
 
 def callback(load, threads, timeout_ms=None, back=None, **more):
     """a.get calls b.get, which calls a.back."""
-    parts = [*load, component("a", endpoint("get", 5, "b", "get"), back or endpoint("back", 3), threads=threads, **more),
-             component("b", endpoint("get", 7, "a", "back"))]
+    parts = [
+        *load,
+        component("a", endpoint("get", 5, "b", "get"), back or endpoint("back", 3), threads=threads, **more),
+        component("b", endpoint("get", 7, "a", "back")),
+    ]
     ends = [*((part.get("name", "clients"), "a") for part in load), ("a", "b"), ("b", "a")]
     return {"parts": parts, "links": [link(*pair, timeout_ms=timeout_ms) for pair in ends]}
 

@@ -8,8 +8,22 @@ from simulator.systems.architecture.presets import PRESETS
 from tests.systems.architecture.diagrams import built, clients, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
-COVERED = {"concurrency", "keep_alive_s", "limit", "burst", "growth_per_s", "wait_s", "rate_per_s", "timeout_s", "start_timeout_s",
-           "aim_share", "price_per_million", "price_gb_s", "price_ready_gb_s", "price_ready_busy_gb_s"}
+COVERED = {
+    "concurrency",
+    "keep_alive_s",
+    "limit",
+    "burst",
+    "growth_per_s",
+    "wait_s",
+    "rate_per_s",
+    "timeout_s",
+    "start_timeout_s",
+    "aim_share",
+    "price_per_million",
+    "price_gb_s",
+    "price_ready_gb_s",
+    "price_ready_busy_gb_s",
+}
 
 
 @pytest.mark.parametrize("preset", PRESETS, ids=lambda preset: preset.key)
@@ -25,8 +39,10 @@ def test_function_schema_lists_the_presets():
     assert [preset["key"] for preset in schema["$defs"]["FunctionPart"]["presets"]] == [preset.key for preset in PRESETS]
 
 
-@pytest.mark.parametrize(("key", "refused", "environments"), [
-    ("aws_lambda", 0, 500), ("google_functions", 1000, 100), ("azure_functions", 0, 7), ("azure_functions_queue", 0, 1)])
+@pytest.mark.parametrize(
+    ("key", "refused", "environments"),
+    [("aws_lambda", 0, 500), ("google_functions", 1000, 100), ("azure_functions", 0, 7), ("azure_functions_queue", 0, 1)],
+)
 def test_provider_scaling_under_a_step_to_200_calls_per_second(key, refused, environments):
     """Calls of 2 s for 20 s. Google's 100 environments serve 50 a second, and of the 2000 calls in the first 10 s, 1000 are refused."""
     preset = next(preset for preset in PRESETS if preset.key == key)
@@ -45,8 +61,10 @@ def test_a_call_of_four_seconds_outlasts_only_the_default_timeout_of_lambda(key,
     assert (operations["ok"] == 0, operations["fail"] > 0) == (cut_off, cut_off)
 
 
-@pytest.mark.parametrize(("key", "per_gb_s", "per_million"), [
-    ("aws_lambda", 16.6667e-6, 0.2), ("google_functions", 2.5e-6 + 24e-6 * 2 / 3, 0.4), ("azure_functions", 16e-6, 0.2)])
+@pytest.mark.parametrize(
+    ("key", "per_gb_s", "per_million"),
+    [("aws_lambda", 16.6667e-6, 0.2), ("google_functions", 2.5e-6 + 24e-6 * 2 / 3, 0.4), ("azure_functions", 16e-6, 0.2)],
+)
 def test_each_provider_bills_its_own_prices(key, per_gb_s, per_million):
     """One call of 100 ms a second, with 0.5 GB."""
     preset = next(preset for preset in PRESETS if preset.key == key)
@@ -85,8 +103,10 @@ def test_spare_environment_churn_does_not_overflow_the_heap():
     run = steady(4000, 0.9, aim_share=0.1, limit=10, keep_alive_s=30, start=constant(10))
     for at in range(200, 4000, 200):
         assert go(run, at).state.pools["environments"][0] >= 9
-        assert go(run, at + 100, (at, "rate", "", {"factor": 0.1}),
-                  (at + 100, "rate", "", {"factor": 1.0})).state.pools["environments"][0] <= 2
+        assert (
+            go(run, at + 100, (at, "rate", "", {"factor": 0.1}), (at + 100, "rate", "", {"factor": 1.0})).state.pools["environments"][0]
+            <= 2
+        )
     assert run.state.pools["prewarmed"][0] > run.state.available.shape[1] >= run.state.pools["heap_size"][0]
     assert run.state.pools["cold"][0] == 1
 

@@ -18,14 +18,27 @@ ONE_BY_ONE = {"max_surge": 1, "max_unavailable": 0}
 
 
 def web(instances, rate_per_s=100, ms=10, **rollout):
-    return {"parts": [clients(rate_per_s), service("web", constant(ms), instances=instances, cores=100,
-                                                   rollout={"startup_s": 3, "pre_stop_s": 2, **rollout})],
-            "links": [link("clients", "web")]}
+    return {
+        "parts": [
+            clients(rate_per_s),
+            service("web", constant(ms), instances=instances, cores=100, rollout={"startup_s": 3, "pre_stop_s": 2, **rollout}),
+        ],
+        "links": [link("clients", "web")],
+    }
 
 
-@pytest.mark.parametrize(("instances", "options", "surge", "unavailable"), [
-    (10, {}, 3, 2), (1, {}, 1, 0), (3, {"max_surge": 0}, 0, 1), (4, ONE_BY_ONE, 1, 0), (6, {"max_surge": 6, "max_unavailable": 0}, 6, 0),
-    (7, {"max_surge": 0, "max_unavailable": 2}, 0, 2), (10, {"max_surge": 2, "max_unavailable": 1, "pre_stop_s": 25}, 2, 1)])
+@pytest.mark.parametrize(
+    ("instances", "options", "surge", "unavailable"),
+    [
+        (10, {}, 3, 2),
+        (1, {}, 1, 0),
+        (3, {"max_surge": 0}, 0, 1),
+        (4, ONE_BY_ONE, 1, 0),
+        (6, {"max_surge": 6, "max_unavailable": 0}, 6, 0),
+        (7, {"max_surge": 0, "max_unavailable": 2}, 0, 2),
+        (10, {"max_surge": 2, "max_unavailable": 1, "pre_stop_s": 25}, 2, 1),
+    ],
+)
 def test_deploy_uses_its_limits_without_exceeding_them(instances, options, surge, unavailable):
     seen = observed(web(instances, **options), 50, DEPLOY)
     ready, starting = ((seen.levels("phase")[:, 1:] == phase).sum(axis=1) for phase in (Phase.READY, Phase.STARTING))

@@ -39,8 +39,13 @@ def test_refusals_of_an_optional_call_are_not_the_bottleneck(needed, bottleneck)
 @pytest.mark.parametrize("seconds", [39.5, 40.5])
 def test_a_single_flight_cache_is_not_blamed_for_its_slow_database(seconds):
     cache = {"kind": "cache", "target": "db", "shared": True, "hit_share": None, "ttl_s": 1}
-    found = summary({"parts": [clients(200, things=1), cache, store(1, read=constant(1000))],
-                     "links": [link("clients", "cache", timeout_ms=300), link("cache", "db", timeout_ms=None)]}, seconds=seconds)
+    found = summary(
+        {
+            "parts": [clients(200, things=1), cache, store(1, read=constant(1000))],
+            "links": [link("clients", "cache", timeout_ms=300), link("cache", "db", timeout_ms=None)],
+        },
+        seconds=seconds,
+    )
     assert (found["served"], found["bottleneck"], found["bottleneck_details"]["resource"]) == (False, "db", "slow")
 
 

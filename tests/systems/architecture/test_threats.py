@@ -10,10 +10,18 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 def paying(threat=None, remembers=True, **more):
     """Customers call an order service, which calls a payment service."""
-    payment = {"kind": "service", "name": "payment", "remembers": remembers, "endpoints": [
-        {"name": "charge", "steps": [{"do": "work", "time": constant(1)}], "deed": "payment"}], **more}
-    return {"parts": [clients(100, name="customers"), service("orders", constant(1), "payment"), payment],
-            "links": chain(["customers", "orders", "payment"]), "threats": threat or {}}
+    payment = {
+        "kind": "service",
+        "name": "payment",
+        "remembers": remembers,
+        "endpoints": [{"name": "charge", "steps": [{"do": "work", "time": constant(1)}], "deed": "payment"}],
+        **more,
+    }
+    return {
+        "parts": [clients(100, name="customers"), service("orders", constant(1), "payment"), payment],
+        "links": chain(["customers", "orders", "payment"]),
+        "threats": threat or {},
+    }
 
 
 def metrics(run):
@@ -53,13 +61,15 @@ def test_an_event_queue_may_deliver_to_a_database_with_quorum_reads():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("liars", "asked", "equal", "false"), [
-    (1, 1, 1, 0.2), (1, 3, 2, 0), (2, 3, 2, 0.4), (2, 5, 3, 0), (3, 5, 3, 1)])
+@pytest.mark.parametrize(("liars", "asked", "equal", "false"), [(1, 1, 1, 0.2), (1, 3, 2, 0), (2, 3, 2, 0.4), (2, 5, 3, 0), (3, 5, 3, 1)])
 def test_f_plus_1_of_2f_plus_1_quorum_masks_f_byzantine_replicas(liars, asked, equal, false):
     """A read goes to three neighbours in a ring of five: both Byzantine replicas are among them in 2 cases of 5."""
     store = {"kind": "store", "instances": 5, "reads": "any", "read": constant(1), "cores": 100}
-    config = {"parts": [clients(200), store], "links": [link("clients", "store")],
-              "threats": {"lying": {"store": "store", "count": liars, "asked": asked, "equal": equal}}}
+    config = {
+        "parts": [clients(200), store],
+        "links": [link("clients", "store")],
+        "threats": {"lying": {"store": "store", "count": liars, "asked": asked, "equal": equal}},
+    }
     run = go(built(config, seconds=50), 50)
     ok = run.summary()["operations"]["ok"]
     assert answered(run, "store") == pytest.approx(asked * ok, abs=asked)
@@ -71,9 +81,15 @@ def test_f_plus_1_of_2f_plus_1_quorum_masks_f_byzantine_replicas(liars, asked, e
 def test_stolen_token_is_valid_until_refreshed_or_revoked(revoked_s, exposed_s):
     """A lifetime of 60 s: half of it is left on average, unless the token is revoked before."""
     people = {"people": 500, "asks": [{"part": "site"}]}
-    config = {"parts": [clients(50, name="customers", **people), clients(500, name="thieves", hostile=True, **people),
-                        service("site", constant(0.1), cores=10)], "links": chain(["customers", "site"]),
-              "threats": {"stolen": {"thieves": "thieves", "at_s": 10, "life_s": 60, "revoked_s": revoked_s}}}
+    config = {
+        "parts": [
+            clients(50, name="customers", **people),
+            clients(500, name="thieves", hostile=True, **people),
+            service("site", constant(0.1), cores=10),
+        ],
+        "links": chain(["customers", "site"]),
+        "threats": {"stolen": {"thieves": "thieves", "at_s": 10, "life_s": 60, "revoked_s": revoked_s}},
+    }
     run = go(built(config, seconds=100), 100)
     assert metrics(run)["stolen"] / 500 == pytest.approx(exposed_s, rel=0.04)
     assert run.cluster.telling.breaches == {}
@@ -83,9 +99,15 @@ def test_stolen_token_is_valid_until_refreshed_or_revoked(revoked_s, exposed_s):
 @pytest.mark.proof
 def test_short_token_lifetime_adds_user_latency():
     def mean_ms(life_s):
-        config = {"parts": [clients(100, people=100), clients(0.001, name="thieves", hostile=True, asks=[{"part": "site"}]),
-                            service("site", constant(1), cores=10)], "links": chain(["clients", "site"]),
-                  "threats": {"stolen": {"thieves": "thieves", "life_s": life_s, "refresh_ms": 10}}}
+        config = {
+            "parts": [
+                clients(100, people=100),
+                clients(0.001, name="thieves", hostile=True, asks=[{"part": "site"}]),
+                service("site", constant(1), cores=10),
+            ],
+            "links": chain(["clients", "site"]),
+            "threats": {"stolen": {"thieves": "thieves", "life_s": life_s, "refresh_ms": 10}},
+        }
         return go(built(config, seconds=100), 100).summary()["latency_ms"]["mean"]
 
     assert mean_ms(1000) == pytest.approx(1.0 + 10 * 0.001, abs=0.01)
@@ -112,11 +134,17 @@ def test_defences_hold_under_faults(tried):
 def behind_a_gateway(faulty):
     """Ten users within the limit of 2 requests a second and one above it; other clients never complete a connection."""
     asks = [{"part": "gateway"}]
-    return {"parts": [clients(5, name="users", people=10, asks=asks), clients(20, name="pushy", people=1, asks=asks, hostile=True),
-                      clients(20, name="stalling", stalls=True, hostile=True, asks=asks),
-                      {"kind": "gateway", "target": "site", "rate_per_s": 2, "burst": 8, "delay": None, "cookies": True, "connections": 50},
-                      service("site", constant(1))],
-            "links": [link(source, "gateway") for source in ("users", "pushy", "stalling")] + [link("gateway", "site")], "faulty": faulty}
+    return {
+        "parts": [
+            clients(5, name="users", people=10, asks=asks),
+            clients(20, name="pushy", people=1, asks=asks, hostile=True),
+            clients(20, name="stalling", stalls=True, hostile=True, asks=asks),
+            {"kind": "gateway", "target": "site", "rate_per_s": 2, "burst": 8, "delay": None, "cookies": True, "connections": 50},
+            service("site", constant(1)),
+        ],
+        "links": [link(source, "gateway") for source in ("users", "pushy", "stalling")] + [link("gateway", "site")],
+        "faulty": faulty,
+    }
 
 
 OF_GATEWAYS = {"takes_any_cookie": "nothing_false", "one_limit_for_all": "fair_limits", "refuses_after_work": "cheap_refusals"}

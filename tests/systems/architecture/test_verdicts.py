@@ -39,52 +39,127 @@ def waits(ms):
 APP, CALL_DB = service("app", at_rate(1000), "db", threads=10, cores=4), {"do": "call", "part": "db"}
 GATEWAY = {"kind": "gateway", "target": "app"}
 OVERLOADS = {
-    "store behind threads": (in_a_row(clients(100), APP, store(66)), "db", "cores", "app",
-                             "app, whose threads are blocked on downstream calls"),
-    "store behind two pools": (in_a_row(clients(100), service("web", None, "app", threads=50), APP, store(66)), "db", "cores", "web",
-                               "web"),
+    "store behind threads": (
+        in_a_row(clients(100), APP, store(66)),
+        "db",
+        "cores",
+        "app",
+        "app, whose threads are blocked on downstream calls",
+    ),
+    "store behind two pools": (
+        in_a_row(clients(100), service("web", None, "app", threads=50), APP, store(66)),
+        "db",
+        "cores",
+        "web",
+        "web",
+    ),
     "only the leader reads": (in_a_row(clients(100), APP, store(66, instances=3)), "db", "cores", "app", "db is saturated"),
-    "threads before an idle store": (in_a_row(clients(100), APP | {"threads": 1}, store(66, cores=8)), "app", "threads", "app",
-                                     "its threads"),
+    "threads before an idle store": (
+        in_a_row(clients(100), APP | {"threads": 1}, store(66, cores=8)),
+        "app",
+        "threads",
+        "app",
+        "its threads",
+    ),
     "cores behind threads": (in_a_row(clients(100), service("app", at_rate(66), threads=10)), "app", "cores", "app", "queued there"),
     "the second of two": (in_a_row(clients(100), service("app", at_rate(80), "db"), store(50)), "db", "cores", "db", "queued there"),
-    "worker behind a queue": (in_a_row(clients(50), queue(), service("worker", at_rate(25))), "worker", "cores", "jobs",
-                              "messages are queued"),
+    "worker behind a queue": (
+        in_a_row(clients(50), queue(), service("worker", at_rate(25))),
+        "worker",
+        "cores",
+        "jobs",
+        "messages are queued",
+    ),
     "store behind a worker": (in_a_row(clients(50), queue(), service("worker", None, "db"), store(25)), "db", "cores", "jobs", "messages"),
-    "too few deliveries": (in_a_row(clients(50), queue(at_once=1), service("worker", at_rate(25), cores=8)), "jobs", "deliveries", "jobs",
-                           "concurrent deliveries"),
-    "throttled events": (in_a_row(clients(50), queue(events=True), function("worker", waits(200), limit=5)), "worker", "concurrency",
-                         "jobs",
-                         "messages are queued"),
-    "calls wait for a function": (in_a_row(clients(50), function("app", waits(200), limit=5, wait_s=600)), "app", "concurrency", "app",
-                                  "concurrency limit"),
-    "delayed at a rate limit": (in_a_row(clients(100, people=1), GATEWAY | {"rate_per_s": 50, "burst": 100_000, "connections": None},
-                                         service("app")), "gateway", "rate_limit", "gateway", "is delaying"),
+    "too few deliveries": (
+        in_a_row(clients(50), queue(at_once=1), service("worker", at_rate(25), cores=8)),
+        "jobs",
+        "deliveries",
+        "jobs",
+        "concurrent deliveries",
+    ),
+    "throttled events": (
+        in_a_row(clients(50), queue(events=True), function("worker", waits(200), limit=5)),
+        "worker",
+        "concurrency",
+        "jobs",
+        "messages are queued",
+    ),
+    "calls wait for a function": (
+        in_a_row(clients(50), function("app", waits(200), limit=5, wait_s=600)),
+        "app",
+        "concurrency",
+        "app",
+        "concurrency limit",
+    ),
+    "delayed at a rate limit": (
+        in_a_row(clients(100, people=1), GATEWAY | {"rate_per_s": 50, "burst": 100_000, "connections": None}, service("app")),
+        "gateway",
+        "rate_limit",
+        "gateway",
+        "is delaying",
+    ),
     "single flight that times out": (
-        {"parts": [clients(100, things=1), {"kind": "cache", "target": "db", "shared": True}, store(1, read=constant(1500), cores=4)],
-         "links": [link("clients", "cache")]}, "db", "slow", "cache", "db is too slow"),
+        {
+            "parts": [clients(100, things=1), {"kind": "cache", "target": "db", "shared": True}, store(1, read=constant(1500), cores=4)],
+            "links": [link("clients", "cache")],
+        },
+        "db",
+        "slow",
+        "cache",
+        "db is too slow",
+    ),
     "single flight that never ends": (
         in_a_row(clients(100, things=1), {"kind": "cache", "target": "db", "shared": True}, store(1, read=constant(100_000), cores=4)),
-        "cache", "single_flight", "cache", "(single-flight) fetches"),
-    "slow scaling": (in_a_row(clients(50), function("app", waits(2000), burst=1, growth_per_s=0.1, wait_s=600)), "app", "scaling", "app",
-                     "cannot start execution environments"),
+        "cache",
+        "single_flight",
+        "cache",
+        "(single-flight) fetches",
+    ),
+    "slow scaling": (
+        in_a_row(clients(50), function("app", waits(2000), burst=1, growth_per_s=0.1, wait_s=600)),
+        "app",
+        "scaling",
+        "app",
+        "cannot start execution environments",
+    ),
 }
 REFUSALS = {
     "function at its limit": (in_a_row(clients(100), GATEWAY, function("app", waits(200), limit=5)), "app", "concurrency", "app"),
     "account at its limit": (in_a_row(clients(100), function("app", waits(200))) | {"functions_at_work": 5}, "app", "concurrency", "app"),
     "function waits for a store": (in_a_row(clients(100), function("app", CALL_DB, limit=20), store(50)), "db", "cores", "app"),
-    "gateway waits for a service": (in_a_row(clients(100), GATEWAY | {"connections": 20}, service("app", at_rate(50))), "app", "cores",
-                                    "gateway"),
+    "gateway waits for a service": (
+        in_a_row(clients(100), GATEWAY | {"connections": 20}, service("app", at_rate(50))),
+        "app",
+        "cores",
+        "gateway",
+    ),
     "slow scaling": (in_a_row(clients(50), function("app", waits(900), burst=1, growth_per_s=0.1)), "app", "scaling", "app"),
     "memory": (in_a_row(clients(100), service("app", constant(200), cores=100, memory_mb=5)), "app", "memory", "app"),
-    "streams": (in_a_row(clients(100, people=1), GATEWAY | {"streams": 2}, service("app", constant(100), cores=9)), "gateway", "streams",
-                "gateway"),
-    "streams beside a rate": (in_a_row(clients(100, people=1), GATEWAY | {"streams": 2, "rate_per_s": 500, "burst": 500, "delay": None},
-                                       service("app", constant(100), cores=9)), "gateway", "streams", "gateway"),
+    "streams": (
+        in_a_row(clients(100, people=1), GATEWAY | {"streams": 2}, service("app", constant(100), cores=9)),
+        "gateway",
+        "streams",
+        "gateway",
+    ),
+    "streams beside a rate": (
+        in_a_row(
+            clients(100, people=1),
+            GATEWAY | {"streams": 2, "rate_per_s": 500, "burst": 500, "delay": None},
+            service("app", constant(100), cores=9),
+        ),
+        "gateway",
+        "streams",
+        "gateway",
+    ),
     "rate of a function": (in_a_row(clients(50), function("app", waits(10), rate_per_s=20)), "app", "rate_limit", "app"),
     "connections of a store": (in_a_row(clients(100), store(50, cores=16, connections=2)), "db", "connections", "db"),
-    "rate limit": (in_a_row(clients(100, people=2), GATEWAY | {"rate_per_s": 10}, service("app", at_rate(1000))), "gateway", "rate_limit",
-                   "gateway"),
+    "rate limit": (
+        in_a_row(clients(100, people=2), GATEWAY | {"rate_per_s": 10}, service("app", at_rate(1000))),
+        "gateway",
+        "rate_limit",
+        "gateway",
+    ),
 }
 
 
@@ -131,8 +206,9 @@ def test_function_utilisation_matches_erlang_b():
 
 
 def test_a_rate_limit_that_stops_only_attackers_is_no_bottleneck():
-    config = {"parts": [clients(10), clients(100, name="bots", people=1, hostile=True), GATEWAY | {"rate_per_s": 5},
-                        service("app", at_rate(100))]}
+    config = {
+        "parts": [clients(10), clients(100, name="bots", people=1, hostile=True), GATEWAY | {"rate_per_s": 5}, service("app", at_rate(100))]
+    }
     found = summary(config)
     assert (found["served"], found["bottleneck"], found["bottleneck_details"]["saturated"]) == (True, "app", False)
 
@@ -147,8 +223,12 @@ def test_late_overload_is_not_averaged_away():
 @pytest.mark.parametrize(("action", "resource"), [("pause", "paused"), ("isolate", "unreachable")])
 def test_hung_requests_count_as_a_growing_queue(action, resource, threads):
     found = summary(in_a_row(clients(50), APP | {"threads": threads}, store(1000)), (30, action, "db-0"))
-    assert (found["stable"], found["served"], found["bottleneck"], found["bottleneck_details"]["resource"]) == (False, False, "db",
-                                                                                                                resource)
+    assert (found["stable"], found["served"], found["bottleneck"], found["bottleneck_details"]["resource"]) == (
+        False,
+        False,
+        "db",
+        resource,
+    )
     assert f"{found['operations']['open']:,} requests are waiting for it" in found["stability"]
 
 
@@ -215,13 +295,18 @@ def test_crashed_component_is_reported_but_a_bypassed_cache_is_not():
 WORKER, BROKEN = service("worker", at_rate(250)), service("worker", at_rate(250), errors=1.0)
 UNDONE = {
     "only dead letters": (in_a_row(clients(50), queue(tries=3), BROKEN), (), "were dead-lettered"),
-    "worker down for a while": (in_a_row(clients(50), queue(), WORKER), ((10, "crash", "worker-0"), (40, "restart", "worker-0")),
-                                "were dead-lettered"),
+    "worker down for a while": (
+        in_a_row(clients(50), queue(), WORKER),
+        ((10, "crash", "worker-0"), (40, "restart", "worker-0")),
+        "were dead-lettered",
+    ),
     "events that will be retried in a minute": (in_a_row(clients(50), queue(events=True), BROKEN), (), "overdue"),
     "worker hangs": (in_a_row(clients(50), queue(), WORKER), ((30, "pause", "worker-0"),), "backlog keeps growing"),
-    "queue forgets": (in_a_row(clients(50), queue(), WORKER) | {"faulty": "forgets_events"},
-                      ((5, "pause", "worker-0"), (10, "crash", "jobs-0"), (10, "restart", "jobs-0"), (10, "resume", "worker-0")),
-                      "were dead-lettered or lost"),
+    "queue forgets": (
+        in_a_row(clients(50), queue(), WORKER) | {"faulty": "forgets_events"},
+        ((5, "pause", "worker-0"), (10, "crash", "jobs-0"), (10, "restart", "jobs-0"), (10, "resume", "worker-0")),
+        "were dead-lettered or lost",
+    ),
 }
 
 
@@ -251,8 +336,14 @@ def test_function_cost_covers_calls_after_the_warm_up():
 
 def test_a_busy_queue_does_not_hide_one_that_loses_everything():
     steps = [{"do": "call", "part": "logs", "times": 20}, {"do": "call", "part": "jobs", "share": 0.01}]
-    parts = [clients(50), {"kind": "service", "endpoints": [{"steps": steps}]}, queue(name="logs", target="sink"), service("sink"),
-             queue(tries=1), BROKEN]
+    parts = [
+        clients(50),
+        {"kind": "service", "endpoints": [{"steps": steps}]},
+        queue(name="logs", target="sink"),
+        service("sink"),
+        queue(tries=1),
+        BROKEN,
+    ]
     dead = (found := summary({"parts": parts}, seconds=20))["queues"][1]["dead_letters"]
     assert found["service"].startswith(f"Load not sustained: {dead} of {dead} messages in jobs")
 
@@ -283,9 +374,17 @@ def test_blocked_outbox_fails_the_verdict():
 
 def test_experiments_and_sizings_count_hung_users():
     users = {"kind": "clients", "arrivals": {"law": "closed", "clients": 5, "think_ms": 1}}
-    document = parse({"format": "distviz-scenario/1", "system": "architecture", "title": "Users", "duration_s": 20,
-                      "config": in_a_row(users, store(5000)), "objective": {"below_ms": 100},
-                      "actions": [{"at_ns": 15 * 10**9, "kind": "pause", "target": "db-0"}]})
+    document = parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": "architecture",
+            "title": "Users",
+            "duration_s": 20,
+            "config": in_a_row(users, store(5000)),
+            "objective": {"below_ms": 100},
+            "actions": [{"at_ns": 15 * 10**9, "kind": "pause", "target": "db-0"}],
+        }
+    )
     made, latencies = record(document, 1, 0, {})
     facts = cell.facts([made], latencies)
     assert verdicts.served(facts, None).sentence.startswith("Load not sustained: 5 of 5 users")
@@ -294,8 +393,16 @@ def test_experiments_and_sizings_count_hung_users():
 
 @pytest.mark.parametrize(("worker", "served"), [(WORKER, True), (BROKEN, False)], ids=["works", "fails"])
 def test_experiments_and_sizings_count_dead_letters_too(worker, served):
-    document = parse({"format": "distviz-scenario/1", "system": "architecture", "title": "Queue", "duration_s": 20,
-                      "config": in_a_row(clients(20), queue(tries=2), worker), "objective": {"below_ms": 100}})
+    document = parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": "architecture",
+            "title": "Queue",
+            "duration_s": 20,
+            "config": in_a_row(clients(20), queue(tries=2), worker),
+            "objective": {"below_ms": 100},
+        }
+    )
     made, latencies = record(document, 1, 0, {})
     facts = cell.facts([made], latencies)
     assert verdicts.served(facts, None).served == verdicts.meets(facts, document.objective) == served

@@ -31,7 +31,7 @@ def test_every_operation_and_message_has_one_outcome(name, seeds):
 def test_an_operation_is_open_only_while_its_client_waits_for_it(name, seeds):
     for seed in seeds:
         run = traced(name, seed)
-        (_end_ns, nodes), = run.states([run.end_ns])
+        ((_end_ns, nodes),) = run.states([run.end_ns])
         running = [node for node in nodes if node["is"] in ("up", "paused")]
         waiting = {node["id"] for node in having(running, "client") if node.get("pending") or node.get("current")}
         waiting |= {node["id"] for node in having(running, "proposer") if node["operation"] is not None and node["learned"] is None}

@@ -55,12 +55,25 @@ def test_raft(seeds):
                     stood[server["term"]].add(server["id"])
                 if server["standing"] == "leader":
                     led.add(server["term"])
-        agree(run.metrics, {"elections": len(stood), "contested": sum(len(ids) > 1 for ids in stood.values()), "leaders": len(led),
-                            "committed": max((row["value"] for row in run.changed("commit_index")), default=0)})
+        agree(
+            run.metrics,
+            {
+                "elections": len(stood),
+                "contested": sum(len(ids) > 1 for ids in stood.values()),
+                "leaders": len(led),
+                "committed": max((row["value"] for row in run.changed("commit_index")), default=0),
+            },
+        )
         for sample, nodes in run.sampled():
             applied = [server["last_applied"] for server in having(nodes, "server")]
-            agree(sample, {"leaders": sum(server["standing"] == "leader" for server in having(nodes, "server", *RUNNING)),
-                           "term": max(server["term"] for server in having(nodes, "server")), "lag": max(applied) - min(applied)})
+            agree(
+                sample,
+                {
+                    "leaders": sum(server["standing"] == "leader" for server in having(nodes, "server", *RUNNING)),
+                    "term": max(server["term"] for server in having(nodes, "server")),
+                    "lag": max(applied) - min(applied),
+                },
+            )
 
 
 @each_seed
@@ -77,8 +90,13 @@ def test_paxos(seeds):
         if not any(row["done_ns"] > row["at_ns"] for row in run.writes):  # otherwise a vote counts later than its field changes
             agree(run.metrics, {"chosen_ms": min(chosen.values(), default=None)})
         for sample, nodes in run.sampled():
-            agree(sample, {"learned": sum(node.get("learned") is not None for node in nodes),
-                           "highest": max((row["value"]["number"] for row in ballots if row["at_ns"] <= sample["t_ns"]), default=0)})
+            agree(
+                sample,
+                {
+                    "learned": sum(node.get("learned") is not None for node in nodes),
+                    "highest": max((row["value"]["number"] for row in ballots if row["at_ns"] <= sample["t_ns"]), default=0),
+                },
+            )
 
 
 @each_seed
@@ -92,12 +110,19 @@ def test_multi_paxos(seeds):
                     took += [(at_ns - since_ns) / 1e6 for slot, since_ns in mine.items() if slot not in server["proposals"]]
                 proposed[server["id"]] = {slot: mine.get(slot, at_ns) for slot in server["proposals"]}
         highest = {field: max((row["value"] for row in run.changed(field)), default=0) for field in ("applied", "executed")}
-        agree(run.metrics, {"slots": highest["applied"], "executed": highest["executed"], "repeats": run.increases("repeats"),
-                            "commit_ms": mean(took)})
+        agree(
+            run.metrics,
+            {"slots": highest["applied"], "executed": highest["executed"], "repeats": run.increases("repeats"), "commit_ms": mean(took)},
+        )
         for sample, nodes in run.sampled():
             applied = [server["applied"] for server in having(nodes, "server")]
-            agree(sample, {"behind": max(applied) - min(applied),
-                           "leaders": sum(server["phase"] == "leading" for server in having(nodes, "server", *RUNNING))})
+            agree(
+                sample,
+                {
+                    "behind": max(applied) - min(applied),
+                    "leaders": sum(server["phase"] == "leading" for server in having(nodes, "server", *RUNNING)),
+                },
+            )
 
 
 def in_doubt(nodes) -> list[tuple]:
@@ -113,14 +138,27 @@ def waiting(nodes) -> list[tuple]:
 def test_atomic_commit(name, seeds):
     for seed in seeds:
         run = traced(name, seed)
-        committed = {txn for field in ("decided", "told") for row in run.changed(field)
-                     for txn, end in row["value"].items() if end["decision"] == "commit"}
+        committed = {
+            txn
+            for field in ("decided", "told")
+            for row in run.changed(field)
+            for txn, end in row["value"].items()
+            if end["decision"] == "commit"
+        }
         committed |= {txn for row in run.changed("open") for txn, entry in row["value"].items() if entry["state"] == "committing"}
         doubts, still = periods(run, in_doubt)
-        (_end_ns, last), = run.states([run.end_ns])
-        agree(run.metrics, {
-            "committed": len(committed), "doubt_ms": mean(doubts), "longest_doubt_ms": max(doubts, default=None), "in_doubt": len(still),
-            "open_doubt_ms": (run.end_ns - min(still.values(), default=run.end_ns)) / 1e6, "waiting": len(waiting(last))})
+        ((_end_ns, last),) = run.states([run.end_ns])
+        agree(
+            run.metrics,
+            {
+                "committed": len(committed),
+                "doubt_ms": mean(doubts),
+                "longest_doubt_ms": max(doubts, default=None),
+                "in_doubt": len(still),
+                "open_doubt_ms": (run.end_ns - min(still.values(), default=run.end_ns)) / 1e6,
+                "waiting": len(waiting(last)),
+            },
+        )
         for sample, nodes in run.sampled():
             agree(sample, {"in_doubt": len(in_doubt(nodes)), "waiting": len(waiting(nodes))})
         agree(run.samples[-1], {"oldest_doubt_s": run.metrics["open_doubt_ms"] / 1000})
@@ -141,7 +179,7 @@ def divergent(run, nodes) -> int | None:
         return None
     count = 0
     for key in {key for node in replicas for key in node["store"]} if design["name"] != "transactions" else ():
-        owners = preference(key, tuple(node["id"] for node in replicas))[:design.get("n")]
+        owners = preference(key, tuple(node["id"] for node in replicas))[: design.get("n")]
         count += len({str(node["store"].get(key)) for node in having(replicas, "replica", *RUNNING) if node["id"] in owners}) > 1
     return count
 
@@ -157,13 +195,27 @@ def test_replicated_store(name, seeds):
         outages, still = periods(run, lambda nodes: ["outage"] * (len(having(nodes, "replica", "up")) < 3))
         down_ns = sum(outages) * 1e6 + run.end_ns - still.get("outage", run.end_ns)
         measurable = name != "transactions"
-        agree(run.metrics, {
-            "availability": len(ok) / (len(ok) + len(refused)), "refused": len(refused), "stale": len(stale) if measurable else None,
-            "majority_up": 1 - down_ns / run.end_ns, "repaired": run.increases("repairs"), "mended": run.increases("mended"),
-            "given": run.increases("given")})
+        agree(
+            run.metrics,
+            {
+                "availability": len(ok) / (len(ok) + len(refused)),
+                "refused": len(refused),
+                "stale": len(stale) if measurable else None,
+                "majority_up": 1 - down_ns / run.end_ns,
+                "repaired": run.increases("repairs"),
+                "mended": run.increases("mended"),
+                "given": run.increases("given"),
+            },
+        )
         assert (run.metrics["missed"] is None) == (name in ("siblings", "counter", "transactions"))
         for sample, nodes in run.sampled():
-            agree(sample, {"up": len(having(nodes, "replica", "up")), "divergent": divergent(run, nodes),
-                           "refused": sum(at_ns <= sample["t_ns"] for at_ns in refused),
-                           "stale": sum(at_ns <= sample["t_ns"] for at_ns in stale) if measurable else None})
+            agree(
+                sample,
+                {
+                    "up": len(having(nodes, "replica", "up")),
+                    "divergent": divergent(run, nodes),
+                    "refused": sum(at_ns <= sample["t_ns"] for at_ns in refused),
+                    "stale": sum(at_ns <= sample["t_ns"] for at_ns in stale) if measurable else None,
+                },
+            )
         agree(run.samples[-1], {"divergent": run.metrics["divergent"]})

@@ -15,30 +15,42 @@ FAULTS = ["crash", "pause", "partition", "cut", "delay_link", "lose", "duplicate
 NEMESIS = {"rate_per_s": 6, "mean_duration_ms": 300, "until_share": 0.9713, "spare": "nobody", "faults": FAULTS}
 """The nemesis's last repairs fall between two samples, because at equal times a sample precedes the nemesis."""
 NETWORK = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 10}}
-COMMIT = {"keys": 3, "no_share": 0.05, "read_share": 0.2, "clients": {"law": "closed", "clients": 3, "think_ms": 50},
-          "crashes": {"all_voted_yes": 0.05, "decision_logged": 0.1, "some_told": 0.05, "restart_after_ms": 300},
-          "network": NETWORK | {"duplicate": 0.05}, "client_timeout_ms": 600,
-          **dict.fromkeys(("vote_timeout_ms", "doubt_timeout_ms", "idle_timeout_ms", "resend_ms"), 150)}
+COMMIT = {
+    "keys": 3,
+    "no_share": 0.05,
+    "read_share": 0.2,
+    "clients": {"law": "closed", "clients": 3, "think_ms": 50},
+    "crashes": {"all_voted_yes": 0.05, "decision_logged": 0.1, "some_told": 0.05, "restart_after_ms": 300},
+    "network": NETWORK | {"duplicate": 0.05},
+    "client_timeout_ms": 600,
+    **dict.fromkeys(("vote_timeout_ms", "doubt_timeout_ms", "idle_timeout_ms", "resend_ms"), 150),
+}
 STORE = {"replicas": 4, "keys": 2, "think_ms": 40, "client_timeout_ms": 300, "sessions": "roaming"}
 DYNAMO = {"name": "dynamo", "r": 1, "w": 1, "handoff_ms": 100, "anti_entropy_s": 0.3}
 FAILOVER = {"name": "primary_backup", "acknowledge": "async", "heartbeat_ms": 40, "failure_timeout_ms": 250, "lease_ms": 200}
 
 SETUPS = {
     "raft": ("raft", {"give_up_ms": 500, "snapshot_after": 10}),
-    "paxos": ("paxos", {"proposers": 3, "clients": 3, "retry_ms": 30, "backoff_ms": 5, "client_gap_ms": 300,
-                        "nemesis": NEMESIS | {"rate_per_s": 20}}),
+    "paxos": (
+        "paxos",
+        {"proposers": 3, "clients": 3, "retry_ms": 30, "backoff_ms": 5, "client_gap_ms": 300, "nemesis": NEMESIS | {"rate_per_s": 20}},
+    ),
     "multi_paxos": ("multi_paxos", {"think_ms": 40, "client_timeout_ms": 200}),
     "presumed-abort": ("two_phase_commit", COMMIT),
-    "presumed-commit": ("two_phase_commit", COMMIT | {"protocol": {"name": "two_phase", "presume": "commit"}, "locking": "timeout",
-                                                      "lock_timeout_ms": 100}),
+    "presumed-commit": (
+        "two_phase_commit",
+        COMMIT | {"protocol": {"name": "two_phase", "presume": "commit"}, "locking": "timeout", "lock_timeout_ms": 100},
+    ),
     "paxos-commit": ("two_phase_commit", COMMIT | {"protocol": {"name": "paxos_commit"}}),
     "three-phase": ("two_phase_commit", COMMIT | {"protocol": {"name": "three_phase"}, "nemesis": NEMESIS | {"faults": ["crash"]}}),
     "dynamo": ("replicated_store", STORE | {"replication": DYNAMO}),
     "siblings": ("replicated_store", STORE | {"replication": DYNAMO | {"conflicts": "siblings"}}),
     "counter": ("replicated_store", STORE | {"replication": DYNAMO | {"conflicts": "counter"}}),
     "failover": ("replicated_store", STORE | {"replication": FAILOVER}),
-    **{name: ("replicated_store", STORE | {"replication": {"name": name}})
-       for name in ("abd", "consensus_log", "sequential", "causal", "chain", "transactions")},
+    **{
+        name: ("replicated_store", STORE | {"replication": {"name": name}})
+        for name in ("abd", "consensus_log", "sequential", "causal", "chain", "transactions")
+    },
 }
 QUICK = ("raft", "paxos", "multi_paxos", "presumed-abort", "dynamo")
 SEEDS = [pytest.param(range(1, 2), id="1 seed"), pytest.param(range(2, 7), id="seeds 2-6", marks=pytest.mark.proof)]
@@ -46,14 +58,19 @@ SEEDS = [pytest.param(range(1, 2), id="1 seed"), pytest.param(range(2, 7), id="s
 
 def setups(system: str = "") -> list:
     """The setup names of one system, or of all, as pytest parameters; most are marked `proof`."""
-    return [pytest.param(name, marks=() if name in QUICK else pytest.mark.proof)
-            for name, (key, _config) in SETUPS.items() if system in ("", key)]
+    return [
+        pytest.param(name, marks=() if name in QUICK else pytest.mark.proof)
+        for name, (key, _config) in SETUPS.items()
+        if system in ("", key)
+    ]
 
 
 def scenario(system: str, duration_s: float, actions=(), **config):
     """actions: (seconds, kind, target) or (seconds, kind, target, params)."""
-    rows = [{"at_ns": round(at_s * 1e9), "kind": kind, "target": target, "params": params[0] if params else {}}
-            for at_s, kind, target, *params in actions]
+    rows = [
+        {"at_ns": round(at_s * 1e9), "kind": kind, "target": target, "params": params[0] if params else {}}
+        for at_s, kind, target, *params in actions
+    ]
     return parse({"format": "distviz-scenario/1", "system": system, "duration_s": duration_s, "config": config, "actions": rows})
 
 
@@ -75,12 +92,19 @@ class Rows:
         self.first = segments[0].keyframe["nodes"]
         self.changes = [row for part in segments for row in whole_changes(part.keyframe["nodes"], part.tables["changes"])]
         self.health, self.operation_rows, self.writes = (
-            [row for part in segments for row in part.tables[name]] for name in ("health", "operations", "writes"))
+            [row for part in segments for row in part.tables[name]] for name in ("health", "operations", "writes")
+        )
         self.operations = sorted({row["id"]: row for row in self.operation_rows}.values(), key=lambda row: row["id"])
-        self.samples = [dict(zip(part.tables["samples"], row, strict=True))
-                        for part in segments for row in zip(*part.tables["samples"].values(), strict=True)]
-        self.fates = {number: FATES[fate] for part in segments
-                      for number, fate in zip(part.tables["messages"]["id"], part.tables["messages"]["fate"], strict=True)}
+        self.samples = [
+            dict(zip(part.tables["samples"], row, strict=True))
+            for part in segments
+            for row in zip(*part.tables["samples"].values(), strict=True)
+        ]
+        self.fates = {
+            number: FATES[fate]
+            for part in segments
+            for number, fate in zip(part.tables["messages"]["id"], part.tables["messages"]["fate"], strict=True)
+        }
 
     def changed(self, field: str) -> list[dict]:
         return [row for row in self.changes if row["field"] == field]

@@ -20,8 +20,9 @@ def laid(*configs: dict) -> dict:
 def document(config: dict, duration_s: float, actions=(), seed: int = 1):
     """A Scenario. actions: (at_s, kind, target, params)."""
     told = [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": dict(*params)} for at_s, kind, target, *params in actions]
-    return parse({"format": "distviz-scenario/1", "system": "edge", "duration_s": duration_s, "seed": seed, "config": config,
-                  "actions": told})
+    return parse(
+        {"format": "distviz-scenario/1", "system": "edge", "duration_s": duration_s, "seed": seed, "config": config, "actions": told}
+    )
 
 
 def numbers(found: dict) -> dict:
@@ -50,8 +51,10 @@ def packets(config: dict, duration_s: float, actions=(), seed: int = 1) -> list[
     asked = document(config, duration_s, actions, seed)
     fields = {kind.__name__: kind._fields for kind in asked.facts.messages}
     rows = [dict(zip(columns, row, strict=True)) for columns in prepare(asked).messages() for row in zip(*columns.values(), strict=True)]
-    return [row | {"at_s": row["sent_ns"] / S} | dict(zip(fields[row["kind"]], row["values"], strict=True))
-            for row in sorted(rows, key=lambda row: row["id"])]
+    return [
+        row | {"at_s": row["sent_ns"] / S} | dict(zip(fields[row["kind"]], row["values"], strict=True))
+        for row in sorted(rows, key=lambda row: row["id"])
+    ]
 
 
 def outage(from_s: float, until_s: float, site: str = "site-0") -> list[tuple]:
@@ -60,17 +63,23 @@ def outage(from_s: float, until_s: float, site: str = "site-0") -> list[tuple]:
 
 
 BUSY = {
-    "devices": {"count": 4, "queue": 3, "move_every_s": 30}, "readings": {"every_s": 1, "qos": 2, "alarm_share": 0.2},
-    "sites": {"count": 2, "spool": {"size_bytes": 2000}}, "cloud": {"readings": True}, "mqtt": {"keep_alive_s": 1, "queue": 5},
+    "devices": {"count": 4, "queue": 3, "move_every_s": 30},
+    "readings": {"every_s": 1, "qos": 2, "alarm_share": 0.2},
+    "sites": {"count": 2, "spool": {"size_bytes": 2000}},
+    "cloud": {"readings": True},
+    "mqtt": {"keep_alive_s": 1, "queue": 5},
     "reconnect": {"first_within_s": 0.2, "give_up_s": 0.5, "pause_s": 0.2, "longest_pause_s": 0.5},
-    "value": {"winner": "version_vector", "change_every_s": 3}, "tasks": {"every_s": 4, "place": "measured", "give_up_s": 1},
+    "value": {"winner": "version_vector", "change_every_s": 3},
+    "tasks": {"every_s": 4, "place": "measured", "give_up_s": 1},
     "updates": {"first_share": 0.25, "growth": 2, "install_s": 0.5, "watch_s": 1.5},
-    "network": {"local": {"delay_ms": 30}, "uplink": {"delay_ms": 50}}}
+    "network": {"local": {"delay_ms": 30}, "uplink": {"delay_ms": 50}},
+}
 """Exercises every feature of the system within a few seconds."""
 UPDATE = [(3, "roll_out", "cloud-0")]
 
 
 def rough(faults=("crash", "pause", "cut", "isolate", "lose")) -> dict:
     """BUSY with a nemesis in the first half of the run."""
-    return laid(BUSY, {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 1500, "faults": list(faults), "spare": "nobody",
-                                   "until_share": 0.5}})
+    return laid(
+        BUSY, {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 1500, "faults": list(faults), "spare": "nobody", "until_share": 0.5}}
+    )

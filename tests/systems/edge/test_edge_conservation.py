@@ -19,12 +19,22 @@ from tests.systems.edge.test_edge_seeds import drawn
 def varied(seed):
     """Small queues, every QoS on every hop, and faults in the first 10 s."""
     pick = Random(-seed).choice
-    return laid(drawn(seed), {
-        "readings": {"every_s": 0.5, "at_most": 16}, "cloud": {"readings": pick([True, True, False]), "qos": pick([0, 1, 2])},
-        "devices": {"move_every_s": None if seed % 2 else 10}, "nemesis": {"until_share": 0.4},
-        "mqtt": {"queue": pick([3, 20, None]), "queue_qos_0": pick([False, True]), "qos_0_skips_window": pick([False, True]),
-                 "takeover_cancels_will": pick([False, True])},
-        "sites": {"qos": pick([0, 1, 2, 2]), "spool": {"drop": pick(["oldest", "newest", "lowest_priority", "qos_0_then_newest"])}}})
+    return laid(
+        drawn(seed),
+        {
+            "readings": {"every_s": 0.5, "at_most": 16},
+            "cloud": {"readings": pick([True, True, False]), "qos": pick([0, 1, 2])},
+            "devices": {"move_every_s": None if seed % 2 else 10},
+            "nemesis": {"until_share": 0.4},
+            "mqtt": {
+                "queue": pick([3, 20, None]),
+                "queue_qos_0": pick([False, True]),
+                "qos_0_skips_window": pick([False, True]),
+                "takeover_cancels_will": pick([False, True]),
+            },
+            "sites": {"qos": pick([0, 1, 2, 2]), "spool": {"drop": pick(["oldest", "newest", "lowest_priority", "qos_0_then_newest"])}},
+        },
+    )
 
 
 def check(found, scenario):
@@ -65,8 +75,9 @@ def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key", ["everyday", "bug-to-find", "qos-2-forgot", "roaming", "raw-or-means", "where-tasks-run",
-                                 "update-in-waves"])
+@pytest.mark.parametrize(
+    "key", ["everyday", "bug-to-find", "qos-2-forgot", "roaming", "raw-or-means", "where-tasks-run", "update-in-waves"]
+)
 def test_built_in_scenarios_add_up_under_a_nemesis(key):
     for seed in (1, 2):
         checked(with_nemesis(builtin()[f"edge-{key}"]), seed)
@@ -74,11 +85,21 @@ def test_built_in_scenarios_add_up_under_a_nemesis(key):
 
 def test_a_reading_is_not_dropped_while_another_copy_of_it_can_arrive():
     """The site acknowledges a reading and crashes with it; the acknowledgement is lost, so the device sends it again."""
-    config = {"devices": {"count": 1}, "sites": {"count": 1}, "readings": {"every_s": 1, "at_most": 8}, "mqtt": {"keep_alive_s": 5},
-              "reconnect": {"give_up_s": 1}}
+    config = {
+        "devices": {"count": 1},
+        "sites": {"count": 1},
+        "readings": {"every_s": 1, "at_most": 8},
+        "mqtt": {"keep_alive_s": 5},
+        "reconnect": {"give_up_s": 1},
+    }
     for summary_s in (None, 20):
-        actions = [(3, "cut_uplink", "site-0"), (3, "cut", "site-0->device-0"), (6, "crash", "site-0"), (7, "heal", ""),
-                   (7, "restart", "site-0")]
+        actions = [
+            (3, "cut_uplink", "site-0"),
+            (3, "cut", "site-0->device-0"),
+            (6, "crash", "site-0"),
+            (7, "heal", ""),
+            (7, "restart", "site-0"),
+        ]
         playing = prepare(document(laid(config, {"sites": {"summary_s": summary_s}}), 60, actions), keep=False)
         playing.live(3 * S)
         acknowledged = numbers(playing.summary())["made"]

@@ -17,8 +17,13 @@ from tests.proof import seeds
 from tests.systems.edge.running import document, laid
 
 FAULTS = [fault for fault in PALETTE if fault != "crash_at"]
-BATCHES = {"devices": {"count": 4, "nodes": 2}, "sites": {"count": 1}, "readings": {"every_s": 1000}, "mqtt": {"keep_alive_s": 2},
-           "reconnect": {"give_up_s": 1, "longest_pause_s": 2}}
+BATCHES = {
+    "devices": {"count": 4, "nodes": 2},
+    "sites": {"count": 1},
+    "readings": {"every_s": 1000},
+    "mqtt": {"keep_alive_s": 2},
+    "reconnect": {"give_up_s": 1, "longest_pause_s": 2},
+}
 TOLERANCE_NS = MS // 10
 """A computed ping occupies no link, so a packet right behind it arrives 1.6 µs earlier."""
 
@@ -41,7 +46,8 @@ def history(scenario, skipping):
 
     def noting(cluster, link, m, cause, *fate):
         packets[link.sender.id, link.node.id, getattr(m, "client", ""), type(m).__name__.startswith("Ping")].append(
-            (type(m).__name__, fate, cluster.now_ns))
+            (type(m).__name__, fate, cluster.now_ns)
+        )
         return on_its_way(cluster, link, m, cause, *fate)
 
     try_suspend = elision.try_suspend if skipping else lambda node, session: False
@@ -55,8 +61,9 @@ def differences(scenario):
     (computed, few), (sent, many) = history(scenario, True), history(scenario, False)
 
     def same(ours, theirs):
-        return len(ours) == len(theirs) and all(a[:2] == b[:2] and abs(a[2] - b[2]) <= TOLERANCE_NS
-                                                for a, b in zip(ours, theirs, strict=True))
+        return len(ours) == len(theirs) and all(
+            a[:2] == b[:2] and abs(a[2] - b[2]) <= TOLERANCE_NS for a, b in zip(ours, theirs, strict=True)
+        )
 
     return [key for key in computed | sent if not same(computed.get(key, []), sent.get(key, []))], many - few
 
@@ -64,10 +71,21 @@ def differences(scenario):
 def hunted(seed):
     """A slow link makes it likely that a fault hits a ping in flight."""
     pick = Random(seed).choice
-    return document(laid(BATCHES, {
-        "sites": {"count": pick([1, 2])}, "readings": {"every_s": pick([1.7, 7.3, 1000]), "qos": pick([0, 1, 2])},
-        "devices": {"move_every_s": pick([None, 15])}, "network": {"local": {"delay_ms": pick([5, 93])}},
-        "nemesis": {"rate_per_s": 0.4, "mean_duration_ms": 2500, "faults": FAULTS, "spare": "nobody"}}), 40, (), seed)
+    return document(
+        laid(
+            BATCHES,
+            {
+                "sites": {"count": pick([1, 2])},
+                "readings": {"every_s": pick([1.7, 7.3, 1000]), "qos": pick([0, 1, 2])},
+                "devices": {"move_every_s": pick([None, 15])},
+                "network": {"local": {"delay_ms": pick([5, 93])}},
+                "nemesis": {"rate_per_s": 0.4, "mean_duration_ms": 2500, "faults": FAULTS, "spare": "nobody"},
+            },
+        ),
+        40,
+        (),
+        seed,
+    )
 
 
 @pytest.mark.parametrize("some", seeds(8, 300))
@@ -77,24 +95,41 @@ def test_skipped_pings_give_the_same_history_under_a_nemesis(some):
     assert sum(saved for _different, saved in found.values()) > 20 * len(some)
 
 
-@pytest.mark.parametrize(("config", "actions"), [
-    ({}, [(10.3, "skew", "device-0", {"ms": -5000})]),
-    ({}, [(10.3, "skew", "site-0", {"ms": -5000}), (10.5, "crash", "device-0")]),
-    ({"network": {"local": {"delay_ms": 93}}}, [(10 + nth * 2.37, "reset", "site-0") for nth in range(8)]),
-    ({"mqtt": {"keep_alive_s": 5}}, [(10, "crash", "site-0"), (10, "slow", "site-0", {"handling_ms": 9000}), (10, "restart", "site-0"),
-                                     (10.1, "slow", "site-0", {"handling_ms": 0})]),
-    ({"network": {"local": {"delay_ms": 2100}}, "reconnect": {"give_up_s": 5}}, []),
-    ({"tasks": {"every_s": 30, "place": "edge", "data_kb": 15_000}}, []),
-], ids=["client's clock", "broker's clock", "resets", "slow restart", "round trip above the keep-alive", "congested link"])
+@pytest.mark.parametrize(
+    ("config", "actions"),
+    [
+        ({}, [(10.3, "skew", "device-0", {"ms": -5000})]),
+        ({}, [(10.3, "skew", "site-0", {"ms": -5000}), (10.5, "crash", "device-0")]),
+        ({"network": {"local": {"delay_ms": 93}}}, [(10 + nth * 2.37, "reset", "site-0") for nth in range(8)]),
+        (
+            {"mqtt": {"keep_alive_s": 5}},
+            [
+                (10, "crash", "site-0"),
+                (10, "slow", "site-0", {"handling_ms": 9000}),
+                (10, "restart", "site-0"),
+                (10.1, "slow", "site-0", {"handling_ms": 0}),
+            ],
+        ),
+        ({"network": {"local": {"delay_ms": 2100}}, "reconnect": {"give_up_s": 5}}, []),
+        ({"tasks": {"every_s": 30, "place": "edge", "data_kb": 15_000}}, []),
+    ],
+    ids=["client's clock", "broker's clock", "resets", "slow restart", "round trip above the keep-alive", "congested link"],
+)
 def test_skipped_pings_give_the_same_history_when_real_pings_are_late(config, actions):
     scenario = document(laid(BATCHES, config), 40, actions)
     assert differences(scenario)[0] == []
     assert any(kind == "Reset" for rows in history(scenario, False)[0].values() for kind, _fate, _at_ns in rows)
 
 
-@pytest.mark.parametrize(("owner", "name", "bug"), [
-    (elision, "_restore_packet", lambda *_: None), (elision, "_delay_ns", lambda link: 0), (pings, "GRACE", 2),
-    (pings, "PERIODIC_AFTER", 1)])
+@pytest.mark.parametrize(
+    ("owner", "name", "bug"),
+    [
+        (elision, "_restore_packet", lambda *_: None),
+        (elision, "_delay_ns", lambda link: 0),
+        (pings, "GRACE", 2),
+        (pings, "PERIODIC_AFTER", 1),
+    ],
+)
 def test_the_comparison_catches_a_planted_bug(monkeypatch, owner, name, bug):
     monkeypatch.setattr(owner, name, bug)
     assert any(differences(hunted(seed))[0] for seed in range(1, 40))

@@ -11,12 +11,16 @@ AWAY = [(5, "crash", "cloud-0"), (25, "restart", "cloud-0")]
 
 
 def readings(found, src):
-    return [packet for packet in found
-            if packet["kind"] == "Publish" and packet["src"] == src and packet["message"]["topic"].startswith("reading/")]
+    return [
+        packet
+        for packet in found
+        if packet["kind"] == "Publish" and packet["src"] == src and packet["message"]["topic"].startswith("reading/")
+    ]
 
 
-@pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]),
-                                               (2, ["Publish", "Pubrec", "Pubrel", "Pubcomp"])])
+@pytest.mark.parametrize(
+    ("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]), (2, ["Publish", "Pubrec", "Pubrel", "Pubcomp"])]
+)
 def test_each_qos_has_its_exchange_on_every_hop(qos, exchange):
     found = packets(laid(WATCHED, {"readings": {"qos": qos, "at_most": 3}}), 5)
     for src in ("device-0", "site-0", "region-0"):
@@ -37,15 +41,19 @@ def test_mqtt_5_retransmits_only_after_reconnecting():
     assert any(packet["dup"] for packet in found) and len(set(sendings)) == len(sendings)
 
 
-@pytest.mark.parametrize(("mqtt", "message"), [({"resend_s": 1}, "only after reconnecting"),
-                                               ({"version": "v3_1_1", "will_delay_s": 5}, "does not support a will delay")])
+@pytest.mark.parametrize(
+    ("mqtt", "message"),
+    [({"resend_s": 1}, "only after reconnecting"), ({"version": "v3_1_1", "will_delay_s": 5}, "does not support a will delay")],
+)
 def test_option_unsupported_by_version_is_rejected(mqtt, message):
     with pytest.raises(Mistake, match=message):
         document({"mqtt": mqtt}, 1)
 
 
-@pytest.mark.parametrize(("mqtt", "kept"), [
-    ({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)])
+@pytest.mark.parametrize(
+    ("mqtt", "kept"),
+    [({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)],
+)
 def test_session_queues_messages_for_offline_client_until_it_ends(mqtt, kept):
     config = laid(WATCHED, {"mqtt": mqtt, "readings": {"at_most": 28}})
     connacks = [packet for packet in packets(config, 30, AWAY) if packet["kind"] == "Connack" and packet["dst"] == "cloud-0"]
@@ -70,15 +78,20 @@ def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
 
 
 def test_a_new_subscriber_gets_the_last_retained_value_only():
-    actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)),
-               (10, "restart", "device-0")]
+    actions = [
+        (1, "crash", "device-0"),
+        *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)),
+        (10, "restart", "device-0"),
+    ]
     found = packets(laid(QUICK, {"mqtt": {"kept_sessions": False}}), 12, actions)
-    assert [packet["message"]["payload"]
-            for packet in found if packet["kind"] == "Publish" and packet["dst"] == "device-0"] == [{"value": 8}]
+    assert [packet["message"]["payload"] for packet in found if packet["kind"] == "Publish" and packet["dst"] == "device-0"] == [
+        {"value": 8}
+    ]
 
 
-@pytest.mark.parametrize(("persistence", "restart", "kept"),
-                         [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
+@pytest.mark.parametrize(
+    ("persistence", "restart", "kept"), [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)]
+)
 def test_sessions_and_retained_messages_survive_crash_only_with_persistence(persistence, restart, kept):
     config, actions = laid(QUICK, {"mqtt": {"persistence": persistence}}), [(5, "crash", "region-0"), (6, restart, "region-0")]
     connacks = [packet for packet in packets(config, 12, actions) if packet["kind"] == "Connack" and packet["dst"] == "site-0"]
@@ -95,7 +108,10 @@ def test_persistent_session_adds_fsync_latency():
 def test_client_does_not_resubscribe_when_session_is_present():
     found = packets(QUICK, 10, [(5, "reset", "region-0")])
     assert [packet["kind"] for packet in found if packet["src"] == "cloud-0" and packet["kind"] in ("Connect", "Subscribe")] == [
-        "Connect", "Subscribe", "Connect"]
+        "Connect",
+        "Subscribe",
+        "Connect",
+    ]
 
 
 def test_client_resubscribes_if_connack_for_new_session_was_lost():
@@ -119,15 +135,19 @@ def forwarded(config):
     return [packet["message"] for packet in readings(packets(laid(SMALL, config), 40, outage(0, 35)), "site-0")]
 
 
-@pytest.mark.parametrize(("spool", "serials"), [
-    ({"drop": "oldest"}, range(20, 30)), ({"drop": "newest"}, range(10)), ({"newest_first": True}, range(29, 19, -1))])
+@pytest.mark.parametrize(
+    ("spool", "serials"),
+    [({"drop": "oldest"}, range(20, 30)), ({"drop": "newest"}, range(10)), ({"newest_first": True}, range(29, 19, -1))],
+)
 def test_full_spool_follows_drop_policy_and_send_order(spool, serials):
     assert [message["payload"]["serial"] for message in forwarded({"sites": {"spool": spool}})] == list(serials)
 
 
 def test_a_spool_that_drops_the_lowest_priority_keeps_every_alarm():
-    alarms = [sum(message["urgent"] for message in forwarded({"readings": {"alarm_share": 0.2}, "sites": {"spool": spool}}))
-              for spool in ({"size_bytes": 10**6}, {"drop": "lowest_priority"}, {"drop": "oldest"})]
+    alarms = [
+        sum(message["urgent"] for message in forwarded({"readings": {"alarm_share": 0.2}, "sites": {"spool": spool}}))
+        for spool in ({"size_bytes": 10**6}, {"drop": "lowest_priority"}, {"drop": "oldest"})
+    ]
     assert alarms[0] == alarms[1] > alarms[2]
 
 
@@ -138,8 +158,11 @@ def test_a_message_that_is_larger_than_the_spool_is_dropped():
 
 @pytest.mark.parametrize("qos", [0, 1])
 def test_slow_uplink_backs_up_into_the_spool_not_the_link(qos):
-    found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100,
-                    [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
+    found = summary(
+        laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}),
+        100,
+        [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})],
+    )
     assert found["arrived"] == pytest.approx(49, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
 
 
@@ -204,17 +227,28 @@ IDLE = laid(AT_ONCE, {"sites": {"count": 1}, "readings": {"at_most": 0}, "mqtt":
 def connections(count, actions):
     """(kind, sender, time) of the packets that open or close device 0's connections, and of the wills that the site publishes."""
     found = packets(laid(IDLE, {"devices": {"count": count, "nodes": 1}}), 150, actions)
-    return [(packet["kind"], packet["src"], packet["at_s"]) for packet in found
-            if (packet["client"] == "d0" and packet["kind"] in ("Connect", "Connack", "Reset"))
-            or (packet["kind"] == "Publish" and packet["src"] == "site-0" and packet["message"]["topic"] == "status/d0")]
+    return [
+        (packet["kind"], packet["src"], packet["at_s"])
+        for packet in found
+        if (packet["client"] == "d0" and packet["kind"] in ("Connect", "Connack", "Reset"))
+        or (packet["kind"] == "Publish" and packet["src"] == "site-0" and packet["message"]["topic"] == "status/d0")
+    ]
 
 
 @pytest.mark.quick_rows("54-cut-device-0->site-0")
-@pytest.mark.parametrize("fault", [
-    [("crash", "device-0"), ("restart", "device-0")], [("crash", "site-0"), ("restart", "site-0")],
-    [("pause", "device-0"), ("resume", "device-0")],
-    [("pause", "site-0"), ("resume", "site-0")], [("cut", "device-0->site-0"), ("heal", "")], [("cut", "site-0->device-0"), ("heal", "")],
-    [("reset", "site-0")]], ids=lambda fault: "-".join(fault[0]))
+@pytest.mark.parametrize(
+    "fault",
+    [
+        [("crash", "device-0"), ("restart", "device-0")],
+        [("crash", "site-0"), ("restart", "site-0")],
+        [("pause", "device-0"), ("resume", "device-0")],
+        [("pause", "site-0"), ("resume", "site-0")],
+        [("cut", "device-0->site-0"), ("heal", "")],
+        [("cut", "site-0->device-0"), ("heal", "")],
+        [("reset", "site-0")],
+    ],
+    ids=lambda fault: "-".join(fault[0]),
+)
 @pytest.mark.parametrize("until_s", [54, 93.5])
 def test_computed_pings_detect_faults_like_real_ones(fault, until_s):
     actions = [(at_s, *action) for at_s, action in zip((53, until_s), fault, strict=False)]

@@ -10,8 +10,9 @@ from simulator.systems.edge.outcomes import DROP_CAUSES
 from simulator.systems.edge.payloads import Message
 from tests.systems.edge.running import AT_ONCE, ONE, document, laid, outage, packets, played, summary
 
-THIRTY = laid(ONE, AT_ONCE, {"readings": {"every_s": 1, "at_most": 30}, "mqtt": {"keep_alive_s": 2, "wills": False},
-                             "reconnect": {"give_up_s": 0.5}})
+THIRTY = laid(
+    ONE, AT_ONCE, {"readings": {"every_s": 1, "at_most": 30}, "mqtt": {"keep_alive_s": 2, "wills": False}, "reconnect": {"give_up_s": 0.5}}
+)
 """Readings at 0.3 s, 1.3 s, ... 29.3 s."""
 TO_CLOUD = {"cloud": {"readings": True}}
 NO_DEVICE, NO_UPLINK = [(0, "isolate", "device-0"), (35, "heal", "")], outage(0, 35)
@@ -28,24 +29,35 @@ def losses(config, actions):
     return {cause: found[cause] for cause in (*DROP_CAUSES, "lost") if found.get(cause)}
 
 
-@pytest.mark.parametrize(("config", "actions", "lost", "remedy"), [
-    ({"devices": {"queue": 10}}, NO_DEVICE, {"dropped_at_device": 20}, {"devices": {"queue": 30}}),
-    ({"devices": {"queue": 0}}, NO_DEVICE, {"dropped_at_device": 30}, {"devices": {"queue": 100}}),
-    ({}, NO_DEVICE + restart("device-0"), {"dropped_in_crash": 30}, {"devices": {"on_disk": True}}),
-    ({"sites": {"spool": {"size_bytes": 5999}}}, NO_UPLINK, {"dropped_at_site": 1}, {"sites": {"spool": {"size_bytes": 6000}}}),
-    ({}, NO_UPLINK + restart("site-0"), {"dropped_in_crash": 30}, {"sites": {"spool": {"on_disk": True}}}),
-    ({"sites": {"summary_s": 40}}, restart("site-0"), {"dropped_in_crash": 30}, {"sites": {"summary_s": 10}}),
-    ({"readings": {"qos": 0}}, NO_UPLINK, {"dropped_offline": 30}, {"mqtt": {"queue_qos_0": True}}),
-    ({"readings": {"qos": 0}, "mqtt": {"keep_alive_s": 60}}, outage(10, 12), {"lost": 3}, {"readings": {"qos": 1}}),
-    (TO_CLOUD | {"mqtt": {"queue": 10, "in_flight": 1}}, NO_CLOUD, {"dropped_at_region": 19}, {"mqtt": {"queue": 29}}),
-    (TO_CLOUD | {"mqtt": {"queue": 0, "in_flight": 1}}, NO_CLOUD, {"dropped_at_region": 29}, {"mqtt": {"queue": None}}),
-    (TO_CLOUD | {"mqtt": {"session_expiry_s": 7}}, NO_CLOUD, {"dropped_with_session": 10, "dropped_unsubscribed": 20},
-     {"mqtt": {"session_expiry_s": 35}}),
-    (TO_CLOUD | {"mqtt": {"kept_sessions": False}}, NO_CLOUD, {"dropped_with_session": 3, "dropped_unsubscribed": 27},
-     {"mqtt": {"kept_sessions": True}}),
-    (TO_CLOUD, NO_CLOUD + restart("region-0"), {"dropped_in_crash": 30}, {"mqtt": {"persistence": True}}),
-    ({"cloud": {"readings": True, "qos": 0}}, NO_CLOUD, {"lost": 3, "dropped_offline": 27}, {"cloud": {"qos": 1}}),
-])
+@pytest.mark.parametrize(
+    ("config", "actions", "lost", "remedy"),
+    [
+        ({"devices": {"queue": 10}}, NO_DEVICE, {"dropped_at_device": 20}, {"devices": {"queue": 30}}),
+        ({"devices": {"queue": 0}}, NO_DEVICE, {"dropped_at_device": 30}, {"devices": {"queue": 100}}),
+        ({}, NO_DEVICE + restart("device-0"), {"dropped_in_crash": 30}, {"devices": {"on_disk": True}}),
+        ({"sites": {"spool": {"size_bytes": 5999}}}, NO_UPLINK, {"dropped_at_site": 1}, {"sites": {"spool": {"size_bytes": 6000}}}),
+        ({}, NO_UPLINK + restart("site-0"), {"dropped_in_crash": 30}, {"sites": {"spool": {"on_disk": True}}}),
+        ({"sites": {"summary_s": 40}}, restart("site-0"), {"dropped_in_crash": 30}, {"sites": {"summary_s": 10}}),
+        ({"readings": {"qos": 0}}, NO_UPLINK, {"dropped_offline": 30}, {"mqtt": {"queue_qos_0": True}}),
+        ({"readings": {"qos": 0}, "mqtt": {"keep_alive_s": 60}}, outage(10, 12), {"lost": 3}, {"readings": {"qos": 1}}),
+        (TO_CLOUD | {"mqtt": {"queue": 10, "in_flight": 1}}, NO_CLOUD, {"dropped_at_region": 19}, {"mqtt": {"queue": 29}}),
+        (TO_CLOUD | {"mqtt": {"queue": 0, "in_flight": 1}}, NO_CLOUD, {"dropped_at_region": 29}, {"mqtt": {"queue": None}}),
+        (
+            TO_CLOUD | {"mqtt": {"session_expiry_s": 7}},
+            NO_CLOUD,
+            {"dropped_with_session": 10, "dropped_unsubscribed": 20},
+            {"mqtt": {"session_expiry_s": 35}},
+        ),
+        (
+            TO_CLOUD | {"mqtt": {"kept_sessions": False}},
+            NO_CLOUD,
+            {"dropped_with_session": 3, "dropped_unsubscribed": 27},
+            {"mqtt": {"kept_sessions": True}},
+        ),
+        (TO_CLOUD, NO_CLOUD + restart("region-0"), {"dropped_in_crash": 30}, {"mqtt": {"persistence": True}}),
+        ({"cloud": {"readings": True, "qos": 0}}, NO_CLOUD, {"lost": 3, "dropped_offline": 27}, {"cloud": {"qos": 1}}),
+    ],
+)
 def test_each_loss_is_reported_by_its_cause_and_an_option_prevents_it(config, actions, lost, remedy):
     assert losses(config, actions) == lost
     assert losses(laid(config, remedy), actions) == {}
@@ -87,23 +99,30 @@ def test_greengrass_spool_evicts_qos_0_first():
 
 @pytest.mark.parametrize("drop", ["oldest", "newest", "lowest_priority", "qos_0_then_newest"])
 def test_a_message_larger_than_the_spool_evicts_nothing(drop):
-    config = laid(THIRTY, {"readings": {"size_bytes": 2001}, "mqtt": {"wills": True},
-                           "sites": {"spool": {"size_bytes": 2000, "drop": drop}}})
+    config = laid(
+        THIRTY, {"readings": {"size_bytes": 2001}, "mqtt": {"wills": True}, "sites": {"spool": {"size_bytes": 2000, "drop": drop}}}
+    )
     assert played(config, 40, NO_UPLINK)["cloud-0"].statuses[0].online
 
 
 @pytest.mark.parametrize(("skips", "arrived"), [(False, 0), (True, 30)])
 @pytest.mark.parametrize("rate_kb_s", [1250, 0.19])
 def test_qos_0_waits_for_a_full_window_unless_it_bypasses_it(skips, arrived, rate_kb_s):
-    """The device's status message fills the bridge's window and is never acknowledged. On the slow uplink, readings go through the spool.
-    """
-    config = laid(THIRTY, {"readings": {"qos": 0}, "network": {"uplink": {"rate_kb_s": rate_kb_s}, "local": {"delay_ms": 100}},
-                           "mqtt": {"keep_alive_s": 0, "wills": True, "in_flight": 1, "qos_0_skips_window": skips}})
+    """The device's status message fills the bridge's window and is never acknowledged. On the slow uplink, readings go through the spool."""
+    config = laid(
+        THIRTY,
+        {
+            "readings": {"qos": 0},
+            "network": {"uplink": {"rate_kb_s": rate_kb_s}, "local": {"delay_ms": 100}},
+            "mqtt": {"keep_alive_s": 0, "wills": True, "in_flight": 1, "qos_0_skips_window": skips},
+        },
+    )
     assert summary(config, 40, [(0.2, "cut", "region-0->site-0")])["arrived"] == arrived
 
 
-@pytest.mark.parametrize(("mqtt", "wills"), [({}, 1), ({"takeover_cancels_will": True}, 0),
-                                             ({"takeover_cancels_will": True, "kept_sessions": False}, 1)])
+@pytest.mark.parametrize(
+    ("mqtt", "wills"), [({}, 1), ({"takeover_cancels_will": True}, 0), ({"takeover_cancels_will": True, "kept_sessions": False}, 1)]
+)
 def test_a_session_takeover_publishes_the_will_unless_it_cancels_it(mqtt, wills):
     config = laid(THIRTY, {"mqtt": {"wills": True, "keep_alive_s": 60, **mqtt}})
     assert summary(config, 10, [(5, "crash", "device-0"), (6, "restart", "device-0")])["false_wills"] == wills

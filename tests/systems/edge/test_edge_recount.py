@@ -20,10 +20,21 @@ def scenario(seed):
     well before the end.
     """
     pick = Random(seed).choice
-    return document(laid(rough(("crash", "restart_wiped", "pause", "cut", "isolate", "lose", "duplicate_link")), {
-        "readings": {"every_s": 0.5, "at_most": EACH, "qos": pick([0, 1, 2])}, "devices": {"move_every_s": None},
-        "mqtt": {"kept_sessions": pick([True, True, False]), "in_flight": pick([2, 20])}, "value": {"change_every_s": None},
-        "nemesis": {"until_share": 0.4}}), DURATION_S, (), seed)
+    return document(
+        laid(
+            rough(("crash", "restart_wiped", "pause", "cut", "isolate", "lose", "duplicate_link")),
+            {
+                "readings": {"every_s": 0.5, "at_most": EACH, "qos": pick([0, 1, 2])},
+                "devices": {"move_every_s": None},
+                "mqtt": {"kept_sessions": pick([True, True, False]), "in_flight": pick([2, 20])},
+                "value": {"change_every_s": None},
+                "nemesis": {"until_share": 0.4},
+            },
+        ),
+        DURATION_S,
+        (),
+        seed,
+    )
 
 
 class Reader:
@@ -61,8 +72,12 @@ class Reader:
         return {node for node, state in states.items() if state == "down" and node.startswith("device")}
 
     def connected(self, now_ns):
-        fields = {self.story.where(event): value for event, changes in self.story.changes.items() for name, value in changes
-                  if name == "connected" and self.story.at_ns(event) <= now_ns}
+        fields = {
+            self.story.where(event): value
+            for event, changes in self.story.changes.items()
+            for name, value in changes
+            if name == "connected" and self.story.at_ns(event) <= now_ns
+        }
         return sum(value for node, value in fields.items() if node not in self.down(now_ns))
 
 
@@ -114,9 +129,14 @@ def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("owner", "name", "bug"), [
-    (observer.DataAges, "oldest_ns", lambda ages, now_ns: now_ns - max(ages.newest_ns)), (outcomes.Leg, "hold", lambda *_: None),
-    (outcomes.Outcomes, "readings", lambda self, *wanted: sum(self.to_region.readings[outcome] for outcome in wanted))])
+@pytest.mark.parametrize(
+    ("owner", "name", "bug"),
+    [
+        (observer.DataAges, "oldest_ns", lambda ages, now_ns: now_ns - max(ages.newest_ns)),
+        (outcomes.Leg, "hold", lambda *_: None),
+        (outcomes.Outcomes, "readings", lambda self, *wanted: sum(self.to_region.readings[outcome] for outcome in wanted)),
+    ],
+)
 def test_the_recount_catches_a_planted_bug(monkeypatch, owner, name, bug):
     monkeypatch.setattr(owner, name, bug)
     with pytest.raises(AssertionError):

@@ -26,8 +26,13 @@ def test_alarms_bypass_aggregation():
 
 def apart(winner, first="site-0", second="site-1", more=()):
     """The first sets 18, and later the second 24, while neither can reach the region."""
-    actions = [(2, "isolate", "region-0"), *more, (10, "set_value", first, {"value": 18}), (20, "set_value", second, {"value": 24}),
-               (30, "heal", "")]
+    actions = [
+        (2, "isolate", "region-0"),
+        *more,
+        (10, "set_value", first, {"value": 18}),
+        (20, "set_value", second, {"value": 24}),
+        (30, "heal", ""),
+    ]
     return laid(QUICK, {"value": {"winner": winner}}), 50, actions
 
 
@@ -52,8 +57,11 @@ def test_clock_skew_makes_earlier_write_win():
 
 
 def test_clock_skew_discards_causally_later_write():
-    actions = [(1, "skew", "site-0", {"ms": 300_000}), (5, "set_value", "site-0", {"value": 18}),
-               (10, "set_value", "site-1", {"value": 24})]
+    actions = [
+        (1, "skew", "site-0", {"ms": 300_000}),
+        (5, "set_value", "site-0", {"value": 18}),
+        (10, "set_value", "site-1", {"value": 24}),
+    ]
     found = summary(QUICK, 20, actions)
     assert values(played(QUICK, 20, actions)) == {(18,)} and found["changes_lost"] == 1
 
@@ -78,8 +86,10 @@ def firmwares(nodes):
     return sorted(unit.firmware for name, node in nodes.items() if name.startswith("device") for unit in node.batch)
 
 
-@pytest.mark.parametrize(("count", "updates", "wave_sizes"), [
-    (100, {}, [5, 20, 80, 100]), (1, {}, [1]), (10, {"first_share": 0.01, "growth": 2}, [1, 2, 4, 7, 10]), (7, {"first_share": 1}, [7])])
+@pytest.mark.parametrize(
+    ("count", "updates", "wave_sizes"),
+    [(100, {}, [5, 20, 80, 100]), (1, {}, [1]), (10, {"first_share": 0.01, "growth": 2}, [1, 2, 4, 7, 10]), (7, {"first_share": 1}, [7])],
+)
 def test_waves_grow_to_cover_all_devices(count, updates, wave_sizes):
     assert rollout.wave_sizes(document({"devices": {"count": count}, "updates": updates}, 1).options) == wave_sizes
 
@@ -113,8 +123,9 @@ WORKING = laid(QUICK, {"readings": {"at_most": 0}, "tasks": {"every_s": 6, "mcyc
 
 @pytest.mark.proof
 def test_measured_placement_falls_back_to_edge_unlike_rule_based():
-    by_rule, measured = (summary(laid(WORKING, {"tasks": {"place": place}}), 600, [(100, "crash", "region-0")]) for place in ("rule",
-                                                                                                                              "measured"))
+    by_rule, measured = (
+        summary(laid(WORKING, {"tasks": {"place": place}}), 600, [(100, "crash", "region-0")]) for place in ("rule", "measured")
+    )
     assert by_rule["operations"]["fail"] > 160
     assert measured["operations"]["fail"] < 20 and measured["tasks_edge"] > 140
 
@@ -124,8 +135,9 @@ def test_site_runs_tasks_sequentially():
     assert found["operations"]["ok"] == pytest.approx(100 * 8000 / 5000, abs=2)
 
 
-@pytest.mark.parametrize(("tasks", "network"), [({"mcycles": 1e9, "edge_mcycles_s": 1}, {}),
-                                                ({"data_kb": 1e7}, {"local": {"rate_kb_s": 0.001}})])
+@pytest.mark.parametrize(
+    ("tasks", "network"), [({"mcycles": 1e9, "edge_mcycles_s": 1}, {}), ({"data_kb": 1e7}, {"local": {"rate_kb_s": 0.001}})]
+)
 def test_extremely_long_task_times_out(tasks, network):
     found = summary(laid(WORKING, {"tasks": {"every_s": 1, "place": "edge", **tasks}, "network": network}), 30)
     assert (found["operations"]["ok"], found["operations"]["fail"]) == (0, 56)
@@ -151,11 +163,16 @@ def test_region_reports_age_quantiles_for_batch_and_exact_age_for_device():
     assert 190 * S < single <= 200 * S
 
 
-@pytest.mark.parametrize(("before", "kind", "target", "params", "message"), [
-    ([], "move", "device-0", {"site": 0}, "already"), ([], "move", "device-0", {"site": 2}, "site-2"),
-    ([], "mend_uplink", "site-0", {}, "already healthy"),
-    ([(1, "cut_uplink", "site-0")], "cut_uplink", "site-0", {}, "already down"),
-    ([(1, "roll_out", "cloud-0")], "roll_out", "cloud-0", {}, "still")])
+@pytest.mark.parametrize(
+    ("before", "kind", "target", "params", "message"),
+    [
+        ([], "move", "device-0", {"site": 0}, "already"),
+        ([], "move", "device-0", {"site": 2}, "site-2"),
+        ([], "mend_uplink", "site-0", {}, "already healthy"),
+        ([(1, "cut_uplink", "site-0")], "cut_uplink", "site-0", {}, "already down"),
+        ([(1, "roll_out", "cloud-0")], "roll_out", "cloud-0", {}, "still"),
+    ],
+)
 def test_no_op_action_is_rejected(before, kind, target, params, message):
     playing = prepare(document(QUICK, 10, before))
     playing.live(2 * S)

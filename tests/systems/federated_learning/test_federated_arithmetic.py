@@ -42,8 +42,11 @@ def test_split_and_shards_are_reproducible_with_plain_numpy(seed):
 
 
 @pytest.mark.parametrize("clients", [1, 20, 200])
-@pytest.mark.parametrize("data", [Data(), Data(split="shards", shards=6), Data(split="dirichlet", alpha=0.01), Data(split="late_label")],
-                         ids=lambda data: data.split)
+@pytest.mark.parametrize(
+    "data",
+    [Data(), Data(split="shards", shards=6), Data(split="dirichlet", alpha=0.01), Data(split="late_label")],
+    ids=lambda data: data.split,
+)
 def test_training_set_is_partitioned_with_no_empty_client(data, clients):
     hands = partition_rows(3, data, clients, 1)
     assert len(hands) == clients and all(map(len, hands))
@@ -107,11 +110,15 @@ def test_snapshot_quantization_error_is_within_half_a_step():
 
 @pytest.mark.proof
 def test_results_are_bit_identical_without_simd():
-    plain = {"NPY_DISABLE_CPU_FEATURES": " ".join(__cpu_dispatch__), "OPENBLAS_CORETYPE": "Nehalem",
-             "GLIBC_TUNABLES": "glibc.cpu.hwcaps=-AVX2,-FMA,-AVX512F"}
+    plain = {
+        "NPY_DISABLE_CPU_FEATURES": " ".join(__cpu_dispatch__),
+        "OPENBLAS_CORETYPE": "Nehalem",
+        "GLIBC_TUNABLES": "glibc.cpu.hwcaps=-AVX2,-FMA,-AVX512F",
+    }
     command = "from tests.systems.federated_learning.learning import fingerprints; print(*fingerprints())"
-    there = subprocess.run([sys.executable, "-c", command], cwd=Path(__file__).parents[3], env=os.environ | plain, capture_output=True,
-                           text=True, check=True)
+    there = subprocess.run(
+        [sys.executable, "-c", command], cwd=Path(__file__).parents[3], env=os.environ | plain, capture_output=True, text=True, check=True
+    )
     assert there.stdout.split() == fingerprints()
 
 

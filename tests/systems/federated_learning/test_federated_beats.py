@@ -1,5 +1,4 @@
-"""Each beat's claims hold at the time of that beat. test_federated_scenarios.py checks the metrics of whole runs and of their comparisons.
-"""
+"""Each beat's claims hold at the time of that beat. test_federated_scenarios.py checks the metrics of whole runs and of their comparisons."""
 
 from collections import Counter
 
@@ -12,15 +11,24 @@ CLAIMS = {
     "first-rounds": [{"round": 0, "doing": {"training": 20}}, {"answers": 20, "percent": 84}, {"round": 5, "percent": 90}],
     "two-digits": [{"answers": 5, "percent": 9}, {"before": 69, "percent": 57}, {"round": 20, "percent": 91}],
     "late-nine": [{"round": 1, "answers": 16, "doing": {"idle": 16, "training": 4}}, {"round": 1, "stale": 4}, {"percent": 84, "nine": 0}],
-    "two-liars": [{"round": 1, "poisoning": []}, {"poisoning": ["client-0", "client-1"], "before": 90, "percent": 86},
-                  {"round": 4 + 6, "percent": 50}],
+    "two-liars": [
+        {"round": 1, "poisoning": []},
+        {"poisoning": ["client-0", "client-1"], "before": 90, "percent": 86},
+        {"round": 4 + 6, "percent": 50},
+    ],
     "price-of-distrust": [{"answers": 20, "kept": 1}, {"round": 8, "kept": 1, "percent": 9}],
     "thin-uplink": [{"doing": {"sending": 20}}, {"round": 5, "percent": 87}, {"round": 14, "percent": 90, "megabytes": 2.9}],
-    "server-dies": [{"state": "down", "round": 2, "answers": 7, "undelivered": 13}, {"round": 2, "doing": {"training": 20}},
-                    {"round": 3, "answers": 20}],
+    "server-dies": [
+        {"state": "down", "round": 2, "answers": 7, "undelivered": 13},
+        {"round": 2, "doing": {"training": 20}},
+        {"round": 3, "answers": 20},
+    ],
     "masked-sum": [{"phase": "shares"}, {"doing": {"training": 9, "down": 1}}, {"round": 2, "answers": 9, "reveals": 7}],
-    "privacy-budget": [{"round": 1, "epsilon": 2.5}, {"before": 86, "percent": 83},
-                       {"round": 19, "epsilon": 7.9, "phase": "spent", "percent": 90}],
+    "privacy-budget": [
+        {"round": 1, "epsilon": 2.5},
+        {"before": 86, "percent": 83},
+        {"round": 19, "epsilon": 7.9, "phase": "spent", "percent": 90},
+    ],
     "old-answer": [{"round": 1, "answers": 6}, {"round": 8, "percent": 91, "violated": []}],
 }
 """Claims for each beat except the last, which only asks a question."""
@@ -30,12 +38,23 @@ def facts(world):
     server, clients = world.nodes["server-0"], world.of("client")
     percents = [round(100 * score.accuracy) for score in server.curve]
     return {
-        "state": server.state, "phase": server.phase, "round": server.round, "answers": len(server.answered), "stale": server.stale,
-        "percent": percents[-1], "before": percents[-2:][0], "nine": server.curve[-1].by_label[9], "reveals": len(server._reveals),
-        "epsilon": server.epsilon and round(server.epsilon, 1), "kept": sum(arrow.kept for arrow in server.directions),
+        "state": server.state,
+        "phase": server.phase,
+        "round": server.round,
+        "answers": len(server.answered),
+        "stale": server.stale,
+        "percent": percents[-1],
+        "before": percents[-2:][0],
+        "nine": server.curve[-1].by_label[9],
+        "reveals": len(server._reveals),
+        "epsilon": server.epsilon and round(server.epsilon, 1),
+        "kept": sum(arrow.kept for arrow in server.directions),
         "doing": Counter(client.doing if client.state == "up" else client.state for client in clients),
-        "poisoning": [client.id for client in clients if client.lied_from], "undelivered": world.counts.down,
-        "megabytes": round(world.facts.gauges["traffic"][2](world) / 1000, 1), "violated": [*world.telling.breaches]}
+        "poisoning": [client.id for client in clients if client.lied_from],
+        "undelivered": world.counts.down,
+        "megabytes": round(world.facts.gauges["traffic"][2](world) / 1000, 1),
+        "violated": [*world.telling.breaches],
+    }
 
 
 @pytest.mark.quick_rows("federated-masked-sum", "federated-old-answer")

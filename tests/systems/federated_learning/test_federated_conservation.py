@@ -9,10 +9,18 @@ from tests.proof import seeds
 from tests.systems.federated_learning.learning import SMALL, document, summary
 
 OUTCOMES = ("counted", "missed", "discarded", "pending")
-KINDS = [{}, {"needed": 3, "fraction": 0.8}, {"secure": {"enabled": True, "threshold": 0.6}},
-         {"privacy": {"protection": "noise"}, "fraction": 0.6}]
-ROUGH = SMALL | {"nemesis": {"rate_per_s": 3, "mean_duration_ms": 300, "spare": "nobody", "faults": list(PALETTE)},
-                 "network": {"duplicate": 0.1}, "disk": {"fsync_ms": 100}, "devices": {"dropout": 0.1}}
+KINDS = [
+    {},
+    {"needed": 3, "fraction": 0.8},
+    {"secure": {"enabled": True, "threshold": 0.6}},
+    {"privacy": {"protection": "noise"}, "fraction": 0.6},
+]
+ROUGH = SMALL | {
+    "nemesis": {"rate_per_s": 3, "mean_duration_ms": 300, "spare": "nobody", "faults": list(PALETTE)},
+    "network": {"duplicate": 0.1},
+    "disk": {"fsync_ms": 100},
+    "devices": {"dropout": 0.1},
+}
 
 
 def check(scenario):
@@ -35,9 +43,16 @@ def test_outcomes_always_sum_to_selections_under_faults(some):
     assert all(any(found[outcome] for found in runs) for outcome in OUTCOMES)
 
 
-@pytest.mark.parametrize(("actions", "outcomes"), [
-    ([], [10, 0, 0, 0]), ([(0.1, "crash", "client-0")], [8, 2, 0, 0]), ([(0.1, "crash", "server-0")], [0, 0, 5, 0]),
-    ([(0.1, "pause", "server-0")], [0, 0, 0, 5]), ([(3, "crash", "server-0"), (3.1, "restart_wiped", "server-0")], [10, 0, 10, 0])])
+@pytest.mark.parametrize(
+    ("actions", "outcomes"),
+    [
+        ([], [10, 0, 0, 0]),
+        ([(0.1, "crash", "client-0")], [8, 2, 0, 0]),
+        ([(0.1, "crash", "server-0")], [0, 0, 5, 0]),
+        ([(0.1, "pause", "server-0")], [0, 0, 0, 5]),
+        ([(3, "crash", "server-0"), (3.1, "restart_wiped", "server-0")], [10, 0, 10, 0]),
+    ],
+)
 def test_each_outcome_is_reported(actions, outcomes):
     found = summary(SMALL | {"rounds": 2}, 8, actions)
     assert [found[outcome] for outcome in OUTCOMES] == outcomes

@@ -14,17 +14,30 @@ from tests.systems.federated_learning.learning import summary
 SHARDS = {"data": {"split": "shards"}}
 ROUNDS = (1, 5, 20, 50)
 CURVES = {
-    "FedSGD": ({"algorithm": "fedsgd", "training": {"learning_rate": 1.0}}, ((.714, .06), (.877, .02), (.910, .01), (.929, .01))),
-    "equal": ({}, ((.854, .03), (.907, .01), (.936, .01), (.951, .01))),
-    "shards": (SHARDS, ((.643, .11), (.838, .04), (.911, .01), (.933, .01))),
-    "2 of 20": (SHARDS | {"fraction": 0.1}, ((.267, .13), (.338, .13), (.699, .11), (.863, .09))),
-    "2 of 20, FedProx": (SHARDS | {"fraction": 0.1, "algorithm": "fedprox", "training": {"mu": 1.0}},
-                         ((.230, .12), (.254, .11), (.625, .12), (.841, .08))),
-    "5 of 20": (SHARDS | {"fraction": 0.25}, ((.193, .10), (.494, .09), (.795, .08), (.914, .02))),
-    "5 of 20, SCAFFOLD": (SHARDS | {"fraction": 0.25, "algorithm": "scaffold"}, ((.193, .10), (.620, .06), (.927, .01), (.950, .01))),
+    "FedSGD": ({"algorithm": "fedsgd", "training": {"learning_rate": 1.0}}, ((0.714, 0.06), (0.877, 0.02), (0.910, 0.01), (0.929, 0.01))),
+    "equal": ({}, ((0.854, 0.03), (0.907, 0.01), (0.936, 0.01), (0.951, 0.01))),
+    "shards": (SHARDS, ((0.643, 0.11), (0.838, 0.04), (0.911, 0.01), (0.933, 0.01))),
+    "2 of 20": (SHARDS | {"fraction": 0.1}, ((0.267, 0.13), (0.338, 0.13), (0.699, 0.11), (0.863, 0.09))),
+    "2 of 20, FedProx": (
+        SHARDS | {"fraction": 0.1, "algorithm": "fedprox", "training": {"mu": 1.0}},
+        ((0.230, 0.12), (0.254, 0.11), (0.625, 0.12), (0.841, 0.08)),
+    ),
+    "5 of 20": (SHARDS | {"fraction": 0.25}, ((0.193, 0.10), (0.494, 0.09), (0.795, 0.08), (0.914, 0.02))),
+    "5 of 20, SCAFFOLD": (
+        SHARDS | {"fraction": 0.25, "algorithm": "scaffold"},
+        ((0.193, 0.10), (0.620, 0.06), (0.927, 0.01), (0.950, 0.01)),
+    ),
 }
-ATTACKED = [(2, "mean", .12), (2, "median", .918), (2, "trimmed_mean", .916), (2, "krum", .881),
-            (4, "mean", .10), (4, "median", .914), (4, "trimmed_mean", .915), (4, "krum", .882)]
+ATTACKED = [
+    (2, "mean", 0.12),
+    (2, "median", 0.918),
+    (2, "trimmed_mean", 0.916),
+    (2, "krum", 0.881),
+    (4, "mean", 0.10),
+    (4, "median", 0.914),
+    (4, "trimmed_mean", 0.915),
+    (4, "krum", 0.882),
+]
 
 
 def holds(name: str, rounds: int) -> None:

@@ -14,9 +14,17 @@ POISONED = SMALL | {"clients": 10, "attack": {"attackers": 2}}
 DEAD_CLIENT = [(0.1, "crash", "client-0")]
 
 
-@pytest.mark.parametrize(("defence", "learns"), [
-    ({}, False), ({"aggregator": "median"}, True), ({"aggregator": "trimmed_mean"}, True), ({"aggregator": "krum"}, True),
-    ({"aggregator": "trimmed_mean", "trimmed_share": 0}, False), ({"privacy": {"protection": "clip"}}, True)])
+@pytest.mark.parametrize(
+    ("defence", "learns"),
+    [
+        ({}, False),
+        ({"aggregator": "median"}, True),
+        ({"aggregator": "trimmed_mean"}, True),
+        ({"aggregator": "krum"}, True),
+        ({"aggregator": "trimmed_mean", "trimmed_share": 0}, False),
+        ({"privacy": {"protection": "clip"}}, True),
+    ],
+)
 def test_a_defence_at_its_defaults_withstands_two_poisoning_clients_of_ten(defence, learns):
     accuracy = server(POISONED | defence).accuracy
     assert accuracy > 0.5 if learns else accuracy < 0.2

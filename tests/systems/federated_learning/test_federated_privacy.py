@@ -11,8 +11,13 @@ from simulator.systems.federated_learning import masking, privacy
 from simulator.systems.federated_learning.messages import Reveal, Survivors, numbers
 from tests.systems.federated_learning.learning import SMALL, S, document, server, summary
 
-MASKED = SMALL | {"clients": 6, "rounds": 2, "secure": {"enabled": True, "threshold": 0.6}, "stagger_ms": 0,
-                  "network": {"delay": {"law": "constant", "delay_ms": 10}}}
+MASKED = SMALL | {
+    "clients": 6,
+    "rounds": 2,
+    "secure": {"enabled": True, "threshold": 0.6},
+    "stagger_ms": 0,
+    "network": {"delay": {"law": "constant", "delay_ms": 10}},
+}
 """The threshold is 4 of 6. Clients send keys at 10 ms and shares at 30 ms, and start training at 50 ms; all updates are sent at 0.7 s."""
 NOISY = SMALL | {"clients": 20, "privacy": {"protection": "noise", "noise": 2.0}}
 CHANCE = Random(1)
@@ -43,8 +48,9 @@ def test_masked_vectors_look_random_and_unmask_to_survivors_sum():
         assert np.unpackbits(words.view(np.uint8)).mean() == pytest.approx(0.5, abs=0.01)
     factors = masking.lagrange(reveals)
     learnt = {me: sum(factor * reveals[holder][me] for holder, factor in factors.items()) % masking.PRIME for me in keys}
-    assert learnt == {me: mine.self_mask if me in plain else mine.pairwise
-                      for me, mine in secrets.items()}, "one secret of each, never both"
+    assert learnt == {me: mine.self_mask if me in plain else mine.pairwise for me, mine in secrets.items()}, (
+        "one secret of each, never both"
+    )
     assert not any(reveals[holder][me] in letters[me][holder] for holder in reveals for me in keys), "the server can read no share"
 
 
@@ -77,10 +83,19 @@ def test_client_reveals_shares_only_once():
     assert world.sent_kinds()[Reveal.__name__] == 6
 
 
-@pytest.mark.parametrize(("rounds", "noise", "sampled", "delta", "renyi", "tight"), [
-    (1, 1.0, 1.0, 1e-5, 4.728507, 4.377), (20, 1.0, 1.0, 1e-5, 30.126631, 28.373), (50, 4.0, 1.0, 1e-5, 9.234959, 8.596),
-    (10, 1.0, 0.5, 1e-5, 11.544492, 10.460), (100, 2.0, 0.1, 1e-5, 2.580571, 2.337), (500, 1.1, 0.01, 1e-5, 1.320867, 1.083),
-    (50, 3.0, 0.25, 1e-6, 3.237096, 2.989), (20, 0.7, 0.25, 1e-3, 12.446228, 10.453)])
+@pytest.mark.parametrize(
+    ("rounds", "noise", "sampled", "delta", "renyi", "tight"),
+    [
+        (1, 1.0, 1.0, 1e-5, 4.728507, 4.377),
+        (20, 1.0, 1.0, 1e-5, 30.126631, 28.373),
+        (50, 4.0, 1.0, 1e-5, 9.234959, 8.596),
+        (10, 1.0, 0.5, 1e-5, 11.544492, 10.460),
+        (100, 2.0, 0.1, 1e-5, 2.580571, 2.337),
+        (500, 1.1, 0.01, 1e-5, 1.320867, 1.083),
+        (50, 3.0, 0.25, 1e-6, 3.237096, 2.989),
+        (20, 0.7, 0.25, 1e-3, 12.446228, 10.453),
+    ],
+)
 def test_epsilon_matches_google_dp_accounting(rounds, noise, sampled, delta, renyi, tight):
     """Google's dp-accounting 0.6.0: its RdpAccountant, and its PLDAccountant, which is all but exact."""
     assert tight < renyi - 1e-6 <= privacy.epsilon(rounds, noise, sampled, delta) <= renyi * (1.000001 if sampled == 1 else 1.02)
@@ -121,8 +136,20 @@ def test_dp_uses_poisson_sampling_and_counts_empty_rounds():
     assert found.epsilon == round(privacy.epsilon(40, 2.0, 0.1, 1e-5), 4)
 
 
-@pytest.mark.parametrize("actions", [[], [(1, "crash", "server-0"), (2, "restart", "server-0"), (20, "crash", "server-0"),
-                                          (21, "restart", "server-0"), (30, "train", "server-0")]], ids=["calm", "crashes"])
+@pytest.mark.parametrize(
+    "actions",
+    [
+        [],
+        [
+            (1, "crash", "server-0"),
+            (2, "restart", "server-0"),
+            (20, "crash", "server-0"),
+            (21, "restart", "server-0"),
+            (30, "train", "server-0"),
+        ],
+    ],
+    ids=["calm", "crashes"],
+)
 def test_training_stops_within_privacy_budget(actions):
     found = summary(NOISY | {"rounds": 50, "privacy": NOISY["privacy"] | {"budget": 5}}, 40, actions)
     assert found["rounds"] == 4 and found["epsilon"] <= 5 < privacy.epsilon(5, 2.0, 1.0, 1e-5) and not found["breaches"]

@@ -11,8 +11,10 @@ from simulator.systems.federated_learning import measures, privacy
 from tests.proof import seeds
 from tests.systems.federated_learning.learning import SMALL, document
 
-ROUGH = SMALL | {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 300, "spare": "nobody", "faults": ["crash", "pause", "cut", "lose"]},
-                 "devices": {"dropout": 0.1}}
+ROUGH = SMALL | {
+    "nemesis": {"rate_per_s": 2, "mean_duration_ms": 300, "spare": "nobody", "faults": ["crash", "pause", "cut", "lose"]},
+    "devices": {"dropout": 0.1},
+}
 KINDS = [{"needed": 4}, {"privacy": {"protection": "noise", "noise": 2}}, {"fraction": 0.6, "privacy": {"protection": "clip"}}]
 
 
@@ -33,8 +35,13 @@ def attempts(story, until_ns):
     for operation in (operation for operation in story.operations if operation["invoked_ns"] <= until_ns):
         asked = [m for m in story.messages() if m.kind == "Train" and m.sent_ns == operation["invoked_ns"]]
         ended = min([until_ns, *([] if operation["completed_ns"] is None else [operation["completed_ns"]])])
-        heard = {event.src for event in updates if event.body["began_ns"] == asked[0].body["began_ns"] and event.at_ns <= ended
-                 and "stale" not in dict(story.changes.get(event.id, ()))}
+        heard = {
+            event.src
+            for event in updates
+            if event.body["began_ns"] == asked[0].body["began_ns"]
+            and event.at_ns <= ended
+            and "stale" not in dict(story.changes.get(event.id, ()))
+        }
         yield operation, len(asked), len(heard)
 
 

@@ -12,8 +12,10 @@ from tests.systems.federated_learning import textbook
 from tests.systems.federated_learning.learning import SMALL, document, played, server, summary
 
 SPLITS = [{"split": "equal"}, {"split": "shards"}, {"split": "dirichlet", "alpha": 0.05}, {"split": "late_label"}]
-ONE_STEP = [{"algorithm": "fedsgd", "training": {"learning_rate": 1.0}},
-            {"algorithm": "fedavg", "training": {"learning_rate": 1.0, "batch": None, "epochs": 1}}]
+ONE_STEP = [
+    {"algorithm": "fedsgd", "training": {"learning_rate": 1.0}},
+    {"algorithm": "fedavg", "training": {"learning_rate": 1.0, "batch": None, "epochs": 1}},
+]
 UPDATES = np.array([[1.0, 10.0], [2.0, 30.0], [3.0, 20.0], [5.0, 25.0], [100.0, -90.0]])
 
 
@@ -31,8 +33,9 @@ def test_weights_depend_on_seed_not_on_response_order():
     assert server(config).weights == server(shaken).weights != server(config, seed=2).weights
 
 
-@pytest.mark.parametrize(("fraction", "minimum", "picks"),
-                         [(1.0, 2, 20), (0.25, 2, 5), (0.29, 2, 5), (0.05, 2, 2), (0.1, 7, 7), (0.5, 50, 20)])
+@pytest.mark.parametrize(
+    ("fraction", "minimum", "picks"), [(1.0, 2, 20), (0.25, 2, 5), (0.29, 2, 5), (0.05, 2, 2), (0.1, 7, 7), (0.5, 50, 20)]
+)
 def test_round_transfers_two_models_per_selected_client(fraction, minimum, picks):
     found = summary(SMALL | {"clients": 20, "rounds": 2, "fraction": fraction, "minimum": minimum}, 3)
     assert (found["counted"], found["model_bytes"], found["bytes"]) == (2 * picks, 650 * 8, 2 * 2 * 650 * 8 * picks)
@@ -40,8 +43,17 @@ def test_round_transfers_two_models_per_selected_client(fraction, minimum, picks
 
 def test_time_and_energy_sum_training_and_radio_costs():
     devices = {"example_ms": 2, "spread": 0, "download_kb_s": 52, "upload_kb_s": 13, "compute_w": 3, "radio_w": 0.5}
-    found = summary({"clients": 3, "rounds": 1, "training": {"epochs": 2}, "devices": devices, "stagger_ms": 0,
-                     "network": {"delay": {"law": "constant", "delay_ms": 0}}}, 5)
+    found = summary(
+        {
+            "clients": 3,
+            "rounds": 1,
+            "training": {"epochs": 2},
+            "devices": devices,
+            "stagger_ms": 0,
+            "network": {"delay": {"law": "constant", "delay_ms": 0}},
+        },
+        5,
+    )
     assert found["round_s"] == pytest.approx(0.1 + 449 * 2 * 0.002 + 0.4)
     assert found["energy_j"] == pytest.approx(1347 * 2 * 0.002 * 3 + 3 * (0.1 + 0.4) * 0.5)
 
@@ -65,10 +77,20 @@ def test_round_with_too_few_updates_is_retried():
     assert (found.repeats, found.weights) == (2, server(SMALL).weights)
 
 
-@pytest.mark.parametrize("fault", [(1.55, "crash", "server-0"), (1.2, "crash_at", "server-0", {"point": "collecting"}),
-                                   (1.2, "crash_at", "server-0", {"point": "aggregated"})], ids=["timed", "collecting", "aggregated"])
-@pytest.mark.parametrize("more", [{}, {"algorithm": "scaffold", "fraction": 0.6}, {"secure": {"enabled": True}},
-                                  {"privacy": {"protection": "noise"}}], ids=["fedsgd", "scaffold", "masks", "noise"])
+@pytest.mark.parametrize(
+    "fault",
+    [
+        (1.55, "crash", "server-0"),
+        (1.2, "crash_at", "server-0", {"point": "collecting"}),
+        (1.2, "crash_at", "server-0", {"point": "aggregated"}),
+    ],
+    ids=["timed", "collecting", "aggregated"],
+)
+@pytest.mark.parametrize(
+    "more",
+    [{}, {"algorithm": "scaffold", "fraction": 0.6}, {"secure": {"enabled": True}}, {"privacy": {"protection": "noise"}}],
+    ids=["fedsgd", "scaffold", "masks", "noise"],
+)
 def test_server_crash_retries_round_and_yields_same_weights(more, fault):
     config = SMALL | {"rounds": 3, "training": {"epochs": 1, "batch": 100}, "pause_s": 0.4} | more
     found, undisturbed = server(config, actions=[fault, (3, "restart", "server-0")]), server(config)
@@ -81,8 +103,17 @@ def test_updates_in_flight_during_crash_are_ignored_in_retried_round():
 
 
 def test_scaffold_matches_paper():
-    world = played({"clients": 4, "rounds": 4, "algorithm": "scaffold", "data": {"split": "shards"}, "devices": {"stragglers": 1},
-                    "deadline_s": 3, "training": {"batch": None, "epochs": 3, "learning_rate": 0.5}})
+    world = played(
+        {
+            "clients": 4,
+            "rounds": 4,
+            "algorithm": "scaffold",
+            "data": {"split": "shards"},
+            "devices": {"stragglers": 1},
+            "deadline_s": 3,
+            "training": {"batch": None, "epochs": 3, "learning_rate": 0.5},
+        }
+    )
     hands = [list(client._rows) for client in world.of("client")[:3]]  # the last client always misses the deadline
     weights, control, own = np.zeros(650), np.zeros(650), np.zeros((3, 650))
     for _ in range(4):
@@ -113,7 +144,7 @@ def test_aggregators_on_a_small_example():
 def test_krum_takes_the_update_nearest_to_its_neighbours(malicious):
     for updates in np.random.default_rng(1).normal(size=(20, 11, 3)):
         distances = [sorted(((update - other) ** 2).sum() for other in updates if (update != other).any()) for update in updates]
-        scores = [sum(row[:11 - malicious - 2]) for row in distances]
+        scores = [sum(row[: 11 - malicious - 2]) for row in distances]
         assert aggregation.krum(updates, malicious).step.tolist() == updates[np.argmin(scores)].tolist()
 
 
@@ -162,14 +193,19 @@ def test_finished_training_can_resume():
     assert server(SMALL | {"rounds": 2}, actions=[(10, "train", "server-0", {"rounds": 4})]).curve == server(SMALL).curve
 
 
-@pytest.mark.parametrize(("config", "message"), [
-    ({"attack": {"attackers": 21}}, "stragglers or poisoning clients cannot exceed"),
-    ({"data": {"split": "late_label"}}, "at least one straggler"),
-    ({"aggregator": "krum", "malicious": 9}, r"2f \+ 3"), ({"secure": {"enabled": True}, "clients": 101}, "2 to 100"),
-    ({"needed": 6, "fraction": 0.25}, "minimum number of updates cannot exceed"),
-    ({"secure": {"enabled": True}, "aggregator": "median"}, "weighted mean"),
-    ({"privacy": {"protection": "noise"}, "algorithm": "scaffold"}, "control variates"),
-    ({"algorithm": "fedprox", "training": {"mu": 21}}, "weights diverge")])
+@pytest.mark.parametrize(
+    ("config", "message"),
+    [
+        ({"attack": {"attackers": 21}}, "stragglers or poisoning clients cannot exceed"),
+        ({"data": {"split": "late_label"}}, "at least one straggler"),
+        ({"aggregator": "krum", "malicious": 9}, r"2f \+ 3"),
+        ({"secure": {"enabled": True}, "clients": 101}, "2 to 100"),
+        ({"needed": 6, "fraction": 0.25}, "minimum number of updates cannot exceed"),
+        ({"secure": {"enabled": True}, "aggregator": "median"}, "weighted mean"),
+        ({"privacy": {"protection": "noise"}, "algorithm": "scaffold"}, "control variates"),
+        ({"algorithm": "fedprox", "training": {"mu": 21}}, "weights diverge"),
+    ],
+)
 def test_incompatible_options_are_rejected(config, message):
     with pytest.raises(Mistake, match=message):
         document(config)

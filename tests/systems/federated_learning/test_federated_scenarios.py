@@ -90,8 +90,10 @@ def thin_uplink():
     found = lanes("thin-uplink")
     assert rounds_at_beats("thin-uplink") == [0, 5, 14] and found[0].curve[5] == 87
     assert {client.doing for client in at_beat("thin-uplink", 0).clients} == {"sending"}
-    costs = [(metrics["target_round"], round(metrics["target_s"]), round(metrics["bytes"] / 1e6, 1), round(metrics["energy_j"]))
-             for metrics in (run.metrics for run in found)]
+    costs = [
+        (metrics["target_round"], round(metrics["target_s"]), round(metrics["bytes"] / 1e6, 1), round(metrics["energy_j"]))
+        for metrics in (run.metrics for run in found)
+    ]
     assert costs == [(14, 23, 2.9, 435), (5, 11, 1.0, 255)]
 
 
@@ -121,13 +123,26 @@ def old_answer():
     assert "no_stale_answer" in search(hunted(scenario("old-answer")), range(1, 6))["properties"]
 
 
-CHECKS = {check.__name__.replace("_", "-"): check for check in (
-    first_rounds, two_digits, late_nine, two_liars, price_of_distrust, thin_uplink, server_dies, masked_sum,
-    privacy_budget, old_answer)}
+CHECKS = {
+    check.__name__.replace("_", "-"): check
+    for check in (
+        first_rounds,
+        two_digits,
+        late_nine,
+        two_liars,
+        price_of_distrust,
+        thin_uplink,
+        server_dies,
+        masked_sum,
+        privacy_budget,
+        old_answer,
+    )
+}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key",
-                         [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"])
+@pytest.mark.parametrize(
+    "key", [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"]
+)
 def test_scenario_claims_hold(key):
     CHECKS[key]()

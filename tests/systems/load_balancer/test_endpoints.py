@@ -45,26 +45,46 @@ def test_a_class_has_exactly_the_requests_for_its_endpoint() -> None:
     told = run.summary()["classes"]
     counts = np.bincount(made.endpoint)
     assert [(row["name"], row["sent"]) for row in told] == [
-        ("POST /orders", counts[2]), ("GET /orders/{id}", counts[0]), ("other", counts[1] + counts[3])]
+        ("POST /orders", counts[2]),
+        ("GET /orders/{id}", counts[0]),
+        ("other", counts[1] + counts[3]),
+    ]
     assert [row["latency_ms"]["p50"] >= work for row, work in zip(told, (3, 1, 2), strict=True)] == [True] * 3
 
 
 def test_class_demand_scales_recorded_service_time() -> None:
-    run = played({"servers": [{"count": 500}], "strategy": {"name": "least_connections"}, "classes": [
-        {"endpoint": "POST /orders", "demand": 10}, {"name": "other"}]}, recording())
+    run = played(
+        {
+            "servers": [{"count": 500}],
+            "strategy": {"name": "least_connections"},
+            "classes": [{"endpoint": "POST /orders", "demand": 10}, {"name": "other"}],
+        },
+        recording(),
+    )
     assert run.summary()["classes"][0]["latency_ms"]["max"] == pytest.approx(30)
 
 
 def test_unmatched_requests_are_split_among_catch_all_classes() -> None:
-    run = played({"servers": [{"count": 8}], "classes": [
-        {"name": "few", "share": 1}, {"endpoint": "GET /", "share": 9}, {"name": "many", "share": 3}]}, recording(8000))
+    run = played(
+        {
+            "servers": [{"count": 8}],
+            "classes": [{"name": "few", "share": 1}, {"endpoint": "GET /", "share": 9}, {"name": "many", "share": 3}],
+        },
+        recording(8000),
+    )
     few, root, many = (row["sent"] for row in run.summary()["classes"])
     assert root == np.count_nonzero(recording(8000).endpoint == 1) and few / (few + many) == pytest.approx(0.25, abs=0.03)
 
 
 def test_endpoint_can_have_dedicated_servers() -> None:
-    run = played({"servers": [{"count": 3}, {"count": 2}], "strategy": {"name": "round_robin"}, "classes": [
-        {"endpoint": "POST /orders", "group": 2}, {"name": "other", "group": 1}]}, recording())
+    run = played(
+        {
+            "servers": [{"count": 3}, {"count": 2}],
+            "strategy": {"name": "round_robin"},
+            "classes": [{"endpoint": "POST /orders", "group": 2}, {"name": "other", "group": 1}],
+        },
+        recording(),
+    )
     assert {(row["kind"], row["server"]) for row in requests(run)} == {(0, 3), (0, 4), (1, 0), (1, 1), (1, 2)}
 
 
@@ -73,9 +93,19 @@ def test_endpoint_can_have_dedicated_servers() -> None:
 def test_kernel_and_oracle_agree_on_endpoints(strategy: str) -> None:
     draw, made = random.Random(f"endpoints {strategy}"), recording()
     for seed in range(4):
-        options = drawn_options(draw, {"name": strategy}) | REPLAY | {"scaling": {}, "classes": [
-            {"endpoint": "POST /orders", "priority": draw.randint(0, 9), "demand": draw.choice([1, 2.5])},
-            {"endpoint": "GET /", "group": draw.choice([None, 1])}, {"share": 2}, {"name": "other", "priority": 3}]}
+        options = (
+            drawn_options(draw, {"name": strategy})
+            | REPLAY
+            | {
+                "scaling": {},
+                "classes": [
+                    {"endpoint": "POST /orders", "priority": draw.randint(0, 9), "demand": draw.choice([1, 2.5])},
+                    {"endpoint": "GET /", "group": draw.choice([None, 1])},
+                    {"share": 2},
+                    {"name": "other", "priority": 3},
+                ],
+            }
+        )
         assert compare(options, seed, drawn_actions(draw, S, 10), S, {KEY: made}) > 10
 
 
@@ -92,6 +122,7 @@ def test_label_only_classes_use_lean_kernel_and_do_not_affect_experiments(monkey
 
 def test_recorded_load_includes_class_demand_factors() -> None:
     """Total demand is 1.75 s per second: two servers suffice, unless one endpoint's demand is multiplied by ten."""
+
     def stable(demand: float) -> bool:
         classes = [{"endpoint": "GET /", "demand": demand}, {"name": "other"}]
         return bool(played({"servers": [{"count": 3}], "classes": classes}, recording()).summary()["stable"])
@@ -99,22 +130,28 @@ def test_recorded_load_includes_class_demand_factors() -> None:
     assert stable(1) and not stable(10)
 
 
-@pytest.mark.parametrize(("classes", "changes", "field", "said"), [
-    ([{"endpoint": "GET /"}, {}], {"endpoint": None, "endpoints": ()}, "config.classes", "this recording have no endpoints"),
-    ([{"endpoint": "GET /"}, {"endpoint": "GET /nothing"}, {}], {}, "config.classes.1.endpoint", "no requests for GET /nothing"),
-    ([{"endpoint": "GET /"}], {}, "config.classes", "Add a catch-all class"),
-])
+@pytest.mark.parametrize(
+    ("classes", "changes", "field", "said"),
+    [
+        ([{"endpoint": "GET /"}, {}], {"endpoint": None, "endpoints": ()}, "config.classes", "this recording have no endpoints"),
+        ([{"endpoint": "GET /"}, {"endpoint": "GET /nothing"}, {}], {}, "config.classes.1.endpoint", "no requests for GET /nothing"),
+        ([{"endpoint": "GET /"}], {}, "config.classes", "Add a catch-all class"),
+    ],
+)
 def test_recording_incompatible_with_classes_is_rejected(classes: list, changes: dict, field: str, said: str) -> None:
     with pytest.raises(InputMissing, match=said) as wrong:
         played({"classes": classes}, recording(**changes))
     assert wrong.value.field == field
 
 
-@pytest.mark.parametrize(("options", "said"), [
-    ({"classes": [{"endpoint": "GET /"}, {}]}, "only if the arrivals come from a recording"),
-    (REPLAY | {"classes": [{"endpoint": "GET /"}, {"endpoint": "GET /"}, {}]}, "Two classes have the same endpoint"),
-    (REPLAY | {"classes": [{"endpoint": "GET /", "share": 1}, {"share": 0}]}, "share above 0"),
-])
+@pytest.mark.parametrize(
+    ("options", "said"),
+    [
+        ({"classes": [{"endpoint": "GET /"}, {}]}, "only if the arrivals come from a recording"),
+        (REPLAY | {"classes": [{"endpoint": "GET /"}, {"endpoint": "GET /"}, {}]}, "Two classes have the same endpoint"),
+        (REPLAY | {"classes": [{"endpoint": "GET /", "share": 1}, {"share": 0}]}, "share above 0"),
+    ],
+)
 def test_invalid_classes_are_rejected(options: dict, said: str) -> None:
     with pytest.raises(ValueError, match=said):
         balancer(options)

@@ -51,22 +51,33 @@ def test_counting_in_service_as_queued_is_caught(monkeypatch):
 
 @pytest.mark.quick_rows("behind a proxy-3 seeds")
 @pytest.mark.parametrize("tried", seeds(3, 60))
-@pytest.mark.parametrize("more", [
-    {}, {"strategy": {"name": "round_robin"}}, {"timeout_ms": 60_000.0, "balancers": {"kind": {"name": "layer_7"}}},
-], ids=["as it comes", "round robin", "behind a proxy"])
+@pytest.mark.parametrize(
+    "more",
+    [
+        {},
+        {"strategy": {"name": "round_robin"}},
+        {"timeout_ms": 60_000.0, "balancers": {"kind": {"name": "layer_7"}}},
+    ],
+    ids=["as it comes", "round robin", "behind a proxy"],
+)
 def test_replay_is_unstable_above_100_percent_load(more, tried):
     for seed in tried:
         over, under = replayed(1.03, seed, **more), replayed(0.9, seed, **more)
-        assert (over["stable"], over["served"], over["latency_ms"]["p99"]) == (False, False,
-                                                                               None) and "the recorded load is 103" in over["stability"]
+        assert (over["stable"], over["served"], over["latency_ms"]["p99"]) == (False, False, None) and "the recorded load is 103" in over[
+            "stability"
+        ]
         assert (under["stable"], under["served"]) == (True, True), (seed, under["stability"])
 
 
-@pytest.mark.parametrize(("more", "actions"), [
-    ({"timeout_ms": 1.0, "service": {"law": "deterministic", "mean_ms": 50}}, []),
-    ({}, [{"at_ns": 0, "kind": "crash", "target": f"server-{number}"} for number in range(2)]),
-    ({"service": {"law": "deterministic", "mean_ms": 90_000}}, []),
-], ids=["everybody gives up", "every server is down", "no answer comes in time"])
+@pytest.mark.parametrize(
+    ("more", "actions"),
+    [
+        ({"timeout_ms": 1.0, "service": {"law": "deterministic", "mean_ms": 50}}, []),
+        ({}, [{"at_ns": 0, "kind": "crash", "target": f"server-{number}"} for number in range(2)]),
+        ({"service": {"law": "deterministic", "mean_ms": 90_000}}, []),
+    ],
+    ids=["everybody gives up", "every server is down", "no answer comes in time"],
+)
 def test_run_without_successful_requests_is_not_served(more, actions):
     summary = outcome(scenario(config(5.0, [{"count": 2}]) | more, 10, 0, actions))
     assert summary["ok"] == 0 and summary["served"] is False and "no request succeeded" in summary["service"]
@@ -74,8 +85,9 @@ def test_run_without_successful_requests_is_not_served(more, actions):
 
 def test_slo_is_checked_and_error_budget_burn_is_reported():
     document = scenario(config(5.0, [{"count": 10}], "least_connections"), 60)
-    kept, missed = (outcome(parse(document.document() | {"objective": {"percentile": 0.9, "below_ms": limit}}))["objective"]
-                    for limit in (10_000, 500))
+    kept, missed = (
+        outcome(parse(document.document() | {"objective": {"percentile": 0.9, "below_ms": limit}}))["objective"] for limit in (10_000, 500)
+    )
     assert kept["met"] and kept["late_budget"] < 1 and not missed["met"] and "the target is 90 %" in missed["sentence"]
     used = missed["spent"]["late"]
     assert used == sorted(used) and used[-1] == pytest.approx(missed["late_budget"], rel=0.05)

@@ -16,11 +16,26 @@ STRATEGIES = ("random", "round_robin", "power_of_two", "least_connections", "pea
 
 def drawn(draw: random.Random, strategy: str) -> dict[str, Any]:
     """A random Config that uses only features of the lean kernel."""
-    servers = [{"count": draw.randint(1, 8), "slots": draw.randint(1, 3), "speed": draw.choice([0.5, 1, 2]),
-                "queue_limit": draw.choice([None, 0, 5])} for _ in range(draw.randint(1, 3))]
-    return {"arrivals": draw.choice(ARRIVALS[:4]), "service": draw.choice(SERVICES), "strategy": {"name": strategy}, "servers": servers,
-            "client_delay": draw.choice(DELAYS), "server_delay": draw.choice(DELAYS), "timeout_ms": draw.choice([None, 30]),
-            "detection_ms": draw.choice([0, 50]), "balancers": {"count": draw.choice([1, 1, 3])}}
+    servers = [
+        {
+            "count": draw.randint(1, 8),
+            "slots": draw.randint(1, 3),
+            "speed": draw.choice([0.5, 1, 2]),
+            "queue_limit": draw.choice([None, 0, 5]),
+        }
+        for _ in range(draw.randint(1, 3))
+    ]
+    return {
+        "arrivals": draw.choice(ARRIVALS[:4]),
+        "service": draw.choice(SERVICES),
+        "strategy": {"name": strategy},
+        "servers": servers,
+        "client_delay": draw.choice(DELAYS),
+        "server_delay": draw.choice(DELAYS),
+        "timeout_ms": draw.choice([None, 30]),
+        "detection_ms": draw.choice([0, 50]),
+        "balancers": {"count": draw.choice([1, 1, 3])},
+    }
 
 
 def story(options: dict[str, Any], actions: list[Action]) -> tuple[Any, ...]:

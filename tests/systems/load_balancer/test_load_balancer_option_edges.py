@@ -19,8 +19,11 @@ TEN = STEADY | {"servers": [{"count": 10}], "detection_ms": 3_600_000}
 """100 requests/s of 1 ms each, round robin over ten servers. Only the feature under test detects a crash."""
 ONE = STEADY | {"arrivals": {"law": "deterministic", "rate_per_s": 1}, "service": {"law": "deterministic", "mean_ms": 100}}
 """A request of 100 ms every second."""
-OVERLOAD = STEADY | {"arrivals": {"law": "deterministic", "rate_per_s": 200}, "service": {"law": "deterministic", "mean_ms": 10},
-                     "servers": [{"count": 1}]}
+OVERLOAD = STEADY | {
+    "arrivals": {"law": "deterministic", "rate_per_s": 200},
+    "service": {"law": "deterministic", "mean_ms": 10},
+    "servers": [{"count": 1}],
+}
 """Twice the server's capacity."""
 BY_KEY = {preset.key: preset for preset in PRESETS}
 FAULT_NS = S + 5 * MS
@@ -59,14 +62,18 @@ def ejection_ns(interval_ns, timeout_ns, fall, fault_ns=FAULT_NS):
 
 
 @pytest.mark.parametrize("fault", ["crash", "pause"])
-@pytest.mark.parametrize(("health", "expected_ns"), [
-    ({}, 8200 * MS),  # checks at 2.2, 4.2 and 6.2 s; the third times out 2 s later
-    ({"timeout_ms": 1999}, 8199 * MS),
-    ({"fall": 1}, 4200 * MS),
-    ({"interval_ms": 500}, 2550 * MS),  # the default timeout would be above the interval
-    ({"interval_ms": 5000}, 17_500 * MS),
-    ({"interval_ms": 30, "timeout_ms": 30}, 1113 * MS),
-], ids=str)
+@pytest.mark.parametrize(
+    ("health", "expected_ns"),
+    [
+        ({}, 8200 * MS),  # checks at 2.2, 4.2 and 6.2 s; the third times out 2 s later
+        ({"timeout_ms": 1999}, 8199 * MS),
+        ({"fall": 1}, 4200 * MS),
+        ({"interval_ms": 500}, 2550 * MS),  # the default timeout would be above the interval
+        ({"interval_ms": 5000}, 17_500 * MS),
+        ({"interval_ms": 30, "timeout_ms": 30}, 1113 * MS),
+    ],
+    ids=str,
+)
 def test_health_checks_eject_a_dead_server_when_the_last_check_times_out(health, expected_ns, fault):
     run = simulated(TEN | {"health": {"on": True} | health}, expected_ns / S + 0.1, (FAULT_NS, fault, "server-0"))
     assert exclusions(run) == [expected_ns]
@@ -90,14 +97,18 @@ def test_a_response_at_or_after_the_timeout_passes_neither_its_check_nor_the_nex
     assert len(chosen(simulated(TEN | {"health": {"on": True, "answer_ms": answer_ms}}, 9))) == usable
 
 
-@pytest.mark.parametrize(("system", "config", "field"), [
-    ("load_balancer", {"health": {"interval_ms": 500, "timeout_ms": 501}}, "config.health.timeout_ms"),
-    ("load_balancer", {"health": {"timeout_ms": 2001}}, "config.health.timeout_ms"),
-    ("load_balancer", {"server_delay": {"law": "uniform", "minimum_ms": 10}}, "config.server_delay.maximum_ms"),
-    ("load_balancer", {"service": {"law": "bounded_pareto", "minimum_ms": 5000}}, "config.service.maximum_ms"),
-    ("load_balancer", {"arrivals": {"law": "bursty", "low_rate_per_s": 2000}}, "config.arrivals.high_rate_per_s"),
-    ("raft", {"network": {"delay": {"law": "exponential", "minimum_ms": 10}}}, "config.network.delay.mean_ms"),
-], ids=str)
+@pytest.mark.parametrize(
+    ("system", "config", "field"),
+    [
+        ("load_balancer", {"health": {"interval_ms": 500, "timeout_ms": 501}}, "config.health.timeout_ms"),
+        ("load_balancer", {"health": {"timeout_ms": 2001}}, "config.health.timeout_ms"),
+        ("load_balancer", {"server_delay": {"law": "uniform", "minimum_ms": 10}}, "config.server_delay.maximum_ms"),
+        ("load_balancer", {"service": {"law": "bounded_pareto", "minimum_ms": 5000}}, "config.service.maximum_ms"),
+        ("load_balancer", {"arrivals": {"law": "bursty", "low_rate_per_s": 2000}}, "config.arrivals.high_rate_per_s"),
+        ("raft", {"network": {"delay": {"law": "exponential", "minimum_ms": 10}}}, "config.network.delay.mean_ms"),
+    ],
+    ids=str,
+)
 def test_conflicting_options_are_rejected_including_defaults(system, config, field):
     with pytest.raises(Mistake) as refused:
         scenario(config, system)
@@ -136,7 +147,8 @@ def test_haproxy_s_retries_hide_a_crash_only_with_redispatch():
     retries = BY_KEY["haproxy"].config["retries"]
     same, redispatch = (
         simulated(preset("haproxy") | {"retries": retries | {"target": target}}, 12, (FAULT_NS, "crash", "server-0")).summary()["failed"]
-        for target in ("same", "redispatch"))
+        for target in ("same", "redispatch")
+    )
     assert same > 0 == redispatch
 
 
@@ -194,9 +206,17 @@ def test_one_retry_hides_a_crash():
     assert 70 < failed[0] < 130 and 2 < failed[1] < 25  # 1,000 requests: 10 % and 1 %
 
 
-@pytest.mark.parametrize(("limit", "fewest", "most"), [
-    ({}, 2800, 3000), ({"bucket": 0.2}, 380, 400), ({"bucket": 0, "bucket_rate_per_s": 0}, 100, 100),
-    ({"budget": 0.2}, 500, 1500), ({"budget": 0, "concurrent_at_least": 0}, 0, 0)], ids=str)
+@pytest.mark.parametrize(
+    ("limit", "fewest", "most"),
+    [
+        ({}, 2800, 3000),
+        ({"bucket": 0.2}, 380, 400),
+        ({"bucket": 0, "bucket_rate_per_s": 0}, 100, 100),
+        ({"budget": 0.2}, 500, 1500),
+        ({"budget": 0, "concurrent_at_least": 0}, 0, 0),
+    ],
+    ids=str,
+)
 def test_retry_limits_bound_the_retries_of_an_outage(limit, fewest, most):
     """1,000 requests in 10 s. The bucket has 100 tokens, and gains 10 per second and 0.2 per request. The budget allows three pending
     retries at once.
@@ -212,13 +232,19 @@ def test_a_hedge_hides_a_hung_server():
     assert unfinished == [20, 0]
 
 
-@pytest.mark.parametrize(("protection", "outcome", "longest_ms"), [
-    ({"servers": [{"queue_limit": 5}]}, "rejected", 60), ({"servers": [{"queue_limit": 0}]}, "rejected", 10),
-    ({"breakers": {"max_requests": 1}}, "overflow", 10),
-    ({"shedding": {"after_ms": 50}}, "shed", 60), ({"shedding": {"after_ms": 0}}, "shed", 10),
-    ({"rate_limit": {"rate_per_s": 100}}, "limited", 1010),
-    ({"balancers": {"kind": {"name": "layer_7", "request_ms": 0, "connections": 1, "pending": 0}}}, "overflow", 10),
-], ids=str)
+@pytest.mark.parametrize(
+    ("protection", "outcome", "longest_ms"),
+    [
+        ({"servers": [{"queue_limit": 5}]}, "rejected", 60),
+        ({"servers": [{"queue_limit": 0}]}, "rejected", 10),
+        ({"breakers": {"max_requests": 1}}, "overflow", 10),
+        ({"shedding": {"after_ms": 50}}, "shed", 60),
+        ({"shedding": {"after_ms": 0}}, "shed", 10),
+        ({"rate_limit": {"rate_per_s": 100}}, "limited", 1010),
+        ({"balancers": {"kind": {"name": "layer_7", "request_ms": 0, "connections": 1, "pending": 0}}}, "overflow", 10),
+    ],
+    ids=str,
+)
 def test_a_limit_bounds_the_latency_of_an_overloaded_server(protection, outcome, longest_ms):
     summary = simulated(OVERLOAD | protection, 8).summary()
     assert summary["latency_ms"]["max"] <= longest_ms and summary["outcomes"][outcome] == summary["failed"] > 650 and summary["ok"] > 500
@@ -244,8 +270,11 @@ def test_slow_start_spares_a_server_that_has_just_restarted():
 
 
 def test_the_autoscaler_ends_an_overload():
-    options = OVERLOAD | {"arrivals": {"law": "poisson", "rate_per_s": 15}, "service": {"law": "deterministic", "mean_ms": 100},
-                          "strategy": {"name": "least_connections"}}
+    options = OVERLOAD | {
+        "arrivals": {"law": "poisson", "rate_per_s": 15},
+        "service": {"law": "deterministic", "mean_ms": 100},
+        "strategy": {"name": "least_connections"},
+    }
     assert simulated(options | {"scaling": {"maximum": 4}}, 200).summary()["in_system"] < 10
     assert simulated(options, 200).summary()["in_system"] > 800
 
@@ -268,20 +297,24 @@ def test_drain_timeout_fails_only_unfinished_requests(limit_ms, failed):
 # Ties: a timeout wins against a response or a further attempt at the same instant
 
 
-@pytest.mark.parametrize(("more", "outcome", "after_ms", "attempts"), [
-    ({"timeout_ms": 100}, "timeout", 100, 1),
-    ({"timeout_ms": 100.001}, "ok", 100, 1),
-    ({"retries": {"try_timeout_ms": 100}}, "timeout", 100, 1),
-    ({"retries": {"try_timeout_ms": 100.001}}, "ok", 100, 1),
-    ({"timeout_ms": 50, "retries": {"retries": 2, "try_timeout_ms": 50, "backoff_ms": 0}}, "timeout", 50, 1),
-    ({"timeout_ms": 50, "retries": {"retries": 2, "try_timeout_ms": 50, "backoff_ms": 0, "retrier": "client"}}, "timeout", 50, 1),
-    ({"timeout_ms": 60, "retries": {"retries": 5, "try_timeout_ms": 30, "backoff_ms": 0}}, "timeout", 60, 2),
-    ({"timeout_ms": 50, "retries": {"retries": 2, "try_timeout_ms": 70}}, "timeout", 50, 1),
-    ({"timeout_ms": 50, "hedging": {"after_ms": 50}}, "timeout", 50, 1),
-    ({"retries": {"try_timeout_ms": 50}, "hedging": {"after_ms": 50}}, "timeout", 50, 1),
-    ({"hedging": {"after_ms": 100}}, "ok", 100, 2),
-    ({"hedging": {"after_ms": 0}}, "ok", 100, 2),
-], ids=str)
+@pytest.mark.parametrize(
+    ("more", "outcome", "after_ms", "attempts"),
+    [
+        ({"timeout_ms": 100}, "timeout", 100, 1),
+        ({"timeout_ms": 100.001}, "ok", 100, 1),
+        ({"retries": {"try_timeout_ms": 100}}, "timeout", 100, 1),
+        ({"retries": {"try_timeout_ms": 100.001}}, "ok", 100, 1),
+        ({"timeout_ms": 50, "retries": {"retries": 2, "try_timeout_ms": 50, "backoff_ms": 0}}, "timeout", 50, 1),
+        ({"timeout_ms": 50, "retries": {"retries": 2, "try_timeout_ms": 50, "backoff_ms": 0, "retrier": "client"}}, "timeout", 50, 1),
+        ({"timeout_ms": 60, "retries": {"retries": 5, "try_timeout_ms": 30, "backoff_ms": 0}}, "timeout", 60, 2),
+        ({"timeout_ms": 50, "retries": {"retries": 2, "try_timeout_ms": 70}}, "timeout", 50, 1),
+        ({"timeout_ms": 50, "hedging": {"after_ms": 50}}, "timeout", 50, 1),
+        ({"retries": {"try_timeout_ms": 50}, "hedging": {"after_ms": 50}}, "timeout", 50, 1),
+        ({"hedging": {"after_ms": 100}}, "ok", 100, 2),
+        ({"hedging": {"after_ms": 0}}, "ok", 100, 2),
+    ],
+    ids=str,
+)
 @pytest.mark.proof
 def test_a_tie_between_timers_ends_a_request_once(more, outcome, after_ms, attempts):
     run = simulated(ONE | more, 1.9)

@@ -90,9 +90,16 @@ def test_samples_match_exported_requests(some):
                 assert isnan(sample["mean_ms"]) and isnan(sample["p99_ms"]), (seed, sample)
 
 
-@pytest.mark.parametrize("more", [
-    {}, {"graceful_stop_s": 60}, {"hedging": {"after_ms": 15, "cancel": "on_answer"}},
-    {"retries": {"retries": 2, "try_timeout_ms": 30}, "timeout_ms": 80}], ids=["plain", "graceful stop", "hedges", "retries"])
+@pytest.mark.parametrize(
+    "more",
+    [
+        {},
+        {"graceful_stop_s": 60},
+        {"hedging": {"after_ms": 15, "cancel": "on_answer"}},
+        {"retries": {"retries": 2, "try_timeout_ms": 30}, "timeout_ms": 80},
+    ],
+    ids=["plain", "graceful stop", "hedges", "retries"],
+)
 def test_utilisation_and_queues_match_exported_attempts(more):
     options = {
         "arrivals": {"law": "poisson", "rate_per_s": 600},

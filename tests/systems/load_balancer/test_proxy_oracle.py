@@ -28,6 +28,10 @@ def test_kernel_and_oracle_agree_on_recorded_sources(strategy, column):
     arrival = np.sort(draw.integers(0, S, 600))
     recording = Recording(arrival - arrival[0], draw.integers(1, 10 * MS, 600))
     setattr(recording, column, draw.integers(0, 40, 600) * 100_000_007 + (1 << 32))
-    options = {"arrivals": {"law": "recorded", "recording": "0" * 16}, "service": {"law": "recorded"}, "recorded_sources": True,
-               "strategy": {"name": strategy}}
+    options = {
+        "arrivals": {"law": "recorded", "recording": "0" * 16},
+        "service": {"law": "recorded"},
+        "recorded_sources": True,
+        "strategy": {"name": strategy},
+    }
     assert compare(options, 1, [], 60 * S, {"0" * 16: recording}) == 600

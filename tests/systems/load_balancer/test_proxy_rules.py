@@ -15,8 +15,11 @@ from tests.systems.load_balancer.twins import balancer, do, live, requests
 pytestmark = pytest.mark.proof
 
 PRESET = {preset.key: preset.config for preset in PRESETS}
-STEADY = {"arrivals": {"law": "deterministic", "rate_per_s": 50}, "service": {"law": "deterministic", "mean_ms": 5},
-          "servers": [{"count": 3}]}
+STEADY = {
+    "arrivals": {"law": "deterministic", "rate_per_s": 50},
+    "service": {"law": "deterministic", "mean_ms": 5},
+    "servers": [{"count": 3}],
+}
 ROUND_ROBIN = {"strategy": {"name": "smooth_weighted_round_robin"}}
 
 
@@ -43,8 +46,11 @@ def sent_to(attempts, server):
 
 
 def busy(count, rate_per_s):
-    return {"arrivals": {"law": "poisson", "rate_per_s": rate_per_s}, "service": {"law": "exponential", "mean_ms": 10},
-            "servers": [{"count": count, "max_connections": 1}]}
+    return {
+        "arrivals": {"law": "poisson", "rate_per_s": rate_per_s},
+        "service": {"law": "exponential", "mean_ms": 10},
+        "servers": [{"count": count, "max_connections": 1}],
+    }
 
 
 @pytest.mark.parametrize("strategy", ["smooth_weighted_round_robin", "haproxy_leastconn", "first"])
@@ -61,8 +67,11 @@ def test_without_a_queue_full_servers_lose_requests_as_erlang_b_says():
 
 
 def test_a_queued_request_fails_at_the_queue_timeout_and_the_server_timeout_starts_later():
-    options = busy(2, 400) | ROUND_ROBIN | {"service": {"law": "deterministic", "mean_ms": 10}, "queue": {"timeout_ms": 50},
-                                            "retries": {"try_timeout_ms": 11}}
+    options = (
+        busy(2, 400)
+        | ROUND_ROBIN
+        | {"service": {"law": "deterministic", "mean_ms": 10}, "queue": {"timeout_ms": 50}, "retries": {"try_timeout_ms": 11}}
+    )
     attempts = simulate("haproxy", options, 3)
     assert {row["outcome"] for row in attempts} == {OK, OVERFLOW}
     assert {row["done"] - row["sent"] for row in attempts if row["outcome"] == OVERFLOW} == {50 * MS}
@@ -104,12 +113,15 @@ def test_redispatch_moves_a_retry_at_once_unless_the_strategy_hashes():
     ring = {"strategy": {"name": "haproxy_hash", "consistent": True}}
     late = [rows for rows in by_request(simulate("haproxy", ring | redispatch, 8, faults)) if len(rows) == 4]
     assert {(tuple(row["server"] == 1 for row in rows), rows[3]["at_server"] - rows[0]["at_server"]) for rows in late} == {
-        ((True, True, True, False), 2 * S)}
+        ((True, True, True, False), 2 * S)
+    }
 
 
 @pytest.mark.parametrize("seed", range(1, 6))
-@pytest.mark.parametrize(("fault", "health", "earliest", "latest"), [
-    ("crash", {}, 4, 6), ("crash", {"fast_interval_ms": 500}, 1, 3), ("pause", {"connect_only": False}, 10, 12), ("pause", {}, 27.9, 28)])
+@pytest.mark.parametrize(
+    ("fault", "health", "earliest", "latest"),
+    [("crash", {}, 4, 6), ("crash", {"fast_interval_ms": 500}, 1, 3), ("pause", {"connect_only": False}, 10, 12), ("pause", {}, 27.9, 28)],
+)
 def test_haproxy_checks_take_a_server_out_when_its_manual_says(fault, health, earliest, latest, seed):
     options = ROUND_ROBIN | {"health": health, "retries": {"retries": 0, "try_timeout_ms": 10}}
     last = sent_to(simulate("haproxy", options, 30, [(2, fault, 1)], seed), 1)[-1] - 2
@@ -135,18 +147,24 @@ def test_nginx_never_suspends_its_only_server_and_tries_each_server_once():
     alone = simulate("nginx", {"servers": [{"count": 1}]}, 10, [(2.01, "crash", 0), (4.01, "restart", 0)])
     assert Counter(row["outcome"] for row in alone)[REFUSED] == 100 and max(row["attempt"] for row in alone) == 0
     faults = [(2.01, "crash", server) for server in range(9)]
-    failed = [rows for rows in by_request(simulate("nginx", {"servers": [{"count": 9}], "passive": {"max_fails": 0}}, 3, faults))
-              if rows[0]["outcome"] != OK]
+    failed = [
+        rows
+        for rows in by_request(simulate("nginx", {"servers": [{"count": 9}], "passive": {"max_fails": 0}}, 3, faults))
+        if rows[0]["outcome"] != OK
+    ]
     assert failed and all(sorted(row["server"] for row in rows) == list(range(9)) for rows in failed)
 
 
-@pytest.mark.parametrize(("product", "options", "used"), [
-    ("nginx", {}, {1, 2}), ("haproxy", {}, {1}), ("haproxy", {"first_backup_only": False}, {1, 2})])
+@pytest.mark.parametrize(
+    ("product", "options", "used"), [("nginx", {}, {1, 2}), ("haproxy", {}, {1}), ("haproxy", {"first_backup_only": False}, {1, 2})]
+)
 def test_backup_servers_get_requests_only_while_no_primary_server_does(product, options, used):
     servers = {"servers": [{"count": 1}, {"count": 2, "backup": True}, {"count": 1, "disabled": True}]}
     attempts = simulate(product, servers | options, 40, [(5.01, "crash", 0), (20, "restart", 0)])
-    during = [{row["server"] for row in attempts if start * S < row["at_server"] < end * S and row["answer"] == OK}
-              for start, end in ((0, 5), (12, 20), (32, 40))]
+    during = [
+        {row["server"] for row in attempts if start * S < row["at_server"] < end * S and row["answer"] == OK}
+        for start, end in ((0, 5), (12, 20), (32, 40))
+    ]
     assert during == [{0}, used, {0}]
 
 
@@ -156,11 +174,21 @@ def test_only_nginx_uses_a_backup_server_when_the_others_are_full(product, backu
     assert bool(sent_to(attempts, 2)) == backup_used and {row["outcome"] for row in attempts} == {OK}
 
 
-@pytest.mark.parametrize("strategy", [{"name": "power_of_two", "choices": 1}, {"name": "haproxy_random", "draws": 1},
-                                      {"name": "haproxy_hash"}, {"name": "nginx_hash", "method": "modulo"}])
+@pytest.mark.parametrize(
+    "strategy",
+    [
+        {"name": "power_of_two", "choices": 1},
+        {"name": "haproxy_random", "draws": 1},
+        {"name": "haproxy_hash"},
+        {"name": "nginx_hash", "method": "modulo"},
+    ],
+)
 def test_blind_weighted_strategies_share_requests_by_weight(strategy):
-    options = {"strategy": strategy, "arrivals": {"law": "poisson", "rate_per_s": 2000},
-               "servers": [{"count": 1, "weight": weight, "slots": 50} for weight in (200, 100, 100)]}
+    options = {
+        "strategy": strategy,
+        "arrivals": {"law": "poisson", "rate_per_s": 2000},
+        "servers": [{"count": 1, "weight": weight, "slots": 50} for weight in (200, 100, 100)],
+    }
     counts = Counter(row["server"] for row in simulate("nginx", options, 10))
     tolerance = 0.03 if strategy["name"] == "haproxy_random" else 0.015  # its ring is uneven
     assert [counts[server] / counts.total() for server in range(3)] == pytest.approx([0.5, 0.25, 0.25], abs=tolerance)
@@ -171,12 +199,16 @@ def test_workers_accept_connections_in_runs_of_sixteen():
     assert [row["balancer"] for row in attempts[:64]] == [0] * 16 + [1] * 16 + [2] * 16 + [0] * 16
 
 
-@pytest.mark.parametrize(("weights", "static", "logged"), [
-    ((4, 3, 1, 1, 1), False, "0102103014010210301401021030140102103014"),
-    ((4, 3, 1, 1, 1), True, "0101021034010102103401010210340101021034"),
-    ((100, 50, 100, 20), False, "0202102302102021020213020210202102302102"),
-    ((100, 50, 100, 20), True, "0120201202012302012020120230120201202012"),
-    ((1, 1, 2, 2, 3, 3), False, "4523450142534523450142534523450142534523")])
+@pytest.mark.parametrize(
+    ("weights", "static", "logged"),
+    [
+        ((4, 3, 1, 1, 1), False, "0102103014010210301401021030140102103014"),
+        ((4, 3, 1, 1, 1), True, "0101021034010102103401010210340101021034"),
+        ((100, 50, 100, 20), False, "0202102302102021020213020210202102302102"),
+        ((100, 50, 100, 20), True, "0120201202012302012020120230120201202012"),
+        ((1, 1, 2, 2, 3, 3), False, "4523450142534523450142534523450142534523"),
+    ],
+)
 def test_weighted_round_robin_has_the_order_that_haproxy_2_6_had(weights, static, logged):
     options = {"strategy": {"name": "haproxy_round_robin", "static": static}, "servers": [{"count": 1, "weight": w} for w in weights]}
     assert "".join(str(rows[0]["server"]) for rows in by_request(simulate("haproxy", options, 1)))[:40] == logged

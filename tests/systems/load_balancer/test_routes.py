@@ -16,8 +16,13 @@ CASES = Path(__file__).resolve().parents[4] / "shared" / "cases"
 LIGHT = {"arrivals": {"law": "poisson", "rate_per_s": 200}, "service": {"law": "deterministic", "mean_ms": 0.01}}
 """No request is ever queued, so the rotation alone determines routing."""
 SERVICES = {"servers": [{"count": 4}, {"count": 3}], "classes": [{"share": 1, "group": 1}, {"share": 1, "group": 2}, {"share": 1}]}
-IN_TURN = ({"name": "round_robin"}, {"name": "smooth_weighted_round_robin"}, {"name": "weighted_least_connections"},
-           {"name": "least_connections", "tie": "rotating"}, {"name": "sticky_cookie"})
+IN_TURN = (
+    {"name": "round_robin"},
+    {"name": "smooth_weighted_round_robin"},
+    {"name": "weighted_least_connections"},
+    {"name": "least_connections", "tie": "rotating"},
+    {"name": "sticky_cookie"},
+)
 
 
 def played(options: dict[str, Any], seconds: int = 30) -> LoadBalancer:
@@ -41,8 +46,12 @@ def test_rotation_is_per_group(strategy: dict[str, str]) -> None:
 
 
 def test_rotation_is_per_zone() -> None:
-    options = {"servers": [{"count": 4, "zone": 1}, {"count": 3, "zone": 2}], "strategy": {"name": "round_robin"},
-               "zones": {"count": 2, "routing": "aware"}, "balancers": {"count": 2}}
+    options = {
+        "servers": [{"count": 4, "zone": 1}, {"count": 3, "zone": 2}],
+        "strategy": {"name": "round_robin"},
+        "zones": {"count": 2, "routing": "aware"},
+        "balancers": {"count": 2},
+    }
     found = Counter((row["balancer"], row["server"]) for row in requests(played(options)))
     assert is_even([found[0, server] for server in range(4)])
     assert is_even([found[1, server] for server in range(4)]) and is_even([found[1, server] for server in range(4, 7)])
@@ -68,9 +77,16 @@ def test_two_services_behind_one_balancer_are_evenly_balanced() -> None:
 WEIGHED = {"servers": [{"count": 4, "weight": 1}, {"count": 1, "weight": 3}]}
 
 
-@pytest.mark.parametrize(("strategy", "share"), [
-    ("smooth_weighted_round_robin", 3 / 7), ("least_request", 3 / 7), ("source_hash", 3 / 7), ("rendezvous", 3 / 7),
-    ("round_robin", 1 / 5)])
+@pytest.mark.parametrize(
+    ("strategy", "share"),
+    [
+        ("smooth_weighted_round_robin", 3 / 7),
+        ("least_request", 3 / 7),
+        ("source_hash", 3 / 7),
+        ("rendezvous", 3 / 7),
+        ("round_robin", 1 / 5),
+    ],
+)
 def test_weight_sets_traffic_share_not_speed(strategy: str, share: float) -> None:
     run = played(WEIGHED | {"strategy": {"name": strategy}})
     sent = run.state.nodes["sent"]

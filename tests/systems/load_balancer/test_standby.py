@@ -14,8 +14,12 @@ STANDBY = [{"count": 1, "slots": 8, "backup": True}, {"count": 1, "slots": 8, "d
 
 
 def options(servers: list[dict], rate_per_s: float = 200) -> dict:
-    return {"arrivals": {"law": "deterministic", "rate_per_s": rate_per_s}, "service": {"law": "deterministic", "mean_ms": 10},
-            "servers": servers, "strategy": {"name": "round_robin"}}
+    return {
+        "arrivals": {"law": "deterministic", "rate_per_s": rate_per_s},
+        "service": {"law": "deterministic", "mean_ms": 10},
+        "servers": servers,
+        "strategy": {"name": "round_robin"},
+    }
 
 
 def summary_of(config: dict) -> dict:

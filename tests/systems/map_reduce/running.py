@@ -10,10 +10,20 @@ AT_ONCE = {"network": {"delay": {"law": "constant", "delay_ms": 0}}, "stagger_ms
 
 def document(config: dict | None = None, duration_s: float = 60, actions: tuple = (), seed: int = 1):
     """A Scenario. actions: (at_s, kind, target, params)."""
-    told = [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": params[0] if params else {}} for at_s, kind, target,
-            *params in actions]
-    return parse({"format": "distviz-scenario/1", "system": "map_reduce", "duration_s": duration_s, "seed": seed, "config": config or {},
-                  "actions": told})
+    told = [
+        {"at_ns": round(at_s * S), "kind": kind, "target": target, "params": params[0] if params else {}}
+        for at_s, kind, target, *params in actions
+    ]
+    return parse(
+        {
+            "format": "distviz-scenario/1",
+            "system": "map_reduce",
+            "duration_s": duration_s,
+            "seed": seed,
+            "config": config or {},
+            "actions": told,
+        }
+    )
 
 
 def summary(config: dict | None = None, duration_s: float = 60, actions: tuple = (), seed: int = 1) -> dict:
@@ -37,16 +47,34 @@ def output(cluster) -> dict:
 
 def equal_tasks(tasks: int, workers: int, unit_s: float, **more) -> dict:
     """Config for map tasks that take `unit_s` each, with no other costs."""
-    return {**AT_ONCE, "input": {"name": "sizes"}, "splits": tasks, "workers": workers, "reducers": 1, "split_mb": 0, "output_share": 0,
-            "map_work": {"law": "constant", "delay_ms": unit_s * 1000}, **more}
+    return {
+        **AT_ONCE,
+        "input": {"name": "sizes"},
+        "splits": tasks,
+        "workers": workers,
+        "reducers": 1,
+        "split_mb": 0,
+        "output_share": 0,
+        "map_work": {"law": "constant", "delay_ms": unit_s * 1000},
+        **more,
+    }
 
 
 QUICK = {
-    "map_work": {"law": "exponential", "minimum_ms": 300, "mean_ms": 800}, "reduce_work": {"law": "exponential", "minimum_ms": 100,
-                                                                                           "mean_ms": 300},
-    "split_mb": 4, "backups": {"report_s": 0.3, "every_s": 0.3, "pause_s": 0.5},
-    "failures": {"lost_worker_s": 2, "silent_task_s": 3, "answer_s": 1, "lost_master_s": 3, "masters": 5, "heartbeat_s": 0.5,
-                 "attempts": 100}}
+    "map_work": {"law": "exponential", "minimum_ms": 300, "mean_ms": 800},
+    "reduce_work": {"law": "exponential", "minimum_ms": 100, "mean_ms": 300},
+    "split_mb": 4,
+    "backups": {"report_s": 0.3, "every_s": 0.3, "pause_s": 0.5},
+    "failures": {
+        "lost_worker_s": 2,
+        "silent_task_s": 3,
+        "answer_s": 1,
+        "lost_master_s": 3,
+        "masters": 5,
+        "heartbeat_s": 0.5,
+        "attempts": 100,
+    },
+}
 """A job of a few seconds with fast failure detection."""
 
 

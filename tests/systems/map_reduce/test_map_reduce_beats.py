@@ -12,8 +12,13 @@ def moment(name: str, beat: int):
 
 def running(run, t_ns: int, kind: str) -> dict:
     """Attempt -> its state and worker, on workers that are up."""
-    return {attempt: state | {"worker": worker} for worker in run.of("worker") if run.at(t_ns, worker, "state") == "up"
-            for attempt, state in run.at(t_ns, worker, "running").items() if attempt[0] == kind}
+    return {
+        attempt: state | {"worker": worker}
+        for worker in run.of("worker")
+        if run.at(t_ns, worker, "state") == "up"
+        for attempt, state in run.at(t_ns, worker, "running").items()
+        if attempt[0] == kind
+    }
 
 
 def ended(run, t_ns: int, how: str) -> list[str]:

@@ -18,10 +18,21 @@ from tests.systems.map_reduce.running import AT_ONCE, QUICK, S, document, rough
 
 SCENARIOS = [key for key, scenario in builtin().items() if scenario.system == "map_reduce"]
 FAULTS = (
-    (0.7, "ail", "worker-1", {"how": "hang"}), (1.2, "ail", "worker-1", {"how": "work"}), (1.5, "pace", "worker-2", {"factor": 4}),
-    (2, "pause", "master-0"), (4.5, "resume", "master-0"), (5, "add_worker", ""), (5.5, "slow_disk", "worker-0", {"fsync_ms": 300}),
-    (6, "crash", "worker-3"), (6.5, "ail", "worker-4", {"how": "fail"}), (9, "restart", "worker-3"), (9.5, "crash", "file_system-0"),
-    (12, "restart", "file_system-0"), (14, "remove", "worker-5"), (25, "submit", "client-0"), (26, "crash", "master-0"),
+    (0.7, "ail", "worker-1", {"how": "hang"}),
+    (1.2, "ail", "worker-1", {"how": "work"}),
+    (1.5, "pace", "worker-2", {"factor": 4}),
+    (2, "pause", "master-0"),
+    (4.5, "resume", "master-0"),
+    (5, "add_worker", ""),
+    (5.5, "slow_disk", "worker-0", {"fsync_ms": 300}),
+    (6, "crash", "worker-3"),
+    (6.5, "ail", "worker-4", {"how": "fail"}),
+    (9, "restart", "worker-3"),
+    (9.5, "crash", "file_system-0"),
+    (12, "restart", "file_system-0"),
+    (14, "remove", "worker-5"),
+    (25, "submit", "client-0"),
+    (26, "crash", "master-0"),
 )
 SETUPS = {
     "usual": {},
@@ -46,8 +57,10 @@ def history(scenario, way: str, seed: int) -> tuple[dict, int]:
     run.advance(scenario.duration_ns)
     run.cluster.settle()
     rows = run.trace.take()
-    seen = {table: [{name: value for name, value in row.items() if name != "event"} for row in rows.get(table, ())]
-            for table in ("notes", "operations", "breaches", "reached", "actions")}
+    seen = {
+        table: [{name: value for name, value in row.items() if name != "event"} for row in rows.get(table, ())]
+        for table in ("notes", "operations", "breaches", "reached", "actions")
+    }
     seen |= {"changes": [row[:-1] for row in rows["changes"]], "metrics": run.summary()["metrics"]}
     return seen, run.cluster.sent_kinds()["Heartbeat"]
 
@@ -110,12 +123,19 @@ def test_a_worker_is_lost_a_timeout_after_its_last_heartbeat():
 
 
 @pytest.mark.quick_rows("silence counts from the action")
-@pytest.mark.parametrize(("module", "name", "planted"), [
-    (elision, "last_heartbeat_ns", lambda master, host: master.cluster.now_ns if master.cluster.nodes[host.id].suspension
-     else host.heartbeat_ns),
-    (elision, "resume_host", lambda _master, _worker: None),
-    (heartbeats, "_differs", lambda master, src, _m: master.job.hosts[src].born_ns < 0 if src in master.job.hosts else True),
-], ids=["silence counts from the action", "the master wakes nobody", "no heartbeat is news"])
+@pytest.mark.parametrize(
+    ("module", "name", "planted"),
+    [
+        (
+            elision,
+            "last_heartbeat_ns",
+            lambda master, host: master.cluster.now_ns if master.cluster.nodes[host.id].suspension else host.heartbeat_ns,
+        ),
+        (elision, "resume_host", lambda _master, _worker: None),
+        (heartbeats, "_differs", lambda master, src, _m: master.job.hosts[src].born_ns < 0 if src in master.job.hosts else True),
+    ],
+    ids=["silence counts from the action", "the master wakes nobody", "no heartbeat is news"],
+)
 def test_a_planted_bug_makes_the_histories_differ(monkeypatch, module, name, planted):
     monkeypatch.setattr(module, name, planted)
     with pytest.raises(AssertionError, match=r"changes|notes"):

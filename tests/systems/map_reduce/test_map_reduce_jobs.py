@@ -24,7 +24,8 @@ def test_job_output_matches_sequential_run(job, combiner):
 def test_word_count_is_correct():
     counted = output(played({}))
     assert {word: counted[word] for word in ("the", "that", "nation", "dedicated", "liberty")} == {
-        word: sum(words(line.text).count(word) for line in LINES) for word in ("the", "that", "nation", "dedicated", "liberty")}
+        word: sum(words(line.text).count(word) for line in LINES) for word in ("the", "that", "nation", "dedicated", "liberty")
+    }
     assert counted["the"] == 11 and counted["nation"] == 5
 
 

@@ -9,8 +9,10 @@ NEVER = {"on": False}
 AT_ONCE = {"report_s": 0, "every_s": 0, "pause_s": 0}
 
 
-@pytest.mark.parametrize(("tasks", "workers", "slow", "slowness", "alone", "helped", "copies"), [
-    (100, 10, 1, 5, 15, 11, 1), (100, 10, 2, 5, 15, 12, 2), (60, 12, 1, 4, 8, 6, 1), (40, 10, 0, 1, 4, 4, 0)])
+@pytest.mark.parametrize(
+    ("tasks", "workers", "slow", "slowness", "alone", "helped", "copies"),
+    [(100, 10, 1, 5, 15, 11, 1), (100, 10, 2, 5, 15, 12, 2), (60, 12, 1, 4, 8, 6, 1), (40, 10, 0, 1, 4, 4, 0)],
+)
 def test_equal_tasks_with_slow_workers(tasks, workers, slow, slowness, alone, helped, copies):
     """A slow worker's last task delays the whole job until a speculative attempt starts elsewhere."""
     some = equal_tasks(tasks, workers, UNIT_S, slow_workers=slow, slowness=slowness)

@@ -70,8 +70,10 @@ def test_hadoop_rule_reexecutes_map_while_other_reducers_shuffle():
     assert unset["unfetched"] > 3 and unset["again"] == 0 < hadoop["again"]
 
 
-@pytest.mark.parametrize(("backups", "failures", "first_s"), [
-    ({}, {}, 3), ({"report_s": None}, {}, 6), ({"report_s": None}, {"silent_task_s": 100}, 1), ({"report_s": 0}, {}, 0)])
+@pytest.mark.parametrize(
+    ("backups", "failures", "first_s"),
+    [({}, {}, 3), ({"report_s": None}, {}, 6), ({"report_s": None}, {"silent_task_s": 100}, 1), ({"report_s": 0}, {}, 0)],
+)
 def test_the_first_progress_report(backups, failures, first_s):
     run = Replay(document(equal_tasks(1, 1, 10, backups=backups, failures=failures), 8))
     assert min(m.sent_ns for m in run.sent("Heartbeat") if any(each["ends_ns"] for each in m.body["running"])) == first_s * S
@@ -97,11 +99,22 @@ def test_a_round_trip_of_several_heartbeat_intervals_loses_no_attempt(config):
     assert found["lost"] == 0 and found["job_s"] is not None
 
 
-@pytest.mark.parametrize("config", [
-    {"workers": 1, "racks": 1}, {"splits": 1, "reducers": 1}, {"splits": 60, "split_mb": 1, "map_slots": 10}, {"replication": 10},
-    {"shuffle": {"slow_start": 0}}, {"shuffle": {"slow_start": 1, "parallel_copies": 1}}, {"reducers": 20}, {"racks": 50},
-    {"backups": {"at_least": 0, "share_of_all": 0, "share_of_running": 0}}, {"failures": {"attempts": 1, "fetching_share": 0}},
-], ids=str)
+@pytest.mark.parametrize(
+    "config",
+    [
+        {"workers": 1, "racks": 1},
+        {"splits": 1, "reducers": 1},
+        {"splits": 60, "split_mb": 1, "map_slots": 10},
+        {"replication": 10},
+        {"shuffle": {"slow_start": 0}},
+        {"shuffle": {"slow_start": 1, "parallel_copies": 1}},
+        {"reducers": 20},
+        {"racks": 50},
+        {"backups": {"at_least": 0, "share_of_all": 0, "share_of_running": 0}},
+        {"failures": {"attempts": 1, "fetching_share": 0}},
+    ],
+    ids=str,
+)
 @pytest.mark.proof
 def test_extremes_give_the_same_word_count(config):
     found = summary(config, 200)

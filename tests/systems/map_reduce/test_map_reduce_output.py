@@ -51,10 +51,13 @@ def test_summary_lists_the_output_of_each_job(job):
         assert [row["key"] for row in output["rows"]] == sorted(LINES)
 
 
-@pytest.mark.parametrize(("scenario", "first", "errors"), [
-    ("mapreduce-mean-combiner", {"key": "mean", "value": 6.0, "file": 0, "error": "wrong", "expected": (1 + 2 + 3 + 10) / 4}, 1),
-    ("mapreduce-two-attempts", {"key": "here", "value": WORDS.count("here"), "file": 1, "error": "", "expected": None}, 32),
-])
+@pytest.mark.parametrize(
+    ("scenario", "first", "errors"),
+    [
+        ("mapreduce-mean-combiner", {"key": "mean", "value": 6.0, "file": 0, "error": "wrong", "expected": (1 + 2 + 3 + 10) / 4}, 1),
+        ("mapreduce-two-attempts", {"key": "here", "value": WORDS.count("here"), "file": 1, "error": "", "expected": None}, 32),
+    ],
+)
 def test_wrong_records_come_first(scenario, first, errors):
     output = simulate(builtin()[scenario])["output"]
     assert output["rows"][0] == first and output["errors"] == errors
@@ -68,7 +71,7 @@ def test_large_output_is_bounded():
 @pytest.mark.parametrize("combiner", [True, False])
 def test_samples_count_the_words_of_the_splits_read_so_far(combiner):
     segments = list(prepare(document({"splits": 10, "combiner": combiner}, 30)).segments())
-    splits = [words_of(*LINES[3 * split:3 * split + 3]) for split in range(10)]
+    splits = [words_of(*LINES[3 * split : 3 * split + 3]) for split in range(10)]
     seen = Counter()
     for t_ns in range(0, 30 * S, S // 10):
         for key, value in displayed(segments, t_ns).items():

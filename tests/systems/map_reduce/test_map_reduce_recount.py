@@ -32,8 +32,12 @@ def recounted(run) -> dict:
     how, maps = outcomes(run), {m.body["attempt"] for m in run.sent("RunMap")}
     answered = [op["completed_ns"] - op["invoked_ns"] for op in run.operations if op["outcome"] == "ok"]
     return {
-        "attempts": len(maps) + len({m.body["attempt"] for m in run.sent("RunReduce")}), "succeeded": how["done"], "killed": how["killed"],
-        "failed": how["failed"], "lost": how["lost"], "copies": increases(run, "master", "copies"),
+        "attempts": len(maps) + len({m.body["attempt"] for m in run.sent("RunReduce")}),
+        "succeeded": how["done"],
+        "killed": how["killed"],
+        "failed": how["failed"],
+        "lost": how["lost"],
+        "copies": increases(run, "master", "copies"),
         "job_s": answered[-1] / S if answered else None,
         "copied_mb": pytest.approx(increases(run, "worker", "copied_mb"), abs=0.5),
     }
@@ -46,13 +50,18 @@ def assert_recount(run) -> None:
         t = sample["t_ns"]
         if any(row["at_ns"] == t for row in run.story.actions):
             continue  # the sample comes before the action
-        tasks = Counter(attempt.split(".")[0] for worker in run.of("worker") if run.at(t, worker, "state") in ("up", "paused")
-                        for attempt in run.at(t, worker, "running"))
+        tasks = Counter(
+            attempt.split(".")[0]
+            for worker in run.of("worker")
+            if run.at(t, worker, "state") in ("up", "paused")
+            for attempt in run.at(t, worker, "running")
+        )
         assert (sample["running"], sample["twice"]) == (tasks.total(), sum(count > 1 for count in tasks.values())), t
         active = [master for master in run.of("master") if run.at(t, master, "active") and run.at(t, master, "state") == "up"]
         if len(active) == 1 and run.at(t, active[0], "epoch") == max(run.at(t, master, "epoch") for master in run.of("master")):
-            assert [sample[name] for name in ("maps_done", "reduces_done")] == [run.at(t, active[0], name)
-                                                                               for name in ("maps_done", "reduces_done")], t
+            assert [sample[name] for name in ("maps_done", "reduces_done")] == [
+                run.at(t, active[0], name) for name in ("maps_done", "reduces_done")
+            ], t
 
 
 @pytest.mark.quick_rows("mapreduce-lost-output")
@@ -63,8 +72,11 @@ def test_scenario_recount(key):
     outputs = {m.body["output"]["map"]: m for m in run.sent("MapDone")}
     started = run.delivered("RunMap")
     local = [m for m in started if m.body["attempt"] not in {read.body["attempt"] for read in run.sent("ReadSplit")}]
-    again = [m for m in started if any(done.body["output"]["map"] == m.body["split"] and done.at_ns <= m.sent_ns
-                                       for done in run.delivered("MapDone"))]
+    again = [
+        m
+        for m in started
+        if any(done.body["output"]["map"] == m.body["split"] and done.at_ns <= m.sent_ns for done in run.delivered("MapDone"))
+    ]
     assert run.metrics["pairs"] == sum(m.body["output"]["pairs"] for m in outputs.values())
     assert run.metrics["records"] == sum(m.body["output"]["records"] for m in outputs.values())
     assert run.metrics["local"] == pytest.approx(len(local) / len(started))

@@ -83,8 +83,13 @@ def test_rule_5_speculates_worst_straggler_only_if_no_task_is_queued(job):
 
 
 def test_rule_5_speculation_is_capped():
-    config = {"workers": 12, "splits": 24, "slow_workers": 6, "slowness": 20,
-              "backups": {"at_least": 2, "share_of_all": 0, "share_of_running": 0, "pause_s": 0}}
+    config = {
+        "workers": 12,
+        "splits": 24,
+        "slow_workers": 6,
+        "slowness": 20,
+        "backups": {"at_least": 2, "share_of_all": 0, "share_of_running": 0, "pause_s": 0},
+    }
     assert max(max(segment.tables["samples"]["twice"]) for segment in prepare(document(config, 40)).segments()) == 2
 
 

@@ -37,8 +37,10 @@ def test_lost_map_output():
 
 def test_crashing_record():
     given_up, skipped = lanes("crashing-record")
-    assert [(metrics["failed"], metrics["skipped"], metrics["operations"]["ok"])
-            for metrics in (given_up, skipped)] == [(4, 0, 0), (2, 1, 1)]
+    assert [(metrics["failed"], metrics["skipped"], metrics["operations"]["ok"]) for metrics in (given_up, skipped)] == [
+        (4, 0, 0),
+        (2, 1, 1),
+    ]
 
 
 def test_the_mean_as_a_combiner():

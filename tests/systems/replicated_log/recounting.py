@@ -94,8 +94,10 @@ class Recount:
 
     def committed_lag(self):
         """The offsets from each committed offset up to the high watermark; the backlog where nothing is committed."""
-        return sum(len(range(max(known), self.log(place[1])[1]) if (known := self._committed(*place)) else offsets)
-                   for place, offsets in self.backlog().items())
+        return sum(
+            len(range(max(known), self.log(place[1])[1]) if (known := self._committed(*place)) else offsets)
+            for place, offsets in self.backlog().items()
+        )
 
     def _committed(self, group, partition):
         if self.config["consumers"]["protocol"] == "none":
@@ -115,5 +117,10 @@ class Recount:
 
     def polled(self):
         """(group, partition, offset) -> how often it was processed, for batches that were processed to their end."""
-        return Counter((row["value"] or "group-0", row["key"], first + nth) for row in self.operations.values()
-                       if row["f"] == "poll" and row["outcome"] == "ok" for first, name in row["result"] for nth in range(size(name)))
+        return Counter(
+            (row["value"] or "group-0", row["key"], first + nth)
+            for row in self.operations.values()
+            if row["f"] == "poll" and row["outcome"] == "ok"
+            for first, name in row["result"]
+            for nth in range(size(name))
+        )

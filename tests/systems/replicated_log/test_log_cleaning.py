@@ -113,16 +113,23 @@ def test_preferred_leader_election():
 @pytest.mark.quick_rows("produce")
 @pytest.mark.parametrize("side", ["produce", "fetch"])
 def test_quota_throttles_client(side):
-    config = {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 1}},
-              "consumers": {"work": {"law": "constant", "delay_ms": 0}}, "brokers": {f"{side}_quota_kb_s": 20}}
+    config = {
+        "topics": {"partitions": 1},
+        "producers": {"between": {"law": "constant", "delay_ms": 1}},
+        "consumers": {"work": {"law": "constant", "delay_ms": 0}},
+        "brokers": {f"{side}_quota_kb_s": 20},
+    }
     found = metrics(played(config, 60))
     assert found["read" if side == "fetch" else "acknowledged"] == pytest.approx(60 * 20_000 / 100, rel=0.1)
 
 
 @pytest.mark.proof
 def test_wiped_broker_refetches_whole_log():
-    ended = played({"topics": {**SAFE, "partitions": 1, "placement": "0,1,2"}, "producers": FAST}, 30,
-                   [(5, "crash", "broker-2"), (15, "restart_wiped", "broker-2")])
+    ended = played(
+        {"topics": {**SAFE, "partitions": 1, "placement": "0,1,2"}, "producers": FAST},
+        30,
+        [(5, "crash", "broker-2"), (15, "restart_wiped", "broker-2")],
+    )
     assert {*partition(ended).isr} == {0, 1, 2}
     ends = {node.replicas["t0-0"].log[0].base for node in world(ended).of("broker")}
     assert ends == {0} and metrics(ended)["lost"] == 0

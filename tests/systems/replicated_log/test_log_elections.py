@@ -20,8 +20,7 @@ def ended(actions, replicas="1,2,3", least=2, until_s=None, **brokers):
 STOPS = [(1, DOWN, "broker-3"), (2, DOWN, "broker-2"), (3, DOWN, "broker-1")]
 
 
-@pytest.mark.parametrize(("stopped", "found"), [
-    (1, (1, 0, {1, 2}, set())), (2, (1, 0, {1}, {2})), (3, (None, 1, set(), {1, 2}))])
+@pytest.mark.parametrize(("stopped", "found"), [(1, (1, 0, {1, 2}, set())), (2, (1, 0, {1}, {2})), (3, (None, 1, set(), {1, 2}))])
 def test_replica_leaving_isr_below_min_isr_joins_elr(stopped, found):
     assert ended(STOPS[:stopped]) == found
 

@@ -22,8 +22,9 @@ def test_stable_consumers_read_records_once_and_in_order(key):
 
 
 @pytest.mark.quick_rows("commits_before_the_work-never read")
-@pytest.mark.parametrize(("twin", "said"), [
-    ("sequences_forgotten", "appears at offset {first} and again"), ("commits_before_the_work", "never read")])
+@pytest.mark.parametrize(
+    ("twin", "said"), [("sequences_forgotten", "appears at offset {first} and again"), ("commits_before_the_work", "never read")]
+)
 def test_duplicate_or_lost_record_is_reported(twin, said):
     config = changed(RESTLESS, {**TWINS[twin], "faulty": twin})
     runs = (played(config, 6, seed=seed) for seed in range(1, 200))

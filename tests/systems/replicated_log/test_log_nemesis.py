@@ -7,8 +7,11 @@ from tests.systems.replicated_log.recounting import assert_conserved
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("more", [{}, TRANSACTIONS, {"brokers": {"power_cut": True}}, {"producers": {"acks": "1"}}],
-                         ids=["plain", "transactions", "power cuts", "acks=1"])
+@pytest.mark.parametrize(
+    "more",
+    [{}, TRANSACTIONS, {"brokers": {"power_cut": True}}, {"producers": {"acks": "1"}}],
+    ids=["plain", "transactions", "power cuts", "acks=1"],
+)
 def test_invariants_hold_under_faults(more):
     for seed in range(1, 9):
         ended = played(changed(RESTLESS, more), 5, seed=seed)

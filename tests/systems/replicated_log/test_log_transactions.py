@@ -13,15 +13,19 @@ WRITING = {"between": {"law": "constant", "delay_ms": 20}, "transaction_ms": 200
 
 def read(playing) -> list[tuple[str, str]]:
     """(partition, name) of all batches that consumers have processed."""
-    responses = [(operation.key, operation.result)
-                 for operation in world(playing).operations if operation.f == "poll" and operation.outcome == "ok"]
+    responses = [
+        (operation.key, operation.result) for operation in world(playing).operations if operation.f == "poll" and operation.outcome == "ok"
+    ]
     return [(key, name) for key, answer in responses for _offset, name in answer]
 
 
 @pytest.mark.proof
 def test_a_zombie_is_fenced_and_each_record_is_read_once():
-    ended = played({**PAIR, "producers": {**WRITING, "one_transactional_id": True}}, 20,
-                   [(5.1, "pause", "producer-0"), (6, "add_producer", ""), (10, "resume", "producer-0")])
+    ended = played(
+        {**PAIR, "producers": {**WRITING, "one_transactional_id": True}},
+        20,
+        [(5.1, "pause", "producer-0"), (6, "add_producer", ""), (10, "resume", "producer-0")],
+    )
     assert [node.standing for node in world(ended).of("producer")] == ["fenced", "writing"]
     names = read(ended)
     assert len(names) == len(set(names)) > 300

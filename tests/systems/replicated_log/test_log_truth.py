@@ -9,14 +9,26 @@ from tests.systems.replicated_log.logs import SAFE, metrics, partition, played, 
 
 ALONE = {"producers": {"between": None}, "consumers": {"count": 0}}
 CUTS = [(10, "cut", f"broker-{a}->broker-{b}") for a, b in ((0, 1), (1, 0), (0, 2), (2, 0))]
-STORY = [(5, "send", "producer-0", {"records": 100}), *CUTS, (12, "send", "producer-0", {"records": 40}),
-         (70, "send", "producer-0", {"records": 60}), (200, "crash", "broker-0")]
+STORY = [
+    (5, "send", "producer-0", {"records": 100}),
+    *CUTS,
+    (12, "send", "producer-0", {"records": 40}),
+    (70, "send", "producer-0", {"records": 60}),
+    (200, "crash", "broker-0"),
+]
 
 
-@pytest.mark.parametrize(("acks", "least", "more", "acknowledged", "lost", "leads"), [
-    ("1", 1, {}, 200, 0, False), ("all", 1, {}, 200, 0, False),
-    ("1", 1, {"unclean_election": True}, 200, 100, True), ("all", 1, {"unclean_election": True}, 200, 100, True),
-    ("1", 2, {}, 200, 100, True), ("all", 2, {}, 100, 0, True)])
+@pytest.mark.parametrize(
+    ("acks", "least", "more", "acknowledged", "lost", "leads"),
+    [
+        ("1", 1, {}, 200, 0, False),
+        ("all", 1, {}, 200, 0, False),
+        ("1", 1, {"unclean_election": True}, 200, 100, True),
+        ("all", 1, {"unclean_election": True}, 200, 100, True),
+        ("1", 2, {}, 200, 100, True),
+        ("all", 2, {}, 100, 0, True),
+    ],
+)
 def test_isolated_leader_loses_unreplicated_acked_writes(acks, least, more, acknowledged, lost, leads):
     topics = {"partitions": 1, "replication_factor": 3, "min_insync_replicas": least, **more}
     ended = played({**ALONE, "topics": topics, "producers": {"between": None, "acks": acks}}, 220, STORY)
@@ -33,8 +45,11 @@ def test_without_eligible_replicas_the_partition_stays_offline_and_nothing_is_lo
 
 @pytest.mark.parametrize(("delay_ms", "linger_ms"), [(2, 5), (7, 0)])
 def test_ack_latency_is_four_delays_plus_linger(delay_ms, linger_ms):
-    config = {"topics": {**SAFE, "partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 100}, "linger_ms": linger_ms},
-              "network": {"delay": {"law": "constant", "delay_ms": delay_ms}}}
+    config = {
+        "topics": {**SAFE, "partitions": 1},
+        "producers": {"between": {"law": "constant", "delay_ms": 100}, "linger_ms": linger_ms},
+        "network": {"delay": {"law": "constant", "delay_ms": delay_ms}},
+    }
     latency = played(config, 5)._simulation.summary()["latency_ms"]
     assert latency["count"] > 40 and latency["p50"] == latency["max"] == 4 * delay_ms + linger_ms
 
@@ -42,9 +57,12 @@ def test_ack_latency_is_four_delays_plus_linger(delay_ms, linger_ms):
 def waits_ms(followers: int, seed: int, duration_s: float) -> dict:
     """Acknowledgement latency when the only delay is the followers' round trips, which are exponential with mean 1 ms."""
     config = {
-        "topics": {"partitions": 1, "replication_factor": followers + 1}, "brokers": {"count": followers + 1}, "consumers": {"count": 0},
+        "topics": {"partitions": 1, "replication_factor": followers + 1},
+        "brokers": {"count": followers + 1},
+        "consumers": {"count": 0},
         "producers": {"between": {"law": "constant", "delay_ms": 50}, "linger_ms": 0},
-        "network": {"delay": {"law": "constant", "delay_ms": 0}, "records": {"law": "exponential", "minimum_ms": 0, "mean_ms": 1}}}
+        "network": {"delay": {"law": "constant", "delay_ms": 0}, "records": {"law": "exponential", "minimum_ms": 0, "mean_ms": 1}},
+    }
     return played(config, duration_s, seed=seed)._simulation.summary()["latency_ms"]
 
 

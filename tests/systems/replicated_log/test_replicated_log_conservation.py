@@ -12,10 +12,15 @@ COMPACTED = {"topics": {"cleanup": "compact", "segment_s": 0.3}, "brokers": {"cl
 SETUPS = {
     "retention": {"topics": {"retention_s": 0.6, "segment_s": 0.2}, "brokers": {"cleanup_s": 0.2}, "consumers": SLOW},
     "compaction": COMPACTED | {"consumers": SLOW},
-    "two groups": {"consumers": {"protocol": "consumer", "count": 3, "groups": 2, "commit": "before", "poll_limit_s": 0.4, **SLOW},
-                   "coordinators": {"session_s": 1, "heartbeat_s": 0.2}},
-    "unclean": {"topics": {"min_insync_replicas": 1, "unclean_election": True}, "producers": {"acks": "0"},
-                "nemesis": {"spare": "nobody", "faults": ["crash", "restart_wiped", "isolate"], "mean_duration_ms": 1200}},
+    "two groups": {
+        "consumers": {"protocol": "consumer", "count": 3, "groups": 2, "commit": "before", "poll_limit_s": 0.4, **SLOW},
+        "coordinators": {"session_s": 1, "heartbeat_s": 0.2},
+    },
+    "unclean": {
+        "topics": {"min_insync_replicas": 1, "unclean_election": True},
+        "producers": {"acks": "0"},
+        "nemesis": {"spare": "nobody", "faults": ["crash", "restart_wiped", "isolate"], "mean_duration_ms": 1200},
+    },
 }
 
 
@@ -47,8 +52,12 @@ def test_compacted_records_are_not_lost():
 
 
 def test_acks_0_does_not_count_expired_or_in_flight_records_as_lost():
-    config = {"topics": {"retention_s": 1, "segment_s": 0.5}, "brokers": {"cleanup_s": 1}, "producers": CALM | {"acks": "0"},
-              "network": {"produce": {"law": "constant", "delay_ms": 400}}}
+    config = {
+        "topics": {"retention_s": 1, "segment_s": 0.5},
+        "brokers": {"cleanup_s": 1},
+        "producers": CALM | {"acks": "0"},
+        "network": {"produce": {"law": "constant", "delay_ms": 400}},
+    }
     figures = metrics(played(config, 5))
     assert figures["lost"] == 0 and figures["written"] - figures["stored"] == 4
 

@@ -12,8 +12,13 @@ from tests.proof import seeds
 from tests.systems.replicated_log.logs import RESTLESS, SAFE, TRANSACTIONS, changed, scenario
 
 CONSTANT = {"network": {"delay": {"law": "constant", "delay_ms": 7.3}}}
-SPARSE = changed(RESTLESS, {"producers": {"between": {"law": "exponential", "minimum_ms": 0, "mean_ms": 400}},
-                            "nemesis": {"rate_per_s": 2, "faults": [fault for fault in PALETTE if fault != "crash_at"]}})
+SPARSE = changed(
+    RESTLESS,
+    {
+        "producers": {"between": {"law": "exponential", "minimum_ms": 0, "mean_ms": 400}},
+        "nemesis": {"rate_per_s": 2, "faults": [fault for fault in PALETTE if fault != "crash_at"]},
+    },
+)
 """Records are rare, so that fetches come back empty. Nothing is skipped while a crash point is armed."""
 GROUP = {"consumers": {"protocol": "classic", "session_s": 1, "heartbeat_s": 0.2}, "coordinators": {"first_wait_s": 0.1}}
 SETUPS = {"plain": SPARSE, "group": changed(SPARSE, GROUP), "transactions": changed(SPARSE, TRANSACTIONS)}
@@ -49,8 +54,19 @@ def differences(document, seed=None):
 
 
 @pytest.mark.quick_rows("log-last-replica")
-@pytest.mark.parametrize("key", ["log-last-replica", "log-first-records", "log-high-watermark", "log-isolated-leader", "log-zombie",
-                                 "log-late-write", "log-silent-follower", "log-group-lost-work"])
+@pytest.mark.parametrize(
+    "key",
+    [
+        "log-last-replica",
+        "log-first-records",
+        "log-high-watermark",
+        "log-isolated-leader",
+        "log-zombie",
+        "log-late-write",
+        "log-silent-follower",
+        "log-group-lost-work",
+    ],
+)
 def test_elision_preserves_scenario_history(key):
     found, share = differences(builtin()[key])
     assert found == [] and share < 1
@@ -65,23 +81,33 @@ def test_elision_is_exact_under_faults(setup, tried):
 
 
 @pytest.mark.quick_rows("session below heartbeat")
-@pytest.mark.parametrize("more", [
-    pytest.param({"brokers": {"heartbeat_s": 1, "session_s": 0.7}}, id="session below heartbeat"),
-    pytest.param({"brokers": {"heartbeat_s": 1, "session_s": 1}}, id="session equals heartbeat"),
-    pytest.param({"controllers": {"fetch_timeout_s": 0.3}}, id="short election timeout"),
-    pytest.param({"controllers": {"count": 1}}, id="one controller"),
-    pytest.param({"controllers": {"count": 5}, "clocks": {"skew_ms": 500}}, id="five controllers"),
-    pytest.param({"brokers": {"lag_time_max_s": 0.3}}, id="lag limit below the fetch wait"),
-    pytest.param({"disk": {"fsync_ms": 30}, "stagger_ms": 700}, id="slow disks and late starts")])
+@pytest.mark.parametrize(
+    "more",
+    [
+        pytest.param({"brokers": {"heartbeat_s": 1, "session_s": 0.7}}, id="session below heartbeat"),
+        pytest.param({"brokers": {"heartbeat_s": 1, "session_s": 1}}, id="session equals heartbeat"),
+        pytest.param({"controllers": {"fetch_timeout_s": 0.3}}, id="short election timeout"),
+        pytest.param({"controllers": {"count": 1}}, id="one controller"),
+        pytest.param({"controllers": {"count": 5}, "clocks": {"skew_ms": 500}}, id="five controllers"),
+        pytest.param({"brokers": {"lag_time_max_s": 0.3}}, id="lag limit below the fetch wait"),
+        pytest.param({"disk": {"fsync_ms": 30}, "stagger_ms": 700}, id="slow disks and late starts"),
+    ],
+)
 def test_elision_is_exact_at_timeout_boundaries(more):
     faults = [(4.2, "crash", "controller-0"), (5.3, "crash", "broker-1"), (6.1, "restart", "controller-0")]
     assert differences(scenario(changed(QUIET, more), 17, faults))[0] == []
 
 
-@pytest.mark.parametrize("document", [
-    pytest.param(scenario(QUIET | {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 1025}}}, 4),
-                 id="fetches"),
-    pytest.param(scenario({"producers": {"count": 0}}, 5, [(2, "crash", "controller-0")]), id="controllers")])
+@pytest.mark.parametrize(
+    "document",
+    [
+        pytest.param(
+            scenario(QUIET | {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 1025}}}, 4),
+            id="fetches",
+        ),
+        pytest.param(scenario({"producers": {"count": 0}}, 5, [(2, "crash", "controller-0")]), id="controllers"),
+    ],
+)
 def test_comparison_detects_excess_delay_of_elided_messages(document, monkeypatch):
     monkeypatch.setattr(elision, "_typical_and_longest_ms", lambda delay: (delay.delay_ms + 1, delay.delay_ms + 1))
     assert differences(document)[0]

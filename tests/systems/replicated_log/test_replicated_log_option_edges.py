@@ -51,9 +51,16 @@ def test_acks_0_producer_finds_new_leader(fault):
     assert figures["lost"] <= 4 * 11 and figures["stored"] >= 4 * 8
 
 
-@pytest.mark.parametrize(("more", "twice", "warned"), [
-    ({}, 0, False), ({"idempotence": False}, 3, False), ({"in_flight": 5}, 0, False),
-    ({"in_flight": 6}, 3, True), ({"acks": "1"}, 3, True)])
+@pytest.mark.parametrize(
+    ("more", "twice", "warned"),
+    [
+        ({}, 0, False),
+        ({"idempotence": False}, 3, False),
+        ({"in_flight": 5}, 0, False),
+        ({"in_flight": 6}, 3, True),
+        ({"acks": "1"}, 3, True),
+    ],
+)
 def test_idempotence_deduplicates_retries_and_warns_when_disabled(more, twice, warned):
     config = NOBODY | {"topics": {"partitions": 1}, "producers": {"between": None, "request_timeout_s": 1, **more}}
     actions = [(1, "cut", "broker-0->producer-0"), (1.1, "send", "producer-0", {"records": 3}), (1.5, "heal", "")]
@@ -65,14 +72,20 @@ def test_idempotence_deduplicates_retries_and_warns_when_disabled(more, twice, w
     simulation.advance(4 * 10**9)
     figures = metrics(playing)
     assert (figures["acknowledged"], figures["stored_twice"]) == (3, twice)
-    assert any("Idempotence is disabled" in row["template"]
-               for row in simulation.tables()["notes"]) == warned == ("idempotence_off" in figures)
+    assert (
+        any("Idempotence is disabled" in row["template"] for row in simulation.tables()["notes"])
+        == warned
+        == ("idempotence_off" in figures)
+    )
 
 
 @pytest.mark.parametrize(("isolation", "read"), [("read_committed", 0), ("read_uncommitted", 5)])
 def test_only_read_committed_hides_a_transaction_that_was_aborted_before_the_fetch(isolation, read):
-    config = {"topics": {"partitions": 1}, "producers": {"between": None, "transaction_ms": 100, "aborts": 1},
-              "consumers": {"isolation": isolation, "reset": "earliest"}}
+    config = {
+        "topics": {"partitions": 1},
+        "producers": {"between": None, "transaction_ms": 100, "aborts": 1},
+        "consumers": {"isolation": isolation, "reset": "earliest"},
+    }
     actions = [(0.5, "crash", "consumer-0"), (1, "send", "producer-0", {"records": 5}), (2, "restart", "consumer-0")]
     figures = metrics(played(config, 3, actions))
     assert (figures["read"], figures["refused"], figures["lag"]) == (read, 5, 0)
@@ -99,8 +112,13 @@ def test_a_leading_controller_that_loses_its_disk_does_not_follow_itself():
 
 @pytest.mark.parametrize(("poll_limit_s", "read"), [(1.0, 20), (0.999, 0)])
 def test_consumer_stays_in_group_at_exactly_max_poll_interval(poll_limit_s, read):
-    consumers = {"protocol": "consumer", "reset": "earliest", "records_a_poll": 10, "poll_limit_s": poll_limit_s,
-                 "work": {"law": "constant", "delay_ms": 100}}
+    consumers = {
+        "protocol": "consumer",
+        "reset": "earliest",
+        "records_a_poll": 10,
+        "poll_limit_s": poll_limit_s,
+        "work": {"law": "constant", "delay_ms": 100},
+    }
     config = {"topics": {"partitions": 1}, "producers": {"between": None}, "consumers": consumers}
     figures = metrics(played(config, 6, [(0.1, "send", "producer-0", {"records": 20})]))
     assert (figures["processed"], figures["lag"]) == (read, 20 - read)
@@ -108,8 +126,11 @@ def test_consumer_stays_in_group_at_exactly_max_poll_interval(poll_limit_s, read
 
 @pytest.mark.parametrize(("timeout_s", "lag_goes"), [(60, True), (600, False)])
 def test_transaction_timeout_unblocks_consumers_of_dead_producer(timeout_s, lag_goes):
-    config = {"topics": {"partitions": 1}, "consumers": {"isolation": "read_committed"},
-              "producers": {"between": None, "transaction_ms": 1000, "transaction_timeout_s": timeout_s}}
+    config = {
+        "topics": {"partitions": 1},
+        "consumers": {"isolation": "read_committed"},
+        "producers": {"between": None, "transaction_ms": 1000, "transaction_timeout_s": timeout_s},
+    }
     figures = metrics(played(config, 75, [(1, "send", "producer-0", {"records": 5}), (1.5, "crash", "producer-0")]))
     assert (figures["lag"], figures["read"]) == (0 if lag_goes else 5, 0)
 
@@ -139,7 +160,10 @@ def test_a_followers_high_watermark_does_not_excuse_a_read_beyond_the_leaders(mo
     config = {"topics": {**SAFE, "partitions": 1}, "producers": every(200), "consumers": {"commit_s": 0}}
     actions = [*BROKER_DIES, (1.1, "crash", "consumer-0"), (1.7, "restart", "consumer-0")]
     apply = replica_fetcher._apply_partition_data
-    monkeypatch.setattr(replica_fetcher, "_apply_partition_data",
-                        lambda broker, fetcher, fetched: apply(broker, fetcher, fetched._replace(high_watermark=1 << 60)))
+    monkeypatch.setattr(
+        replica_fetcher,
+        "_apply_partition_data",
+        lambda broker, fetcher, fetched: apply(broker, fetcher, fetched._replace(high_watermark=1 << 60)),
+    )
     monkeypatch.setattr(fetch_sessions, "_readable", lambda _broker, replica, _session: replica.end)
     assert "reads_below_high_watermark" in played(config, 1.79, actions).breaches

@@ -13,8 +13,12 @@ def constant(delay_ms):
     return {"law": "constant", "delay_ms": delay_ms}
 
 
-BASE = {"topics": {"partitions": 2}, "producers": {"between": constant(250), "partitioner": "round_robin", "linger_ms": 0},
-        "consumers": {"protocol": "classic", "session_s": 6, "heartbeat_s": 1, "commit_s": 2}, "coordinators": {"first_wait_s": 0.6}}
+BASE = {
+    "topics": {"partitions": 2},
+    "producers": {"between": constant(250), "partitioner": "round_robin", "linger_ms": 0},
+    "consumers": {"protocol": "classic", "session_s": 6, "heartbeat_s": 1, "commit_s": 2},
+    "coordinators": {"first_wait_s": 0.6},
+}
 """Four records per second, one per batch."""
 SLOW = {"consumers": {"work": constant(500)}}
 RETENTION = {"topics": {"partitions": 1, "retention_s": 3, "segment_s": 1}, "brokers": {"cleanup_s": 1}}
@@ -72,8 +76,9 @@ def test_lag_grows_behind_an_open_transaction():
 @pytest.mark.proof
 def test_offline_partition_lag_persists():
     more = changed(SLOW, {"topics": {"partitions": 1}, "consumers": {"records_a_poll": 1, "protocol": "none"}})
-    recount = checked(scenario(changed(BASE, more), 30, [(1.1, "pause", "consumer-0"), (15.1, "crash", "broker-0"),
-                                                         (16.1, "resume", "consumer-0")]))
+    recount = checked(
+        scenario(changed(BASE, more), 30, [(1.1, "pause", "consumer-0"), (15.1, "crash", "broker-0"), (16.1, "resume", "consumer-0")])
+    )
     figures = recount.figures
     assert figures["offline"] == 1 and figures["lag"] == figures["acknowledged"] - figures["read"] > 50
     assert figures["lag_gone_in"] is None and figures["lag_worked_off"] is None
@@ -110,7 +115,13 @@ def test_lag_drain_time_estimate_is_accurate():
 @pytest.mark.parametrize("tried", seeds(1, 4, pieces=1))
 @pytest.mark.parametrize("protocol", ["none", "consumer"])
 def test_the_recount_agrees_under_a_nemesis(protocol, tried):
-    config = changed(RESTLESS, {"producers": {"between": constant(120)}, "consumers": {"protocol": protocol, "work": constant(40)},
-                                "coordinators": {"session_s": 1, "heartbeat_s": 0.2}})
+    config = changed(
+        RESTLESS,
+        {
+            "producers": {"between": constant(120)},
+            "consumers": {"protocol": protocol, "work": constant(40)},
+            "coordinators": {"session_s": 1, "heartbeat_s": 0.2},
+        },
+    )
     for seed in tried:
         checked(scenario(config, 5), seed)

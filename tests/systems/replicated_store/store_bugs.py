@@ -35,22 +35,45 @@ USUAL = Conditions({})
 ROAMING = Conditions({"sessions": "roaming"})
 SLOW_DISKS = Conditions({"disk": {"fsync_ms": 40}, "read_share": 0.7, **only("crash", rate_per_s=30, mean_duration_ms=15)})
 PARTITIONS = Conditions(
-    ONE_KEY | {"clients": 6, "think_ms": 15, "read_share": 0.8, **only("partition", rate_per_s=8, mean_duration_ms=250)}, 1.6)
+    ONE_KEY | {"clients": 6, "think_ms": 15, "read_share": 0.8, **only("partition", rate_per_s=8, mean_duration_ms=250)}, 1.6
+)
 PRIMARY_ISOLATED = Conditions(
     ONE_KEY | NO_FAULTS | {"clients": 8, "think_ms": 25, "read_share": 0.93, "client_timeout_ms": 30},
-    actions=((100, "partition", "", {"groups": f"replica-0,client-0|{MAJORITY}"}),))
+    actions=((100, "partition", "", {"groups": f"replica-0,client-0|{MAJORITY}"}),),
+)
 HEAD_LOST = Conditions(
-    ONE_KEY | NO_FAULTS | {"clients": 4, "think_ms": 4, "read_share": 0.85,
-                           "replication": DESIGNS["chain"] | {"resend_ms": 400, "heartbeat_ms": 8}},
-    actions=((100, "cut", "replica-0->replica-1"), (200, "crash", "replica-0")))
-RARE_GOSSIP = Conditions({
-    "sessions": "sticky", "keys": 3, "think_ms": 4, "read_share": 0.7, "client_timeout_ms": 20, "network": NETWORK | {"loss": 0.1},
-    "replication": DESIGNS["causal"] | {"gossip_ms": 300}, **only("cut", rate_per_s=4)})
-CALM = Conditions({
-    "keys": 12, "read_share": 0.8, "think_ms": 20, "write_until_s": 0.5, "network": NETWORK | {"loss": 0},
-    "nemesis": ROUGH["nemesis"] | {"until_share": 0.3}, "replication": DESIGNS["last_write_wins"] | {"anti_entropy_s": None}}, 1.6)
-LOSSY = Conditions({
-    "keys": 1, "think_ms": 10, "read_share": 0.7, "network": NETWORK | {"loss": 0.25}, "replication": DESIGNS["abd"] | {"resend_ms": 120}})
+    ONE_KEY
+    | NO_FAULTS
+    | {"clients": 4, "think_ms": 4, "read_share": 0.85, "replication": DESIGNS["chain"] | {"resend_ms": 400, "heartbeat_ms": 8}},
+    actions=((100, "cut", "replica-0->replica-1"), (200, "crash", "replica-0")),
+)
+RARE_GOSSIP = Conditions(
+    {
+        "sessions": "sticky",
+        "keys": 3,
+        "think_ms": 4,
+        "read_share": 0.7,
+        "client_timeout_ms": 20,
+        "network": NETWORK | {"loss": 0.1},
+        "replication": DESIGNS["causal"] | {"gossip_ms": 300},
+        **only("cut", rate_per_s=4),
+    }
+)
+CALM = Conditions(
+    {
+        "keys": 12,
+        "read_share": 0.8,
+        "think_ms": 20,
+        "write_until_s": 0.5,
+        "network": NETWORK | {"loss": 0},
+        "nemesis": ROUGH["nemesis"] | {"until_share": 0.3},
+        "replication": DESIGNS["last_write_wins"] | {"anti_entropy_s": None},
+    },
+    1.6,
+)
+LOSSY = Conditions(
+    {"keys": 1, "think_ms": 10, "read_share": 0.7, "network": NETWORK | {"loss": 0.25}, "replication": DESIGNS["abd"] | {"resend_ms": 120}}
+)
 
 CAUGHT = [
     # bug, design, conditions, the violated invariant, the model that its histories violate (None: only the invariant shows the bug)
@@ -76,6 +99,10 @@ CAUGHT = [
     ("read_repair_is_missing", "last_write_wins", CALM, "read_repair_mends", None),
     ("hints_go_before_they_arrive", "last_write_wins", Conditions({"replicas": 5}), "hints_are_kept", None),
 ]
-OF_TRANSACTIONS = [("lets_go_before_the_decision", "serializable"), ("reads_the_latest", "snapshot"),
-                   ("commits_without_checking", "snapshot"), ("reads_before_the_decision", "read_committed")]
+OF_TRANSACTIONS = [
+    ("lets_go_before_the_decision", "serializable"),
+    ("reads_the_latest", "snapshot"),
+    ("commits_without_checking", "snapshot"),
+    ("reads_before_the_decision", "read_committed"),
+]
 """Bug, and the isolation level that it violates."""

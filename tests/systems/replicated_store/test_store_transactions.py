@@ -84,8 +84,10 @@ def test_planted_bug_is_caught_by_both_invariant_and_checker(twin, isolation):
     assert caught >= 2
 
 
-@pytest.mark.parametrize(("isolation", "seen"), [
-    ("serializable", set()), ("snapshot", {"write_skew"}), ("read_committed", {"write_skew", "lost_update", "read_skew"})])
+@pytest.mark.parametrize(
+    ("isolation", "seen"),
+    [("serializable", set()), ("snapshot", {"write_skew"}), ("read_committed", {"write_skew", "lost_update", "read_skew"})],
+)
 def test_weaker_level_has_more_anomalies(isolation, seen):
     counts = Counter()
     for workload in ("registers", "on_call"):
@@ -137,8 +139,10 @@ def test_manual_write_of_any_value_is_a_transaction(workload):
     for value in ("off", "--5", "12", "²"):
         protocol.apply(Action(protocol.now_ns, "write", "client-0", {"key": "x", "value": value}))
         protocol.advance(protocol.now_ns + 200 * MS)
-    written = [operation.result[0][2].split()[0] for operation in protocol.cluster.operations
-               if operation.outcome == "ok" and operation.client == "client-0" and len(operation.value) == 1
-               and operation.value[0][0] != "r"]
+    written = [
+        operation.result[0][2].split()[0]
+        for operation in protocol.cluster.operations
+        if operation.outcome == "ok" and operation.client == "client-0" and len(operation.value) == 1 and operation.value[0][0] != "r"
+    ]
     assert [value for value in written if value in ("off", "--5", "12", "²")] == ["off", "--5", "12", "²"]
     assert verdict(protocol, "strict-serializable") == "yes"

@@ -129,8 +129,11 @@ def test_thousand_nodes():
 @pytest.mark.proof
 def test_record_append():
     def records(t_ns):
-        return sorted(sum(bool(value and value[1]) for at_ns, value in run.histories[node, "stored"] if 10 * S < at_ns <= t_ns)
-                      for node in run.of("chunkserver") if run.at(t_ns, node, "blocks"))
+        return sorted(
+            sum(bool(value and value[1]) for at_ns, value in run.histories[node, "stored"] if 10 * S < at_ns <= t_ns)
+            for node in run.of("chunkserver")
+            if run.at(t_ns, node, "blocks")
+        )
 
     run, t = moment("record-append", 1)
     assert run.at(t, "client-0", "doing") == "append f0" and run.sent("PushData", t)

@@ -21,8 +21,9 @@ def assert_operations_end(run, seed: int) -> None:
 
 
 def replicas(run, role: str) -> Counter:
-    return Counter(block for node in run.of(role) if run.at(run.end_ns, node, "state") == "up"
-                   for block in run.at(run.end_ns, node, "blocks"))
+    return Counter(
+        block for node in run.of(role) if run.at(run.end_ns, node, "state") == "up" for block in run.at(run.end_ns, node, "blocks")
+    )
 
 
 @pytest.mark.quick_rows("hashed-1")
@@ -47,10 +48,15 @@ def test_request_without_timeout_is_detected(monkeypatch):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("design", "role", "count", "wanted"), [
-    ("hdfs", "data_node", 12, 3), ("hdfs with a standby", "data_node", 12, 3),
-    ("gfs", "chunkserver", 12, 3), ("hashed", "data_node", 12, 2),
-])
+@pytest.mark.parametrize(
+    ("design", "role", "count", "wanted"),
+    [
+        ("hdfs", "data_node", 12, 3),
+        ("hdfs with a standby", "data_node", 12, 3),
+        ("gfs", "chunkserver", 12, 3),
+        ("hashed", "data_node", 12, 2),
+    ],
+)
 def test_replication_factor_is_restored_exactly_after_faults(design, role, count, wanted):
     for seed in range(1, 6):
         run = Replay(document(DESIGNS[design], 50, nemesis=NEMESIS | {"until_share": 0.4}, mix=READS_ONLY, think_ms=3000), seed)

@@ -19,11 +19,15 @@ def replicas(run, role: str) -> list[int]:
     return sorted({held.count(block) for block in held})
 
 
-@pytest.mark.parametrize(("design", "role", "dead_s", "off", "wanted"), [
-    ({"name": "hdfs"}, "data_node", 630, {"recheck_s": 86_400}, 3),
-    ({"name": "gfs"}, "chunkserver", 60, {"dead_after_s": 86_400}, 3),
-    ({"name": "hashed", "shards": 12}, "data_node", 30, {"gives_up": False}, 2),
-], ids=["hdfs", "gfs", "hashed"])
+@pytest.mark.parametrize(
+    ("design", "role", "dead_s", "off", "wanted"),
+    [
+        ({"name": "hdfs"}, "data_node", 630, {"recheck_s": 86_400}, 3),
+        ({"name": "gfs"}, "chunkserver", 60, {"dead_after_s": 86_400}, 3),
+        ({"name": "hashed", "shards": 12}, "data_node", 30, {"gives_up": False}, 2),
+    ],
+    ids=["hdfs", "gfs", "hashed"],
+)
 @pytest.mark.proof
 def test_crashed_node_blocks_are_re_replicated(design, role, dead_s, off, wanted):
     crash = (5, "crash", f"{role}-1")
@@ -47,16 +51,28 @@ def test_standby_serves_after_namenode_crash(standby, outcome):
 
 @pytest.mark.parametrize(("design", "refused"), [({}, True), ({"safe_share": 0, "safe_extension_s": 0}, False)])
 def test_safe_mode_refuses_changes_after_a_restart(design, refused):
-    run = run_of({"name": "hdfs", **design}, 30, (5, "crash", "name_node-0"), (6, "restart", "name_node-0"),
-                 (20, "delete", "client-0", {"file": "f0"}))
+    run = run_of(
+        {"name": "hdfs", **design},
+        30,
+        (5, "crash", "name_node-0"),
+        (6, "restart", "name_node-0"),
+        (20, "delete", "client-0", {"file": "f0"}),
+    )
     assert run.cluster.operations[0].outcome == ("fail" if refused else "ok")
 
 
-@pytest.mark.parametrize("design", [
-    {"name": "hdfs", "heartbeat_s": 3, "stale_s": 3}, {"name": "hdfs", "heartbeat_s": 3, "stale_s": 3, "heartbeats": "aggregated"},
-    {"name": "hdfs", "recheck_s": 0}, {"name": "gfs", "heartbeat_s": 3, "dead_after_s": 3}, {"name": "gfs", "heartbeat_s": 3, "lease_s": 3},
-    {"name": "hashed", "shards": 12, "alive_ms": 1000, "dead_after_s": 1},
-], ids=str)
+@pytest.mark.parametrize(
+    "design",
+    [
+        {"name": "hdfs", "heartbeat_s": 3, "stale_s": 3},
+        {"name": "hdfs", "heartbeat_s": 3, "stale_s": 3, "heartbeats": "aggregated"},
+        {"name": "hdfs", "recheck_s": 0},
+        {"name": "gfs", "heartbeat_s": 3, "dead_after_s": 3},
+        {"name": "gfs", "heartbeat_s": 3, "lease_s": 3},
+        {"name": "hashed", "shards": 12, "alive_ms": 1000, "dead_after_s": 1},
+    ],
+    ids=str,
+)
 @pytest.mark.proof
 def test_timeout_equal_to_interval_marks_no_node_dead(design):
     run = run_of(design, 30, think_ms=1000, **CONSTANT)
@@ -66,9 +82,16 @@ def test_timeout_equal_to_interval_marks_no_node_dead(design):
 
 
 @pytest.mark.parametrize("name", HEADS)
-@pytest.mark.parametrize(("replication", "config"), [
-    (1, {"racks": 1, "nodes_per_rack": 1}), (3, {"racks": 1, "nodes_per_rack": 2}), (10, {}), (3, {"files": 0}),
-], ids=["one node", "fewer nodes than replicas", "ten replicas", "no files"])
+@pytest.mark.parametrize(
+    ("replication", "config"),
+    [
+        (1, {"racks": 1, "nodes_per_rack": 1}),
+        (3, {"racks": 1, "nodes_per_rack": 2}),
+        (10, {}),
+        (3, {"files": 0}),
+    ],
+    ids=["one node", "fewer nodes than replicas", "ten replicas", "no files"],
+)
 def test_a_file_is_written_and_read_at_the_extremes(name, replication, config):
     design = {"name": name, "replication": replication, **({"shards": 4} if name == "hashed" else {})}
     run = run_of(design, 20, (5, "create", "client-0", {"file": "new", "mb": 5}), (15, "read", "client-0", {"file": "new"}), **config)

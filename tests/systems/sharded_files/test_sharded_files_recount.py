@@ -39,11 +39,15 @@ def test_counters_under_the_nemesis(design):
             assert run.metrics[key] == (pytest.approx(sum(over) / len(over)) if over else None)
 
 
-@pytest.mark.parametrize(("design", "fault", "key", "restarted"), [
-    ("hdfs", RACK_LOST, "trimmed", ["name_node-0"]),
-    ("gfs", ((1, "crash", "chunkserver-0"),), "cloned", [f"chunkserver-{nth}" for nth in range(1, 6)]),
-    ("hashed", ((1, "add_data_node", ""),), "moved", ["data_node-6"]),
-], ids=list(COUNTERS))
+@pytest.mark.parametrize(
+    ("design", "fault", "key", "restarted"),
+    [
+        ("hdfs", RACK_LOST, "trimmed", ["name_node-0"]),
+        ("gfs", ((1, "crash", "chunkserver-0"),), "cloned", [f"chunkserver-{nth}" for nth in range(1, 6)]),
+        ("hashed", ((1, "add_data_node", ""),), "moved", ["data_node-6"]),
+    ],
+    ids=list(COUNTERS),
+)
 @pytest.mark.proof
 def test_totals_survive_restart(design, fault, key, restarted):
     restarts = [(at_s, kind, node) for at_s, kind in ((15, "crash"), (15.1, "restart")) for node in restarted]

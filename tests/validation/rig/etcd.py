@@ -23,9 +23,23 @@ class Cluster:
 
     def start(self, number: int) -> None:
         peer, client = self._url(number), self._url(MEMBERS + number)
-        command = [find("etcd"), "--name", f"m{number}", "--data-dir", f"m{number}", "--listen-peer-urls", peer,
-                   "--initial-advertise-peer-urls", peer, "--listen-client-urls", client, "--advertise-client-urls", client,
-                   "--initial-cluster", ",".join(f"m{other}={self._url(other)}" for other in range(MEMBERS))]
+        command = [
+            find("etcd"),
+            "--name",
+            f"m{number}",
+            "--data-dir",
+            f"m{number}",
+            "--listen-peer-urls",
+            peer,
+            "--initial-advertise-peer-urls",
+            peer,
+            "--listen-client-urls",
+            client,
+            "--advertise-client-urls",
+            client,
+            "--initial-cluster",
+            ",".join(f"m{other}={self._url(other)}" for other in range(MEMBERS)),
+        ]
         self.members[number] = subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
 
     def kill(self, number: int) -> None:

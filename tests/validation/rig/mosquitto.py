@@ -36,8 +36,11 @@ class Client:
 
 
 def run(port: int) -> dict[str, int]:
-    return {"silent_qos1": _delivered(port, qos=1, closes=False), "closed_qos1": _delivered(port, qos=1, closes=True),
-            "closed_qos0": _delivered(port, qos=0, closes=True)}
+    return {
+        "silent_qos1": _delivered(port, qos=1, closes=False),
+        "closed_qos1": _delivered(port, qos=1, closes=True),
+        "closed_qos0": _delivered(port, qos=0, closes=True),
+    }
 
 
 def _delivered(port: int, qos: int, closes: bool) -> int:
@@ -72,7 +75,7 @@ def _collect(port: int) -> set[bytes]:
     with closing(Client(port, b"subscriber")) as subscriber, suppress(TimeoutError):
         while True:
             kind, body = subscriber.read()
-            payload = body[len(TOPIC):]
+            payload = body[len(TOPIC) :]
             if kind & 6:  # QoS 1: a packet identifier precedes the payload
                 subscriber.send(PUBACK, payload[:2])
                 payload = payload[2:]

@@ -29,8 +29,10 @@ def find(program: str) -> str | None:
 
 def require(programs: set[str]) -> None:
     if missing := sorted(program for program in programs if not find(program)):
-        raise RigError(f"Not found on the PATH or in /usr/sbin: {', '.join(missing)}. On Debian: apt-get install "
-                       f"{' '.join(PACKAGES[program] for program in missing)}. `make validate RECORDED=1` needs none of them.")
+        raise RigError(
+            f"Not found on the PATH or in /usr/sbin: {', '.join(missing)}. On Debian: apt-get install "
+            f"{' '.join(PACKAGES[program] for program in missing)}. `make validate RECORDED=1` needs none of them."
+        )
 
 
 def version(program: str) -> str:

@@ -117,8 +117,12 @@ def percentile(values: list[float], share: float) -> float:
 def _figures(client: Client, servers: int) -> Figures:
     latencies = [response.latency_ms for response in client.responses]
     return Figures(
-        sent=len(client.late_ms), failed=len(client.late_ms) - len(latencies), mean_ms=round(fmean(latencies), 1),
-        p50_ms=round(percentile(latencies, 0.5), 1), p99_ms=round(percentile(latencies, 0.99), 1),
+        sent=len(client.late_ms),
+        failed=len(client.late_ms) - len(latencies),
+        mean_ms=round(fmean(latencies), 1),
+        p50_ms=round(percentile(latencies, 0.5), 1),
+        p99_ms=round(percentile(latencies, 0.99), 1),
         answered_by=[sum(response.server == number for response in client.responses) for number in range(servers)],
         client_late_p99_ms=round(percentile(client.late_ms, 0.99), 1),
-        overhead_ms=round(median(response.overhead_ms for response in client.responses), 1))
+        overhead_ms=round(median(response.overhead_ms for response in client.responses), 1),
+    )

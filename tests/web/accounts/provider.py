@@ -59,13 +59,20 @@ class Answer(BaseHTTPRequestHandler):
 
     def do_GET(self):
         url = self.server.url
-        self.say({
-            "/.well-known/openid-configuration": {
-                "issuer": url, "authorization_endpoint": f"{url}/authorize", "token_endpoint": f"{url}/token",
-                "userinfo_endpoint": f"{url}/userinfo", "jwks_uri": f"{url}/keys",
-                **({"token_endpoint_auth_methods_supported": self.server.supported} if self.server.supported else {})},
-            "/keys": {"keys": [json.loads(jwt.algorithms.RSAAlgorithm.to_jwk(KEY.public_key())) | {"kid": "one", "alg": "RS256"}]},
-            "/userinfo": self.server.claims}[self.path])
+        self.say(
+            {
+                "/.well-known/openid-configuration": {
+                    "issuer": url,
+                    "authorization_endpoint": f"{url}/authorize",
+                    "token_endpoint": f"{url}/token",
+                    "userinfo_endpoint": f"{url}/userinfo",
+                    "jwks_uri": f"{url}/keys",
+                    **({"token_endpoint_auth_methods_supported": self.server.supported} if self.server.supported else {}),
+                },
+                "/keys": {"keys": [json.loads(jwt.algorithms.RSAAlgorithm.to_jwk(KEY.public_key())) | {"kid": "one", "alg": "RS256"}]},
+                "/userinfo": self.server.claims,
+            }[self.path]
+        )
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"])).decode()

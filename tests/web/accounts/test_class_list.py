@@ -29,11 +29,15 @@ def people(content: bytes):
 
 
 LISTS = {
-    "plain": text(), "semicolons": text(separator=";", end="\r\n"), "bars": text(separator="|"),
+    "plain": text(),
+    "semicolons": text(separator=";", end="\r\n"),
+    "bars": text(separator="|"),
     "Excel's hint": "sep=;\r\n" + text(separator=";"),
-    "a title": text([["Distributed Systems, summer"], [], *ROWS]), "empty rows": text([*ROWS[:2], ["", "", "", ""], [], JOSE]),
+    "a title": text([["Distributed Systems, summer"], [], *ROWS]),
+    "empty rows": text([*ROWS[:2], ["", "", "", ""], [], JOSE]),
     "letter case": text([["USERNAME ", "email address", "Given Name", "SURNAME"], ADA, JOSE]),
-    "numbers": text([["No.", *ROWS[0]], ["1", *ADA], ["2", *JOSE]]), "somebody twice": text([ROWS[0], ["ADA", *ADA[1:]], ADA, JOSE]),
+    "numbers": text([["No.", *ROWS[0]], ["1", *ADA], ["2", *JOSE]]),
+    "somebody twice": text([ROWS[0], ["ADA", *ADA[1:]], ADA, JOSE]),
     "one name": text([["username", "email", "Name"], [*ADA[:2], "Lovelace, Ada"], [*JOSE[:2], "José Núñez"]]),
 }
 
@@ -50,17 +54,25 @@ def test_spreadsheet_encodings_are_decoded(encoding):
 
 def test_a_chinese_list_is_read():
     assert people(text([["学号", "姓", "名", "邮箱"], ["20260001", "王", "小明", "wang@example.cn"]]).encode("gb18030")) == [
-        ("20260001", "wang@example.cn", "小明", "王")]
+        ("20260001", "wang@example.cn", "小明", "王")
+    ]
 
 
 def test_addresses_alone_are_enough():
     assert people(b"Ada Lovelace <Ada@example.org>;\nbob@example.org") == [
-        ("ada@example.org", "Ada@example.org", "Ada", "Lovelace"), ("bob@example.org", "bob@example.org", "", "")]
+        ("ada@example.org", "Ada@example.org", "Ada", "Lovelace"),
+        ("bob@example.org", "bob@example.org", "", ""),
+    ]
 
 
-@pytest.mark.parametrize(("content", "words"), [
-    (b"points,grade\n1,2\n", "a column called username or email"), (b"username,email\n,\n", "The list contains no users"),
-    (b"PK\x03\x04 [Content_Types].xml", "spreadsheet")])
+@pytest.mark.parametrize(
+    ("content", "words"),
+    [
+        (b"points,grade\n1,2\n", "a column called username or email"),
+        (b"username,email\n,\n", "The list contains no users"),
+        (b"PK\x03\x04 [Content_Types].xml", "spreadsheet"),
+    ],
+)
 def test_invalid_file_is_rejected_with_a_reason(content, words):
     with pytest.raises(Mistake, match=words):
         read(ContentFile(content))
@@ -80,30 +92,32 @@ def sent(client, content=None, **more):
 def test_import_creates_accounts_and_links_idempotently(boss, person, client_of):
     person("Jose")
     page, done = sent(boss, group="Summer")
-    assert [(person.username, person.known)
-            for person in page.context["people"]] == [("ada", ""), ("jose", "Jose")] and page.context["fresh"] == 1
+    assert [(person.username, person.known) for person in page.context["people"]] == [("ada", ""), ("jose", "Jose")] and page.context[
+        "fresh"
+    ] == 1
     assert set(User.objects.values_list("username", flat=True)) == {"boss", "Jose", "ada"}
     assert set(Group.objects.get(name="Summer").user_set.values_list("username", flat=True)) == {"Jose", "ada"}
-    link, = re.findall(r"http://testserver(/accounts/reset/[^<]+)", done.content.decode())
+    (link,) = re.findall(r"http://testserver(/accounts/reset/[^<]+)", done.content.decode())
     form = client_of().get(link, follow=True)
     assert "Set your password" in form.content.decode() and "ada" in form.content.decode()
     again = [boss.post("/admin/auth/user/import/", {"people": page.context["kept"]}), sent(boss)[1]]
     assert User.objects.count() == 3, "neither the same page nor the same file makes anybody twice"
-    assert [[row["person"].username for row in response.context["people"]]
-            for response in again] == [["ada"]] * 2, "who has no password yet"
+    assert [[row["person"].username for row in response.context["people"]] for response in again] == [["ada"]] * 2, (
+        "who has no password yet"
+    )
 
 
 def test_links_are_downloaded_for_a_mail_merge(boss):
     _page, done = sent(boss, text([ROWS[0], [*ADA[:2], "=1+1", "Lovelace"]]).encode())
     file = boss.post("/admin/auth/user/links/", {"people": done.context["kept"]})
-    row, = csv.DictReader(io.StringIO(file.content.decode("utf-8-sig")))
+    (row,) = csv.DictReader(io.StringIO(file.content.decode("utf-8-sig")))
     assert row["username"] == "ada" and row["first_name"] == "'=1+1" and "/accounts/reset/" in row["link"]
 
 
 def test_administrator_can_issue_password_reset_link(boss, person, client_of):
     ada = person("ada")
     page = boss.post("/admin/auth/user/", {"action": "links", "_selected_action": [ada.pk]})
-    link, = re.findall(r"http://testserver(/accounts/reset/[^<]+)", page.content.decode())
+    (link,) = re.findall(r"http://testserver(/accounts/reset/[^<]+)", page.content.decode())
     client = client_of()
     form = client.get(link, follow=True)
     client.post(form.request["PATH_INFO"], {"new_password1": "nine lives of a cat", "new_password2": "nine lives of a cat"})
@@ -117,8 +131,13 @@ def test_import_and_links_need_permission(person, client_of):
 
 def test_the_preview_shows_conflicts_and_skipped_lines_and_imports_the_rest(boss):
     page, _done = sent(boss, b"Summer term\nusername,email,points\nada,ada@example.org,1\nada,other@example.org,2\n,,3\n")
-    for words in ("Conflict: line 3 has the same username", "1 row cannot be imported", "The header is on line 2",
-                  "Columns ignored: “points”", "contain no student: 5."):
+    for words in (
+        "Conflict: line 3 has the same username",
+        "1 row cannot be imported",
+        "The header is on line 2",
+        "Columns ignored: “points”",
+        "contain no student: 5.",
+    ):
         assert words in page.content.decode()
     assert list(User.objects.exclude(username="boss").values_list("username", "email")) == [("ada", "ada@example.org")]
 

@@ -10,8 +10,11 @@ from simulator.web.accounts.class_list import MAX_BYTES, parse
 MAIL = "max@example.org"
 BY_LOGIN, BY_MAIL, WITHOUT_MAIL = ("mtest", MAIL, "Max", "von Test"), (MAIL, MAIL, "Max", "von Test"), ("mtest", "", "Max", "von Test")
 READ = {
-    "Canvas": ('Student,ID,SIS User ID,SIS Login ID,Section,Quiz (1)\n,,,,,Manual Posting\n    Points Possible,,,,,10\n'
-               f'"von Test, Max",7,S7,mtest,A,9\n"Student, Test",8,,{"ab" * 20},A,', WITHOUT_MAIL),
+    "Canvas": (
+        "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (1)\n,,,,,Manual Posting\n    Points Possible,,,,,10\n"
+        f'"von Test, Max",7,S7,mtest,A,9\n"Student, Test",8,,{"ab" * 20},A,',
+        WITHOUT_MAIL,
+    ),
     "Moodle": (f'"First name","Last name","ID number",Institution,"Email address"\nMax,"von Test",7,,{MAIL}', BY_MAIL),
     "Moodle, German": (f"Vorname,Nachname,ID-Nummer,E-Mail-Adresse\nMax,von Test,,{MAIL}", BY_MAIL),
     "Moodle, French": (f"Prénom,Nom,Numéro d’identification,Adresse de courriel\nMax,von Test,,{MAIL}", BY_MAIL),
@@ -20,8 +23,10 @@ READ = {
     "Google Forms": (f"Timestamp,Email Address,What is your full name?\n2026/10/01,{MAIL},Max von Test", BY_MAIL),
     "a suffix before the first name": (f'name,email\n"Roe, Jr., Sam",{MAIL}', (MAIL, MAIL, "Sam", "Roe, Jr.")),
     "a total beside the user names": ("序号,学号,姓名\n1,2026,王小明\n合计,1人,", ("2026", "", "", "王小明")),
-    "Blackboard": ('"Last Name"\t"First Name"\t"Student ID"\t"Username"\n"von Test"\t"Max"\t"7"\t"mtest"\nP\tQ\t\tp_previewuser',
-                   WITHOUT_MAIL),
+    "Blackboard": (
+        '"Last Name"\t"First Name"\t"Student ID"\t"Username"\n"von Test"\t"Max"\t"7"\t"mtest"\nP\tQ\t\tp_previewuser',
+        WITHOUT_MAIL,
+    ),
     "Brightspace": (f"OrgDefinedId,Username,Last Name,First Name,Email,End-of-Line Indicator\n#007,#mtest,von Test,Max,{MAIL},#", BY_LOGIN),
     "Brightspace, id only": ("OrgDefinedId,Last Name,First Name\n#007,von Test,Max", ("007", "", "Max", "von Test")),
     "Google Classroom": (f"Last Name,First Name,Email Address,Quiz\nDate,,,1 May\nPoints,,,100\nvon Test,Max,{MAIL},9", BY_MAIL),
@@ -34,8 +39,10 @@ READ = {
     "two last names": (f"Nombre;Primer apellido;Segundo apellido;Correo\nAna;Gil;Paz;{MAIL}", (MAIL, MAIL, "Ana", "Gil Paz")),
     "a suffix": (f'name,email\n"Sam Roe, Jr.",{MAIL}', (MAIL, MAIL, "Sam", "Roe, Jr.")),
     "Chinese": (f"序号，学号，姓名 Name，学生邮箱\n1，２０２６，王小明，{MAIL}", ("2026", MAIL, "", "王小明")),
-    "an advisor": ("Advisor Email,Student Name,Student Email\nadvisor@example.org,Pat O'Sample,pat.o'sample@example.org",
-                   ("pat.o_sample@example.org", "pat.o'sample@example.org", "Pat", "O'Sample")),
+    "an advisor": (
+        "Advisor Email,Student Name,Student Email\nadvisor@example.org,Pat O'Sample,pat.o'sample@example.org",
+        ("pat.o_sample@example.org", "pat.o'sample@example.org", "Pat", "O'Sample"),
+    ),
     "a private address": (f"Name,Personal Email,University Email\nMax von Test,home@example.org,{MAIL}", BY_MAIL),
     "an unknown address column": (f"Name,Reach at,Parent\nMax von Test,{MAIL},parent@example.org", BY_MAIL),
     "a title with a quote": (f'"Systems, by prof@example.org\n\nName,Email\nMax von Test,mailto:{MAIL}', BY_MAIL),
@@ -55,9 +62,21 @@ def test_exports_are_read_exactly(content, expected):
     assert [(*person[:4], person.wrong) for person in parse(content.encode())] == [(*expected, "")]
 
 
-@pytest.mark.parametrize(("encoding", "name"), [
-    ("gbk", "王"), ("gbk", "李喆"), ("gbk", "欧阳小明"), ("cp1252", "Müller"), ("cp1252", "Größe"), ("cp1252", "O’Neil"),
-    ("cp1252", "MÜLLER"), ("mac_roman", "José"), ("mac_roman", "Müller"), ("cp850", "Müller")])
+@pytest.mark.parametrize(
+    ("encoding", "name"),
+    [
+        ("gbk", "王"),
+        ("gbk", "李喆"),
+        ("gbk", "欧阳小明"),
+        ("cp1252", "Müller"),
+        ("cp1252", "Größe"),
+        ("cp1252", "O’Neil"),
+        ("cp1252", "MÜLLER"),
+        ("mac_roman", "José"),
+        ("mac_roman", "Müller"),
+        ("cp850", "Müller"),
+    ],
+)
 def test_a_code_page_is_recognised_from_one_name_and_reported(encoding, name):
     found = parse(f"username,last name\nada,{name}\n".encode(encoding))
     assert found[0].last_name == name and "was read as" in found.notes[0]
@@ -100,11 +119,19 @@ def test_a_refusal_names_the_cause(content, words):
         parse(content)
 
 
-@pytest.mark.parametrize(("row", "words"), [
-    ("ada,other@example.org,Ada", "line 2 has the same username"), ("ada,,Bob", "line 2 has the same username"),
-    ("bob,ADA@example.org,Bob", "line 2 has the same e-mail address"), ("bob,bob@example.org,Roe, Bob", "more cells than the header"),
-    ("2.03E+07,,Bob", "rounded this number"), (f"bob,,{'B' * 151}", "at most 150 characters"),
-    (f"bob,{'b' * 250}@example.org,Bob", "not a valid e-mail address")], ids=lambda value: value[:30])
+@pytest.mark.parametrize(
+    ("row", "words"),
+    [
+        ("ada,other@example.org,Ada", "line 2 has the same username"),
+        ("ada,,Bob", "line 2 has the same username"),
+        ("bob,ADA@example.org,Bob", "line 2 has the same e-mail address"),
+        ("bob,bob@example.org,Roe, Bob", "more cells than the header"),
+        ("2.03E+07,,Bob", "rounded this number"),
+        (f"bob,,{'B' * 151}", "at most 150 characters"),
+        (f"bob,{'b' * 250}@example.org,Bob", "not a valid e-mail address"),
+    ],
+    ids=lambda value: value[:30],
+)
 def test_a_row_that_cannot_be_imported_is_listed_with_the_reason(row, words):
     first, second = parse(f"username,email,name\nada,ada@example.org,Ada\n{row}".encode())
     assert not first.wrong and words in second.wrong and second.line == 3

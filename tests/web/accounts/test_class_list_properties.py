@@ -13,9 +13,13 @@ from simulator.web.accounts.class_list import parse
 from tests.fuzz import class_lists
 
 EXAMPLES = [15, pytest.param(1000, marks=pytest.mark.proof)]
-HEADERS = [("Username", "Email address", "First name", "Last name"), ("SIS Login ID", "Student Email", "given_name", "Surname"),
-           ("Anmeldename", "E-Mail-Adresse", "Vorname", "Name"), ("Nom d’utilisateur", "Adresse de courriel", "Prénom", "Nom"),
-           ("Nombre de usuario", "Correo electrónico", "Nombre", "Apellido(s)")]
+HEADERS = [
+    ("Username", "Email address", "First name", "Last name"),
+    ("SIS Login ID", "Student Email", "given_name", "Surname"),
+    ("Anmeldename", "E-Mail-Adresse", "Vorname", "Name"),
+    ("Nom d’utilisateur", "Adresse de courriel", "Prénom", "Nom"),
+    ("Nombre de usuario", "Correo electrónico", "Nombre", "Apellido(s)"),
+]
 WESTERN = ["Ada", "José", "Núñez", "O'Neil", "von Test", "Müller-Weiß", "Anne Marie", "Roe, Jr.", 'Al "Red"', "Émile", "Åsa", "Null"]
 CHINESE = ["王", "小明", "欧阳", "李", "芳", "Ada"]
 UNICODE = ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
@@ -28,8 +32,10 @@ def lists(draw):
     header = ("用户名", "电子邮件", "名", "姓") if chinese else draw(st.sampled_from(HEADERS))
     names = st.sampled_from(CHINESE if chinese else WESTERN)
     logins = draw(st.lists(st.text("abz019._", max_size=6).map("s{}x".format), min_size=1, max_size=6, unique=True))
-    people = [(login, f"{login.replace('.', '-')}{draw(st.sampled_from(['', '+a', chr(39) + 'b']))}@example.org", draw(names), draw(names))
-              for login in logins]
+    people = [
+        (login, f"{login.replace('.', '-')}{draw(st.sampled_from(['', '+a', chr(39) + 'b']))}@example.org", draw(names), draw(names))
+        for login in logins
+    ]
     case, pad = draw(st.sampled_from([str, str.upper, str.lower])), draw(st.sampled_from(["", " "]))
     order = draw(st.permutations(range(6)))
     rows = [[*map(case, header), "Advisor email", "Remark"]]

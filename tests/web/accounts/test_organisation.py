@@ -12,8 +12,14 @@ from simulator.web.accounts import openid
 from tests.web.accounts.provider import Provider
 
 pytestmark = pytest.mark.django_db
-ADA = {"sub": "1815", "email": "ada@example.org", "email_verified": True, "preferred_username": "ada",
-       "given_name": "Ada", "family_name": "Lovelace"}
+ADA = {
+    "sub": "1815",
+    "email": "ada@example.org",
+    "email_verified": True,
+    "preferred_username": "ada",
+    "given_name": "Ada",
+    "family_name": "Lovelace",
+}
 
 
 @pytest.fixture
@@ -58,15 +64,17 @@ def test_imported_account_is_linked_by_email(provider, person, client_of):
     assert come(client_of(), provider) == ada
 
 
-@pytest.mark.parametrize(("about", "claims"), [
-    ({"is_staff": True}, {}), ({}, {"email_verified": False}), ({}, {"email_verified": "false"})])
+@pytest.mark.parametrize(
+    ("about", "claims"), [({"is_staff": True}, {}), ({}, {"email_verified": False}), ({}, {"email_verified": "false"})]
+)
 def test_account_is_not_linked_if_staff_or_email_unverified(provider, person, client_of, about, claims):
     ada = person("s1815", email="ada@example.org", **about)
     assert come(client_of(), provider, **claims) not in (None, ada)
 
 
-@pytest.mark.parametrize("lies", [
-    {"aud": "another site"}, {"iss": "https://elsewhere.example"}, {"nonce": "old"}, {"exp": 1}, {"sub": "7"}])
+@pytest.mark.parametrize(
+    "lies", [{"aud": "another site"}, {"iss": "https://elsewhere.example"}, {"nonce": "old"}, {"exp": 1}, {"sub": "7"}]
+)
 def test_id_token_with_invalid_claims_is_rejected(provider, client_of, lies):
     provider.lies = lies
     assert come(client_of(), provider) is None and not User.objects.exists()
@@ -110,20 +118,35 @@ def test_small_provider_clock_skew_is_tolerated(provider, client_of, ahead_s, ad
 BASIC, POST = "client_secret_basic", "client_secret_post"
 
 
-@pytest.mark.parametrize(("supported", "chosen", "used"), [
-    (None, "", [BASIC]), ([POST, BASIC], "", [BASIC]), ([POST], "", [POST]), ([POST, BASIC], "", [BASIC, POST]), (None, "", [BASIC, POST]),
-    ([POST, BASIC], POST, [POST])])
+@pytest.mark.parametrize(
+    ("supported", "chosen", "used"),
+    [
+        (None, "", [BASIC]),
+        ([POST, BASIC], "", [BASIC]),
+        ([POST], "", [POST]),
+        ([POST, BASIC], "", [BASIC, POST]),
+        (None, "", [BASIC, POST]),
+        ([POST, BASIC], POST, [POST]),
+    ],
+)
 def test_client_uses_registered_auth_method(provider, client_of, settings, supported, chosen, used):
     provider.supported, provider.registered, settings.OIDC_CLIENT_AUTH = supported, used[-1], chosen
     provider.secret = settings.OIDC_RP_CLIENT_SECRET = "a:b +%é"
     assert come(client_of(), provider) and provider.used == used
 
 
-@pytest.mark.parametrize(("token", "trusted", "found"), [
-    ({"email": "ada@example.org", "xms_edov": True}, "", True), ({"email": "ada@example.org", "xms_edov": "1"}, "", True),
-    ({"email": "ada@example.org", "xms_edov": False}, "email", False), ({"email": "eve@example.org", "xms_edov": True}, "", False),
-    ({"upn": "ada@example.org", "preferred_username": "ada@example.org"}, "", False),
-    ({"upn": "ada@example.org"}, "upn", True), ({}, "email", True)])
+@pytest.mark.parametrize(
+    ("token", "trusted", "found"),
+    [
+        ({"email": "ada@example.org", "xms_edov": True}, "", True),
+        ({"email": "ada@example.org", "xms_edov": "1"}, "", True),
+        ({"email": "ada@example.org", "xms_edov": False}, "email", False),
+        ({"email": "eve@example.org", "xms_edov": True}, "", False),
+        ({"upn": "ada@example.org", "preferred_username": "ada@example.org"}, "", False),
+        ({"upn": "ada@example.org"}, "upn", True),
+        ({}, "email", True),
+    ],
+)
 def test_entra_id_finds_an_imported_account_only_by_a_verified_address(provider, person, client_of, settings, token, trusted, found):
     ada = person("s1815", email="ada@example.org")
     provider.lies, settings.OIDC_TRUSTED_CLAIM = token, trusted
@@ -139,10 +162,15 @@ def test_a_duplicate_is_reported_and_repaired_by_deleting_either_account(provide
     assert come(client_of(), provider) == User.objects.get(email="ada@example.org") == User.objects.get()
 
 
-@pytest.mark.parametrize(("allowed", "claims", "logged"), [
-    ([], {}, "not in OIDC_ALLOWED_DOMAINS"), (["example.org"], {"email": "ada@notexample.org"}, "not in OIDC_ALLOWED_DOMAINS"),
-    (["*.example.org"], {"email": "ada@notexample.org"}, "not in OIDC_ALLOWED_DOMAINS"),
-    (["example.org"], {"email_verified": False}, "no verified address")])
+@pytest.mark.parametrize(
+    ("allowed", "claims", "logged"),
+    [
+        ([], {}, "not in OIDC_ALLOWED_DOMAINS"),
+        (["example.org"], {"email": "ada@notexample.org"}, "not in OIDC_ALLOWED_DOMAINS"),
+        (["*.example.org"], {"email": "ada@notexample.org"}, "not in OIDC_ALLOWED_DOMAINS"),
+        (["example.org"], {"email_verified": False}, "no verified address"),
+    ],
+)
 def test_disallowed_user_gets_403_page(provider, client_of, settings, caplog, allowed, claims, logged):
     settings.OIDC_ALLOWED_DOMAINS = allowed
     page = callback(client_of(), provider, **claims)

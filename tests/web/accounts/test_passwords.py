@@ -34,7 +34,7 @@ def test_emailed_reset_link_is_single_use(mailing, person, client_of):
     person("ada", email="Ada@example.org")
     client = client_of()
     assert client.post("/accounts/forgotten/", {"email": "ada@example.org"}).status_code == 302
-    sent, = mail.outbox
+    (sent,) = mail.outbox
     assert sent.to == ["Ada@example.org"]
     link = re.search(r"http://testserver(/accounts/reset/\S+)", sent.body).group(1)
     page = client.get(link, follow=True)

@@ -39,8 +39,9 @@ def made(client, scope="write", days=90, name="notebook"):
 
 def run(client, token):
     """Start a run with a token and no cookies, and return the response."""
-    return client.post("/api/runs/", json.dumps({"document": DOCUMENT}), content_type="application/json",
-                       headers={"Authorization": f"Bearer {token}"})
+    return client.post(
+        "/api/runs/", json.dumps({"document": DOCUMENT}), content_type="application/json", headers={"Authorization": f"Bearer {token}"}
+    )
 
 
 def test_token_creates_and_reads_runs_as_its_user(ada, client_of):

@@ -64,7 +64,7 @@ def load(text: str) -> Value:
         if "'\\t'" in str(error.problem):
             sentence = N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation.")
             raise Mistake("file", Phrase(sentence, line=line)) from None
-        if re.search(r"\{[{%]", "\n".join(text.split("\n")[max(0, line - 2):line])):
+        if re.search(r"\{[{%]", "\n".join(text.split("\n")[max(0, line - 2) : line])):
             raise syntax_error("", line, N_("this is a template. Use the rendered configuration.")) from None
         raise Mistake("file", Phrase(N_("Invalid YAML at line {line:,}."), line=line)) from None
     except Mistake:
@@ -77,8 +77,14 @@ def load(text: str) -> Value:
 def _value(loader: Loader, node: yaml.Node, line: int) -> Value:
     if isinstance(node, yaml.MappingNode):
         loader.flatten_mapping(node)
-        return Value(line, fields={_snake_case(key.value): _value(loader, inner, key.start_mark.line + 1) for key, inner in node.value
-                                   if not inner.tag.endswith(":null")})
+        return Value(
+            line,
+            fields={
+                _snake_case(key.value): _value(loader, inner, key.start_mark.line + 1)
+                for key, inner in node.value
+                if not inner.tag.endswith(":null")
+            },
+        )
     if isinstance(node, yaml.SequenceNode):
         return Value(line, items=[_value(loader, inner, inner.start_mark.line + 1) for inner in node.value])
     return Value(line, node.value)

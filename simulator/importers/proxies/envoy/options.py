@@ -24,11 +24,23 @@ from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 DEFAULT_LIMIT = 1024
 THRESHOLDS = "circuit_breakers.thresholds"
-STRATEGIES = {"ROUND_ROBIN": "smooth_weighted_round_robin", "LEAST_REQUEST": "least_request", "RANDOM": "random", "RING_HASH": "ring_hash",
-              "MAGLEV": "maglev", "CLIENT_SIDE_WEIGHTED_ROUND_ROBIN": "client_side_weighted_round_robin"}
+STRATEGIES = {
+    "ROUND_ROBIN": "smooth_weighted_round_robin",
+    "LEAST_REQUEST": "least_request",
+    "RANDOM": "random",
+    "RING_HASH": "ring_hash",
+    "MAGLEV": "maglev",
+    "CLIENT_SIDE_WEIGHTED_ROUND_ROBIN": "client_side_weighted_round_robin",
+}
 _EVERYTHING = ("timeout", "crashed", "refused", "rejected")
-MEANINGS = {"5xx": _EVERYTHING, "gateway-error": _EVERYTHING, "reset": ("timeout", "crashed", "refused"), "connect-failure": ("refused",),
-            "reset-before-request": ("refused",), "503": ("rejected",)}
+MEANINGS = {
+    "5xx": _EVERYTHING,
+    "gateway-error": _EVERYTHING,
+    "reset": ("timeout", "crashed", "refused"),
+    "connect-failure": ("refused",),
+    "reset-before-request": ("refused",),
+    "503": ("rejected",),
+}
 
 
 def milliseconds(word: str) -> float | None:
@@ -119,8 +131,16 @@ def _present(reader: Reader, path: str, option: str) -> bool:
 
 def _defaults(reader: Reader) -> None:
     is_tcp = bool(reader.all("tcp_proxy"))
-    reader.set({"equal_weights": True, "detection_ms": NEVER_MS, "panic_share": 0.5, "breakers.max_requests": DEFAULT_LIMIT,
-                "breakers.max_retries": 3, "timeout_ms": None if is_tcp else 15_000})
+    reader.set(
+        {
+            "equal_weights": True,
+            "detection_ms": NEVER_MS,
+            "panic_share": 0.5,
+            "breakers.max_requests": DEFAULT_LIMIT,
+            "breakers.max_retries": 3,
+            "timeout_ms": None if is_tcp else 15_000,
+        }
+    )
     if _present(reader, f"{THRESHOLDS}.retry_budget", "retries.budget"):
         reader.set({"retries.budget": 0.2})
     if _present(reader, "common_lb_config.healthy_panic_threshold", "panic_share"):
@@ -141,11 +161,16 @@ def _strategy(reader: Reader) -> None:
     if directive is None:
         reader.assume("lb_policy: ROUND_ROBIN")
     else:
-        reader.note(directive, "sets" if policy == directive.words[-1] else "nearest_strategy", option="strategy",
-                    strategy=STRATEGIES[policy])
+        reader.note(
+            directive, "sets" if policy == directive.words[-1] else "nearest_strategy", option="strategy", strategy=STRATEGIES[policy]
+        )
     strategy: Json = {"name": STRATEGIES[policy]}
-    fields = {"LEAST_REQUEST": (("choice_count", "choice_count", counts(2, 64)),
-                                ("active_request_bias", "active_request_bias.default_value", Range(_real, 0, 100)))}
+    fields = {
+        "LEAST_REQUEST": (
+            ("choice_count", "choice_count", counts(2, 64)),
+            ("active_request_bias", "active_request_bias.default_value", Range(_real, 0, 100)),
+        )
+    }
     for option, path, bounds in fields.get(policy, ()):
         if (value := reader.setting(f"lb.{path}", bounds, f"strategy.{option}")) is not None:
             strategy[option] = value
@@ -154,8 +179,13 @@ def _strategy(reader: Reader) -> None:
     if window:
         aggression = reader.setting("lb.slow_start_config.aggression.default_value", Range(_real, 0.01, 100), "slow_start.aggression")
         least = reader.setting("lb.slow_start_config.min_weight_percent.value", Range(_real, 0.1, 100), "slow_start.least_weight")
-        reader.set({"slow_start.window_ms": max(window, 1), "slow_start.aggression": aggression or 1,
-                    "slow_start.least_weight": (least or 10) / 100})
+        reader.set(
+            {
+                "slow_start.window_ms": max(window, 1),
+                "slow_start.aggression": aggression or 1,
+                "slow_start.least_weight": (least or 10) / 100,
+            }
+        )
 
 
 def _hashing(reader: Reader, strategy: Json) -> Json:
@@ -173,8 +203,10 @@ def _hashing(reader: Reader, strategy: Json) -> Json:
         strategy |= {"points": 1, "minimum_ring": smallest, "maximum_ring": largest}
     elif (size := reader.setting("lb.table_size", counts(2, 5_000_011), "strategy.table_size")) is not None:
         strategy["table_size"] = size
-    factors = [reader.setting(path, counts(101, 10_000), "strategy.balance_factor", "nearest")
-               for path in ("common_lb_config.consistent_hashing_lb_config.hash_balance_factor", "lb.hash_balance_factor")]
+    factors = [
+        reader.setting(path, counts(101, 10_000), "strategy.balance_factor", "nearest")
+        for path in ("common_lb_config.consistent_hashing_lb_config.hash_balance_factor", "lb.hash_balance_factor")
+    ]
     return next(({"name": "bounded_ring_hash", "balance_factor": factor / 100} for factor in factors if factor), strategy)
 
 
@@ -186,8 +218,13 @@ def _servers(reader: Reader) -> None:
         status, weight = parameters.get("health_status"), parameters.get("load_balancing_weight", "1")
         is_backup = priority > highest or status == "DEGRADED"
         reader.note(directive, "priority" if is_backup else "unreadable" if status == UNREADABLE else "server")
-        reader.derived.servers.append(Server(either(reader.value(directive, weight, counts(1), f"load_balancing_weight={weight}"), 1),
-                                             is_backup, status in ("UNHEALTHY", "DRAINING", "TIMEOUT")))
+        reader.derived.servers.append(
+            Server(
+                either(reader.value(directive, weight, counts(1), f"load_balancing_weight={weight}"), 1),
+                is_backup,
+                status in ("UNHEALTHY", "DRAINING", "TIMEOUT"),
+            )
+        )
     if not endpoints:
         reader.assume("load_assignment", "discovered")
 
@@ -212,9 +249,14 @@ def _outliers(reader: Reader) -> None:
         written = reader.setting("outlier_detection.consecutive_gateway_failure", counts(), "outliers.consecutive")
         thresholds.append(int(either(written, 5)))
     base = float(str(options.get("outliers.base_ejection_ms", 30_000)))
-    reader.set({"outliers.on": True, "outliers.consecutive": min(filter(None, thresholds)),
-                "outliers.success_rate": _is_enforced(reader, "success_rate", 100, "outliers.success_rate"),
-                "outliers.max_ejection_ms": options.get("outliers.max_ejection_ms", max(base, 300_000))})
+    reader.set(
+        {
+            "outliers.on": True,
+            "outliers.consecutive": min(filter(None, thresholds)),
+            "outliers.success_rate": _is_enforced(reader, "success_rate", 100, "outliers.success_rate"),
+            "outliers.max_ejection_ms": options.get("outliers.max_ejection_ms", max(base, 300_000)),
+        }
+    )
 
 
 def _is_enforced(reader: Reader, rule: str, default: int, option: str) -> bool:
@@ -232,8 +274,11 @@ def _retries(reader: Reader) -> None:
     retry_on, codes = reader.last("retry_policy.retry_on"), reader.last("retry_policy.retriable_status_codes")
     conditions = retry_on.words[-1].split(",") if retry_on else []
     if retry_on:
-        reader.note(retry_on, "unknown" if UNREADABLE in conditions else "sets" if set(conditions) <= MEANINGS.keys() else "conditions",
-                    option="retries.retry_on")
+        reader.note(
+            retry_on,
+            "unknown" if UNREADABLE in conditions else "sets" if set(conditions) <= MEANINGS.keys() else "conditions",
+            option="retries.retry_on",
+        )
     if codes and "retriable-status-codes" in conditions:
         reader.note(codes, "conditions")
         conditions.append(codes.words[-1])
@@ -243,8 +288,13 @@ def _retries(reader: Reader) -> None:
             reader.note(directive, "nearest", option="retries.target")
         reader.set({"retries.target": "untried"})
     retried = failures(conditions, MEANINGS)
-    reader.set({"retries.retry_on": retried, "retries.retries": options.get("retries.retries", 1) if retried else 0,
-                "retries.backoff_most_ms": options.get("retries.backoff_most_ms", 10 * float(str(options.get("retries.backoff_ms", 25))))})
+    reader.set(
+        {
+            "retries.retry_on": retried,
+            "retries.retries": options.get("retries.retries", 1) if retried else 0,
+            "retries.backoff_most_ms": options.get("retries.backoff_most_ms", 10 * float(str(options.get("retries.backoff_ms", 25)))),
+        }
+    )
 
 
 def _connections(reader: Reader) -> None:
@@ -254,8 +304,11 @@ def _connections(reader: Reader) -> None:
             reader.note(directive, "no_effect")
         return
     if reader.all("http2"):
-        for path in (f"{THRESHOLDS}.max_connections", f"{THRESHOLDS}.max_pending_requests",
-                     "circuit_breakers.per_host_thresholds.max_connections"):
+        for path in (
+            f"{THRESHOLDS}.max_connections",
+            f"{THRESHOLDS}.max_pending_requests",
+            "circuit_breakers.per_host_thresholds.max_connections",
+        ):
             for directive in reader.all(path):
                 reader.note(directive, "reuse")
         return

@@ -17,8 +17,17 @@ from simulator.scenarios.proxy_origin import Scope
 
 _CLUSTER_FIELDS = {"load_assignment", "lb_policy", "eds_cluster_config", "cluster_type", "hosts", "load_balancing_policy"}
 _STATUSES = ("UNKNOWN", "HEALTHY", "UNHEALTHY", "DRAINING", "TIMEOUT", "DEGRADED")
-_FILTERS = {"ratelimit": "rules", "rate_limit_quota": "rules", "fault": "rules", "adaptive_concurrency": "rules", "cache": "cache",
-            "admission_control": "rules", "connection_limit": "rules", "stateful_session": "not_modelled", "bandwidth_limit": "minor"}
+_FILTERS = {
+    "ratelimit": "rules",
+    "rate_limit_quota": "rules",
+    "fault": "rules",
+    "adaptive_concurrency": "rules",
+    "cache": "cache",
+    "admission_control": "rules",
+    "connection_limit": "rules",
+    "stateful_session": "not_modelled",
+    "bandwidth_limit": "minor",
+}
 _ROUTES_COMPARED = 50
 
 
@@ -57,8 +66,9 @@ class Configuration:
     def names(self) -> list[str]:
         """The clusters."""
         if not self._clusters:
-            raise Mistake("file", N_("The Envoy configuration has no clusters. If they come from xDS, use the output of "
-                                     "/config_dump?include_eds."))
+            raise Mistake(
+                "file", N_("The Envoy configuration has no clusters. If they come from xDS, use the output of /config_dump?include_eds.")
+            )
         return list(self._clusters)
 
     def select(self, wanted: str | None) -> Selection:
@@ -66,11 +76,13 @@ class Configuration:
         name = choose(self.names(), wanted, self._routes)
         cluster, selection, routes = self._clusters[name], Selection(name), self._routes.get(name, [])
         assignment = cluster.fields.get("load_assignment") or self._assignments.get(
-            cluster.at("eds_cluster_config", "service_name").text or name, Value())
+            cluster.at("eds_cluster_config", "service_name").text or name, Value()
+        )
         _add_endpoints(selection, cluster, assignment)
         selection.label = redaction.identifier(name, selection.addresses)
-        selection.add("pool", ["cluster", selection.label, *(["json"] if self._is_json else [])], ("", cluster.line),
-                      Original([], f"cluster {name}"))
+        selection.add(
+            "pool", ["cluster", selection.label, *(["json"] if self._is_json else [])], ("", cluster.line), Original([], f"cluster {name}")
+        )
         _add_cluster(selection, cluster)
         if routes:
             route = next((route for route in routes if route.entry.at("match", "prefix").text == "/"), routes[0])
@@ -79,10 +91,12 @@ class Configuration:
             own = [words for _, words, _ in _route_fields(route)]
             for position, other in enumerate(other for other in routes if other is not route):
                 is_same = position < _ROUTES_COMPARED and [words for _, words, _ in _route_fields(other)] == own
-                selection.findings.append(finding("route", "same_route" if is_same else "other_route", "", other.action.line,
-                                                  line=route.action.line))
-        selection.findings += [finding(f"cluster {OMITTED}", "other_upstream", "", other.line)
-                               for other in self._clusters.values() if other is not cluster]
+                selection.findings.append(
+                    finding("route", "same_route" if is_same else "other_route", "", other.action.line, line=route.action.line)
+                )
+        selection.findings += [
+            finding(f"cluster {OMITTED}", "other_upstream", "", other.line) for other in self._clusters.values() if other is not cluster
+        ]
         return selection
 
     def _add_routes(self, configuration: Value, manager: Value) -> None:
@@ -110,8 +124,12 @@ def _add_cluster(selection: Selection, cluster: Value) -> None:
     for policy in cluster.at("load_balancing_policy", "policies").listed()[:1]:
         extension = policy.at("typed_extension_config")
         text = (extension.at("typed_config", "@type").text or extension.at("name").text).upper()
-        _add(selection, "pool", ["load_balancing_policy", next((name for name in vocabulary.POLICIES if f".{name}" in text), UNREADABLE)],
-             policy.line)
+        _add(
+            selection,
+            "pool",
+            ["load_balancing_policy", next((name for name in vocabulary.POLICIES if f".{name}" in text), UNREADABLE)],
+            policy.line,
+        )
         for words, line in vocabulary.flattened("load_balancing_policy", extension.at("typed_config")):
             if "." in words[0]:
                 _add(selection, "pool", words, line)
@@ -155,8 +173,9 @@ def _route_fields(route: Route) -> list[tuple[Scope, list[str], int]]:
     if inherited:
         found.append(("inherited", ["virtual_host"], route.host.line))
     found += [("inherited", words, line) for name in inherited for words, line in vocabulary.flattened(name, route.host.at(name))]
-    found += [("route", words, line) for name in vocabulary.ROUTE if name in action
-              for words, line in vocabulary.flattened(name, action[name])]
+    found += [
+        ("route", words, line) for name in vocabulary.ROUTE if name in action for words, line in vocabulary.flattened(name, action[name])
+    ]
     if "weighted_clusters" in action:
         found.append(("route", ["weighted_clusters", OMITTED], action["weighted_clusters"].line))
     for policy in route.action.at("hash_policy").listed()[:1]:
@@ -180,7 +199,10 @@ def _filters(route: Route) -> list[tuple[list[str], int]]:
         limit = next((value for value in holder.at("typed_per_filter_config").fields.values() if "token_bucket" in value.fields), limit)
     if limit and "token_bucket" in limit.fields:
         found += vocabulary.flattened("token_bucket", limit.at("token_bucket"))
-        found += [([name, redaction.number(limit.at(name, "default_value", "numerator").text or "0")], limit.at(name).line)
-                  for name in ("filter_enabled", "filter_enforced") if name in limit.fields]
+        found += [
+            ([name, redaction.number(limit.at(name, "default_value", "numerator").text or "0")], limit.at(name).line)
+            for name in ("filter_enabled", "filter_enforced")
+            if name in limit.fields
+        ]
         found += [(["descriptors", OMITTED], limit.at("descriptors").line)] * ("descriptors" in limit.fields)
     return found

@@ -8,33 +8,102 @@ from simulator.importers.proxies.envoy.document import Value
 from simulator.importers.proxies.redaction import OMITTED, UNREADABLE
 from simulator.importers.proxies.selection import Words
 
-POLICIES = ("ROUND_ROBIN", "LEAST_REQUEST", "RING_HASH", "RANDOM", "MAGLEV", "CLUSTER_PROVIDED", "LOAD_BALANCING_POLICY_CONFIG",
-            "CLIENT_SIDE_WEIGHTED_ROUND_ROBIN")
-CONDITIONS = ("5xx", "gateway-error", "reset", "reset-before-request", "connect-failure", "envoy-ratelimited", "retriable-4xx",
-              "refused-stream", "retriable-status-codes", "retriable-headers", "http3-post-connect-failure", "cancelled",
-              "deadline-exceeded", "internal", "resource-exhausted", "unavailable")
+POLICIES = (
+    "ROUND_ROBIN",
+    "LEAST_REQUEST",
+    "RING_HASH",
+    "RANDOM",
+    "MAGLEV",
+    "CLUSTER_PROVIDED",
+    "LOAD_BALANCING_POLICY_CONFIG",
+    "CLIENT_SIDE_WEIGHTED_ROUND_ROBIN",
+)
+CONDITIONS = (
+    "5xx",
+    "gateway-error",
+    "reset",
+    "reset-before-request",
+    "connect-failure",
+    "envoy-ratelimited",
+    "retriable-4xx",
+    "refused-stream",
+    "retriable-status-codes",
+    "retriable-headers",
+    "http3-post-connect-failure",
+    "cancelled",
+    "deadline-exceeded",
+    "internal",
+    "resource-exhausted",
+    "unavailable",
+)
 LB_CONFIGS = ("round_robin_lb_config", "least_request_lb_config", "ring_hash_lb_config", "maglev_lb_config", "load_balancing_policy")
-CLUSTER = ("lb_policy", "connect_timeout", "health_checks", "outlier_detection", "circuit_breakers", "common_lb_config", "lb_subset_config",
-           "max_requests_per_connection", "close_connections_on_host_health_failure", "ignore_health_on_host_removal",
-           "preconnect_policy", *LB_CONFIGS[:-1])
-ROUTE = ("timeout", "idle_timeout", "max_stream_duration", "retry_policy", "hedge_policy", "request_mirror_policies", "rate_limits",
-         "priority", "metadata_match", "max_connect_attempts")
-UNRELATED = re.compile(r"@type|name|type|alt_stat_name|load_assignment|hosts|eds_cluster_config|cluster_type|metadata|filters|dns_\w+|"
-                       r"\w*protocol_\w+|transport_socket\w*|tls_context|track_\w+|typed_dns_\w+|respect_dns_ttl|use_tcp_\w+|upstream_\w+|"
-                       r"per_connection_\w+|cleanup_interval|lrs_\w+|wait_for_warm_on_init|load_balancing_policy|connection_pool_\w+|"
-                       r"drain_connections_on_host_removal|original_dst_lb_config")
+CLUSTER = (
+    "lb_policy",
+    "connect_timeout",
+    "health_checks",
+    "outlier_detection",
+    "circuit_breakers",
+    "common_lb_config",
+    "lb_subset_config",
+    "max_requests_per_connection",
+    "close_connections_on_host_health_failure",
+    "ignore_health_on_host_removal",
+    "preconnect_policy",
+    *LB_CONFIGS[:-1],
+)
+ROUTE = (
+    "timeout",
+    "idle_timeout",
+    "max_stream_duration",
+    "retry_policy",
+    "hedge_policy",
+    "request_mirror_policies",
+    "rate_limits",
+    "priority",
+    "metadata_match",
+    "max_connect_attempts",
+)
+UNRELATED = re.compile(
+    r"@type|name|type|alt_stat_name|load_assignment|hosts|eds_cluster_config|cluster_type|metadata|filters|dns_\w+|"
+    r"\w*protocol_\w+|transport_socket\w*|tls_context|track_\w+|typed_dns_\w+|respect_dns_ttl|use_tcp_\w+|upstream_\w+|"
+    r"per_connection_\w+|cleanup_interval|lrs_\w+|wait_for_warm_on_init|load_balancing_policy|connection_pool_\w+|"
+    r"drain_connections_on_host_removal|original_dst_lb_config"
+)
 LISTS = ("health_checks", "thresholds", "per_host_thresholds", "retry_host_predicate", "hash_policy")
 """Repeated fields, of which one entry is simulated."""
 
-_GROUPS = ("health_checks", "outlier_detection", "circuit_breakers", "thresholds", "per_host_thresholds", "retry_budget", "budget_percent",
-           "common_lb_config", "healthy_panic_threshold", "consistent_hashing_lb_config", "slow_start_config", "aggression",
-           "min_weight_percent", "active_request_bias", "retry_policy", "retry_back_off", "token_bucket", *LB_CONFIGS)
+_GROUPS = (
+    "health_checks",
+    "outlier_detection",
+    "circuit_breakers",
+    "thresholds",
+    "per_host_thresholds",
+    "retry_budget",
+    "budget_percent",
+    "common_lb_config",
+    "healthy_panic_threshold",
+    "consistent_hashing_lb_config",
+    "slow_start_config",
+    "aggression",
+    "min_weight_percent",
+    "active_request_bias",
+    "retry_policy",
+    "retry_back_off",
+    "token_bucket",
+    *LB_CONFIGS,
+)
 _IGNORED = (
-    (r"connect_timeout", "connect"), (r"max_requests_per_connection|preconnect_policy|http2", "reuse"),
-    (r"health_checks\.(?:http|grpc|tcp|custom)_health_check", "check_content"), (r"lb\..*|hash_policy|.*max_retries", "no_effect"),
-    (r"health_checks\..+|idle_timeout|.*runtime_key|.*track_remaining|.*_jitter|close_connections.*|ignore_health.*|.*update_merge.*",
-     "minor"),
-    (r"weighted_clusters", "routing"), (r"retry_policy\.retriable_status_codes|.*local_origin.*|.*gateway_failure", "no_effect"))
+    (r"connect_timeout", "connect"),
+    (r"max_requests_per_connection|preconnect_policy|http2", "reuse"),
+    (r"health_checks\.(?:http|grpc|tcp|custom)_health_check", "check_content"),
+    (r"lb\..*|hash_policy|.*max_retries", "no_effect"),
+    (
+        r"health_checks\..+|idle_timeout|.*runtime_key|.*track_remaining|.*_jitter|close_connections.*|ignore_health.*|.*update_merge.*",
+        "minor",
+    ),
+    (r"weighted_clusters", "routing"),
+    (r"retry_policy\.retriable_status_codes|.*local_origin.*|.*gateway_failure", "no_effect"),
+)
 
 
 def key(words: Words) -> str:

@@ -21,14 +21,31 @@ from simulator.scenarios.proxy_origin import Scope
 from simulator.systems.load_balancer.config import Config
 
 _POLICIES = {
-    "ROUND_ROBIN": ("round_robin", "smooth_weighted_round_robin", "haproxy_round_robin"), "RANDOM": ("random",), "MAGLEV": ("maglev",),
-    "LEAST_REQUEST": ("least_request", "power_of_two", "haproxy_random", "least_connections", "weighted_least_connections",
-                      "haproxy_leastconn"),
-    "RING_HASH": ("ring_hash", "bounded_ring_hash", "source_hash", "rendezvous", "nginx_hash", "haproxy_hash")}
-_PREVIOUS_HOSTS: Json = {"name": "envoy.retry_host_predicates.previous_hosts", "typed_config": {
-    "@type": "type.googleapis.com/envoy.extensions.retry.host.previous_hosts.v3.PreviousHostsPredicate"}}
-_LITERALS: dict[str, JsonValue] = {"true": True, "false": False, "{}": {}, "previous_hosts": _PREVIOUS_HOSTS, "/": {"path": "/"},
-                                   "source_ip": {"connection_properties": {"source_ip": True}}}
+    "ROUND_ROBIN": ("round_robin", "smooth_weighted_round_robin", "haproxy_round_robin"),
+    "RANDOM": ("random",),
+    "MAGLEV": ("maglev",),
+    "LEAST_REQUEST": (
+        "least_request",
+        "power_of_two",
+        "haproxy_random",
+        "least_connections",
+        "weighted_least_connections",
+        "haproxy_leastconn",
+    ),
+    "RING_HASH": ("ring_hash", "bounded_ring_hash", "source_hash", "rendezvous", "nginx_hash", "haproxy_hash"),
+}
+_PREVIOUS_HOSTS: Json = {
+    "name": "envoy.retry_host_predicates.previous_hosts",
+    "typed_config": {"@type": "type.googleapis.com/envoy.extensions.retry.host.previous_hosts.v3.PreviousHostsPredicate"},
+}
+_LITERALS: dict[str, JsonValue] = {
+    "true": True,
+    "false": False,
+    "{}": {},
+    "previous_hosts": _PREVIOUS_HOSTS,
+    "/": {"path": "/"},
+    "source_ip": {"connection_properties": {"source_ip": True}},
+}
 _GROUPS = {"health": "health_checks", "outliers": "outlier_detection"}
 _BALANCE_FACTOR = "common_lb_config.consistent_hashing_lb_config.hash_balance_factor"
 
@@ -64,17 +81,24 @@ def edits(plan: Plan) -> list[Edit]:
         elif step.is_changed:
             is_kept = [list(words) for words in step.result[:1]] == [list(step.original.words)]
             old, new = _text([_endpoint(step.original.words)], as_json), [_endpoint(words) for words in step.result[is_kept:]]
-            found.append(Edit("", step.directive.line, "" if is_kept else old, _text([*new], as_json), old if is_kept else "",
-                              block="lb_endpoints"))
+            found.append(
+                Edit("", step.directive.line, "" if is_kept else old, _text([*new], as_json), old if is_kept else "", block="lb_endpoints")
+            )
     for (scope, name), steps in groups.items():
         if changed := [step for step in steps if step.is_changed]:
             header = plan.header(scope, "cluster", "route", "tcp_proxy", "virtual_host")
             written = [step for step in changed if not step.is_added] or [step for step in (*steps, header) if step and not step.is_added]
             old_fields = _tree([step.original.words for step in changed if not step.is_added])
             removed: JsonValue = old_fields if any(step.result for step in steps) else {name: OMITTED}
-            found.append(Edit("", written[0].directive.line if written else None, _text(removed, as_json),
-                              _text(_tree([words for step in changed for words in step.result]), as_json),
-                              block=header.original.text if header else "route"))
+            found.append(
+                Edit(
+                    "",
+                    written[0].directive.line if written else None,
+                    _text(removed, as_json),
+                    _text(_tree([words for step in changed for words in step.result]), as_json),
+                    block=header.original.text if header else "route",
+                )
+            )
     if any("\n" in edit.add and edit.block != "lb_endpoints" for edit in found):
         plan.notes.append(Phrase(N_("Merge the nested fields into those that the file already has.")))
     return found
@@ -146,21 +170,30 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
     if policy == "LEAST_REQUEST":
         fields |= {"choice_count": choices} if (choices := wanted.get("choice_count") or wanted.get("choices", 2)) > 2 else {}
         if wanted.get("active_request_bias", 1) != 1:
-            fields |= {"active_request_bias.default_value": _number(wanted["active_request_bias"]),
-                       "active_request_bias.runtime_key": "bias"}
+            fields |= {
+                "active_request_bias.default_value": _number(wanted["active_request_bias"]),
+                "active_request_bias.runtime_key": "bias",
+            }
     if policy in ("RING_HASH", "MAGLEV"):
-        fields |= {name: wanted[option] for name, option in (("minimum_ring_size", "minimum_ring"), ("table_size", "table_size"))
-                   if wanted.get(option)}
+        fields |= {
+            name: wanted[option]
+            for name, option in (("minimum_ring_size", "minimum_ring"), ("table_size", "table_size"))
+            if wanted.get(option)
+        }
         if not plan.find("hash_policy", "tcp_proxy"):
             plan.add("route", ["hash_policy", "source_ip"])
         if "balance_factor" in wanted:
             plan.add("pool", [_BALANCE_FACTOR, str(round(100 * wanted["balance_factor"]))])
     if ramp.window_ms and policy in ("ROUND_ROBIN", "LEAST_REQUEST"):
-        fields |= {"slow_start_config.slow_start_window": f"{_number(ramp.window_ms / 1000)}s",
-                   "slow_start_config.min_weight_percent.value": _number(100 * ramp.least_weight)}
+        fields |= {
+            "slow_start_config.slow_start_window": f"{_number(ramp.window_ms / 1000)}s",
+            "slow_start_config.min_weight_percent.value": _number(100 * ramp.least_weight),
+        }
         if ramp.aggression != 1:
-            fields |= {"slow_start_config.aggression.default_value": _number(ramp.aggression),
-                       "slow_start_config.aggression.runtime_key": "aggression"}
+            fields |= {
+                "slow_start_config.aggression.default_value": _number(ramp.aggression),
+                "slow_start_config.aggression.runtime_key": "aggression",
+            }
     for path, value in fields.items():
         plan.add("pool", [f"{policy.lower()}_lb_config.{path}", str(value)])
     return True

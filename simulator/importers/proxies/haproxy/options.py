@@ -28,16 +28,29 @@ from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 MAX_WEIGHT, MAX_DRAWS = 256, 16
 TURN_AROUND_MS = 1000
-MEANINGS = {"conn-failure": ("refused",), "empty-response": ("crashed",), "response-timeout": ("timeout",), "503": ("rejected",),
-            "all-retryable-errors": ("refused", "crashed", "timeout", "rejected")}
+MEANINGS = {
+    "conn-failure": ("refused",),
+    "empty-response": ("crashed",),
+    "response-timeout": ("timeout",),
+    "503": ("rejected",),
+    "all-retryable-errors": ("refused", "crashed", "timeout", "rejected"),
+}
 
 _UNITS_MS = {"us": 0.001, "ms": 1, "": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": DAY_MS}
 _HASHED = ("source", "uri", "url_param", "hdr", "hash", "rdp-cookie")
-_OPPOSITES = {"no-check": "check", "no-backup": "backup", "enabled": "disabled", "no-ssl": "ssl", "no-check-ssl": "check-ssl",
-              "no-agent-check": "agent-check"}
+_OPPOSITES = {
+    "no-check": "check",
+    "no-backup": "backup",
+    "enabled": "disabled",
+    "no-ssl": "ssl",
+    "no-check-ssl": "check-ssl",
+    "no-agent-check": "agent-check",
+}
 _IGNORED_PARAMETERS = {
     **dict.fromkeys(("minconn", "maxqueue", "agent-check", "observe", "redir", "non-stick", "init-state"), "not_modelled"),
-    **dict.fromkeys(("on-error", "error-limit", "on-marked-down", "on-marked-up", "id", "hash-key"), "minor"), UNREADABLE: "unknown"}
+    **dict.fromkeys(("on-error", "error-limit", "on-marked-down", "on-marked-up", "id", "hash-key"), "minor"),
+    UNREADABLE: "unknown",
+}
 
 
 def milliseconds(word: str) -> float | None:
@@ -203,10 +216,15 @@ def _servers(reader: Reader, members: list[_Member]) -> None:
     any_checked = any(map(_is_checked, members))
     for member in members:
         weight = either(_number(reader, member, "weight", counts(0, MAX_WEIGHT)), 1)
-        reader.derived.servers.append(Server(
-            weight=weight or 1, backup="backup" in member.parameters, disabled="disabled" in member.parameters or weight == 0,
-            max_connections=int(_number(reader, member, "maxconn", counts()) or 0) or None,
-            unchecked=any_checked and not _is_checked(member)))
+        reader.derived.servers.append(
+            Server(
+                weight=weight or 1,
+                backup="backup" in member.parameters,
+                disabled="disabled" in member.parameters or weight == 0,
+                max_connections=int(_number(reader, member, "maxconn", counts()) or 0) or None,
+                unchecked=any_checked and not _is_checked(member),
+            )
+        )
     reader.set({"equal_weights": True, "first_backup_only": not _is_on(reader, "option allbackups", "first_backup_only")})
     if any("slowstart" in member.parameters for member in members):
         reader.set({"slow_start.window_ms": _shared(reader, members, "slowstart", _TIMES), "slow_start.least_weight": 0.001})
@@ -231,12 +249,18 @@ def _health(reader: Reader, checked: list[_Member]) -> None:
     expects = kind is not None and (kind.words[-1] != "tcp-check" or any("expect" in rule.words for rule in reader.all("tcp-check")))
     connect_only = [not expects and not _needs_response(member.parameters) for member in checked]
     interval = _shared(reader, checked, "inter", _POSITIVE_TIMES)
-    reader.set({
-        "health.on": True, "health.connect_only": reader.common(connect_only, checked[0].directive, "check"),
-        "health.interval_ms": interval, "health.timeout_ms": reader.setting("timeout check", _TIMES, "health.timeout_ms") or interval,
-        "health.rise": _shared(reader, checked, "rise", counts(1, 1000)), "health.fall": _shared(reader, checked, "fall", counts(1, 1000)),
-        "health.fast_interval_ms": _shared(reader, checked, "fastinter", _POSITIVE_TIMES),
-        "health.down_interval_ms": _shared(reader, checked, "downinter", _POSITIVE_TIMES)})
+    reader.set(
+        {
+            "health.on": True,
+            "health.connect_only": reader.common(connect_only, checked[0].directive, "check"),
+            "health.interval_ms": interval,
+            "health.timeout_ms": reader.setting("timeout check", _TIMES, "health.timeout_ms") or interval,
+            "health.rise": _shared(reader, checked, "rise", counts(1, 1000)),
+            "health.fall": _shared(reader, checked, "fall", counts(1, 1000)),
+            "health.fast_interval_ms": _shared(reader, checked, "fastinter", _POSITIVE_TIMES),
+            "health.down_interval_ms": _shared(reader, checked, "downinter", _POSITIVE_TIMES),
+        }
+    )
 
 
 def _needs_response(parameters: dict[str, str]) -> bool:
@@ -262,11 +286,17 @@ def _retries(reader: Reader, connect: float | None, is_http: bool) -> None:
         every = reader.value(redispatch, redispatch.words[2], Range(_signed, -MAX_RETRIES, MAX_RETRIES))
     if not reader.all("option redispatch"):
         reader.assume("no option redispatch")
-    reader.set({
-        "retries.retries": int(either(retries, 3)), "retries.retry_on": failures(conditions, MEANINGS), "retries.backoff_ms": 0,
-        "retries.target": "redispatch" if redispatch and every != 0 else "same", "retries.redispatch_every": int(every or -1),
-        "retries.wait_ms": min(connect or TURN_AROUND_MS, TURN_AROUND_MS),
-        "retries.try_timeout_ms": reader.setting("timeout server", _TIMES, "retries.try_timeout_ms") or None})
+    reader.set(
+        {
+            "retries.retries": int(either(retries, 3)),
+            "retries.retry_on": failures(conditions, MEANINGS),
+            "retries.backoff_ms": 0,
+            "retries.target": "redispatch" if redispatch and every != 0 else "same",
+            "retries.redispatch_every": int(every or -1),
+            "retries.wait_ms": min(connect or TURN_AROUND_MS, TURN_AROUND_MS),
+            "retries.try_timeout_ms": reader.setting("timeout server", _TIMES, "retries.try_timeout_ms") or None,
+        }
+    )
 
 
 def _signed(word: str) -> float | None:

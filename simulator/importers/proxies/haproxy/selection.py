@@ -42,8 +42,9 @@ class Configuration:
         backend = self._backends[choose(self.names(), wanted)]
         selection = Selection(backend.name)
         frontends = self._frontends(backend)
-        selection.log_formats = [" ".join(line.raw) for section in (*frontends, *self._sections) for line in section.lines
-                                 if line.words[0] == "log-format"]
+        selection.log_formats = [
+            " ".join(line.raw) for section in (*frontends, *self._sections) for line in section.lines if line.words[0] == "log-format"
+        ]
         globals_ = [section for section in self._sections if section.kind == "global"]
         for section in globals_:
             _add_lines(selection, "process", section, vocabulary.GLOBAL)
@@ -60,21 +61,32 @@ class Configuration:
             keys = vocabulary.BACKEND.keys() - ({"rule"} if backend.kind == "listen" else set())  # reported with its frontend half
             _add_lines(selection, "pool" if section is backend else "inherited", section, keys, report_unknown=True)
         concerned = {id(section) for section in (None, *globals_, *frontends[:1], *_with_defaults(backend))}
-        selection.findings += [found for section, found in self._conditions
-                               if id(section) in concerned or found.lines[0] < backend.header.number]
-        selection.findings += [finding(f"{other.kind} {OMITTED}", "other_upstream", "", other.header.number)
-                               for other in self._backends.values() if other is not backend]
+        selection.findings += [
+            found for section, found in self._conditions if id(section) in concerned or found.lines[0] < backend.header.number
+        ]
+        selection.findings += [
+            finding(f"{other.kind} {OMITTED}", "other_upstream", "", other.header.number)
+            for other in self._backends.values()
+            if other is not backend
+        ]
         return selection
 
     def _frontends(self, backend: Section) -> list[Section]:
         """The sections that accept requests for `backend`. If none names it, those that compute a backend's name, as from a map."""
         if backend.kind == "listen":
             return [backend]
-        targets = [(id(section), line.words[1]) for section in self._sections for line in section.lines
-                   if line.words[0].lower() in ("use_backend", "default_backend") and len(line.words) > 1]
+        targets = [
+            (id(section), line.words[1])
+            for section in self._sections
+            for line in section.lines
+            if line.words[0].lower() in ("use_backend", "default_backend") and len(line.words) > 1
+        ]
         naming = {owner for owner, name in targets if name == backend.name} or {owner for owner, name in targets if "%[" in name}
-        return [section for section in self._sections if section.kind in ("frontend", "listen")
-                and (id(section) in naming or id(section.defaults) in naming)]
+        return [
+            section
+            for section in self._sections
+            if section.kind in ("frontend", "listen") and (id(section) in naming or id(section.defaults) in naming)
+        ]
 
 
 def _key(line: Line) -> str:

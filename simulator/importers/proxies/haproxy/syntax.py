@@ -12,8 +12,26 @@ from simulator.scenarios.proxy_origin import Finding
 PROXIES = ("frontend", "backend", "listen")
 MAX_VALUE_LENGTH = 200
 
-_SECTIONS = {*PROXIES, "global", "defaults", "peers", "resolvers", "userlist", "mailers", "program", "cache", "ring", "http-errors",
-             "fcgi-app", "log-forward", "log-profile", "crt-store", "traces", "acme", "healthcheck"}
+_SECTIONS = {
+    *PROXIES,
+    "global",
+    "defaults",
+    "peers",
+    "resolvers",
+    "userlist",
+    "mailers",
+    "program",
+    "cache",
+    "ring",
+    "http-errors",
+    "fcgi-app",
+    "log-forward",
+    "log-profile",
+    "crt-store",
+    "traces",
+    "acme",
+    "healthcheck",
+}
 _TOKEN = re.compile(r"""(?P<word>(?:[^\s"'\\\#]++|\\.?|"(?:[^"\\]|\\.)*+"|'[^']*+')++)|\#.*|(?P<quote>["'])""")
 _PIECE = re.compile(r"""\\(.)|"((?:[^"\\]|\\.)*+)"|'([^']*+)'""")
 _VARIABLE = re.compile(r"\$(?:(\w+)|\{([\w.]++)(?:\[\*\])?(?::?-([^}$]*+))?\})")

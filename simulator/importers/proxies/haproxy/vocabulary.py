@@ -7,24 +7,113 @@ from simulator.importers.proxies import redaction
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED, UNREADABLE
 from simulator.importers.proxies.selection import Words
 
-CONDITIONS = ("none", "conn-failure", "empty-response", "junk-response", "response-timeout", "0rtt-rejected", "all-retryable-errors",
-              "401", "403", "404", "408", "421", "425", "429", "500", "501", "502", "503", "504")
-CHECKS = ("httpchk", "tcp-check", "mysql-check", "pgsql-check", "redis-check", "ldap-check", "smtpchk", "ssl-hello-chk", "spop-check",
-          "external-check")
-GLOBAL = {"maxconn": "no_effect", "nbproc": "no_effect", "nbthread": "no_effect", "spread-checks": "minor", "maxconnrate": "not_modelled",
-          "maxsessrate": "not_modelled", "max-spread-checks": "minor"}
-FRONTEND = {"maxconn": "no_effect", "rate-limit": "not_modelled", "backlog": "minor", "timeout client": "minor", "use_backend": "routing",
-            "default_backend": "routing", "rule": "rules"}
+CONDITIONS = (
+    "none",
+    "conn-failure",
+    "empty-response",
+    "junk-response",
+    "response-timeout",
+    "0rtt-rejected",
+    "all-retryable-errors",
+    "401",
+    "403",
+    "404",
+    "408",
+    "421",
+    "425",
+    "429",
+    "500",
+    "501",
+    "502",
+    "503",
+    "504",
+)
+CHECKS = (
+    "httpchk",
+    "tcp-check",
+    "mysql-check",
+    "pgsql-check",
+    "redis-check",
+    "ldap-check",
+    "smtpchk",
+    "ssl-hello-chk",
+    "spop-check",
+    "external-check",
+)
+GLOBAL = {
+    "maxconn": "no_effect",
+    "nbproc": "no_effect",
+    "nbthread": "no_effect",
+    "spread-checks": "minor",
+    "maxconnrate": "not_modelled",
+    "maxsessrate": "not_modelled",
+    "max-spread-checks": "minor",
+}
+FRONTEND = {
+    "maxconn": "no_effect",
+    "rate-limit": "not_modelled",
+    "backlog": "minor",
+    "timeout client": "minor",
+    "use_backend": "routing",
+    "default_backend": "routing",
+    "rule": "rules",
+}
 BACKEND = {
-    **dict.fromkeys(("balance", "hash-type", "hash-balance-factor", "mode", "retries", "retry-on", "option redispatch", "option allbackups",
-                     "option check", "timeout connect", "timeout server", "timeout queue", "timeout check", "server", "default-server",
-                     "cookie", "stick", "stick-table", "hash-preserve-affinity"), "no_effect"),
-    **dict.fromkeys(("use-server", "force-persist", "ignore-persist", "option persist", "option prefer-last-server", "persist",
-                     "appsession", "dispatch", "option transparent", "load-server-state-from-file", "disabled"), "not_modelled"),
-    **dict.fromkeys(("http-reuse", "option http-server-close", "option httpclose", "option http-keep-alive", "option forceclose",
-                     "max-keep-alive-queue"), "reuse"),
+    **dict.fromkeys(
+        (
+            "balance",
+            "hash-type",
+            "hash-balance-factor",
+            "mode",
+            "retries",
+            "retry-on",
+            "option redispatch",
+            "option allbackups",
+            "option check",
+            "timeout connect",
+            "timeout server",
+            "timeout queue",
+            "timeout check",
+            "server",
+            "default-server",
+            "cookie",
+            "stick",
+            "stick-table",
+            "hash-preserve-affinity",
+        ),
+        "no_effect",
+    ),
+    **dict.fromkeys(
+        (
+            "use-server",
+            "force-persist",
+            "ignore-persist",
+            "option persist",
+            "option prefer-last-server",
+            "persist",
+            "appsession",
+            "dispatch",
+            "option transparent",
+            "load-server-state-from-file",
+            "disabled",
+        ),
+        "not_modelled",
+    ),
+    **dict.fromkeys(
+        (
+            "http-reuse",
+            "option http-server-close",
+            "option httpclose",
+            "option http-keep-alive",
+            "option forceclose",
+            "max-keep-alive-queue",
+        ),
+        "reuse",
+    ),
     **dict.fromkeys(("option abortonclose", "timeout tunnel", "timeout server-fin", "fullconn"), "minor"),
-    **dict.fromkeys(("http-check", "tcp-check", "external-check"), "check_content"), "rule": "rules", "cache-use": "cache",
+    **dict.fromkeys(("http-check", "tcp-check", "external-check"), "check_content"),
+    "rule": "rules",
+    "cache-use": "cache",
 }
 """By section, the keys that are reported, each with the reason that applies if the directive sets no option."""
 
@@ -32,26 +121,70 @@ UNRELATED = re.compile(
     r"acl|bind(?:-process)?|capture|(?:cli|srv)tcpka-\w+|compression|crt|declare|description|dynamic-cookie-key|email-alert|enabled|"
     r"error\S+|filter\S*|guid|http-\S+|id|log\S*|monitor\S*|redirect|r(?:eq|sp)\w+|server-state-file-name|source|stats|tcp-re\S+|"
     r"unique-id-\w+|use-fcgi-app|ssl-f-use|quic-initial|grace|block|max-session-srv-conns|option .*|"
-    r"timeout (?:client.*|http-.*|tarpit)")
+    r"timeout (?:client.*|http-.*|tarpit)"
+)
 
 NUMERIC = ("weight", "maxconn", "minconn", "maxqueue", "inter", "fastinter", "downinter", "rise", "fall", "slowstart", "error-limit", "id")
-FLAGS = ("check", "no-check", "backup", "no-backup", "disabled", "enabled", "ssl", "no-ssl", "check-ssl", "no-check-ssl", "agent-check",
-         "no-agent-check", "non-stick")
-NAMED = ("cookie", "track", "observe", "on-error", "on-marked-down", "on-marked-up", "redir", "resolvers", "port", "addr", "init-state",
-         "hash-key", "healthcheck")
+FLAGS = (
+    "check",
+    "no-check",
+    "backup",
+    "no-backup",
+    "disabled",
+    "enabled",
+    "ssl",
+    "no-ssl",
+    "check-ssl",
+    "no-check-ssl",
+    "agent-check",
+    "no-agent-check",
+    "non-stick",
+)
+NAMED = (
+    "cookie",
+    "track",
+    "observe",
+    "on-error",
+    "on-marked-down",
+    "on-marked-up",
+    "redir",
+    "resolvers",
+    "port",
+    "addr",
+    "init-state",
+    "hash-key",
+    "healthcheck",
+)
 """Server parameters that are stored without their value."""
 
 _OTHER_VALUED = re.compile(
     r"agent-(?:addr|inter|port|send)|alpn|ca-file|cc|check-(?:alpn|pool-conn-name|proto|sni)|ciphers|ciphersuites|(?:client-)?sigalgs|"
     r"crl-file|crt|curves|guid|idle-ping|init-addr|ktls|log-\w+|max-reuse|namespace|npn|pool-\S+|proto|proxy-v2-options|quic-cc-algo|"
-    r"resolve-\w+|shard|sni|socks4|ssl-m\w+-ver|tcp-md5sig|tcp-ut|verify|verifyhost|ws|source|usesrc|interface")
+    r"resolve-\w+|shard|sni|socks4|ssl-m\w+-ver|tcp-md5sig|tcp-ut|verify|verifyhost|ws|source|usesrc|interface"
+)
 _OTHER_FLAG = re.compile(r"(?:no|force|send|check|set)-\S+|allow-0rtt|renegotiate|sni-auto|ssl-reuse|stick|strict-maxconn|tfo|tls-tickets")
-_OLD_NAMES = {"contimeout": ["timeout", "connect"], "srvtimeout": ["timeout", "server"], "clitimeout": ["timeout", "client"],
-              "redispatch": ["option", "redispatch"]}
-_REJECTS = ("deny", "reject", "tarpit", "silent-drop", "set-priority-class", "set-priority-offset", "set-timeout", "set-retries",
-            "disable-l7-retry", "pause")
-_ALGORITHM = re.compile(r"roundrobin|static-rr|leastconn|first|source|uri|url_param|hash|sticky|random(?:\([0-9]{1,6}\))?|"
-                        r"(?:hdr|rdp-cookie)\b")
+_OLD_NAMES = {
+    "contimeout": ["timeout", "connect"],
+    "srvtimeout": ["timeout", "server"],
+    "clitimeout": ["timeout", "client"],
+    "redispatch": ["option", "redispatch"],
+}
+_REJECTS = (
+    "deny",
+    "reject",
+    "tarpit",
+    "silent-drop",
+    "set-priority-class",
+    "set-priority-offset",
+    "set-timeout",
+    "set-retries",
+    "disable-l7-retry",
+    "pause",
+)
+_ALGORITHM = re.compile(
+    r"roundrobin|static-rr|leastconn|first|source|uri|url_param|hash|sticky|random(?:\([0-9]{1,6}\))?|"
+    r"(?:hdr|rdp-cookie)\b"
+)
 
 
 def normalized(words: Words) -> list[str]:
@@ -82,14 +215,17 @@ def redacted(words: Words) -> list[str]:
         return [name, algorithm[0] if algorithm else UNREADABLE, *(OMITTED if word == UNREADABLE else word for word in options)]
     if name in ("retries", "maxconn", "fullconn", "nbproc", "nbthread", "hash-balance-factor") or name.startswith("timeout "):
         head = [*map(redaction.keyword, name.split())]
-        return [*head, redaction.number(" ".join(words[len(head):]))]
+        return [*head, redaction.number(" ".join(words[len(head) :]))]
     if name.startswith("option "):
         length = 3 if words[0] in ("no", "default") else 2
-        return [*words[:length], *(map(redaction.number, words[length:length + 1]) if name == "option redispatch" else ())]
+        return [*words[:length], *(map(redaction.number, words[length : length + 1]) if name == "option redispatch" else ())]
     if name == "rule":
         return [words[0], next(word for word in arguments if word in _REJECTS), OMITTED]
-    keywords = {"retry-on": CONDITIONS, "mode": ("http", "tcp"),
-                "hash-type": ("map-based", "consistent", "sdbm", "djb2", "wt6", "crc32", "none", "avalanche")}
+    keywords = {
+        "retry-on": CONDITIONS,
+        "mode": ("http", "tcp"),
+        "hash-type": ("map-based", "consistent", "sdbm", "djb2", "wt6", "crc32", "none", "avalanche"),
+    }
     if name in keywords:
         return [name, *redaction.known(arguments, keywords[name])]
     detail = [word for word in arguments[:2] if word in ("expect", "send", "connect", "on", "match", "cache-use")]
@@ -107,7 +243,7 @@ def parameters(words: Words) -> Iterator[tuple[str, Words]]:
     while position < len(words):
         name = words[position].lower()
         length = 2 if name in NUMERIC or name in NAMED or _OTHER_VALUED.fullmatch(name) else 1
-        yield name, words[position:position + length]
+        yield name, words[position : position + length]
         position += length
 
 

@@ -58,7 +58,7 @@ def example(words: Words, index: int) -> Original:
     """A stored directive as a file could have it."""
     if vocabulary.key(words) == "server":
         name = f"s{index + 1}" + ("-" if words[0] == "server-template" else "")
-        head = [{NAME: name, ADDRESS: example_address(index)}.get(word, word) for word in words[:vocabulary.head_length(words)]]
+        head = [{NAME: name, ADDRESS: example_address(index)}.get(word, word) for word in words[: vocabulary.head_length(words)]]
         taken = [["cookie", name] if parameter == "cookie" else taken for parameter, taken in vocabulary.parameters(words)]
         words = [*head, *(word for part in taken if _INCOMPLETE.isdisjoint(part) for word in part)]
     return Original(words, " ".join(words))
@@ -92,8 +92,14 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
         if "balance_factor" in wanted or plan.find("hash-balance-factor"):
             plan.set("pool", "hash-balance-factor", round(100 * wanted.get("balance_factor", 0)))
     if algorithm == "first" and wanted["maxconn"] != MAX_COUNT and not all(group.max_connections for group in goal.wanted.servers):
-        plan.notes.append(Phrase(N_("balance first needs maxconn on each server. When all are full, HAProxy queues the request, whereas "
-                                    "the simulation sent it to a server.")))
+        plan.notes.append(
+            Phrase(
+                N_(
+                    "balance first needs maxconn on each server. When all are full, HAProxy queues the request, whereas "
+                    "the simulation sent it to a server."
+                )
+            )
+        )
     if _needs_cookies(plan, goal):
         plan.set("pool", "cookie", "SERVERID", "insert", "indirect", "nocache")
     elif today["name"] == "sticky_cookie" != wanted["name"]:
@@ -112,13 +118,25 @@ def _parameters(server: Server, config: Config, plan: Plan) -> Parameters:
     def time(name: str, ms: float | None) -> str:
         return f"{name} {time_text(ms)}" if ms else ""
 
-    return {"weight": f"weight {round(server.weight)}", "backup": flag(server.backup, "backup", "no-backup"),
-            "maxconn": flag(bool(server.max_connections), f"maxconn {server.max_connections}", "maxconn 0"),
-            "disabled": flag(server.disabled, "disabled", "enabled"), "check": flag(is_checked, "check", "no-check"),
-            "slowstart": time("slowstart", config.slow_start.window_ms) or flag(False, "", "slowstart 0"),
-            **({"inter": time("inter", health.interval_ms), "rise": f"rise {health.rise}", "fall": f"fall {health.fall}",
-                "fastinter": time("fastinter", health.fast_interval_ms), "downinter": time("downinter", health.down_interval_ms)}
-               if is_checked else {})}
+    return {
+        "weight": f"weight {round(server.weight)}",
+        "backup": flag(server.backup, "backup", "no-backup"),
+        "maxconn": flag(bool(server.max_connections), f"maxconn {server.max_connections}", "maxconn 0"),
+        "disabled": flag(server.disabled, "disabled", "enabled"),
+        "check": flag(is_checked, "check", "no-check"),
+        "slowstart": time("slowstart", config.slow_start.window_ms) or flag(False, "", "slowstart 0"),
+        **(
+            {
+                "inter": time("inter", health.interval_ms),
+                "rise": f"rise {health.rise}",
+                "fall": f"fall {health.fall}",
+                "fastinter": time("fastinter", health.fast_interval_ms),
+                "downinter": time("downinter", health.down_interval_ms),
+            }
+            if is_checked
+            else {}
+        ),
+    }
 
 
 def _changed(today: Server, wanted: Server, plan: Plan, goal: Goal) -> Parameters:
@@ -138,8 +156,11 @@ def _servers(plan: Plan, goal: Goal) -> None:
     position, cookies = 0, _needs_cookies(plan, goal)
     for step in steps:
         size = server_count(step.directive.words)
-        pairs = [(today, server) for today, fate in zip(goal.servers[position:position + size], goal.fates[position:position + size],
-                                                        strict=False) for server in fate]
+        pairs = [
+            (today, server)
+            for today, fate in zip(goal.servers[position : position + size], goal.fates[position : position + size], strict=False)
+            for server in fate
+        ]
         known |= {pair: _changed(*pair, plan, goal) for pair in set(pairs) - known.keys()}
         changes = [known[pair] for pair in pairs]
         if step.directive.words[0] == "server-template":
@@ -173,7 +194,7 @@ def _template_lines(changes: list[Parameters], words: Words) -> list[Words]:
 
 
 def _with(words: Words, changes: Parameters) -> Words:
-    rest, result = dict(changes), list(words[:vocabulary.head_length(words)])
+    rest, result = dict(changes), list(words[: vocabulary.head_length(words)])
     for written, taken in vocabulary.parameters(words):
         name = _SAME_PARAMETER.get(written, written)
         result += rest.pop(name, "").split() if name in changes else taken
@@ -203,8 +224,9 @@ def _retries(plan: Plan, goal: Goal) -> None:
         plan.set("pool", "retries", wanted.retries)
     if set(wanted.retry_on) != set(today.retry_on) and _is_http(plan):
         conditions = [name for name, meant in MEANINGS.items() if len(meant) == 1 and meant[0] in wanted.retry_on]
-        kept = [word for step in plan.find("retry-on")[-1:] for word in step.directive.words[1:]
-                if word not in (*MEANINGS, "none", UNREADABLE)]
+        kept = [
+            word for step in plan.find("retry-on")[-1:] for word in step.directive.words[1:] if word not in (*MEANINGS, "none", UNREADABLE)
+        ]
         plan.set("pool", "retry-on", *([*conditions, *kept] or ["none"]))
     if wanted.target == "same" != today.target:
         plan.set("pool", "no", "option", "redispatch")

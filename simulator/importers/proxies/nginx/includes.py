@@ -70,8 +70,11 @@ class Includes:
             self._matches[pattern] = self._in_dump(pattern) if self._embedded else self._on_disk(pattern)
         paths = self._matches[pattern]
         is_complete = bool(paths) or (len(self._embedded) > 1 and glob.has_magic(pattern))
-        self.findings[node.label, node.line] = (finding("include …", "included", node.label, node.line, count=len(paths)) if is_complete
-                                                else finding("include …", "not_included", node.label, node.line))
+        self.findings[node.label, node.line] = (
+            finding("include …", "included", node.label, node.line, count=len(paths))
+            if is_complete
+            else finding("include …", "not_included", node.label, node.line)
+        )
         return paths
 
     def _in_dump(self, pattern: str) -> list[str]:

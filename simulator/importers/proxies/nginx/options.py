@@ -118,9 +118,13 @@ def _servers(reader: Reader) -> None:
     servers = [_server(reader, directive) for directive in directives]
     max_fails, timeout = (servers[0].max_fails, servers[0].fail_timeout_ms) if servers else (MAX_FAILS, FAIL_TIMEOUT_MS)
     reader.set({"passive.on": True, "passive.max_fails": max_fails, "passive.fail_timeout_ms": timeout})
-    reader.derived.servers = [server._replace(max_fails=None if server.max_fails == max_fails else server.max_fails,
-                                              fail_timeout_ms=None if server.fail_timeout_ms == timeout else server.fail_timeout_ms)
-                              for server in servers]
+    reader.derived.servers = [
+        server._replace(
+            max_fails=None if server.max_fails == max_fails else server.max_fails,
+            fail_timeout_ms=None if server.fail_timeout_ms == timeout else server.fail_timeout_ms,
+        )
+        for server in servers
+    ]
     if not servers:
         reader.assume("server", "discovered")
     if not any("max_fails" in assignments(directive.words) for directive in directives):
@@ -139,11 +143,13 @@ def _server(reader: Reader, directive: Directive) -> Server:
         if name in parameters:
             reader.note(directive, reason, f"server … {name}")
     return Server(
-        weight=either(_parameter(reader, directive, "weight", counts(1)), 1), backup="backup" in parameters,
+        weight=either(_parameter(reader, directive, "weight", counts(1)), 1),
+        backup="backup" in parameters,
         disabled="down" in parameters or "drain" in parameters,
         max_connections=int(_parameter(reader, directive, "max_conns", counts()) or 0) or None,
         max_fails=int(either(_parameter(reader, directive, "max_fails", counts()), MAX_FAILS)),
-        fail_timeout_ms=either(_parameter(reader, directive, "fail_timeout", _TIMES), FAIL_TIMEOUT_MS))
+        fail_timeout_ms=either(_parameter(reader, directive, "fail_timeout", _TIMES), FAIL_TIMEOUT_MS),
+    )
 
 
 def _workers(reader: Reader) -> int:
@@ -202,10 +208,16 @@ def _retries(reader: Reader) -> None:
     timeout = reader.setting("*_timeout" if is_stream else "*_read_timeout", _POSITIVE_TIMES, "retries.try_timeout_ms")
     if timeout is None:
         reader.assume("proxy_timeout 10m" if is_stream else f"{module}_read_timeout 60s")
-    reader.set({
-        "retries.retries": 0 if not retry_on else int(tries) - 1 if tries else MAX_RETRIES, "retries.retry_on": retry_on,
-        "retries.target": "untried", "retries.backoff_ms": 0, "retries.try_timeout_ms": timeout or (600_000 if is_stream else 60_000),
-        "retries.within_ms": reader.setting("*_next_upstream_timeout", _TIMES, "retries.within_ms") or None})
+    reader.set(
+        {
+            "retries.retries": 0 if not retry_on else int(tries) - 1 if tries else MAX_RETRIES,
+            "retries.retry_on": retry_on,
+            "retries.target": "untried",
+            "retries.backoff_ms": 0,
+            "retries.try_timeout_ms": timeout or (600_000 if is_stream else 60_000),
+            "retries.within_ms": reader.setting("*_next_upstream_timeout", _TIMES, "retries.within_ms") or None,
+        }
+    )
 
 
 def _limits(reader: Reader, name: str) -> list[tuple[Directive, Directive]]:
@@ -230,8 +242,11 @@ def _limits(reader: Reader, name: str) -> list[tuple[Directive, Directive]]:
 
 def _rate_limit(reader: Reader, balancers: int) -> None:
     """The strictest limit. Workers share a zone, whereas each simulated balancer has its own bucket."""
-    rated = [(rate, limit, zone) for limit, zone in _limits(reader, "limit_req")
-             if (rate := _parameter(reader, zone, "rate", Range(_rate, 0.001 * balancers, 10**7)))]
+    rated = [
+        (rate, limit, zone)
+        for limit, zone in _limits(reader, "limit_req")
+        if (rate := _parameter(reader, zone, "rate", Range(_rate, 0.001 * balancers, 10**7)))
+    ]
     for position, (rate, limit, zone) in enumerate(sorted(rated, key=lambda entry: entry[0])):
         if position:
             reader.note(limit, "not_modelled")
@@ -239,8 +254,9 @@ def _rate_limit(reader: Reader, balancers: int) -> None:
             continue
         burst = _parameter(reader, limit, "burst", counts()) or 0
         reader.note(zone, "sets", option="rate_limit.rate_per_s")
-        reader.note(limit, "rate_delay" if burst and "nodelay" not in limit.words else "nearest" if balancers > 1 else "sets",
-                    option="rate_limit")
+        reader.note(
+            limit, "rate_delay" if burst and "nodelay" not in limit.words else "nearest" if balancers > 1 else "sets", option="rate_limit"
+        )
         reader.set({"rate_limit.rate_per_s": rate / balancers, "rate_limit.burst": max(1, (burst + 1) / balancers)})
 
 
@@ -257,8 +273,13 @@ def _queue(reader: Reader) -> None:
     """The queue of NGINX Plus."""
     if (queue := reader.last("queue")) and (limit := reader.value(queue, "".join(queue.words[1:2]), counts(1))):
         reader.note(queue, "sets", option="queue")
-        reader.set({"queue.on": True, "queue.limit": int(limit),
-                    "queue.timeout_ms": _parameter(reader, queue, "timeout", _POSITIVE_TIMES) or 60_000})
+        reader.set(
+            {
+                "queue.on": True,
+                "queue.limit": int(limit),
+                "queue.timeout_ms": _parameter(reader, queue, "timeout", _POSITIVE_TIMES) or 60_000,
+            }
+        )
 
 
 def _health(reader: Reader) -> None:
@@ -267,14 +288,27 @@ def _health(reader: Reader) -> None:
     if plus := reader.last("health_check"):
         reader.note(plus, "nearest", option="health")
         interval = _parameter(reader, plus, "interval", _POSITIVE_TIMES) or 5000
-        reader.set({"health.on": True, "health.fail_on_refusal": True, "health.interval_ms": interval, "health.timeout_ms": interval,
-                    "health.fall": int(_parameter(reader, plus, "fails", thresholds) or 1),
-                    "health.rise": int(_parameter(reader, plus, "passes", thresholds) or 1)})
+        reader.set(
+            {
+                "health.on": True,
+                "health.fail_on_refusal": True,
+                "health.interval_ms": interval,
+                "health.timeout_ms": interval,
+                "health.fall": int(_parameter(reader, plus, "fails", thresholds) or 1),
+                "health.rise": int(_parameter(reader, plus, "passes", thresholds) or 1),
+            }
+        )
     if check := reader.last("check"):
         reader.note(check, "nearest", option="health")
-        reader.set({"health.on": True, "health.fail_on_refusal": True, "health.after_result": True,
-                    "health.connect_only": "type=tcp" in check.words,
-                    "health.interval_ms": _parameter(reader, check, "interval", counts(1, DAY_MS)) or 30_000,
-                    "health.timeout_ms": _parameter(reader, check, "timeout", counts(1, DAY_MS)) or 1000,
-                    "health.fall": int(_parameter(reader, check, "fall", thresholds) or 5),
-                    "health.rise": int(_parameter(reader, check, "rise", thresholds) or 2)})
+        reader.set(
+            {
+                "health.on": True,
+                "health.fail_on_refusal": True,
+                "health.after_result": True,
+                "health.connect_only": "type=tcp" in check.words,
+                "health.interval_ms": _parameter(reader, check, "interval", counts(1, DAY_MS)) or 30_000,
+                "health.timeout_ms": _parameter(reader, check, "timeout", counts(1, DAY_MS)) or 1000,
+                "health.fall": int(_parameter(reader, check, "fall", thresholds) or 5),
+                "health.rise": int(_parameter(reader, check, "rise", thresholds) or 2),
+            }
+        )

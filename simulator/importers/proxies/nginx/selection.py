@@ -65,16 +65,24 @@ class Configuration:
         if names:
             return names
         if any(found.reason == "not_included" for found in self._includes.findings.values()):
-            raise Mistake("file", N_("The file has no upstream block or proxy_pass, and its includes were not read. Use the output of "
-                                     "nginx -T, or the file that has the upstream."))
+            raise Mistake(
+                "file",
+                N_(
+                    "The file has no upstream block or proxy_pass, and its includes were not read. Use the output of "
+                    "nginx -T, or the file that has the upstream."
+                ),
+            )
         raise Mistake("file", N_("The NGINX configuration has no upstream block or proxy_pass."))
 
     def select(self, wanted: str | None) -> Selection:
         """The directives of one upstream and of the location that passes to it: `location /` if there is one, else the first."""
         name = choose(self.names(), wanted, self._upstreams)
         selection = Selection(name, findings=list(self._includes.findings.values()))
-        selection.log_formats = ["".join(word for word in node.arguments[1:] if not word.startswith("escape="))
-                                 for node, _ in self._nodes if node.name == "log_format"]
+        selection.log_formats = [
+            "".join(word for word in node.arguments[1:] if not word.startswith("escape="))
+            for node, _ in self._nodes
+            if node.name == "log_format"
+        ]
         routes, upstream = self._routes.get(name, []), self._upstreams.get(name)
         route = self._main_route(routes)
         self._add_process(selection)
@@ -97,8 +105,11 @@ class Configuration:
 
     def _main_route(self, routes: list[Route]) -> Route | None:
         """The route in `location /`, or in the named location that its `try_files` ends with, or else the first."""
-        fallbacks = {node.raw[-1] for node, blocks in self._nodes
-                     if node.name == "try_files" and blocks and (blocks[-1].name == "server" or _is_root(blocks[-1]))}
+        fallbacks = {
+            node.raw[-1]
+            for node, blocks in self._nodes
+            if node.name == "try_files" and blocks and (blocks[-1].name == "server" or _is_root(blocks[-1]))
+        }
         located = [route for route in routes if route.blocks]
         roots = [route for route in located if _is_root(route.blocks[-1])]
         named = [route for route in located if route.blocks[-1].raw[-1].startswith("@") and route.blocks[-1].raw[-1] in fallbacks]
@@ -137,7 +148,7 @@ class Configuration:
         variable = next((found for found in _VARIABLE.finditer(target) if self._values.get(found[1])), None)
         if variable is None:
             return [target]
-        return [(target[:variable.start()] + value + target[variable.end():])[:500] for value in self._values[variable[1]][:_MAX_VALUES]]
+        return [(target[: variable.start()] + value + target[variable.end() :])[:500] for value in self._values[variable[1]][:_MAX_VALUES]]
 
     def _add_process(self, selection: Selection) -> None:
         for node in self._top:
@@ -154,8 +165,11 @@ class Configuration:
             if id(block) not in self._relevant:
                 nodes = self._top if block is None else block.block or []
                 self._relevant[id(block)] = [node for node in nodes if _is_relevant(node)]
-            found += [(node, block) for node in self._relevant[id(block)]
-                      if node.name.startswith(f"{module}_") or not vocabulary.key([node.name]).startswith("*")]
+            found += [
+                (node, block)
+                for node in self._relevant[id(block)]
+                if node.name.startswith(f"{module}_") or not vocabulary.key([node.name]).startswith("*")
+            ]
         return found
 
     def _add_route(self, selection: Selection, route: Route, module: str) -> None:
@@ -199,13 +213,17 @@ class Configuration:
         own = self._effective(route)
         for position, other in enumerate(other for other in routes if other is not route):
             reason = "same_route" if position < _ROUTES_COMPARED and self._effective(other) == own else "other_route"
-            selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, other.node.label, other.node.line,
-                                              line=route.node.line))
+            selection.findings.append(
+                finding(f"{other.node.name} {OMITTED}", reason, other.node.label, other.node.line, line=route.node.line)
+            )
 
     def _effective(self, route: Route) -> dict[str, list[str]]:
         settings = self._settings(route, route.node.name.removesuffix("_pass"))
-        return {node.name: node.raw for node, _ in settings
-                if vocabulary.IGNORED.get(vocabulary.key([node.name])) in (None, "no_effect", "cache")}
+        return {
+            node.name: node.raw
+            for node, _ in settings
+            if vocabulary.IGNORED.get(vocabulary.key([node.name])) in (None, "no_effect", "cache")
+        }
 
 
 def server_hash(address: str) -> str:
@@ -256,8 +274,9 @@ def _authority(target: str) -> str:
 
 
 def _add(selection: Selection, scope: Scope, node: Node, words: Words | None = None) -> None:
-    selection.add(scope, words or vocabulary.redacted(node.name, node.arguments), (node.label, node.line),
-                  Original(node.raw, node.text, node.path))
+    selection.add(
+        scope, words or vocabulary.redacted(node.name, node.arguments), (node.label, node.line), Original(node.raw, node.text, node.path)
+    )
 
 
 def _add_upstream(selection: Selection, upstream: Node) -> None:

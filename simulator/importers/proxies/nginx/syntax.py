@@ -9,13 +9,17 @@ from simulator.scenarios.mistake import Mistake
 
 MAX_DEPTH = 50
 
-_TOKEN = re.compile(r"""(?:\s++|\#[^\n]*+)*+
+_TOKEN = re.compile(
+    r"""(?:\s++|\#[^\n]*+)*+
     (?:(?P<mark>[;{}]) | (?P<word>"(?:[^"\\]|\\.)*+" | '(?:[^'\\]|\\.)*+' | (?!["'])(?:[^\s;{\\$]++|\\.|\$\{?)++) | (?P<rest>.|\Z))""",
-                    re.S | re.X)
+    re.S | re.X,
+)
 _LUA = re.compile(r"""--(?!\[=*\[)[^\n]*+ | \[(?P<level>=*+)\[ | "(?:[^"\\\n]|\\.)*+"? | '(?:[^'\\\n]|\\.)*+'? | [{}]""", re.S | re.X)
 _TEMPLATE = re.compile(r"\{[{%]|<%")
-_STARTS_DIRECTIVE = re.compile(r"server|least_conn|ip_hash|hash|random|zone|keepalive|include|worker_processes|limit_req|"
-                               r"(?:proxy|fastcgi|uwsgi|scgi|grpc)_(?:pass|read_timeout|next_upstream\w*)|location|upstream")
+_STARTS_DIRECTIVE = re.compile(
+    r"server|least_conn|ip_hash|hash|random|zone|keepalive|include|worker_processes|limit_req|"
+    r"(?:proxy|fastcgi|uwsgi|scgi|grpc)_(?:pass|read_timeout|next_upstream\w*)|location|upstream"
+)
 
 
 @dataclass(slots=True)
@@ -80,7 +84,7 @@ class _Parser:
         word = token["word"]
         if not self.words:
             self.start = token.start("word")
-        elif "\n" in self.text[token.start():token.start("word")] and _STARTS_DIRECTIVE.fullmatch(word):
+        elif "\n" in self.text[token.start() : token.start("word")] and _STARTS_DIRECTIVE.fullmatch(word):
             raise self._error(self.start, N_("a semicolon is missing."))
         self.words.append(word)
 
@@ -92,7 +96,7 @@ class _Parser:
             return
         if not self.words:
             raise self._error(self.position - 1, N_("unexpected brace or semicolon."))
-        node = Node(self.words, self.text[self.start:self.position], self._line_at(self.start), self.label, self.path)
+        node = Node(self.words, self.text[self.start : self.position], self._line_at(self.start), self.label, self.path)
         self.words = []
         siblings = self.open[-1].block if self.open else None
         (self.top if siblings is None else siblings).append(node)

@@ -9,37 +9,94 @@ from simulator.importers.proxies.selection import Words
 
 MODULES = ("proxy", "fastcgi", "uwsgi", "scgi", "grpc", "memcached")
 METHODS = ("least_conn", "ip_hash", "hash", "random", "least_time", "fair", "consistent_hash")
-CONDITIONS = ("error", "timeout", "invalid_header", "invalid_response", "non_idempotent", "denied", "not_found", "off", "on",
-              *(f"http_{status}" for status in (403, 404, 429, 500, 502, 503, 504)))
-HASH_KEYS = {"$request_uri": "nginx_uri", "$uri": "nginx_path", "$document_uri": "nginx_path", "$remote_addr": "nginx_address",
-             "$binary_remote_addr": "nginx_binary_address"}
+CONDITIONS = (
+    "error",
+    "timeout",
+    "invalid_header",
+    "invalid_response",
+    "non_idempotent",
+    "denied",
+    "not_found",
+    "off",
+    "on",
+    *(f"http_{status}" for status in (403, 404, 429, 500, 502, 503, 504)),
+)
+HASH_KEYS = {
+    "$request_uri": "nginx_uri",
+    "$uri": "nginx_path",
+    "$document_uri": "nginx_path",
+    "$remote_addr": "nginx_address",
+    "$binary_remote_addr": "nginx_binary_address",
+}
 CLIENT_KEYS = ("$remote_addr", "$binary_remote_addr")
 SHARED_KEYS = ("$server_name", "$server_port", "$server_addr", "$host", "$http_host", "$hostname", "all")
 """Keys of a limit that are the same for all requests to a site."""
 
 PROCESS = ("worker_processes", "worker_connections", "accept_mutex", "multi_accept")
 IGNORED = {
-    "*_connect_timeout": "connect", "*_send_timeout": "minor", "*_cache": "cache", "*_ignore_client_abort": "minor",
-    "*_intercept_errors": "minor", "*_request_buffering": "minor", "*_socket_keepalive": "reuse", "keepalive": "reuse",
-    "keepalive_timeout": "reuse", "keepalive_requests": "reuse", "keepalive_time": "reuse", "ntlm": "not_modelled",
-    "accept_mutex": "minor", "multi_accept": "minor", "resolver": "minor", "resolver_timeout": "minor", "mirror": "not_modelled",
-    "limit_rate": "minor", "balancer_by_lua_block": "not_modelled", "balancer_by_lua_file": "not_modelled", "state": "not_modelled",
-    "check_http_send": "check_content", "check_http_expect_alive": "check_content", "check_keepalive_requests": "check_content",
-    "error_page": "routing", "limit_req_zone": "no_effect", "limit_conn_zone": "no_effect", "limit_req": "no_effect",
-    "limit_conn": "no_effect", "limit_req_dry_run": "no_effect", "limit_conn_dry_run": "no_effect", "listen": "no_effect",
-    "*_timeout": "no_effect", "*_read_timeout": "no_effect",
+    "*_connect_timeout": "connect",
+    "*_send_timeout": "minor",
+    "*_cache": "cache",
+    "*_ignore_client_abort": "minor",
+    "*_intercept_errors": "minor",
+    "*_request_buffering": "minor",
+    "*_socket_keepalive": "reuse",
+    "keepalive": "reuse",
+    "keepalive_timeout": "reuse",
+    "keepalive_requests": "reuse",
+    "keepalive_time": "reuse",
+    "ntlm": "not_modelled",
+    "accept_mutex": "minor",
+    "multi_accept": "minor",
+    "resolver": "minor",
+    "resolver_timeout": "minor",
+    "mirror": "not_modelled",
+    "limit_rate": "minor",
+    "balancer_by_lua_block": "not_modelled",
+    "balancer_by_lua_file": "not_modelled",
+    "state": "not_modelled",
+    "check_http_send": "check_content",
+    "check_http_expect_alive": "check_content",
+    "check_keepalive_requests": "check_content",
+    "error_page": "routing",
+    "limit_req_zone": "no_effect",
+    "limit_conn_zone": "no_effect",
+    "limit_req": "no_effect",
+    "limit_conn": "no_effect",
+    "limit_req_dry_run": "no_effect",
+    "limit_conn_dry_run": "no_effect",
+    "listen": "no_effect",
+    "*_timeout": "no_effect",
+    "*_read_timeout": "no_effect",
 }
-ROUTE = {"*_read_timeout", "*_timeout", "*_next_upstream", "*_next_upstream_tries", "*_next_upstream_timeout", "health_check",
-         *IGNORED} - {"listen", "limit_req_zone", "limit_conn_zone", "keepalive_timeout", "keepalive_requests", "keepalive_time"}
+ROUTE = {"*_read_timeout", "*_timeout", "*_next_upstream", "*_next_upstream_tries", "*_next_upstream_timeout", "health_check", *IGNORED} - {
+    "listen",
+    "limit_req_zone",
+    "limit_conn_zone",
+    "keepalive_timeout",
+    "keepalive_requests",
+    "keepalive_time",
+}
 """What a location inherits. A star stands for the module of its `*_pass`."""
 
-_NUMERIC = ("worker_connections", "keepalive", "*_read_timeout", "*_timeout", "*_connect_timeout", "*_send_timeout",
-            "*_next_upstream_tries", "*_next_upstream_timeout")
+_NUMERIC = (
+    "worker_connections",
+    "keepalive",
+    "*_read_timeout",
+    "*_timeout",
+    "*_connect_timeout",
+    "*_send_timeout",
+    "*_next_upstream_tries",
+    "*_next_upstream_timeout",
+)
 _SWITCHES = ("limit_req_dry_run", "limit_conn_dry_run", "accept_mutex", "multi_accept")
 _PARAMETERS = {
     "server": ("weight=", "max_conns=", "max_fails=", "fail_timeout=", "slow_start=", "backup", "down", "drain", "resolve"),
-    "queue": ("timeout=",), "health_check": ("interval=", "fails=", "passes="), "limit_req": ("burst=", "delay=", "nodelay"),
-    "check": ("interval=", "fall=", "rise=", "timeout="), "limit_req_zone": ("rate=",),
+    "queue": ("timeout=",),
+    "health_check": ("interval=", "fails=", "passes="),
+    "limit_req": ("burst=", "delay=", "nodelay"),
+    "check": ("interval=", "fall=", "rise=", "timeout="),
+    "limit_req_zone": ("rate=",),
 }
 
 
@@ -98,8 +155,13 @@ def _method(name: str, arguments: Words) -> list[str]:
     if name in ("hash", "consistent_hash"):
         variable = re.sub("[{}]", "", arguments[0]).lower() if arguments else ""
         return [name, variable if variable in HASH_KEYS else "$key", *redaction.known(arguments[1:], ("consistent",))]
-    return [name, *redaction.known(arguments, ("two", "least_conn", "least_time=header", "least_time=last_byte", "header", "last_byte",
-                                               "connect", "first_byte", "inflight"))]
+    return [
+        name,
+        *redaction.known(
+            arguments,
+            ("two", "least_conn", "least_time=header", "least_time=last_byte", "header", "last_byte", "connect", "first_byte", "inflight"),
+        ),
+    ]
 
 
 def _limit(name: str, arguments: Words) -> list[str]:

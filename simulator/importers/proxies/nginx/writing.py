@@ -61,6 +61,7 @@ def example(words: Words, index: int) -> Original:
 
 def edits(plan: Plan) -> list[Edit]:
     """A `*_pass` to an address gets an upstream block as soon as that block has something to say."""
+
     def header(scope: Scope) -> Step | None:
         return None if scope == "process" else plan.header(scope, "upstream", "location", "server_block")
 
@@ -71,10 +72,18 @@ def edits(plan: Plan) -> list[Edit]:
     target = re.sub(r"^((?:\w+://)?)(?:unix:[^:]*:?|[^/]*)", rf"\g<1>{NEW_UPSTREAM}", passes[0].original.words[-1].strip("\"'"), count=1)
     replaced = Step(passes[0].directive, passes[0].original, lambda words: [[words[0], target]])
     others = [replaced if step is passes[0] else step for step in plan.steps if step.directive.scope != "pool"]
-    plan.notes.append(Phrase(N_("The upstream block belongs next to the server block. Its name becomes the default Host header, so set "
-                                "that header if the servers need it.")))
-    return [addition("\n".join([f"upstream {NEW_UPSTREAM} {{", *lines, "}"]), header("inherited"), is_before=True),
-            *line_edits(others, _text, header)]
+    plan.notes.append(
+        Phrase(
+            N_(
+                "The upstream block belongs next to the server block. Its name becomes the default Host header, so set "
+                "that header if the servers need it."
+            )
+        )
+    )
+    return [
+        addition("\n".join([f"upstream {NEW_UPSTREAM} {{", *lines, "}"]), header("inherited"), is_before=True),
+        *line_edits(others, _text, header),
+    ]
 
 
 def _text(words: Words) -> str:
@@ -115,19 +124,30 @@ def _servers(plan: Plan, goal: Goal) -> None:
 
 def _server_lines(today: Server, fate: list[Server], addresses: list[str], words: Words) -> list[Words]:
     """New servers copy the parameters of the one before them."""
-    heads = [words, *([words[0], address, *(word for word in words[2:] if not word.startswith(("route=", "service=", "resolve")))]
-                      for address in addresses)]
+    heads = [
+        words,
+        *(
+            [words[0], address, *(word for word in words[2:] if not word.startswith(("route=", "service=", "resolve")))]
+            for address in addresses
+        ),
+    ]
     before = _parameters(today)
-    return [with_assignments(head, {name: value for name, value in _parameters(server).items() if value != before[name]})
-            for head, server in zip(heads, fate, strict=False)]
+    return [
+        with_assignments(head, {name: value for name, value in _parameters(server).items() if value != before[name]})
+        for head, server in zip(heads, fate, strict=False)
+    ]
 
 
 def _parameters(server: Server) -> dict[str, object]:
     seconds = round((server.fail_timeout_ms or 0) / 1000)
-    return {"weight": round(server.weight), "max_conns": server.max_connections,
-            "max_fails": None if server.max_fails == MAX_FAILS else server.max_fails or 0,
-            "fail_timeout": None if server.fail_timeout_ms in (None, FAIL_TIMEOUT_MS) else f"{seconds}s",
-            "backup": server.backup, "down": server.disabled}
+    return {
+        "weight": round(server.weight),
+        "max_conns": server.max_connections,
+        "max_fails": None if server.max_fails == MAX_FAILS else server.max_fails or 0,
+        "fail_timeout": None if server.fail_timeout_ms in (None, FAIL_TIMEOUT_MS) else f"{seconds}s",
+        "backup": server.backup,
+        "down": server.disabled,
+    }
 
 
 def _workers(plan: Plan, goal: Goal) -> None:
@@ -146,8 +166,12 @@ def _retries(plan: Plan, goal: Goal) -> None:
     module = next((step.directive.words[0].removesuffix("_pass") for step in plan.find("*_pass")), "proxy")
     conditions = [name for name, meant in MEANINGS.items() if (name == "on") == is_stream and set(meant) & set(wanted.retry_on)]
     if set(today.retry_on) != set(wanted.retry_on):
-        kept = [word for step in plan.find("*_next_upstream")[-1:] for word in step.directive.words[1:]
-                if word not in (*MEANINGS, "off", UNREADABLE)]
+        kept = [
+            word
+            for step in plan.find("*_next_upstream")[-1:]
+            for word in step.directive.words[1:]
+            if word not in (*MEANINGS, "off", UNREADABLE)
+        ]
         plan.set("route", f"{module}_next_upstream", *([*conditions, *kept] if conditions else ["off"]))
     if today.retries != wanted.retries:
         plan.set("route", f"{module}_next_upstream_tries", 0 if wanted.retries == MAX_RETRIES else wanted.retries + 1)

@@ -39,10 +39,15 @@ def outside(operations: Sequence[Operation], initial: int) -> Result | None:
         least = initial + ended[True].before(operation.begins) + begun[False].before(operation.ends)
         most = initial + begun[True].before(operation.ends) + ended[False].before(operation.begins)
         if not least <= operation.result <= most:
-            shown = _needed(operation, adds, operation.result < least,
-                            initial + begun[operation.result > most].before(operation.ends) - operation.result)
-            return Result(conflict=(*shown, operation.id), template=OUTSIDE,
-                          values={"value": operation.result, "least": least, "most": most})
+            shown = _needed(
+                operation,
+                adds,
+                operation.result < least,
+                initial + begun[operation.result > most].before(operation.ends) - operation.result,
+            )
+            return Result(
+                conflict=(*shown, operation.id), template=OUTSIDE, values={"value": operation.result, "least": least, "most": most}
+            )
     return None
 
 

@@ -16,8 +16,11 @@ from simulator.judges.consistency.specification import READ, Step
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdict
 
 MODEL = "linearizable"
-MODELS = dict.fromkeys((kinds.LOCK, kinds.QUEUE, kinds.UNORDERED_QUEUE), (MODEL,)) | dict.fromkeys(
-    (kinds.SET, kinds.COUNTER, kinds.TEXT), (MODEL, "convergence")) | {kinds.LOG: (MODEL,)}
+MODELS = (
+    dict.fromkeys((kinds.LOCK, kinds.QUEUE, kinds.UNORDERED_QUEUE), (MODEL,))
+    | dict.fromkeys((kinds.SET, kinds.COUNTER, kinds.TEXT), (MODEL, "convergence"))
+    | {kinds.LOG: (MODEL,)}
+)
 """The models that each object type can be checked against. judges/delivery has further ones for a log."""
 SEARCHING_STEPS = 200_000
 """The number of configurations that the search may visit before the verdict is "unknown": a few seconds."""
@@ -25,12 +28,14 @@ SHRINKING_STEPS = 15_000
 """The budget for minimising a conflict, in search steps and prepared operations."""
 FEW = 50
 """A bounds violation with more operations than this is not minimised."""
-EXPLAINED = N_("A single order explains every result and respects real time: each operation comes before all those invoked after it "
-               "completed.")
+EXPLAINED = N_(
+    "A single order explains every result and respects real time: each operation comes before all those invoked after it completed."
+)
 UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 WITH_KEY = N_("{key}: {sentence}")
-UNANSWERED = N_("Undecided: the queue was observed empty, but one dequeue got no response, so it is unknown which element that dequeue "
-                "removed.")
+UNANSWERED = N_(
+    "Undecided: the queue was observed empty, but one dequeue got no response, so it is unknown which element that dequeue removed."
+)
 UNEXPLAINED = N_("No sequence of the other operations explains the result of this operation.")
 
 
@@ -40,8 +45,11 @@ def unsupported(history: History, kind: str) -> list[str]:
     found = dict.fromkeys(operation.f for operation in relevant if operation.f not in kinds.OPERATIONS[kind])
     validators: dict[str, Callable[[object], bool]] = {kinds.COUNTER: kinds.number, kinds.TEXT: lambda value: isinstance(value, str)}
     if kind in validators:
-        values = [(operation.f, operation.result if operation.f == "read" else operation.value) for operation in relevant
-                  if operation.f not in found and (operation.f != "read" or operation.result is not None)]
+        values = [
+            (operation.f, operation.result if operation.f == "read" else operation.value)
+            for operation in relevant
+            if operation.f not in found and (operation.f != "read" or operation.result is not None)
+        ]
         found |= dict.fromkeys(f"{f} {named(value)[:60]}" for f, value in values if not validators[kind](value))
     return list(found)
 
@@ -49,14 +57,20 @@ def unsupported(history: History, kind: str) -> list[str]:
 def comparable(history: History, kind: str) -> History:
     """Normalise reads for comparison: sort the elements of a set, and drop null reads of a counter."""
     if kind == kinds.COUNTER:
-        return replace(history, operations=tuple(operation
-            for operation in history.operations if operation.f != "read" or operation.result is not None), by_id={})
+        return replace(
+            history,
+            operations=tuple(operation for operation in history.operations if operation.f != "read" or operation.result is not None),
+            by_id={},
+        )
     if kind != kinds.SET:
         return history
     quiet = max((operation.ends for operation in history.operations if operation.f == "add" and operation.ends is not None), default=-1)
-    operations = tuple(replace(operation, result=sorted(operation.result, key=named))
-                       if operation.begins > quiet and isinstance(operation.result, list) else operation
-                       for operation in history.operations)
+    operations = tuple(
+        replace(operation, result=sorted(operation.result, key=named))
+        if operation.begins > quiet and isinstance(operation.result, list)
+        else operation
+        for operation in history.operations
+    )
     return replace(history, operations=operations, by_id={})
 
 
@@ -66,8 +80,11 @@ def for_anomaly_counts(history: History) -> History:
     if kind == kinds.REGISTER:
         return history
     operations = history.operations if kind == kinds.SET else ()
-    return replace(history,
-        operations=tuple(replace(operation, f="append") if operation.f == "add" else operation for operation in operations), by_id={})
+    return replace(
+        history,
+        operations=tuple(replace(operation, f="append") if operation.f == "add" else operation for operation in operations),
+        by_id={},
+    )
 
 
 def judge(history: History, kind: str, max_steps: int) -> Verdict:
@@ -97,8 +114,17 @@ def _violation(key: str | None, result: Result, budget: Budget, history: History
     if key is not None:
         template, values = WITH_KEY, {"key": key, "sentence": {"template": template, "values": values}}
     last = max(result.conflict, key=lambda id_: history.by_id[id_].ends or 0)
-    return Verdict(MODEL, NO, template, values, key=key, conflict=tuple(conflict), steps=budget.taken, smallest=result.smallest,
-                   more={"stuck": last, "sources": sorted(set(result.sources) - set(result.conflict))})
+    return Verdict(
+        MODEL,
+        NO,
+        template,
+        values,
+        key=key,
+        conflict=tuple(conflict),
+        steps=budget.taken,
+        smallest=result.smallest,
+        more={"stuck": last, "sources": sorted(set(result.sources) - set(result.conflict))},
+    )
 
 
 def _checked(kind: str, operations: Sequence[Operation], initial: object, budget: Budget) -> Result:

@@ -17,8 +17,12 @@ LOG = "log"
 KINDS = (REGISTER, TEXT, LOCK, SET, COUNTER, QUEUE, UNORDERED_QUEUE, LOG)
 
 OPERATIONS = {
-    LOCK: ("acquire", "release"), SET: ("add", "read"), COUNTER: ("add", "read"), TEXT: ("write", "append", "read"),
-    QUEUE: ("enqueue", "dequeue", "drain"), UNORDERED_QUEUE: ("enqueue", "dequeue", "drain"),
+    LOCK: ("acquire", "release"),
+    SET: ("add", "read"),
+    COUNTER: ("add", "read"),
+    TEXT: ("write", "append", "read"),
+    QUEUE: ("enqueue", "dequeue", "drain"),
+    UNORDERED_QUEUE: ("enqueue", "dequeue", "drain"),
     LOG: OF_LOGS,
 }
 """The operations of each object type. Registers and logs have their own checkers."""

@@ -35,8 +35,12 @@ class Dequeued(NamedTuple):
 
 def taken(operations: Sequence[Operation]) -> list[Dequeued]:
     """All dequeued elements, with drains expanded."""
-    return [Dequeued(named(value), operation) for operation in operations if operation.outcome == "ok" and operation.f != "enqueue"
-            for value in ((operation.result or ()) if operation.f == "drain" else (operation.result,))]
+    return [
+        Dequeued(named(value), operation)
+        for operation in operations
+        if operation.outcome == "ok" and operation.f != "enqueue"
+        for value in ((operation.result or ()) if operation.f == "drain" else (operation.result,))
+    ]
 
 
 def distinct(operations: Sequence[Operation]) -> bool:
@@ -49,7 +53,8 @@ def distinct(operations: Sequence[Operation]) -> bool:
 def seen_empty(operations: Sequence[Operation]) -> bool:
     """Whether a dequeue returned null although null was never enqueued."""
     return any(operation.f == "dequeue" and operation.outcome == "ok" and operation.result is None for operation in operations) and not any(
-        operation.f == "enqueue" and operation.value is None for operation in operations)
+        operation.f == "enqueue" and operation.value is None for operation in operations
+    )
 
 
 def unordered(operations: Sequence[Operation]) -> Result:
@@ -67,13 +72,16 @@ def unordered(operations: Sequence[Operation]) -> Result:
         before = sorted(puts.get(name, ()), key=lambda put: put.begins)
         for index, take in enumerate(several):
             if index >= len(before) or before[index].begins > _end(take):
-                return Result(conflict=tuple(dequeue.id for dequeue in several[:index + 1]),
-                              sources=tuple(put.id for put in before[:index + 1]),
-                              template=TWICE if index else NEVER_ENQUEUED, values={"value": name})
+                return Result(
+                    conflict=tuple(dequeue.id for dequeue in several[: index + 1]),
+                    sources=tuple(put.id for put in before[: index + 1]),
+                    template=TWICE if index else NEVER_ENQUEUED,
+                    values={"value": name},
+                )
             order.append((max(take.begins, before[index].begins), take.id))
-        order += [(put.begins, put.id) for put in before[:len(several)]]
+        order += [(put.begins, put.id) for put in before[: len(several)]]
     for name, several in puts.items():
-        stayed = sorted(several, key=lambda put: put.begins)[len(takes.get(name, ())):]
+        stayed = sorted(several, key=lambda put: put.begins)[len(takes.get(name, ())) :]
         order += [(put.begins, put.id) for put in stayed if put.outcome == "ok"]
     takes_last = {operation.id: operation.f != "enqueue" for operation in operations}
     return Result(order=sorted(order, key=lambda placed: (placed[0], takes_last[placed[1]])))
@@ -123,8 +131,11 @@ def unordered_with_empty(operations: Sequence[Operation]) -> Result:
 def _elements(operations: Sequence[Operation]) -> tuple[list[Element], list[Operation]] | Result:
     """The elements and the indeterminate dequeues, or a violation that does not depend on order."""
     puts = {named(operation.value): operation for operation in operations if operation.f == "enqueue" and operation.outcome != "fail"}
-    empty = [operation for operation in operations if operation.f == "dequeue" and operation.outcome == "ok" and operation.result is None
-             and NULL not in puts]
+    empty = [
+        operation
+        for operation in operations
+        if operation.f == "dequeue" and operation.outcome == "ok" and operation.result is None and NULL not in puts
+    ]
     out: dict[str, Operation] = {}
     for name, by in taken(operations):
         if by.f == "dequeue" and name == NULL and NULL not in puts:
@@ -136,8 +147,15 @@ def _elements(operations: Sequence[Operation]) -> tuple[list[Element], list[Oper
             return Result(conflict=(by.id,), sources=sources, template=NEVER_ENQUEUED, values={"value": name})
         out[name] = by
     elements = [_element_of(name, put, out.get(name)) for name, put in puts.items() if name in out or put.outcome == "ok"]
-    unknown = sorted((operation for operation in operations if operation.f != "enqueue" and operation.outcome == "info"
-                      for _element in (elements if operation.f == "drain" else (None,))), key=lambda dequeue: dequeue.begins)
+    unknown = sorted(
+        (
+            operation
+            for operation in operations
+            if operation.f != "enqueue" and operation.outcome == "info"
+            for _element in (elements if operation.f == "drain" else (None,))
+        ),
+        key=lambda dequeue: dequeue.begins,
+    )
     moments = _empty_moments(empty, elements)
     return moments if isinstance(moments, Result) else (elements + moments, unknown)
 
@@ -169,8 +187,12 @@ def _never_empty(operation: Operation, inside: list[Element]) -> Result:
         longest = max((other for other in inside if other.put_ends < moment), key=lambda other: other.out_begins)
         shown.append(longest)
         moment = longest.out_begins
-    return Result(conflict=(*(other.put.id for other in shown), operation.id), sources=tuple(other.out.id for other in shown if other.out),
-                  template=NOT_EMPTY, values={"value": shown[0].name})
+    return Result(
+        conflict=(*(other.put.id for other in shown), operation.id),
+        sources=tuple(other.out.id for other in shown if other.out),
+        template=NOT_EMPTY,
+        values={"value": shown[0].name},
+    )
 
 
 def _in_order(elements: list[Element], unknown: list[Operation]) -> Result:
@@ -197,9 +219,13 @@ def _in_order(elements: list[Element], unknown: list[Operation]) -> Result:
                 sources = (other.put.id, *([element.out.id] if element.out else []))
                 # Rule out that an indeterminate dequeue removed the element.
                 evidence = helped if element.out is None else [element.out.id] if helped or unknown else []
-                return Result(conflict=tuple(dict.fromkeys((*evidence, element.put.id, other.out.id))), sources=sources,
-                              template=OVERTAKEN if element.out else NEVER, values={"value": element.name, "other": other.name},
-                              smallest=not helped)
+                return Result(
+                    conflict=tuple(dict.fromkeys((*evidence, element.put.id, other.out.id))),
+                    sources=sources,
+                    template=OVERTAKEN if element.out else NEVER,
+                    values={"value": element.name, "other": other.name},
+                    smallest=not helped,
+                )
         done[index] = True
         if element.out is element.put:
             moment_in = moment_out = max(moment_in, moment_out, element.put_begins)

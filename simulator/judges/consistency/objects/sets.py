@@ -47,8 +47,9 @@ def judge(operations: Sequence[Operation], initial: object) -> Result:
             names = _names(operation.result)
             reads.append(Read(operation, frozenset(names)))
             if len(reads[-1].elements) < len(names):
-                return Result(conflict=(operation.id,), template=TWICE,
-                              values={"value": next(name for name in names if names.count(name) > 1)})
+                return Result(
+                    conflict=(operation.id,), template=TWICE, values={"value": next(name for name in names if names.count(name) > 1)}
+                )
     reads.sort(key=lambda read: len(read.elements))
     return _impossible(reads, adds, present) or _placed(_layers(reads, adds, frozenset(present)), reads)
 
@@ -72,12 +73,17 @@ def _impossible(reads: list[Read], adds: dict[str, list[Operation]], present: It
         if not less.elements <= more.elements:
             value, other = min(less.elements - more.elements), min(more.elements - less.elements, default="")
             sources = tuple(adds[name][0].id for name in (value, other) if name in adds)
-            return Result(conflict=(less.operation.id, more.operation.id), sources=sources, template=NOT_NESTED,
-                          values={"value": value, "other": other})
+            return Result(
+                conflict=(less.operation.id, more.operation.id),
+                sources=sources,
+                template=NOT_NESTED,
+                values={"value": value, "other": other},
+            )
     if unexpected := reads[-1].elements - adds.keys() - set(present):
         name = min(unexpected)
-        return Result(conflict=(next(read.operation.id for read in reads if name in read.elements),), template=NEVER_ADDED,
-                      values={"value": name})
+        return Result(
+            conflict=(next(read.operation.id for read in reads if name in read.elements),), template=NEVER_ADDED, values={"value": name}
+        )
     return None
 
 
@@ -114,8 +120,9 @@ def _late(operation: Operation, later: Operation, reads: list[Read]) -> Result:
     """Explain why `operation`, which completed before `later` was invoked, must come after it."""
     elements = {read.operation.id: read.elements for read in reads}
     if operation.f == "read" and later.f == "read":
-        return Result(conflict=(operation.id, later.id), template=SHRUNK,
-                      values={"value": min(elements[operation.id] - elements[later.id])})
+        return Result(
+            conflict=(operation.id, later.id), template=SHRUNK, values={"value": min(elements[operation.id] - elements[later.id])}
+        )
     if operation.f == "read":
         return Result(conflict=(operation.id,), sources=(later.id,), template=NEVER_ADDED, values={"value": _name(later.value)})
     name = _name(operation.value)

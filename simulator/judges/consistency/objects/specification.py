@@ -194,7 +194,7 @@ class Queue(ObjectModel):
             return self._state((*content, a))
         if self.ordered:
             return self._state(content[1:]) if content and (kind == TAKE or content[0] == a) else REFUSED
-        return self._state((*content[:content.index(a)], *content[content.index(a) + 1:])) if a in content else REFUSED
+        return self._state((*content[: content.index(a)], *content[content.index(a) + 1 :])) if a in content else REFUSED
 
     def compiled(self, operation: Operation) -> Iterable[tuple[int, int]]:
         """See ObjectModel."""
@@ -208,8 +208,7 @@ class Queue(ObjectModel):
 
 
 def steps(model: ObjectModel, operations: Iterable[Operation]) -> tuple[list[Step], list[int]]:
-    """The steps, numbered from 0 in invocation order, and the operation ID of each. Failed operations and indeterminate reads are dropped.
-    """
+    """The steps, numbered from 0 in invocation order, and the operation ID of each. Failed operations and indeterminate reads are dropped."""
     compiled_steps: list[Step] = []
     owners = []
     for operation in operations:

@@ -16,8 +16,12 @@ class HAProxyHash(Option):
     """The method of `hash-type`."""
 
     name: Literal["haproxy_hash"] = "haproxy_hash"
-    consistent: bool = quantity(False, N_("Consistent hashing"), source=MANUAL, about=N_(
-        "On: a hash ring, so a failed server remaps only its own keys. Off: a static map, which remaps nearly all keys."))
+    consistent: bool = quantity(
+        False,
+        N_("Consistent hashing"),
+        source=MANUAL,
+        about=N_("On: a hash ring, so a failed server remaps only its own keys. Off: a static map, which remaps nearly all keys."),
+    )
 
 
 def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
@@ -30,16 +34,31 @@ def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     config=HAProxyHash,
     title=N_("HAProxy hash"),
     family=N_("Client affinity"),
-    description=N_("Hashes the client address or the path onto HAProxy's static map or hash ring. With a log that was imported for this "
-                   "hash, each request goes to the same server as in HAProxy."),
+    description=N_(
+        "Hashes the client address or the path onto HAProxy's static map or hash ring. With a log that was imported for this "
+        "hash, each request goes to the same server as in HAProxy."
+    ),
     source=MANUAL,
     build=build,
     table_use="filtered",
     when_full="wait",
     params=lambda config: (config.consistent,),
 )
-def pick(k: int, now_ns: int, source: int, servers: Integers, count: int, in_flight: Integers, weight: Floats, truth: Rows,
-         table: Integers, memory: Rows, shared: Cells, params: Floats, key: int) -> int:
+def pick(
+    k: int,
+    now_ns: int,
+    source: int,
+    servers: Integers,
+    count: int,
+    in_flight: Integers,
+    weight: Floats,
+    truth: Rows,
+    table: Integers,
+    memory: Rows,
+    shared: Cells,
+    params: Floats,
+    key: int,
+) -> int:
     """The server of the source's hash. Only the ring can avoid a server."""
     position = hash_of(key, source, HAPROXY)
     if params[0] == 0.0:

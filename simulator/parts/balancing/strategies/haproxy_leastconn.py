@@ -14,8 +14,9 @@ class HAProxyLeastconn(Option):
     name: Literal["haproxy_leastconn"] = "haproxy_leastconn"
 
 
-def observe(server: int, now_ns: int, latency_ns: int, outcome: int, in_flight: Integers, truth: Rows, memory: Rows, shared: Cells,
-            params: Floats) -> None:
+def observe(
+    server: int, now_ns: int, latency_ns: int, outcome: int, in_flight: Integers, truth: Rows, memory: Rows, shared: Cells, params: Floats
+) -> None:
     """Note that the server's load has just changed."""
     shared[0] += 1.0
     memory[server, 0] = shared[0]
@@ -25,13 +26,28 @@ def observe(server: int, now_ns: int, latency_ns: int, outcome: int, in_flight: 
     config=HAProxyLeastconn,
     title=N_("HAProxy leastconn"),
     family=N_("Load-based"),
-    description=N_("Picks an idle server if there is one, otherwise the server with the lowest (in-flight requests + 1) / weight. A tie "
-                   "goes to the server whose load changed longest ago."),
+    description=N_(
+        "Picks an idle server if there is one, otherwise the server with the lowest (in-flight requests + 1) / weight. A tie "
+        "goes to the server whose load changed longest ago."
+    ),
     source="HAProxy 2.6, balance leastconn (lb_fwlc.c)",
     observe=observe,
 )
-def pick(k: int, now_ns: int, source: int, servers: Integers, count: int, in_flight: Integers, weight: Floats, truth: Rows,
-         table: Integers, memory: Rows, shared: Cells, params: Floats, key: int) -> int:
+def pick(
+    k: int,
+    now_ns: int,
+    source: int,
+    servers: Integers,
+    count: int,
+    in_flight: Integers,
+    weight: Floats,
+    truth: Rows,
+    table: Integers,
+    memory: Rows,
+    shared: Cells,
+    params: Floats,
+    key: int,
+) -> int:
     """The server with the lowest (load, time of its last change)."""
     best, lowest = servers[0], 0.0
     for i in range(count):

@@ -18,8 +18,9 @@ class HAProxyRandom(Option):
     """The argument of `balance random(<draws>)`."""
 
     name: Literal["haproxy_random"] = "haproxy_random"
-    draws: int = quantity(2, N_("Choices"), ge=1, le=16, source=HAPROXY,
-                          about=N_("How many servers are sampled at random and compared for each request."))
+    draws: int = quantity(
+        2, N_("Choices"), ge=1, le=16, source=HAPROXY, about=N_("How many servers are sampled at random and compared for each request.")
+    )
 
 
 def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
@@ -31,16 +32,31 @@ def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     config=HAProxyRandom,
     title=N_("HAProxy random"),
     family=N_("Load-based"),
-    description=N_("Samples two servers from a ring with 16 points per unit of weight and picks the one with fewer in-flight requests "
-                   "relative to its weight. With small weights the ring is uneven, so equal servers get unequal shares."),
+    description=N_(
+        "Samples two servers from a ring with 16 points per unit of weight and picks the one with fewer in-flight requests "
+        "relative to its weight. With small weights the ring is uneven, so equal servers get unequal shares."
+    ),
     source=HAPROXY,
     build=build,
     table_use="filtered",
     when_full="queue",
     params=lambda config: (config.draws,),
 )
-def pick(k: int, now_ns: int, source: int, servers: Integers, count: int, in_flight: Integers, weight: Floats, truth: Rows,
-         table: Integers, memory: Rows, shared: Cells, params: Floats, key: int) -> int:
+def pick(
+    k: int,
+    now_ns: int,
+    source: int,
+    servers: Integers,
+    count: int,
+    in_flight: Integers,
+    weight: Floats,
+    truth: Rows,
+    table: Integers,
+    memory: Rows,
+    shared: Cells,
+    params: Floats,
+    key: int,
+) -> int:
     """The least loaded of the drawn servers; the later draw in a tie."""
     best = -1
     for j in range(int(params[0])):

@@ -29,15 +29,29 @@ def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     config=HAProxyRoundRobin,
     title=N_("HAProxy round robin"),
     family=N_("Random or round robin"),
-    description=N_("Cycles through the servers in proportion to their weights, in the same order as HAProxy. A server that is full "
-                   "loses its turn."),
+    description=N_(
+        "Cycles through the servers in proportion to their weights, in the same order as HAProxy. A server that is full loses its turn."
+    ),
     source=MANUAL,
     build=build,
     table_use="filtered",
     params=lambda config: (config.static,),
 )
-def pick(k: int, now_ns: int, source: int, servers: Integers, count: int, in_flight: Integers, weight: Floats, truth: Rows,
-         table: Integers, memory: Rows, shared: Cells, params: Floats, key: int) -> int:
+def pick(
+    k: int,
+    now_ns: int,
+    source: int,
+    servers: Integers,
+    count: int,
+    in_flight: Integers,
+    weight: Floats,
+    truth: Rows,
+    table: Integers,
+    memory: Rows,
+    shared: Cells,
+    params: Floats,
+    key: int,
+) -> int:
     """The next server of the cycle that may be chosen. Backup servers are not in the cycle, and take turns."""
     length = table[0]
     for step in range(length):

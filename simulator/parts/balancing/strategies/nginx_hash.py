@@ -27,12 +27,23 @@ class NginxHash(Option):
 
     name: Literal["nginx_hash"] = "nginx_hash"
     method: Literal["modulo", "consistent", "ip"] = quantity(
-        "consistent", N_("Hash method"), source=NGINX,
-        labels={"modulo": N_("Modulo (hash)"), "consistent": N_("Ring (hash … consistent)"), "ip": N_("Client network (ip_hash)")})
+        "consistent",
+        N_("Hash method"),
+        source=NGINX,
+        labels={"modulo": N_("Modulo (hash)"), "consistent": N_("Ring (hash … consistent)"), "ip": N_("Client network (ip_hash)")},
+    )
     server_hashes: str = quantity(
-        "", N_("Server hashes"), source=NGINX, only_set=True, max_length=9000, pattern=r"^([0-9a-f]{8}( |$))*$", about=N_(
+        "",
+        N_("Server hashes"),
+        source=NGINX,
+        only_set=True,
+        max_length=9000,
+        pattern=r"^([0-9a-f]{8}( |$))*$",
+        about=N_(
             "The CRC-32 of each server's address, in hexadecimal, which decides its points on the ring. Set when a configuration file is "
-            "imported. Empty: random points."))
+            "imported. Empty: random points."
+        ),
+    )
 
 
 def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
@@ -41,27 +52,47 @@ def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     if params[0] != CONSISTENT:
         return np.concatenate([np.array([sum(weights)]), np.repeat(np.array(servers, np.int64), weights)])
     known = min(int(params[1]), len(params) - 2)
-    ring = nginx_ring(tuple(int(params[2 + server]) if server < known else int(below(key, -POSITIONS - int(server), POSITIONS))
-                            for server in servers), weights)
+    ring = nginx_ring(
+        tuple(int(params[2 + server]) if server < known else int(below(key, -POSITIONS - int(server), POSITIONS)) for server in servers),
+        weights,
+    )
     points = int(ring[0])
-    return np.concatenate([ring[:1 + points], np.array(servers, np.int64)[ring[1 + points:]]])
+    return np.concatenate([ring[: 1 + points], np.array(servers, np.int64)[ring[1 + points :]]])
 
 
 @strategy(
     config=NginxHash,
     title=N_("NGINX hash"),
     family=N_("Client affinity"),
-    description=N_("Hashes the client address or the path as NGINX does. Only the keys of an unavailable server are remapped. With a log "
-                   "that was imported for this hash, each request goes to the same server as in NGINX."),
+    description=N_(
+        "Hashes the client address or the path as NGINX does. Only the keys of an unavailable server are remapped. With a log "
+        "that was imported for this hash, each request goes to the same server as in NGINX."
+    ),
     source=NGINX,
     build=build,
     table_use="fixed",
     when_full="wait",
-    params=lambda config: (METHODS.index(config.method), len(config.server_hashes.split()),
-                           *(int(name, 16) for name in config.server_hashes.split())),
+    params=lambda config: (
+        METHODS.index(config.method),
+        len(config.server_hashes.split()),
+        *(int(name, 16) for name in config.server_hashes.split()),
+    ),
 )
-def pick(k: int, now_ns: int, source: int, servers: Integers, count: int, in_flight: Integers, weight: Floats, truth: Rows,
-         table: Integers, memory: Rows, shared: Cells, params: Floats, key: int) -> int:
+def pick(
+    k: int,
+    now_ns: int,
+    source: int,
+    servers: Integers,
+    count: int,
+    in_flight: Integers,
+    weight: Floats,
+    truth: Rows,
+    table: Integers,
+    memory: Rows,
+    shared: Cells,
+    params: Floats,
+    key: int,
+) -> int:
     """The server of the source's hash. NGINX rehashes the text of a key, which is not recorded: a pseudo-random hash replaces it."""
     if params[0] == CONSISTENT:
         return next_among(table, successor(table, hash_of(key, source, CRC32)), servers, count)

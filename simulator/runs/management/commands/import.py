@@ -21,13 +21,24 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("files", nargs="+", metavar="FILE", help=(
-            "Jaeger, Zipkin or OpenTelemetry JSON, a Compose file, or Kubernetes manifests; an archive, a folder or several files; "
-            "- for standard input"))
+        parser.add_argument(
+            "files",
+            nargs="+",
+            metavar="FILE",
+            help=(
+                "Jaeger, Zipkin or OpenTelemetry JSON, a Compose file, or Kubernetes manifests; an archive, a folder or several files; "
+                "- for standard input"
+            ),
+        )
         parser.add_argument("-o", "--output", metavar="FILE", help="write the scenario to this file (default: standard output)")
         parser.add_argument("--force", action="store_true", help="replace the output file if it exists")
-        parser.add_argument("--cores", action="append", default=[], metavar="N|SERVICE=N", help=(
-            "the cores of one service, or of all whose cores the file does not state; repeatable"))
+        parser.add_argument(
+            "--cores",
+            action="append",
+            default=[],
+            metavar="N|SERVICE=N",
+            help=("the cores of one service, or of all whose cores the file does not state; repeatable"),
+        )
         parser.add_argument("--sampling-rate", metavar="FRACTION", help="for traces: the fraction of requests traced, e.g. 0.1 or 10%%")
         parser.add_argument("--rate", type=float, metavar="N", help="for Compose files and manifests: the load in requests per second")
 
@@ -41,8 +52,12 @@ class Command(BaseCommand):
             raise CommandError(f"{output} already exists. Add --force to replace it.")
         try:
             with compile_on_demand():  # traces are calibrated by simulating
-                document = imported(cast(list[str], options["files"]), ",".join(cast(list[str], options["cores"])) or None,
-                                    cast(str | None, options["sampling_rate"]), cast(float | None, options["rate"]))
+                document = imported(
+                    cast(list[str], options["files"]),
+                    ",".join(cast(list[str], options["cores"])) or None,
+                    cast(str | None, options["sampling_rate"]),
+                    cast(float | None, options["rate"]),
+                )
             text = json.dumps(document, indent=1, ensure_ascii=output is None)  # a terminal or a pipe may not be UTF-8
             if output:
                 with output.open("w" if options["force"] else "x", encoding="utf-8") as file:

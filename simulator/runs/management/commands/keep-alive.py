@@ -14,8 +14,10 @@ from simulator.runs import Mistake
 class Command(BaseCommand):
     """Prints one line for each policy."""
 
-    help = ("Replay a log of function invocations, such as the Azure Functions trace. For each keep-alive policy, report the number "
-            "of cold starts and the memory held by idle environments.")
+    help = (
+        "Replay a log of function invocations, such as the Azure Functions trace. For each keep-alive policy, report the number "
+        "of cold starts and the memory held by idle environments."
+    )
     requires_system_checks = []
 
     def add_arguments(self, parser: ArgumentParser) -> None:
@@ -44,5 +46,7 @@ class Command(BaseCommand):
 
 def _line(row: Mapping[str, Any]) -> str:
     share = 100 * row["cold"] / max(1, row["calls"])
-    return (f"{row['title']}: {row['cold']:,} of {row['calls']:,} invocations were cold starts ({share:.1f} %), "
-            f"{row['idle_gb_s']:,.0f} GB-s of idle memory")
+    return (
+        f"{row['title']}: {row['cold']:,} of {row['calls']:,} invocations were cold starts ({share:.1f} %), "
+        f"{row['idle_gb_s']:,.0f} GB-s of idle memory"
+    )

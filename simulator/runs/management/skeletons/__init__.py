@@ -28,8 +28,10 @@ def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
     if key in registered() or (folder.exists() and not own) or module.exists() or scenario in builtin():
         raise CommandError(f"A system or scenario named {key} already exists: choose another name.")
     facts = {"key": key, "title": title_of(key)}
-    return scenario, [write_template(module, "system.py.txt", facts),
-                      write_template(folder / f"{scenario}.json", "scenario.json.txt", facts)]
+    return scenario, [
+        write_template(module, "system.py.txt", facts),
+        write_template(folder / f"{scenario}.json", "scenario.json.txt", facts),
+    ]
 
 
 def new_strategy(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
@@ -46,8 +48,10 @@ def module_name(name: str) -> str:
     """`name` as a module name, with hyphens replaced by underscores. Raises CommandError if it is invalid."""
     key = name.replace("-", "_")
     if not re.fullmatch(r"[a-z][a-z0-9]*(_[a-z0-9]+)*", key) or len(key) > MAX_NAME_LENGTH:
-        raise CommandError(f"{name!r} is not a valid module name: use lower-case letters, digits and hyphens, "
-                           f"starting with a letter, up to {MAX_NAME_LENGTH} characters.")
+        raise CommandError(
+            f"{name!r} is not a valid module name: use lower-case letters, digits and hyphens, "
+            f"starting with a letter, up to {MAX_NAME_LENGTH} characters."
+        )
     if iskeyword(key):
         raise CommandError(f"{key} is a Python keyword: choose another name.")
     return key

@@ -203,6 +203,10 @@ def check_read_your_writes(s: View, c: Cells, row: int) -> None:
     key, version, acknowledged = last_write[0], last_write[1], last_write[2]
     if task.version_written >= 0:
         last_write[0], last_write[1], last_write[2] = task.key, task.version_written, c.now
-    elif (0 <= task.version_read < version and task.version_read % VERSION_STRIDE == version % VERSION_STRIDE
-          and task.key == key and task.sent >= acknowledged):
+    elif (
+        0 <= task.version_read < version
+        and task.version_read % VERSION_STRIDE == version % VERSION_STRIDE
+        and task.key == key
+        and task.sent >= acknowledged
+    ):
         report_violation(s, c, Invariant.READ_YOUR_WRITES, row, task.key)

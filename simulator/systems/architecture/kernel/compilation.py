@@ -51,10 +51,46 @@ STRATEGY_FUNCTIONS = {
 }
 """The functions of layout.View. Each link has its own, selected by the second argument."""
 STRATEGY_CALLS = Calls(strategy_calls.adapt, (enums, layout, strategy_calls))
-KERNEL = (*USED, *STRATEGY_CALLS.modules, buckets, compilable, laws, inner, priority_queues, rate_curve, slots, workload,
-          admission, autoscaler, available_environments, caches, calls, clients, connections, counters, databases, draws, environments,
-          events, faults, function_timeouts, gateways, instance_load, instances, keep_alive_policy, loop, network, operations,
-          branching, breakers, rate_limits, redelivery, samples, side_effects, threats)
+KERNEL = (
+    *USED,
+    *STRATEGY_CALLS.modules,
+    buckets,
+    compilable,
+    laws,
+    inner,
+    priority_queues,
+    rate_curve,
+    slots,
+    workload,
+    admission,
+    autoscaler,
+    available_environments,
+    caches,
+    calls,
+    clients,
+    connections,
+    counters,
+    databases,
+    draws,
+    environments,
+    events,
+    faults,
+    function_timeouts,
+    gateways,
+    instance_load,
+    instances,
+    keep_alive_policy,
+    loop,
+    network,
+    operations,
+    branching,
+    breakers,
+    rate_limits,
+    redelivery,
+    samples,
+    side_effects,
+    threats,
+)
 """The modules whose code and constants are part of the cache key. Record layouts enter it through the StateView."""
 
 

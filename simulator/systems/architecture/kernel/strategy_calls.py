@@ -35,9 +35,20 @@ def adapt_pick(pick: Pick) -> Callable[[State, int, int, int, int], int]:
         link = s.links[link_id]
         first = s.components[link.target].first_node
         return first + pick(
-            draw, s.cells[0].now, source, s.eligible[link.target], count, s.in_flight[link_id][first:], s.weight[first:],
-            s.truth[link.truth_layer][first:], s.table[link_id][:link.table_size], s.memory[link_id][first:], s.shared[link_id],
-            s.params[link_id], link.pick_key)
+            draw,
+            s.cells[0].now,
+            source,
+            s.eligible[link.target],
+            count,
+            s.in_flight[link_id][first:],
+            s.weight[first:],
+            s.truth[link.truth_layer][first:],
+            s.table[link_id][: link.table_size],
+            s.memory[link_id][first:],
+            s.shared[link_id],
+            s.params[link_id],
+            link.pick_key,
+        )
 
     return call
 
@@ -48,8 +59,17 @@ def adapt_observe(observe: Observe) -> Callable[[State, int, int, int, int], Non
     def call(s: State, node_id: int, link_id: int, latency_ns: int, outcome: int) -> None:
         link = s.links[link_id]
         first = s.components[link.target].first_node
-        observe(node_id - first, s.cells[0].now, latency_ns, strategy_outcome(outcome), s.in_flight[link_id][first:],
-                s.truth[link.truth_layer][first:], s.memory[link_id][first:], s.shared[link_id], s.params[link_id])
+        observe(
+            node_id - first,
+            s.cells[0].now,
+            latency_ns,
+            strategy_outcome(outcome),
+            s.in_flight[link_id][first:],
+            s.truth[link.truth_layer][first:],
+            s.memory[link_id][first:],
+            s.shared[link_id],
+            s.params[link_id],
+        )
 
     return call
 
@@ -60,8 +80,17 @@ def adapt_served(served: Served) -> Callable[[State, int, int, int, int, int], N
     def call(s: State, node_id: int, link_id: int, sojourn_ns: int, load: int, outcome: int) -> None:
         link = s.links[link_id]
         first = s.components[link.target].first_node
-        served(node_id - first, s.cells[0].now, sojourn_ns, load, strategy_outcome(outcome), s.truth[link.truth_layer][first:],
-               s.memory[link_id:link_id + 1, first:], s.params[link_id], link.pick_key)
+        served(
+            node_id - first,
+            s.cells[0].now,
+            sojourn_ns,
+            load,
+            strategy_outcome(outcome),
+            s.truth[link.truth_layer][first:],
+            s.memory[link_id : link_id + 1, first:],
+            s.params[link_id],
+            link.pick_key,
+        )
 
     return call
 

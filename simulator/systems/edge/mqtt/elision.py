@@ -43,8 +43,9 @@ def try_suspend(node: MqttEndpoint, session: Session) -> bool:
         return False
     broker_due_ns = broker.timers["silence", session.client].due_ns - broker.skew_ns
     broker.cancel_timer("silence", session.client)
-    session.pings = other.pings = Pings(session, other, interval_ns, request_ns, response_ns, now_ns, broker_due_ns,
-                                        (node.skew_ns, broker.skew_ns))
+    session.pings = other.pings = Pings(
+        session, other, interval_ns, request_ns, response_ns, now_ns, broker_due_ns, (node.skew_ns, broker.skew_ns)
+    )
     node.observer.suspended.setdefault(node.id, {})[session.client] = session
     return True
 
@@ -59,8 +60,10 @@ def resume(node: MqttEndpoint, session: Session) -> None:
     assert other is not None, "a broker resumes a connection's pings before it closes it"
     pings.advance(node.cluster.now_ns)
     session.pings = other.pings = None
-    for side, timer, due_ns in ((node, "keep_alive", pings.client_due_ns + pings.skews_ns[0]),
-                                (broker, "silence", pings.broker_due_ns + pings.skews_ns[1])):
+    for side, timer, due_ns in (
+        (node, "keep_alive", pings.client_due_ns + pings.skews_ns[0]),
+        (broker, "silence", pings.broker_due_ns + pings.skews_ns[1]),
+    ):
         if side.engine_state in ("up", "paused"):
             side.set_timer(timer, max(0, due_ns - side.clock()), session.client)
     if pings.last_ns is None:

@@ -10,8 +10,10 @@ from simulator.systems.load_balancer.config.proxy import PassiveChecks
 from simulator.systems.load_balancer.config.weights import has_unequal_weights, uses_weights
 from simulator.systems.load_balancer.config.workload import by_zone
 
-WEIGHTS = N_("The strategy “{strategy}” ignores server weights. To use them, choose a weighted strategy such as smooth weighted round "
-             "robin or weighted least connections.")
+WEIGHTS = N_(
+    "The strategy “{strategy}” ignores server weights. To use them, choose a weighted strategy such as smooth weighted round "
+    "robin or weighted least connections."
+)
 SLOW_START = N_("The strategy “{strategy}” ignores slow start: a restarted server gets its full share of requests at once.")
 ZONES = N_("Zone routing is ignored, because the strategy “{strategy}” uses one lookup table or request classes have their own servers.")
 TARGET = N_("The retry target is ignored, because it applies only to retries by the balancer.")

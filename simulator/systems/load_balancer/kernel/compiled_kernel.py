@@ -17,4 +17,5 @@ else:
     def load_kernel(_strategy: Any, _state: Any) -> None:
         """Return None: there is no compiled kernel without Numba."""
 
+
 __all__ = ["CompiledKernel", "addresses", "compiled_measure", "has_event_loop", "load_kernel"]

@@ -72,17 +72,49 @@ def _attach_strategy(s: Any, strategy: Strategy, tables: int, narrows: int, key:
 
     def pick(draws: int, source: int, b: int, route: int, count: int) -> int:
         servers = s.pooled if route > 0 or narrows else s.eligible[b]
-        return int(strategy.pick(
-            draws, s.cells[0].now, source, convert(servers), count, convert(s.in_flight[b]), convert(s.weight[b]), convert(s.truth.whole),
-            convert(s.table[b * tables + route]), convert(s.memory[route][b].whole), convert(s.shared[route][b]), convert(s.params), key))
+        return int(
+            strategy.pick(
+                draws,
+                s.cells[0].now,
+                source,
+                convert(servers),
+                count,
+                convert(s.in_flight[b]),
+                convert(s.weight[b]),
+                convert(s.truth.whole),
+                convert(s.table[b * tables + route]),
+                convert(s.memory[route][b].whole),
+                convert(s.shared[route][b]),
+                convert(s.params),
+                key,
+            )
+        )
 
     def observe(server: int, latency_ns: int, outcome: int, b: int, route: int) -> None:
-        strategy.observe(server, s.cells[0].now, latency_ns, outcome, convert(s.in_flight[b]), convert(s.truth.whole),
-                         convert(s.memory[route][b].whole), convert(s.shared[route][b]), convert(s.params))
+        strategy.observe(
+            server,
+            s.cells[0].now,
+            latency_ns,
+            outcome,
+            convert(s.in_flight[b]),
+            convert(s.truth.whole),
+            convert(s.memory[route][b].whole),
+            convert(s.shared[route][b]),
+            convert(s.params),
+        )
 
     def served(server: int, sojourn_ns: int, load: int, outcome: int, route: int) -> None:
-        strategy.served(server, s.cells[0].now, sojourn_ns, load, outcome, convert(s.truth.whole), convert(s.memory[route].whole),
-                        convert(s.params), key)
+        strategy.served(
+            server,
+            s.cells[0].now,
+            sojourn_ns,
+            load,
+            outcome,
+            convert(s.truth.whole),
+            convert(s.memory[route].whole),
+            convert(s.params),
+            key,
+        )
 
     for function in (pick, observe, served):
         setattr(s, function.__name__, function)

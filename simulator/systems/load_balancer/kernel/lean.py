@@ -7,9 +7,31 @@ cost a quarter of the speed.
 from simulator.parts.jit.lean import Rules
 from simulator.systems.load_balancer.layout import State
 
-PLAIN = dict.fromkeys((
-    "timed", "ordered", "restless", "watchful", "pooled", "fronted", "watches", "guarded", "sheds", "cancels", "zoned", "cross", "serves",
-    "truthful", "several", "curved", "closed", "routed", "placement", "selects"), 0) | {"fan_out": 1}
+PLAIN = dict.fromkeys(
+    (
+        "timed",
+        "ordered",
+        "restless",
+        "watchful",
+        "pooled",
+        "fronted",
+        "watches",
+        "guarded",
+        "sheds",
+        "cancels",
+        "zoned",
+        "cross",
+        "serves",
+        "truthful",
+        "several",
+        "curved",
+        "closed",
+        "routed",
+        "placement",
+        "selects",
+    ),
+    0,
+) | {"fan_out": 1}
 """The rule values that the lean kernel assumes."""
 SINGLE_CLASS = {"kinds": 0}
 """The additional constant if there is only one request class."""

@@ -13,8 +13,9 @@ from simulator.parts.jit.records import record
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.config import Config
 
-POLICY = record("queues queue_limit queue_timeout max_in_flight when_full first_backup passive failures "
-                "target redispatch_every wait within")
+POLICY = record(
+    "queues queue_limit queue_timeout max_in_flight when_full first_backup passive failures target redispatch_every wait within"
+)
 """Constants of a run; times in ns, -1 for no limit. failures: a bit for each outcome that counts towards max_fails."""
 
 LINE = record("head tail length freed")

@@ -53,9 +53,21 @@ def pick(function: Pick) -> Callable[[StrategyState, int, int, int, int, int], i
         c, rules = s.cells[0], s.rules[0]
         balancer, group = np.uint64(b), np.uint64(route)
         servers = s.pooled if route > 0 or rules.narrows else s.eligible[balancer]
-        return function(draws, c.now, source, servers, count, s.in_flight[balancer], s.weight[balancer], s.truth,
-                        s.table[np.uint64(b * rules.tables + route)], s.memory[group, balancer], s.shared[group, balancer], s.params,
-                        rules.strategy_key)
+        return function(
+            draws,
+            c.now,
+            source,
+            servers,
+            count,
+            s.in_flight[balancer],
+            s.weight[balancer],
+            s.truth,
+            s.table[np.uint64(b * rules.tables + route)],
+            s.memory[group, balancer],
+            s.shared[group, balancer],
+            s.params,
+            rules.strategy_key,
+        )
 
     return call
 
@@ -65,8 +77,17 @@ def observe(function: Observe) -> Callable[[StrategyState, int, int, int, int, i
 
     def call(s: StrategyState, server: int, latency_ns: int, outcome: int, b: int, route: int) -> None:
         balancer, group = np.uint64(b), np.uint64(route)
-        function(server, s.cells[0].now, latency_ns, outcome, s.in_flight[balancer], s.truth, s.memory[group, balancer],
-                 s.shared[group, balancer], s.params)
+        function(
+            server,
+            s.cells[0].now,
+            latency_ns,
+            outcome,
+            s.in_flight[balancer],
+            s.truth,
+            s.memory[group, balancer],
+            s.shared[group, balancer],
+            s.params,
+        )
 
     return call
 

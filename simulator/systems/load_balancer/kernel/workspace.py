@@ -39,7 +39,7 @@ class Workspace:
         """Restore and return the initial State."""
         cells = self.state.cells[0]
         if cells["latency_min"] <= cells["latency_max"]:  # at least one latency was recorded, possibly 0
-            self.state.histogram[bucket_of(int(cells["latency_min"])):bucket_of(int(cells["latency_max"])) + 1] = 0
+            self.state.histogram[bucket_of(int(cells["latency_min"])) : bucket_of(int(cells["latency_max"])) + 1] = 0
         self._memory[:] = self._initial
         return self.state
 

@@ -80,8 +80,8 @@ class Peer:
     """What passive checks know of a server; times in whole seconds."""
 
     fails: int = 0
-    accessed: int = -10**9
-    checked: int = -10**9
+    accessed: int = -(10**9)
+    checked: int = -(10**9)
 
 
 @dataclass

@@ -91,8 +91,9 @@ def record_follower_fetch(broker: BrokerState, replica: Replica, number: int, of
     if number in leadership.state.isr:
         advance_high_watermark(broker, replica)
     elif offset >= replica.high_watermark and offset >= leadership.epoch_start and broker.image.active(number):
-        propose_isr(broker, replica,
-                    tuple([other for other in leadership.state.replicas if other in leadership.state.isr or other == number]))
+        propose_isr(
+            broker, replica, tuple([other for other in leadership.state.replicas if other in leadership.state.isr or other == number])
+        )
 
 
 # High watermark
@@ -165,8 +166,10 @@ def send_alter_partition(broker: BrokerState, replica: Replica) -> None:
     """Send or resend the pending ISR change, if there is one."""
     leadership = replica.leadership
     if leadership is not None and leadership.pending_isr is not None:
-        broker.send(broker.controller,
-                    AlterPartition(broker.number, replica.partition, leadership.epoch, leadership.state.epoch, leadership.pending_isr))
+        broker.send(
+            broker.controller,
+            AlterPartition(broker.number, replica.partition, leadership.epoch, leadership.state.epoch, leadership.pending_isr),
+        )
 
 
 def on_alter_partition_response(broker: BrokerState, m: AlterPartitionResponse, src: str) -> None:
@@ -188,8 +191,13 @@ def on_isr_timeout(broker: BrokerState) -> None:
     for replica in broker.replicas.values():
         leadership = replica.leadership
         if leadership is not None:
-            late = [other for other in leadership.state.isr if other != broker.number and leadership.followers[other].end < replica.end
-                    and now - leadership.followers[other].caught_up_ns > lag_ns]
+            late = [
+                other
+                for other in leadership.state.isr
+                if other != broker.number
+                and leadership.followers[other].end < replica.end
+                and now - leadership.followers[other].caught_up_ns > lag_ns
+            ]
             if late:
                 propose_isr(broker, replica, tuple([other for other in leadership.state.isr if other not in late]))
     broker.set_timer("isr", lag_ns // 2)

@@ -67,8 +67,9 @@ def on_heartbeat_timeout(broker: BrokerState) -> None:
 def _out_of_sync(broker: BrokerState) -> list[tuple[Fetcher, list[str]]]:
     """The partitions whose ISR lacks this broker, grouped by fetcher."""
     known = broker.image.partitions
-    found = [(fetcher, [name for name in fetcher.partitions if broker.number not in known[name].isr])
-             for fetcher in broker.fetchers.values()]
+    found = [
+        (fetcher, [name for name in fetcher.partitions if broker.number not in known[name].isr]) for fetcher in broker.fetchers.values()
+    ]
     return [(fetcher, partitions) for fetcher, partitions in found if partitions]
 
 
@@ -76,8 +77,9 @@ def _is_idle(broker: BrokerState) -> bool:
     """Whether the broker's heartbeats would do nothing but prove liveness."""
     if broker.standing != "running" or not broker.image.active(broker.number):
         return False
-    changing_isr = any([replica.leadership is not None and replica.leadership.pending_isr is not None
-                        for replica in broker.replicas.values()])
+    changing_isr = any(
+        [replica.leadership is not None and replica.leadership.pending_isr is not None for replica in broker.replicas.values()]
+    )
     return not changing_isr and not _out_of_sync(broker)
 
 

@@ -111,7 +111,7 @@ def updated_entry(previous: ProducerEntry | None, batch: Batch) -> ProducerEntry
     batches = previous.batches if previous is not None and previous.epoch == epoch else ()
     if batch.kind != COMMIT and batch.kind != ABORT:
         latest = ((sequence, sequence + batch.records - 1, batch.base),)
-        batches = batches[1 - RETAINED_BATCHES:] + latest
+        batches = batches[1 - RETAINED_BATCHES :] + latest
     return tuple.__new__(ProducerEntry, (epoch, batches))
 
 

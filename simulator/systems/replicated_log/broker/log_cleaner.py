@@ -45,7 +45,7 @@ def apply_retention(broker: BrokerState, replica: Replica) -> None:
 @lru_cache(maxsize=65_536)
 def key_of(writer: int, partition: str, number: int, keys: int) -> int:
     """The key of a record, derived from its number: an index among the partition's keys."""
-    return bits(writer * 1_000_003 + sum([ord(char) * 31 ** power for power, char in enumerate(partition)]) & MASK, number) % keys
+    return bits(writer * 1_000_003 + sum([ord(char) * 31**power for power, char in enumerate(partition)]) & MASK, number) % keys
 
 
 def on_clean_timeout(broker: BrokerState) -> None:
@@ -62,7 +62,7 @@ def compact(broker: BrokerState, replica: Replica) -> None:
     if len(replica.segments) < 2:
         return
     until = min(replica.segments[-1].base, replica.high_watermark)
-    closed = replica.log[:index_of(replica.log, until)]
+    closed = replica.log[: index_of(replica.log, until)]
     dirty = sum([_size(batch) for batch in closed if batch.base >= replica.cleaned])
     if not dirty or dirty < broker.options.topics.min_dirty_ratio * sum([_size(batch) for batch in closed]):
         return
@@ -75,11 +75,16 @@ def compact(broker: BrokerState, replica: Replica) -> None:
     kept = []
     for batch in closed:
         deletes = broker.options.producers.deletes if batch.time_ns <= old_ns else 0.0
-        offsets = tuple([offset for offset in _offsets(batch) if last[_key(replica, batch, offset, keys)] == offset
-                         and not (deletes and is_tombstone(batch, offset, deletes))])
+        offsets = tuple(
+            [
+                offset
+                for offset in _offsets(batch)
+                if last[_key(replica, batch, offset, keys)] == offset and not (deletes and is_tombstone(batch, offset, deletes))
+            ]
+        )
         if offsets or batch.kind:
             kept.append(batch if len(offsets) == batch.records or batch.kind else batch._replace(kept=offsets))
-    replica.log = type(replica.log)((*kept, *replica.log[len(closed):]))
+    replica.log = type(replica.log)((*kept, *replica.log[len(closed) :]))
     replica.cleaned = until
     broker.changed[replica.partition] = None
 

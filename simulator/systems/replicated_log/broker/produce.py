@@ -57,8 +57,9 @@ def on_produce(broker: BrokerState, m: Produce, src: str) -> None:
         if error or m.acks != ALL:
             response.add_result(written.partition, base, error)
         else:
-            when_replicated(broker.replicas[written.partition], base + written.batch.records,
-                            partial(response.add_result, written.partition, base))
+            when_replicated(
+                broker.replicas[written.partition], base + written.batch.records, partial(response.add_result, written.partition, base)
+            )
     complete_fetches(broker)
 
 

@@ -160,8 +160,26 @@ class FetchSession:
     suspended: Fetcher | None = None
 
 
-UNTRACED = ("changed", "clean", "controller", "coordinators", "delays", "fetchers", "heartbeat_acked", "image", "incarnation", "issued",
-            "last_append", "last_truncation", "number", "quota_used_until", "ready_readers", "replicas", "sessions", "stored_offsets")
+UNTRACED = (
+    "changed",
+    "clean",
+    "controller",
+    "coordinators",
+    "delays",
+    "fetchers",
+    "heartbeat_acked",
+    "image",
+    "incarnation",
+    "issued",
+    "last_append",
+    "last_truncation",
+    "number",
+    "quota_used_until",
+    "ready_readers",
+    "replicas",
+    "sessions",
+    "stored_offsets",
+)
 """Working state: kept in slots, so it is not traced."""
 
 

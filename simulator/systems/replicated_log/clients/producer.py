@@ -4,7 +4,6 @@ producer_state  all fields              sender               requests, responses
 metadata_cache  partition leaders       transaction_manager  beginning and ending transactions
 """
 
-
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import MS, NEVER, ns_from_ms
 from simulator.engine.words import N_

@@ -17,9 +17,33 @@ from simulator.systems.replicated_log.records import NO_PRODUCER, Batch, batch_n
 Outcome = Literal["ok", "fail", "info"]
 CoordinatorRequest = InitProducerId | AddPartitionsToTxn | EndTxn
 
-UNTRACED = ("awaiting_commit", "batches_in_flight", "committed", "epoch", "established", "failed", "in_flight", "interarrival",
-            "lingering", "muted", "next_ns", "numbers", "partitioner", "pending_request", "phase", "producer_id", "queues", "request",
-            "requests_in_flight", "sent", "sequences", "timer_set", "transactional_id", "txn_partitions", "writer")
+UNTRACED = (
+    "awaiting_commit",
+    "batches_in_flight",
+    "committed",
+    "epoch",
+    "established",
+    "failed",
+    "in_flight",
+    "interarrival",
+    "lingering",
+    "muted",
+    "next_ns",
+    "numbers",
+    "partitioner",
+    "pending_request",
+    "phase",
+    "producer_id",
+    "queues",
+    "request",
+    "requests_in_flight",
+    "sent",
+    "sequences",
+    "timer_set",
+    "transactional_id",
+    "txn_partitions",
+    "writer",
+)
 """Working state: kept in slots, so it is not traced."""
 
 

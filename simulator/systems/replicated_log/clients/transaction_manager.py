@@ -1,6 +1,5 @@
 """The producer's side of transactions: it adds partitions before writing to them, then requests a commit or an abort."""
 
-
 from simulator.engine.clock import NEVER, ns_from_ms
 from simulator.systems.replicated_log import notes
 from simulator.systems.replicated_log.bootstrap import TRANSACTIONS, partition_for

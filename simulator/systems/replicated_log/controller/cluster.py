@@ -97,8 +97,9 @@ def on_broker_registration(controller: ControllerState, m: BrokerRegistration, s
         return
     known = controller.image.brokers.get(m.broker)
     if known is not None and known.incarnation == m.incarnation:
-        _when_committed(controller, known.epoch + 1,
-                        lambda: controller.send(src, BrokerRegistrationResponse("", known.epoch, controller.id)))
+        _when_committed(
+            controller, known.epoch + 1, lambda: controller.send(src, BrokerRegistrationResponse("", known.epoch, controller.id))
+        )
         return
     if m.broker in controller.last_contact_ns:
         controller.send(src, BrokerRegistrationResponse(DUPLICATE_BROKER, -1, controller.id))
@@ -186,8 +187,9 @@ def on_sessions_timeout(controller: ControllerState) -> None:
     if not is_active(controller):
         return
     silent_ns = controller.cluster.now_ns - ns_from_s(controller.options.brokers.session_s)
-    expired = [number for number, at_ns in controller.last_contact_ns.items()
-               if at_ns <= silent_ns and number not in controller.suspended_brokers]
+    expired = [
+        number for number, at_ns in controller.last_contact_ns.items() if at_ns <= silent_ns and number not in controller.suspended_brokers
+    ]
     for number in expired:
         del controller.last_contact_ns[number]
         if controller.image.active(number):
@@ -208,8 +210,11 @@ def on_alter_partition(controller: ControllerState, m: AlterPartition, src: str)
         controller.send(src, AlterPartitionResponse(m.partition, INVALID_UPDATE, state.epoch))
         return
     after = complete_reassignment(update_partition(state, rules(controller, m.partition), controller.image.active, m.isr))
-    write(controller, [PartitionChange(m.partition, after)],
-          lambda: controller.send(src, AlterPartitionResponse(m.partition, "", after.epoch)))
+    write(
+        controller,
+        [PartitionChange(m.partition, after)],
+        lambda: controller.send(src, AlterPartitionResponse(m.partition, "", after.epoch)),
+    )
 
 
 def on_balance_timeout(controller: ControllerState) -> None:
@@ -250,10 +255,14 @@ def reassign(controller: ControllerState, partition: str, brokers: tuple[int, ..
     removing = tuple([number for number in old if number not in brokers])
     replicas = (*brokers, *removing)
     isr, elr = [tuple([number for number in known if number in replicas]) for known in (state.isr, state.elr)]
-    after = complete_reassignment(state._replace(replicas=replicas, isr=isr, elr=elr, adding=adding, removing=removing,
-                                                 epoch=state.epoch + 1))
-    write(controller, [PartitionChange(partition, update_partition(after, rules(controller, partition), controller.image.active))],
-          lambda: None)
+    after = complete_reassignment(
+        state._replace(replicas=replicas, isr=isr, elr=elr, adding=adding, removing=removing, epoch=state.epoch + 1)
+    )
+    write(
+        controller,
+        [PartitionChange(partition, update_partition(after, rules(controller, partition), controller.image.active))],
+        lambda: None,
+    )
 
 
 def elect_unclean(controller: ControllerState, partition: str) -> None:

@@ -57,8 +57,9 @@ def on_election_timeout(controller: ControllerState) -> None:
 def _fetch_from_any_voter(controller: ControllerState) -> None:
     others = [other for other in controller.roster["controller"] if other != controller.id]
     if others:
-        controller.send(others[controller.below(len(others))],
-                        FetchMetadata(controller.epoch, len(controller.records), controller.last()[0], False))
+        controller.send(
+            others[controller.below(len(others))], FetchMetadata(controller.epoch, len(controller.records), controller.last()[0], False)
+        )
 
 
 def _campaign(controller: ControllerState, epoch: int) -> None:

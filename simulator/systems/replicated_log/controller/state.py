@@ -17,8 +17,20 @@ CANDIDATE = "candidate"
 LEADER = "leader"
 """The roles of a controller. A prospective controller is running a pre-vote."""
 
-UNTRACED = ("deferred", "delays", "ends", "epoch_start", "image", "last_contact_ns", "last_fetch_ns", "parked", "stored",
-            "suspended_brokers", "suspended_voters", "votes")
+UNTRACED = (
+    "deferred",
+    "delays",
+    "ends",
+    "epoch_start",
+    "image",
+    "last_contact_ns",
+    "last_fetch_ns",
+    "parked",
+    "stored",
+    "suspended_brokers",
+    "suspended_voters",
+    "votes",
+)
 """Working state: kept in slots, so it is not traced."""
 
 

@@ -63,8 +63,10 @@ def sticky(members: Members, topics: Topics) -> Assignment:
 def cooperative_sticky(members: Members, topics: Topics) -> Assignment:
     """Like sticky, but a partition that another member still owns stays unassigned until a second rebalance."""
     held = Counter(partition for member in members.values() for partition in dict.fromkeys(member.owned))
-    return {member: tuple(partition for partition in share if held[partition] == (partition in members[member].owned))
-            for member, share in sticky(members, topics).items()}
+    return {
+        member: tuple(partition for partition in share if held[partition] == (partition in members[member].owned))
+        for member, share in sticky(members, topics).items()
+    }
 
 
 def uniform(members: Members, topics: Topics) -> Assignment:
@@ -85,8 +87,7 @@ def sticky_range(members: Members, topics: Topics) -> Assignment:
     return _frozen(shares)
 
 
-CLASSIC: dict[str, Assignor] = {
-    "range": range_, "round_robin": round_robin, "sticky": sticky, "cooperative_sticky": cooperative_sticky}
+CLASSIC: dict[str, Assignor] = {"range": range_, "round_robin": round_robin, "sticky": sticky, "cooperative_sticky": cooperative_sticky}
 NEW: dict[str, Assignor] = {"uniform": uniform, "range": sticky_range}
 
 
@@ -133,7 +134,7 @@ def _fill(shares: Shares, readers: Sequence[str], partitions: Sequence[str], hel
     least, over = divmod(len(partitions), len(readers))
     larger = set(sorted(readers, key=lambda reader: len(own[reader]) <= least)[:over])
     for reader in readers:
-        own[reader] = own[reader][:least + (reader in larger)]
+        own[reader] = own[reader][: least + (reader in larger)]
     claimed = {partition for share in own.values() for partition in share}
     free = iter([partition for partition in partitions if partition not in claimed])
     for reader in readers:

@@ -95,8 +95,11 @@ def sync(group: ClassicGroup, m: api.SyncGroup, node: str, now_ns: int) -> Resul
         group = group._replace(phase=STABLE, members=members)
     if group.phase != STABLE:
         return Outcome(group)
-    responses = tuple((member.node, api.SyncGroupResponse(api.NONE, member.number, member.partitions))
-                    for member in group.members.values() if member.waits_for == SYNC)
+    responses = tuple(
+        (member.node, api.SyncGroupResponse(api.NONE, member.number, member.partitions))
+        for member in group.members.values()
+        if member.waits_for == SYNC
+    )
     return Outcome(_responded(group, SYNC), responses, stored=decided)
 
 
@@ -143,8 +146,11 @@ def loaded(group: ClassicGroup, now_ns: int) -> ClassicGroup:
 
 def _prepared(group: ClassicGroup, now_ns: int) -> Result:
     """Start a rebalance. Pending SyncGroup requests of the old generation fail."""
-    responses = tuple((member.node, api.SyncGroupResponse(api.REBALANCE_IN_PROGRESS, member.number))
-                    for member in group.members.values() if member.waits_for == SYNC)
+    responses = tuple(
+        (member.node, api.SyncGroupResponse(api.REBALANCE_IN_PROGRESS, member.number))
+        for member in group.members.values()
+        if member.waits_for == SYNC
+    )
     group = _responded(group, SYNC)._replace(phase=PREPARING, until_ns=now_ns + _rebalance_timeout_ns(group), newcomers=False)
     return Outcome(group, responses).then(lambda waiting: _completed_if_all_joined(waiting, now_ns))
 

@@ -18,6 +18,10 @@ def committed_lag(world: World[Config]) -> int | None:
         committed: dict[str, int] = {}
         for offsets in stored_offsets(members, tracker.coordinators, group):
             committed |= {partition: offset for partition, offset in offsets.items() if offset > committed.get(partition, -1)}
-        total += sum([max(0, log.end - committed[partition]) if partition in committed else tracker.lags[group, partition]
-                      for partition, log in tracker.spans.items()])
+        total += sum(
+            [
+                max(0, log.end - committed[partition]) if partition in committed else tracker.lags[group, partition]
+                for partition, log in tracker.spans.items()
+            ]
+        )
     return total if tracker.members else None

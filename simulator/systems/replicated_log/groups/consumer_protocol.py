@@ -45,8 +45,9 @@ class ConsumerGroup(NamedTuple):
         """The group state, as Kafka's tools report it."""
         if not self.members:
             return EMPTY
-        converged = all(member.epoch == self.epoch and set(member.assigned) == set(self.target[name])
-                        for name, member in self.members.items())
+        converged = all(
+            member.epoch == self.epoch and set(member.assigned) == set(self.target[name]) for name, member in self.members.items()
+        )
         return STABLE if converged else RECONCILING
 
 
@@ -58,8 +59,15 @@ def never_too_early() -> bool:
     return False
 
 
-def heartbeat(group: ConsumerGroup, m: api.ConsumerGroupHeartbeat, node: str, now_ns: int, topics: Topics, settings: Settings,
-              too_early: Callable[[], bool] = never_too_early) -> Result:
+def heartbeat(
+    group: ConsumerGroup,
+    m: api.ConsumerGroupHeartbeat,
+    node: str,
+    now_ns: int,
+    topics: Topics,
+    settings: Settings,
+    too_early: Callable[[], bool] = never_too_early,
+) -> Result:
     """Handle a join, a leave or a report of owned partitions, and respond with the member's current assignment.
 
     too_early: the planted bug. It is called for a partition that another member still owns; if true, the partition is assigned anyway.
@@ -107,8 +115,11 @@ def due_ns(group: ConsumerGroup, settings: Settings) -> int | None:
 
 def loaded(group: ConsumerGroup, now_ns: int) -> ConsumerGroup:
     """The group after a new coordinator has loaded it: all sessions and revocation deadlines restart."""
-    return group._replace(members={name: member._replace(heard_ns=now_ns, revoke_by_ns=now_ns + member.poll_limit_ns)
-                                   for name, member in group.members.items()})
+    return group._replace(
+        members={
+            name: member._replace(heard_ns=now_ns, revoke_by_ns=now_ns + member.poll_limit_ns) for name, member in group.members.items()
+        }
+    )
 
 
 def _due_ns(member: Member, settings: Settings) -> int:

@@ -125,8 +125,15 @@ def on_consumer_group_heartbeat(broker: BrokerState, m: api.ConsumerGroupHeartbe
     """New protocol: a member joins, leaves or renews its session."""
     options = broker.options
     topics = {f"t{number}": options.topics.partitions for number in range(options.topics.count)}
-    _handle(broker, m, src, ConsumerGroup(), lambda group, now_ns: consumer_protocol.heartbeat(
-        group, m, src, now_ns, topics, options.coordinators.settings(), lambda: broker.lacks("hands_partitions_over_early")))
+    _handle(
+        broker,
+        m,
+        src,
+        ConsumerGroup(),
+        lambda group, now_ns: consumer_protocol.heartbeat(
+            group, m, src, now_ns, topics, options.coordinators.settings(), lambda: broker.lacks("hands_partitions_over_early")
+        ),
+    )
 
 
 def on_offset_commit(broker: BrokerState, m: api.OffsetCommit, src: str) -> None:
@@ -139,8 +146,11 @@ def on_offset_commit(broker: BrokerState, m: api.OffsetCommit, src: str) -> None
         broker.send(src, api.OffsetCommitResponse(error, m.number))
         return
     known = shard.offsets.get(m.group, {})
-    new = {partition: Committed(offset, m.member, m.number) for partition, offset in m.offsets
-           if (before := known.get(partition)) is None or before.member != m.member or before.number < m.number}
+    new = {
+        partition: Committed(offset, m.member, m.number)
+        for partition, offset in m.offsets
+        if (before := known.get(partition)) is None or before.member != m.member or before.number < m.number
+    }
     shard.offsets[m.group] = {**known, **new}
     _publish_offsets(broker, shard, m.group)
     write(broker, shard.partition, OffsetsRecord(m.group, tuple(new.items())), _ignore)
@@ -227,6 +237,7 @@ def _publish_offsets(broker: BrokerState, shard: CoordinatorShard, name: str) ->
 
 def _respond(broker: BrokerState, shard: CoordinatorShard, responses: tuple[tuple[str, api.Response], ...]) -> None:
     """Send the responses once all earlier writes are replicated."""
+
     def done(error: str) -> None:
         for node, response in responses:
             broker.send(node, type(response)(api.NOT_COORDINATOR, response.number) if error else response)

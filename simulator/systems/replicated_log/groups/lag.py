@@ -12,8 +12,20 @@ from simulator.systems.replicated_log.groups.drain_rate import DrainRate, GroupP
 from simulator.systems.replicated_log.groups.outcomes import Outcomes
 from simulator.systems.replicated_log.groups.positions import Position, Span, lag, position, span
 
-WATCHED = ("high_watermarks", "log_starts", "leads", "offsets", "groups", "positions", "fetch_positions", "committed", "resets", "read",
-           "standing", "health")
+WATCHED = (
+    "high_watermarks",
+    "log_starts",
+    "leads",
+    "offsets",
+    "groups",
+    "positions",
+    "fetch_positions",
+    "committed",
+    "resets",
+    "read",
+    "standing",
+    "health",
+)
 """The fields after whose change `LagTracker.follow` must be called."""
 CLEARED = 0.02
 """The lag counts as cleared at this fraction of its peak, because some records are always in flight."""

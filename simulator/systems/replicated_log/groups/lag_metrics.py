@@ -118,8 +118,12 @@ def _has_stalled(world: World[Config], tracker: LagTracker, keys: list[GroupPart
 @_cached
 def _losses(world: World[Config], tracker: LagTracker) -> Counter[str]:
     """Count lost records. Only retention or a later offset reset can lose any, so most partitions are skipped."""
-    keys = [key for key, group in tracker.outcomes.items() if tracker.spans[key[1]].start
-            or (group.jumps and (len(group.jumps) > 2 or group.jumps[1].outcome == SKIPPED or group.jumps[0].end))]
+    keys = [
+        key
+        for key, group in tracker.outcomes.items()
+        if tracker.spans[key[1]].start
+        or (group.jumps and (len(group.jumps) > 2 or group.jumps[1].outcome == SKIPPED or group.jumps[0].end))
+    ]
     return _count(world, tracker, keys, (DELETED, SKIPPED))
 
 
@@ -145,8 +149,13 @@ def outcomes(world: World[Config]) -> Counter[str]:
         for consumer in [member for member in members if member.orphaned and member.engine_state in ("up", "paused")]:
             for task in consumer.tasks:
                 key = consumer.group, task.partition
-                held = sum([max(0, min(piece.end, task.end) - max(piece.start, task.start)) for piece in tracker.outcomes[key].ranges(
-                    tracker.spans[task.partition], tracker.positions[key]) if piece.outcome == PASSED_OVER])
+                held = sum(
+                    [
+                        max(0, min(piece.end, task.end) - max(piece.start, task.start))
+                        for piece in tracker.outcomes[key].ranges(tracker.spans[task.partition], tracker.positions[key])
+                        if piece.outcome == PASSED_OVER
+                    ]
+                )
                 found[PASSED_OVER] -= held
                 found[PROCESSED] += held
     return found
@@ -173,9 +182,13 @@ def _filtered(world: World[Config], tracker: LagTracker, partition: str, piece: 
     key = partition, piece, replica and replica.epoch
     if key in counted:
         return counted[key]
-    found = sum([max(0, min(piece.end, batch.base + batch.records) - max(piece.start, batch.base))
-                 for batch in batches[_index(batches, piece.start):_index(batches, piece.end) + 1]
-                 if batch.kind in (COMMIT, ABORT) or is_aborted(ended, batch)])
+    found = sum(
+        [
+            max(0, min(piece.end, batch.base + batch.records) - max(piece.start, batch.base))
+            for batch in batches[_index(batches, piece.start) : _index(batches, piece.end) + 1]
+            if batch.kind in (COMMIT, ABORT) or is_aborted(ended, batch)
+        ]
+    )
     if replica is not None and piece.end <= last_stable_offset(replica):  # its transactions are decided, so the count is final
         counted[key] = found
     return found

@@ -38,8 +38,10 @@ def metrics(world: World[Config]) -> list[Metric]:
     """The group metrics of the run summary."""
     known, lag, now = group_history(world), lag_tracker(world), world.now_ns
     outcomes = lag_metrics.outcomes(world)
-    possible = {lag_metrics.COMPACTED: world.options.topics.cleanup == "compact",
-                lag_metrics.FILTERED: world.options.producers.transaction_ms}
+    possible = {
+        lag_metrics.COMPACTED: world.options.topics.cleanup == "compact",
+        lag_metrics.FILTERED: world.options.producers.transaction_ms,
+    }
     phases = [group.phase for broker in world.of(BrokerState) if world.up(broker.id) for group in broker.groups.values()]
     unread_ns = known.unread_ns + sum(now - since for since in known.idle_since.values())
     stopped = {**known.stopped_ns}
@@ -56,8 +58,12 @@ def metrics(world: World[Config]) -> list[Metric]:
         *[(key, title, outcomes[key] if lag.members else None, "") for key, title in OUTCOMES.items() if possible.get(key, True)],
         ("unassigned", UNASSIGNED, lag_metrics.unassigned(world), ""),
         ("groups_stable", N_("NumGroupsStable: stable groups"), sum(phase == STABLE for phase in phases), ""),
-        ("groups_rebalancing", N_("NumGroupsPreparingRebalance, NumGroupsCompletingRebalance: rebalancing groups"),
-         sum(phase not in (STABLE, EMPTY) for phase in phases), ""),
+        (
+            "groups_rebalancing",
+            N_("NumGroupsPreparingRebalance, NumGroupsCompletingRebalance: rebalancing groups"),
+            sum(phase not in (STABLE, EMPTY) for phase in phases),
+            "",
+        ),
         ("moves", N_("Partitions moved between consumers"), known.counts["moves"], ""),
         ("unread", N_("Time without a consumer, summed over partitions"), unread_ns / S, "s"),
         ("stopped", N_("Longest time a running consumer had no partitions"), max(stopped.values(), default=0) / S, "s"),
@@ -68,9 +74,12 @@ def metrics(world: World[Config]) -> list[Metric]:
 MEASURES = (
     Measure("metrics.committed_lag", better=-1),
     *(Measure(f"metrics.{key}", better=-1) for key in ("lag_max", "lag", "lag_age", "lag_peak", "lag_worked_off", "lag_gone_in")),
-    Measure("metrics.groups_stable", better=1), Measure("metrics.groups_rebalancing", better=-1),
-    *(Measure(f"metrics.{key}", better=-1, grows=True)
-      for key in ("deleted_unread", "skipped", "moves", "unread", "stopped", "read_again", "passed_over")),
+    Measure("metrics.groups_stable", better=1),
+    Measure("metrics.groups_rebalancing", better=-1),
+    *(
+        Measure(f"metrics.{key}", better=-1, grows=True)
+        for key in ("deleted_unread", "skipped", "moves", "unread", "stopped", "read_again", "passed_over")
+    ),
 )
 
 

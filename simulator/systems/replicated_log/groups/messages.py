@@ -146,14 +146,33 @@ class OffsetFetchResponse(NamedTuple):
     offsets: Offsets = ()
 
 
-MESSAGES = (JoinGroup, JoinGroupResponse, SyncGroup, SyncGroupResponse, Heartbeat, HeartbeatResponse, LeaveGroup, ConsumerGroupHeartbeat,
-            ConsumerGroupHeartbeatResponse, OffsetCommit, OffsetCommitResponse, OffsetFetch, OffsetFetchResponse)
+MESSAGES = (
+    JoinGroup,
+    JoinGroupResponse,
+    SyncGroup,
+    SyncGroupResponse,
+    Heartbeat,
+    HeartbeatResponse,
+    LeaveGroup,
+    ConsumerGroupHeartbeat,
+    ConsumerGroupHeartbeatResponse,
+    OffsetCommit,
+    OffsetCommitResponse,
+    OffsetFetch,
+    OffsetFetchResponse,
+)
 
 Request = JoinGroup | SyncGroup | Heartbeat | ConsumerGroupHeartbeat | OffsetCommit | OffsetFetch
 """The messages that get a response: all of a member's except LeaveGroup."""
-Response = (JoinGroupResponse | SyncGroupResponse | HeartbeatResponse | ConsumerGroupHeartbeatResponse | OffsetCommitResponse
-            | OffsetFetchResponse)
+Response = (
+    JoinGroupResponse | SyncGroupResponse | HeartbeatResponse | ConsumerGroupHeartbeatResponse | OffsetCommitResponse | OffsetFetchResponse
+)
 
 RESPONSES: dict[type[Request], type[Response]] = {
-    JoinGroup: JoinGroupResponse, SyncGroup: SyncGroupResponse, Heartbeat: HeartbeatResponse,
-    ConsumerGroupHeartbeat: ConsumerGroupHeartbeatResponse, OffsetCommit: OffsetCommitResponse, OffsetFetch: OffsetFetchResponse}
+    JoinGroup: JoinGroupResponse,
+    SyncGroup: SyncGroupResponse,
+    Heartbeat: HeartbeatResponse,
+    ConsumerGroupHeartbeat: ConsumerGroupHeartbeatResponse,
+    OffsetCommit: OffsetCommitResponse,
+    OffsetFetch: OffsetFetchResponse,
+}

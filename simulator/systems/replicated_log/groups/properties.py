@@ -1,6 +1,5 @@
 """Invariants and coverage checks of consumer groups."""
 
-
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World
@@ -21,8 +20,12 @@ def reads_below_high_watermark(world: World[Config]) -> Breach | None:
     known.follow(node)
     for task in node.tasks if isinstance(node, ConsumerState) else ():
         if task.end > known.highest[task.partition]:
-            return Breach(N_("{node} reads {partition} up to offset {offset}, beyond its high watermark."),
-                          node=node.id, partition=task.partition, offset=task.end)
+            return Breach(
+                N_("{node} reads {partition} up to offset {offset}, beyond its high watermark."),
+                node=node.id,
+                partition=task.partition,
+                offset=task.end,
+            )
     return None
 
 
@@ -38,8 +41,9 @@ def partition_has_one_owner(world: World[Config]) -> Breach | None:
         if other is not node and other.group == node.group and other.member in members and other.engine_state in ("up", "paused"):
             both = [partition for partition in node.owned if partition in other.owned]
             if both:
-                return Breach(N_("{a} and {b} both own {partition} in {group}."),
-                              a=other.id, b=node.id, partition=both[0], group=node.group)
+                return Breach(
+                    N_("{a} and {b} both own {partition} in {group}."), a=other.id, b=node.id, partition=both[0], group=node.group
+                )
     return None
 
 
@@ -59,8 +63,13 @@ def nothing_passed_over(world: World[Config]) -> Breach | None:
     if missed is None:
         return None
     group, partition, batch = missed
-    return Breach(N_("{node} reads past {batch} in {partition}, although no member of {group} has processed it."),
-                  node=world.node.id, partition=partition, group=group, batch=batch)
+    return Breach(
+        N_("{node} reads past {batch} in {partition}, although no member of {group} has processed it."),
+        node=world.node.id,
+        partition=partition,
+        group=group,
+        batch=batch,
+    )
 
 
 @sometimes(N_("A partition moves from one consumer to another."), watch=("owned",))

@@ -44,5 +44,6 @@ def to_stored(group: ClassicGroup | ConsumerGroup) -> StoredGroup:
     """An immutable copy of the group."""
     if isinstance(group, ConsumerGroup):
         return StoredConsumerGroup(group.epoch, tuple(group.members.items()), group.topics, tuple(group.target.items()))
-    return StoredClassicGroup(group.phase, group.generation, group.leader, tuple(group.members.items()), group.until_ns, group.forming_ns,
-                              group.newcomers)
+    return StoredClassicGroup(
+        group.phase, group.generation, group.leader, tuple(group.members.items()), group.until_ns, group.forming_ns, group.newcomers
+    )

@@ -68,8 +68,12 @@ class Coordinator(Replica):
         shards = tuple(dict.fromkeys(reads + writes if locks_reads else writes))
         self.undecided = {**self.undecided, number: Open(m.txn, shards, shards)}
         for shard in shards:
-            self.send(shard, CanCommit(m.txn, m.at, tuple(compress(m.reads, map(shard.__eq__, reads))),
-                                       tuple(compress(m.writes, map(shard.__eq__, writes)))))
+            self.send(
+                shard,
+                CanCommit(
+                    m.txn, m.at, tuple(compress(m.reads, map(shard.__eq__, reads))), tuple(compress(m.writes, map(shard.__eq__, writes)))
+                ),
+            )
         self.set_timer("vote", ns_from_ms(self.options.replication.vote_timeout_ms), number)
 
     def on_vote(self, m: Vote, src: str) -> None:

@@ -23,8 +23,9 @@ ANOMALIES = {
     "aborted_read": N_("{transactions}: the second transaction read a value that the first wrote but did not commit."),
     "circle": N_("{transactions}: each read or overwrote another's write, forming a cycle."),
     "lost_update": N_("{transactions}: both read the same version and overwrote it, so one update is lost."),
-    "read_skew": N_("{transactions}: one transaction missed another's write, although other dependencies show that it must come after "
-                    "the writer."),
+    "read_skew": N_(
+        "{transactions}: one transaction missed another's write, although other dependencies show that it must come after the writer."
+    ),
     "write_skew": N_("{transactions}: each read data that another then overwrote, so no serial order exists."),
     "long_fork": N_("{transactions}: these transactions observed other transactions' writes in contradictory orders."),
 }

@@ -1,6 +1,5 @@
 """The transaction client: it gets a timestamp, reads key by key, and submits its writes to a coordinator."""
 
-
 from simulator.engine.clock import S, ns_from_ms
 from simulator.systems.replicated_store.client import Client
 from simulator.systems.replicated_store.messages import NEVER_WRITTEN, Answer, Tag, Version
@@ -111,8 +110,11 @@ class Transactor(Client):
         """The planned writes that the values read allow. A manual write is always included."""
         values = {key: version.value for key, version in self._saw.items()}
         done = self.workload.writes(self._steps, values) if values else self._steps
-        return tuple(Written(f, key, value) for step, (f, key, value) in zip(self._steps, self._planned, strict=True)
-                     if value is not None and step.f != READ and step in done)
+        return tuple(
+            Written(f, key, value)
+            for step, (f, key, value) in zip(self._steps, self._planned, strict=True)
+            if value is not None and step.f != READ and step in done
+        )
 
     def on_peeked(self, m: Peeked, src: str) -> None:
         """Record the value read, or abort after a conflict."""

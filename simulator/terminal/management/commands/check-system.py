@@ -21,8 +21,10 @@ FROZEN_S = 30
 class Command(TerminalCommand):
     """Exits with 0 if no check fails, 1 if one does, and 2 if the input is unusable."""
 
-    help = ("Check custom systems and strategies for nondeterminism, misuse of the node API, errors under faults and invariant violations. "
-            "Exit code: 0 passed, 1 failed, 2 unusable input.")
+    help = (
+        "Check custom systems and strategies for nondeterminism, misuse of the node API, errors under faults and invariant violations. "
+        "Exit code: 0 passed, 1 failed, 2 unusable input."
+    )
 
     def add_arguments(self, parser: CommandParser) -> None:
         """See --help."""
@@ -50,8 +52,9 @@ class Command(TerminalCommand):
             over.set()
             thread.join()
 
-    def handle(self, *args: object, keys: Sequence[str] = (), systems: Path | None = None, seeds: int | None = None,
-               **options: object) -> None:
+    def handle(
+        self, *args: object, keys: Sequence[str] = (), systems: Path | None = None, seeds: int | None = None, **options: object
+    ) -> None:
         """Print the verdict and the findings."""
         from simulator.runs.custom_systems.checking import check_folder  # not for --help
         from simulator.terminal import conformance_report

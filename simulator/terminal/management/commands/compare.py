@@ -34,13 +34,28 @@ class Command(TerminalCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("scenario", nargs="?", metavar="SCENARIO", help=(
-            "a built-in scenario's key, a file, or - for standard input; optional with --recording, --proxy-config or --preset"))
-        parser.add_argument("lanes", nargs="*", metavar="LANE", help=(
-            "a load-balancing strategy, a protocol's planted bug, KEY=VALUE[,KEY=VALUE], or `current` for the unchanged scenario, "
-            "which a single lane is compared with (default: the lanes that the scenario suggests)"))
-        parser.add_argument("--vary", action="append", default=[], metavar="KEY=A,B", help=(
-            "one lane for each value of an option; repeat it for every combination"))
+        parser.add_argument(
+            "scenario",
+            nargs="?",
+            metavar="SCENARIO",
+            help=("a built-in scenario's key, a file, or - for standard input; optional with --recording, --proxy-config or --preset"),
+        )
+        parser.add_argument(
+            "lanes",
+            nargs="*",
+            metavar="LANE",
+            help=(
+                "a load-balancing strategy, a protocol's planted bug, KEY=VALUE[,KEY=VALUE], or `current` for the unchanged scenario, "
+                "which a single lane is compared with (default: the lanes that the scenario suggests)"
+            ),
+        )
+        parser.add_argument(
+            "--vary",
+            action="append",
+            default=[],
+            metavar="KEY=A,B",
+            help=("one lane for each value of an option; repeat it for every combination"),
+        )
         parser.add_argument("--seed", type=int, help="override the scenario's seed")
         add_inputs(parser)
         add_systems(parser)
@@ -91,8 +106,10 @@ class Command(TerminalCommand):
         name, words = self._positionals()
         scenario, same = [name] if name else [], self.flags(*INPUT_OPTIONS, "systems")
         if not self.options["open"]:
-            yield "Play the lanes side by side in the browser:", command_line(
-                ["compare", *scenario, *words, *self.flags("vary", "seed"), *same, "--open"])
+            yield (
+                "Play the lanes side by side in the browser:",
+                command_line(["compare", *scenario, *words, *self.flags("vary", "seed"), *same, "--open"]),
+            )
         documents = [run.scenario.document for run in comparison.runs.values()]
         vary = [] if words else self.flags("vary")
         only_strategies_differ = all(lane.config | {"strategy": 0} == documents[0].config | {"strategy": 0} for lane in documents)

@@ -29,8 +29,10 @@ _AXIS_FIELD = re.compile(r"axes\.(\d+)\.(?:path|values\.(\d+))")
 class Command(TerminalCommand):
     """Runs a grid experiment."""
 
-    help = ("Run every combination of the varied options with the same seeds, on all cores or on a server. "
-            "Report which is best, and each metric with its 95 % confidence interval.")
+    help = (
+        "Run every combination of the varied options with the same seeds, on all cores or on a server. "
+        "Report which is best, and each metric with its 95 % confidence interval."
+    )
     epilog = f"""examples:
   distviz experiment one-slow-server --vary strategy=round_robin,least_connections
   distviz experiment calm --vary servers=12,16 --vary arrivals.rate_per_s=80,100 \\
@@ -40,10 +42,19 @@ class Command(TerminalCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("scenario", nargs="?", metavar="SCENARIO", help=(
-            "a scenario's or system's key, a file, or - for standard input; optional with --recording, --proxy-config or --preset"))
-        parser.add_argument("--vary", action="append", default=[], metavar="KEY=A,B,C", help=(
-            "an option and the values to test; repeat it for every combination (default: a proposal for the scenario)"))
+        parser.add_argument(
+            "scenario",
+            nargs="?",
+            metavar="SCENARIO",
+            help=("a scenario's or system's key, a file, or - for standard input; optional with --recording, --proxy-config or --preset"),
+        )
+        parser.add_argument(
+            "--vary",
+            action="append",
+            default=[],
+            metavar="KEY=A,B,C",
+            help=("an option and the values to test; repeat it for every combination (default: a proposal for the scenario)"),
+        )
         parser.add_argument("--seeds", type=int, metavar="N", help="seeds per configuration (default: 10)")
         parser.add_argument("--first-seed", type=int, default=1, metavar="N", help="first seed (default: 1)")
         parser.add_argument("--warm-up", type=float, metavar="SECONDS", help="time that is not measured (default: found by a pilot run)")
@@ -92,8 +103,18 @@ class Command(TerminalCommand):
         resampling = {key: value_of(text) for key, _equals, text in pairs if key.endswith("resampled")}  # else the API turns it on
         try:
             with self.forking():
-                return experiment(scenario, axes or None, options=resampling, seeds=seeds, first_seed=first_seed, warm_up_s=warm_up_s,
-                                  jobs=jobs, server=server, token=token, progress=self.progress.step("Simulating", "runs"))
+                return experiment(
+                    scenario,
+                    axes or None,
+                    options=resampling,
+                    seeds=seeds,
+                    first_seed=first_seed,
+                    warm_up_s=warm_up_s,
+                    jobs=jobs,
+                    server=server,
+                    token=token,
+                    progress=self.progress.step("Simulating", "runs"),
+                )
         except DistvizError as error:
             raise CommandError(_in_flags(error, scenario.document, values)) from None
 
@@ -110,8 +131,12 @@ class Command(TerminalCommand):
 
     def _next(self) -> Iterator[tuple[str, str]]:
         first_seed = self.flags("first_seed") * (self.options["first_seed"] != 1)
-        same = ["experiment", *[str(self.options["scenario"])] * bool(self.options["scenario"]),
-                *self.flags("vary", "seeds", "warm_up", *INPUT_OPTIONS, "systems", "jobs", "server"), *first_seed]
+        same = [
+            "experiment",
+            *[str(self.options["scenario"])] * bool(self.options["scenario"]),
+            *self.flags("vary", "seeds", "warm_up", *INPUT_OPTIONS, "systems", "jobs", "server"),
+            *first_seed,
+        ]
         if not self.options["open"]:
             yield "See the charts and the report in the browser:", command_line([*same, "--open"])
 

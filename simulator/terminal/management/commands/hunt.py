@@ -38,8 +38,11 @@ class Command(TerminalCommand, hunt.Command):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
         super().add_arguments(parser)
-        parser.add_argument("--stop-at-first", action="store_true", help=(
-            "end with the first seed that has a violation; the rate is then that of the seeds that ran, and tends to be too high"))
+        parser.add_argument(
+            "--stop-at-first",
+            action="store_true",
+            help=("end with the first seed that has a violation; the rate is then that of the seeds that ran, and tends to be too high"),
+        )
         add_workers(parser)
         add_output(parser, "save the scenario with the minimal fault schedule, for simulate and as a regression test")
         add_open(parser, "the minimal failing run")
@@ -83,8 +86,11 @@ class Command(TerminalCommand, hunt.Command):
         lines = custom_traceback(error)
         if not lines or self.options.get("traceback") or not self.stderr.isatty():
             return
-        again = (["simulate", str(self.options["output"]), *self.flags("systems")] if path
-                 else [*self._same(), "--first-seed", str(seed), "--seeds", "1"])
+        again = (
+            ["simulate", str(self.options["output"]), *self.flags("systems")]
+            if path
+            else [*self._same(), "--first-seed", str(seed), "--seeds", "1"]
+        )
         when = f"while shrinking the fault schedule of seed {seed}" if shrinking else f"with seed {seed}"
         lines += [f"It was raised {when}. To repeat it (add --traceback for all frames):", f"  {command_line(again)}"]
         raise CommandError("\n".join(lines)) from None
@@ -103,7 +109,7 @@ class Command(TerminalCommand, hunt.Command):
                 stop_at_first = bool(self.options.get("stop_at_first"))
                 self._pool = self._cleanup.enter_context(pool_for(seeds, jobs, stop_at_first))
                 tally = search_with(self._pool, document, seeds, model, update, stop_at_first)
-                self._seeds = seeds[:Fields(tally).count("done")]
+                self._seeds = seeds[: Fields(tally).count("done")]
                 return tally
             from simulator.python_api.remote import remote_hunt
 

@@ -42,12 +42,24 @@ exit codes:
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("what", nargs="?", metavar="WHAT", help=(
-            "scenarios (the default), systems, strategies, bugs [SYSTEM], invariants [SYSTEM] or options SYSTEM; "
-            "a scenario can stand for its system"))
+        parser.add_argument(
+            "what",
+            nargs="?",
+            metavar="WHAT",
+            help=(
+                "scenarios (the default), systems, strategies, bugs [SYSTEM], invariants [SYSTEM] or options SYSTEM; "
+                "a scenario can stand for its system"
+            ),
+        )
         parser.add_argument("words", nargs="*", metavar="FILTER", help="list only the entries that contain all of these words")
-        parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
-            "with options: change one first, to see those that depend on it, e.g. strategy.name=ring_hash"))
+        parser.add_argument(
+            "--set",
+            action="append",
+            default=[],
+            metavar="KEY=VALUE",
+            dest="pairs",
+            help=("with options: change one first, to see those that depend on it, e.g. strategy.name=ring_hash"),
+        )
         add_systems(parser)
         parser.add_argument("--json", action="store_true", help="print the entries with all fields as JSON")
 
@@ -65,7 +77,7 @@ exit codes:
                 raise CommandError(str(error.sentence)) from None
             except OSError as error:
                 raise CommandError(f"{error.filename}: {error.strerror}.") from None
-        found = _matching(kind, rows, words[bool(subject):], subject)
+        found = _matching(kind, rows, words[bool(subject) :], subject)
         self.stdout.write(json.dumps(found, indent=1, ensure_ascii=False) if options["json"] else self._text(kind, subject, found))
 
     def _rows(self, kind: str, words: Sequence[str]) -> tuple[str, list[Row]]:
@@ -102,11 +114,16 @@ def _matching(kind: str, rows: Sequence[Row], words: Sequence[str], subject: str
 
     terms = search_terms() if words and kind == "scenarios" else {}
     systems = {_folded(str(row["system"])) for row in rows if kind == "scenarios"}
-    searched = [[row["key"], row["title"]] if kind == "options" else
-                [*row.values(), *(terms.get(key, "") for key in Fields(row).texts("concepts"))] for row in rows]
+    searched = [
+        [row["key"], row["title"]] if kind == "options" else [*row.values(), *(terms.get(key, "") for key in Fields(row).texts("concepts"))]
+        for row in rows
+    ]
     contents = [_folded(" ".join(map(str, values))) for values in searched]
-    found = [row for row, content in zip(rows, contents, strict=True)
-             if all(word == _folded(str(row["system"])) if word in systems else word in content for word in map(_folded, words))]
+    found = [
+        row
+        for row, content in zip(rows, contents, strict=True)
+        if all(word == _folded(str(row["system"])) if word in systems else word in content for word in map(_folded, words))
+    ]
     if found:
         return found
     if not rows:

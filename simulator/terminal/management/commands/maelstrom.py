@@ -57,8 +57,13 @@ class Command(TerminalCommand):
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="COMMAND")
 
         def verb(name: str, purpose: str, epilog: str = EPILOG) -> ArgumentParser:
-            return verbs.add_parser(name, help=purpose, description=f"{purpose[0].upper()}{purpose[1:]}.", epilog=epilog,
-                                    formatter_class=RawDescriptionHelpFormatter)
+            return verbs.add_parser(
+                name,
+                help=purpose,
+                description=f"{purpose[0].upper()}{purpose[1:]}.",
+                epilog=epilog,
+                formatter_class=RawDescriptionHelpFormatter,
+            )
 
         test = verb("test", "run a program under a workload, and check it")
         _add_common(test)
@@ -229,8 +234,10 @@ class Command(TerminalCommand):
         page.prose(f"Wrote {len(files)} files into {folder}. Its README.md says what to try.")
         page.section("Next")
         page.command("Go there:", " && ".join([shlex.join(["cd", str(folder)]), *filter(None, [BUILD.get(language)])]))
-        page.command("Test the starter node:", f"distviz maelstrom test -w echo --bin {PROGRAM[language].format('starter')} --node-count 1 "
-                                               "--time-limit 5")
+        page.command(
+            "Test the starter node:",
+            f"distviz maelstrom test -w echo --bin {PROGRAM[language].format('starter')} --node-count 1 --time-limit 5",
+        )
         self.stdout.write(page.render(), ending="")
         return 0
 
@@ -259,8 +266,9 @@ class _Bar:
             self._phase, self._update = phase, self._progress.step(titles.get(phase, "Finishing"))
         if self._update and start_ns is not None and phase in ("load", "recovery"):
             limit_ns = round(self._config.time_limit_s * S)
-            done_ns, total_ns = (now_ns - start_ns, limit_ns) if phase == "load" else (
-                now_ns - start_ns - limit_ns, round(self._config.recovery_s * S))
+            done_ns, total_ns = (
+                (now_ns - start_ns, limit_ns) if phase == "load" else (now_ns - start_ns - limit_ns, round(self._config.recovery_s * S))
+            )
             self._update(max(0, done_ns), total_ns)
         return ()
 

@@ -16,11 +16,14 @@ def read(file: BinaryIO) -> ClassList:
     """The people in the list, matched with their existing accounts. Raises Mistake for a file that cannot be read."""
     listed = parse(file.read(MAX_BYTES + 1))
     existing = _existing(listed)
-    differing = [person.line for person, (_name, email) in existing.items()
-                 if email and person.email and email.lower() != person.email.lower()]
+    differing = [
+        person.line for person, (_name, email) in existing.items() if email and person.email and email.lower() != person.email.lower()
+    ]
     if differing:
-        sentence = N_("On these lines, the username belongs to an existing account with a different e-mail address: {lines}. The "
-                      "existing addresses were not changed.")
+        sentence = N_(
+            "On these lines, the username belongs to an existing account with a different e-mail address: {lines}. The "
+            "existing addresses were not changed."
+        )
         listed.notes.append(Phrase(sentence, lines=line_numbers(sorted(differing))))
     return ClassList((person._replace(known=existing[person][0]) if person in existing else person for person in listed), listed.notes)
 
@@ -31,9 +34,20 @@ def create_accounts(people: list[Person], group: str) -> list[str]:
     people = [person for person in people if not person.wrong]
     existing = _existing(people)
     User.objects.bulk_create(
-        (User(username=person.username, email=User.objects.normalize_email(person.email), first_name=person.first_name,
-              last_name=person.last_name, password=make_password(None)) for person in people if person not in existing),
-        batch_size=500, ignore_conflicts=True)
+        (
+            User(
+                username=person.username,
+                email=User.objects.normalize_email(person.email),
+                first_name=person.first_name,
+                last_name=person.last_name,
+                password=make_password(None),
+            )
+            for person in people
+            if person not in existing
+        ),
+        batch_size=500,
+        ignore_conflicts=True,
+    )
     names = [existing[person][0] if person in existing else person.username for person in people]
     if group:
         Group.objects.get_or_create(name=group)[0].user_set.add(*User.objects.filter(username__in=names).values_list("pk", flat=True))

@@ -73,6 +73,8 @@ def _unquoted(text: str) -> str:
 
 
 def _ambiguous(line: int) -> Mistake:
-    sentence = N_("No header was recognised, so the values in line {line} are ambiguous. "
-                  "Add a first line that names the columns, such as: first name, last name, email.")
+    sentence = N_(
+        "No header was recognised, so the values in line {line} are ambiguous. "
+        "Add a first line that names the columns, such as: first name, last name, email."
+    )
     return Mistake("file", Phrase(sentence, line=line))

@@ -7,24 +7,24 @@ from simulator.web.spreadsheet import unguarded
 
 TITLES = {
     "username": "username user login loginid loginname sisloginid netid userid accountname account uid userprincipalname upn "
-                "benutzername benutzernamen nutzername nutzernamen anmeldename kennung benutzerkennung nutzerkennung "
-                "identifiant nomdutilisateur nomutilisateur usuario nombredeusuario 用户名 账号 帐号 登录名",
+    "benutzername benutzernamen nutzername nutzernamen anmeldename kennung benutzerkennung nutzerkennung "
+    "identifiant nomdutilisateur nomutilisateur usuario nombredeusuario 用户名 账号 帐号 登录名",
     "number": "studentid studentnumber studentno matriculationnumber matrikelnummer matrikelnr matrnr numeroetudiant numerodetudiant "
-              "noetudiant netudiant matricule matricula numerodematricula 学号 学工号 學號",
+    "noetudiant netudiant matricule matricula numerodematricula 学号 学工号 學號",
     "platform_id": "orgdefinedid sisuserid idnumber idnummer numerodidentification numerodeid",
     "email": "email mail emailaddress mailaddress emailid emailadresse mailadresse courriel adressedecourriel adressecourriel "
-             "adresseemail adressemail adresseelectronique mel correo correoelectronico direcciondecorreo direcciondecorreoelectronico "
-             "enderecodeemail indirizzoemail 邮箱 电子邮件 电子邮箱 邮件 邮箱地址 邮件地址 电子邮件地址 電子郵件",
+    "adresseemail adressemail adresseelectronique mel correo correoelectronico direcciondecorreo direcciondecorreoelectronico "
+    "enderecodeemail indirizzoemail 邮箱 电子邮件 电子邮箱 邮件 邮箱地址 邮件地址 电子邮件地址 電子郵件",
     "first_name": "firstname firstnames givenname givennames forename forenames first vorname vornamen prenom prenoms 名",
     "last_name": "lastname surname familyname last nachname familienname nomdefamille apellido apellidos primerapellido apellido1 "
-                 "apellidopaterno sobrenome cognome 姓 姓氏",
+    "apellidopaterno sobrenome cognome 姓 姓氏",
     "second_last_name": "segundoapellido apellido2 apellidomaterno",
     "name": "name names nom nome nombre nombres 名字",
     "full_name": "fullname student students studentname displayname participant sortablename vollstandigername vorundnachname "
-                 "teilnehmer teilnehmerin teilnehmende studentin nomcomplet prenomnom etudiant eleve nombrecompleto nombreyapellidos "
-                 "nombreapellidos alumno alumnoa estudiante firstnamelastname vornamenachname 姓名 全名 学生",
+    "teilnehmer teilnehmerin teilnehmende studentin nomcomplet prenomnom etudiant eleve nombrecompleto nombreyapellidos "
+    "nombreapellidos alumno alumnoa estudiante firstnamelastname vornamenachname 姓名 全名 学生",
     "reversed_name": "namevorname nachnamevorname lastnamefirstname lastfirst nomprenom nometprenom apellidosynombre apellidosnombre "
-                     "apellidosynombres",
+    "apellidosynombres",
 }
 """Titles by field, without accents, spaces or punctuation. "name" is whichever part of the name no other column holds."""
 
@@ -32,12 +32,16 @@ IDENTIFYING = frozenset({"username", "number", "platform_id", "email"})
 COLUMNS_SEARCHED = 256
 _MAX_TITLE_LENGTH = 80
 _FIELDS = {title: field for field, titles in TITLES.items() for title in titles.split()}
-_QUALIFIER = re.compile(r"\b(?:students?|participants?|learner|user|school|university|campus|uni|institutional|official|primary|legal|"
-                        r"what|is|please|enter|your|required|optional|s|of|the|des|der|studenten|studierenden|de|del|l|etudiant|alumno|estudiante|"
-                        r"institucional|universitaire)\b|^学生|^学校|必填")
+_QUALIFIER = re.compile(
+    r"\b(?:students?|participants?|learner|user|school|university|campus|uni|institutional|official|primary|legal|"
+    r"what|is|please|enter|your|required|optional|s|of|the|des|der|studenten|studierenden|de|del|l|etudiant|alumno|estudiante|"
+    r"institucional|universitaire)\b|^学生|^学校|必填"
+)
 _SECOND_CHOICE = re.compile(r"\b(?:preferred|personal|private|privat)\b")
-_ANOTHER_PERSON = re.compile("advis[eo]r|supervisor|teacher|instructor|tutor|mentor|parent|guardian|manager|emergency|professor|"
-                            "betreu|dozent|lehrer|eltern|enseignant|tuteur|responsable|profesor|padre|madre|导师|教师|老师|家长|辅导员")
+_ANOTHER_PERSON = re.compile(
+    "advis[eo]r|supervisor|teacher|instructor|tutor|mentor|parent|guardian|manager|emergency|professor|"
+    "betreu|dozent|lehrer|eltern|enseignant|tuteur|responsable|profesor|padre|madre|导师|教师|老师|家长|辅导员"
+)
 
 
 def words_of(title: str) -> str:

@@ -1,7 +1,33 @@
 """First and last name from the name columns of a row."""
 
-_PARTICLES = frozenset({"von", "vom", "van", "zu", "zum", "zur", "de", "del", "della", "der", "den", "di", "da", "das", "dos", "du", "la",
-                        "le", "ter", "ten", "bin", "ibn", "al", "el"})
+_PARTICLES = frozenset(
+    {
+        "von",
+        "vom",
+        "van",
+        "zu",
+        "zum",
+        "zur",
+        "de",
+        "del",
+        "della",
+        "der",
+        "den",
+        "di",
+        "da",
+        "das",
+        "dos",
+        "du",
+        "la",
+        "le",
+        "ter",
+        "ten",
+        "bin",
+        "ibn",
+        "al",
+        "el",
+    }
+)
 _SUFFIXES = frozenset({"jr", "jr.", "sr", "sr.", "ii", "iii", "iv"})
 
 
@@ -30,9 +56,9 @@ def first_and_last(cells: dict[str, str]) -> tuple[str, str]:
 def _without(whole: str, part: str) -> str:
     """The rest of a name that begins or ends with `part`; otherwise all of it."""
     if whole.startswith((f"{part} ", f"{part},")):
-        return whole[len(part):].strip(" ,")
+        return whole[len(part) :].strip(" ,")
     if whole.endswith((f" {part}", f",{part}")):
-        return whole[:-len(part)].strip(" ,")
+        return whole[: -len(part)].strip(" ,")
     return whole
 
 

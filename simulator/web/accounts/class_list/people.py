@@ -26,8 +26,26 @@ _MAX_CELL_LENGTH = 700
 _LINES_SHOWN = 20
 _MISSING = frozenset({"-", "--", "–", "—", "?", "n/a", "N/A", "#N/A", "#NV", "NULL", "NaN", "\\N"})
 _MISSING_ID = frozenset({"NA", "null", "nan", "None"})
-_SUMMARY_ROWS = frozenset({"points possible", "points", "date", "class average", "average", "overall average", "total", "sum", "summe",
-                           "gesamt", "mögliche punkte", "points possibles", "puntos posibles", "合计", "总计", "满分"})
+_SUMMARY_ROWS = frozenset(
+    {
+        "points possible",
+        "points",
+        "date",
+        "class average",
+        "average",
+        "overall average",
+        "total",
+        "sum",
+        "summe",
+        "gesamt",
+        "mögliche punkte",
+        "points possibles",
+        "puntos posibles",
+        "合计",
+        "总计",
+        "满分",
+    }
+)
 _USERNAME = UnicodeUsernameValidator()
 
 
@@ -100,8 +118,11 @@ def _add(person: Person, people: list[Person], indices: dict[tuple[str, str], in
             sentence = N_("Conflict: line {line} has the same username but a different e-mail address or name.")
             people.append(person._replace(wrong=Phrase(sentence, line=earlier.line)))
             return True
-        people[index] = earlier._replace(email=earlier.email or person.email, first_name=earlier.first_name or person.first_name,
-                                         last_name=earlier.last_name or person.last_name)
+        people[index] = earlier._replace(
+            email=earlier.email or person.email,
+            first_name=earlier.first_name or person.first_name,
+            last_name=earlier.last_name or person.last_name,
+        )
     indices["username", person.username] = index
     if person.email:
         indices["email", person.email.lower()] = index
@@ -131,7 +152,7 @@ def _person(row: Row) -> Person | None:
 
 def _cleaned(cell: str) -> str:
     """The cell without padding and without spreadsheet escape marks."""
-    text = " ".join(unguarded(cell.strip()).split())[:_MAX_CELL_LENGTH + 1]
+    text = " ".join(unguarded(cell.strip()).split())[: _MAX_CELL_LENGTH + 1]
     if text.startswith('="') and text.endswith('"'):
         text = text[2:-1].strip()
     return "" if text in _MISSING else unicodedata.normalize("NFC", text)

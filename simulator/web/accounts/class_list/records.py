@@ -32,7 +32,7 @@ def records(lines: list[str], separator: str, start: int = 0) -> Iterator[tuple[
         for cells in reader:
             end = start + reader.line_num
             if end > line:
-                next(csv.reader(lines[line - 1:end], delimiter=separator, skipinitialspace=True, strict=True))
+                next(csv.reader(lines[line - 1 : end], delimiter=separator, skipinitialspace=True, strict=True))
             if "".join(cells).strip():
                 yield line, cells
             line = end + 1

@@ -38,7 +38,7 @@ def rows_of(lines: list[str], notes: list[Phrase]) -> Iterator[Row]:
     header = _with_address_column(header, lines)
     if not header.columns.keys() & IDENTIFYING:
         raise Mistake("file", addresses.NO_COLUMN)
-    if any(line.strip(f" \n{SEPARATORS}") and not line.lower().startswith("sep=") for line in lines[:header.start]):
+    if any(line.strip(f" \n{SEPARATORS}") and not line.lower().startswith("sep=") for line in lines[: header.start]):
         notes.append(Phrase(N_("The header is on line {line}. The text above it was skipped."), line=header.start + 1))
     columns = _used(header.columns)
     notes.append(Phrase(N_("Columns read: {titles}."), titles=_listed([header.titles[index] for index in sorted(columns.values())])))
@@ -53,12 +53,13 @@ def _header(lines: list[str]) -> Header | None:
     for start in islice((index for index, line in enumerate(lines) if line.strip(f" \n{SEPARATORS}")), HEADER_WITHIN):
         for separator in [candidate for candidate in SEPARATORS if candidate in lines[start]] or [","]:
             with suppress(csv.Error):
-                titles = next(csv.reader(lines[start:start + _MAX_HEADER_LINES], delimiter=separator, skipinitialspace=True))
+                titles = next(csv.reader(lines[start : start + _MAX_HEADER_LINES], delimiter=separator, skipinitialspace=True))
                 columns = columns_of(titles)
                 if len(columns) > ("@" in lines[start]):  # beside an address, a lone word such as "user" is a value
                     found.append(Header(start, separator, titles, columns))
-    return max(found, key=lambda header: (len(header.columns), bool(header.columns.keys() & IDENTIFYING), len(header.titles) > 1),
-               default=None)
+    return max(
+        found, key=lambda header: (len(header.columns), bool(header.columns.keys() & IDENTIFYING), len(header.titles) > 1), default=None
+    )
 
 
 def _with_address_column(header: Header, lines: list[str]) -> Header:
@@ -67,8 +68,11 @@ def _with_address_column(header: Header, lines: list[str]) -> Header:
         return header
     sample = [cells[:COLUMNS_SEARCHED] for _line, cells in islice(records(lines, header.separator, header.start), 1, _ROWS_SAMPLED)]
     taken = {index for field, index in header.columns.items() if field in IDENTIFYING}
-    indices = [index for index, (title, *values) in enumerate(zip_longest(header.titles[:COLUMNS_SEARCHED], *sample, fillvalue=""))
-               if index < len(header.titles) and index not in taken and not about_another_person(title) and _are_addresses(values)]
+    indices = [
+        index
+        for index, (title, *values) in enumerate(zip_longest(header.titles[:COLUMNS_SEARCHED], *sample, fillvalue=""))
+        if index < len(header.titles) and index not in taken and not about_another_person(title) and _are_addresses(values)
+    ]
     if len(indices) > 1:
         sentence = N_("Several columns contain e-mail addresses: {titles}. Rename the column with the students' addresses to “email”.")
         raise Mistake("file", Phrase(sentence, titles=_listed([header.titles[index] for index in indices])))
@@ -102,8 +106,8 @@ def _rows(lines: list[str], header: Header) -> Iterator[Row]:
             continue
         if _holds_rows(cells, header):
             raise unclosed_quote(line)
-        beyond = "".join(cells[len(header.titles):]).strip()
-        last_is_address = columns.get("email") == max(columns.values()) and "@" in "".join(cells[columns["email"]:][:1])
+        beyond = "".join(cells[len(header.titles) :]).strip()
+        last_is_address = columns.get("email") == max(columns.values()) and "@" in "".join(cells[columns["email"] :][:1])
         overlong = bool(beyond) and ("@" in beyond or not last_is_address)
         label = next(filter(str.strip, cells))
         yield Row(line, {field: cells[index] if index < len(cells) else "" for field, index in columns.items()}, overlong, label)
@@ -118,8 +122,11 @@ def _holds_rows(cells: list[str], header: Header) -> bool:
     if "\n" not in "".join(cells):
         return False
     inside = (line for cell in cells if "\n" in cell for line in cell.split("\n")[1:])
-    return any(line.count(header.separator) >= max(header.columns.values()) and ("@" in line if "email" in header.columns else
-               header.separator in line) for line in inside)
+    return any(
+        line.count(header.separator) >= max(header.columns.values())
+        and ("@" in line if "email" in header.columns else header.separator in line)
+        for line in inside
+    )
 
 
 def _listed(titles: list[str]) -> str:

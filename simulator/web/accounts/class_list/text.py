@@ -69,7 +69,7 @@ def _decoded(content: bytes) -> tuple[str, list[Phrase]]:
     try:
         return content.decode(declared or "utf-8"), []
     except UnicodeDecodeError as error:
-        line = error.object[:error.start].decode(declared or "utf-8", "replace").count("\n") + 1
+        line = error.object[: error.start].decode(declared or "utf-8", "replace").count("\n") + 1
     if not declared and _CONTROL.search(content[:4096].decode("latin-1")):
         raise Mistake("file", _NOT_TEXT)
     if not declared and (guess := code_page(content)):

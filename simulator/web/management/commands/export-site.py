@@ -11,8 +11,10 @@ from django.core.management.base import BaseCommand, CommandError
 class Command(BaseCommand):
     """Prints its progress, then the size of the site."""
 
-    help = ("Write the course and the built-in scenarios as a static website that plays from any file host. "
-            "This simulates every scenario, which takes about ten minutes.")
+    help = (
+        "Write the course and the built-in scenarios as a static website that plays from any file host. "
+        "This simulates every scenario, which takes about ten minutes."
+    )
     requires_system_checks: tuple[str, ...] = ()
 
     def add_arguments(self, parser: ArgumentParser) -> None:
@@ -34,8 +36,10 @@ class Command(BaseCommand):
             raise CommandError(f"Cannot export to {target}: {error.strerror or error}.") from None
         except KeyboardInterrupt:
             raise CommandError("The export was interrupted. Run the command again to start over.", returncode=130) from None
-        self.stdout.write(f"Wrote {len(sizes):,} files ({sum(sizes) / 1e6:.0f} MB) to {target}.\n"
-                          "Upload the folder to a web host, or preview it by running `python3 -m http.server` in it.")
+        self.stdout.write(
+            f"Wrote {len(sizes):,} files ({sum(sizes) / 1e6:.0f} MB) to {target}.\n"
+            "Upload the folder to a web host, or preview it by running `python3 -m http.server` in it."
+        )
 
     def _report(self, done: int, total: int) -> None:
         if done == 1 or done % 25 == 0:

@@ -7,8 +7,11 @@ from simulator.engine.clock import S
 from simulator.engine.simulation import plan
 from tests.systems.systems import SYSTEMS
 
-CLASSIC, COOPERATIVE, NEW = ({"protocol": "classic", "assignor": "sticky"}, {"protocol": "classic", "assignor": "cooperative_sticky"},
-                             {"protocol": "consumer"})
+CLASSIC, COOPERATIVE, NEW = (
+    {"protocol": "classic", "assignor": "sticky"},
+    {"protocol": "classic", "assignor": "cooperative_sticky"},
+    {"protocol": "consumer"},
+)
 PROTOCOLS = {"classic": CLASSIC, "cooperative": COOPERATIVE, "new": NEW}
 
 
@@ -22,7 +25,9 @@ def config(consumers, partitions=6, rate=60, **more):
         "topics": {"partitions": partitions, "replication_factor": 3, "min_insync_replicas": 2},
         "producers": {"between": constant(1000 / rate), "partitioner": "round_robin", "linger_ms": 100},
         "consumers": {"count": 3, "reset": "earliest", "commit_s": 0, "session_s": 6, "heartbeat_s": 0.5, "work": constant(1), **consumers},
-        "coordinators": {"first_wait_s": 0.5, "session_s": 6, "heartbeat_s": 0.5}, **more}
+        "coordinators": {"first_wait_s": 0.5, "session_s": 6, "heartbeat_s": 0.5},
+        **more,
+    }
 
 
 def built(options, seed=1, seconds=60):
@@ -56,6 +61,11 @@ def group(run):
 
 def place(run, partition):
     """The group's committed offset for a partition, at its coordinator."""
-    (found,) = [hosted.offsets["group-0"] for broker in run.cluster.of("broker") if broker.state == "up"
-                for hosted in broker.coordinators.values() if "group-0" in getattr(hosted, "offsets", {})]
+    (found,) = [
+        hosted.offsets["group-0"]
+        for broker in run.cluster.of("broker")
+        if broker.state == "up"
+        for hosted in broker.coordinators.values()
+        if "group-0" in getattr(hosted, "offsets", {})
+    ]
     return found[partition].offset

@@ -31,7 +31,7 @@ def group(count, topics, before=None, first=1):
 
 
 def short(assignment):
-    """"a-0", "b-2" -> "a0 b2"."""
+    """ "a-0", "b-2" -> "a0 b2"."""
     return {member: " ".join(partition.replace("-", "") for partition in share) for member, share in assignment.items()}
 
 
@@ -57,10 +57,18 @@ def test_initial_assignment_is_round_robin(rule):
 THREE, TWO = {"a": 4, "b": 4, "d": 4}, {"a": 6, "b": 6}
 
 
-@pytest.mark.parametrize(("topics", "count", "rule", "joins", "leaves"), [
-    (THREE, 3, range_, 9, None), (THREE, 3, round_robin, 9, None), (THREE, 3, sticky, 3, None),
-    (TWO, 4, range_, 6, 6), (TWO, 4, round_robin, 8, 6), (TWO, 4, sticky, 2, 0), (TWO, 4, uniform, 2, 0),
-])
+@pytest.mark.parametrize(
+    ("topics", "count", "rule", "joins", "leaves"),
+    [
+        (THREE, 3, range_, 9, None),
+        (THREE, 3, round_robin, 9, None),
+        (THREE, 3, sticky, 3, None),
+        (TWO, 4, range_, 6, 6),
+        (TWO, 4, round_robin, 8, 6),
+        (TWO, 4, sticky, 2, 0),
+        (TWO, 4, uniform, 2, 0),
+    ],
+)
 def test_partitions_revoked_on_membership_change(topics, count, rule, joins, leaves):
     before = rule(group(count, topics), topics)
     assert taken(before, rule(group(count + 1, topics, before), topics)) == joins
@@ -103,7 +111,7 @@ def test_assignment_is_balanced_for_identical_subscriptions(name):
     for _ in range(300):
         members, topics = anybody(dice, alike=True)
         before = EVEN[name](members, topics)
-        gone = dict(list(members.items())[dice.randint(0, len(members) - 1):])
+        gone = dict(list(members.items())[dice.randint(0, len(members) - 1) :])
         for now in (members, gone, gone | {"x1": Subscription(tuple(topics)), "x2": Subscription(tuple(topics))}):
             assignment = EVEN[name](holding(now, before), topics)
             assert max(sizes(assignment)) - min(sizes(assignment)) <= 1

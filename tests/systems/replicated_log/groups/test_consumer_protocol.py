@@ -98,8 +98,9 @@ def test_join_does_not_reshuffle_existing_members():
     before = {name: member.owned for name, member in talk.members.items()}
     talk.join("d")
     talk.settle()
-    assert all(set(member.owned) < set(before[name]) or member.owned == before[name]
-               for name, member in talk.members.items() if name in before)
+    assert all(
+        set(member.owned) < set(before[name]) or member.owned == before[name] for name, member in talk.members.items() if name in before
+    )
 
 
 def test_member_is_removed_on_leave_or_45_s_session_timeout():
@@ -185,7 +186,8 @@ def wander(seed, too_early=lambda: False):
     talk.expire(at + 46)
     talk.settle(at + 47)
     assert sorted(partition for member in talk.members.values() for partition in member.owned) == sorted(
-        f"t-{number}" for number in range(talk.topics["t"]))
+        f"t-{number}" for number in range(talk.topics["t"])
+    )
     return twice
 
 

@@ -9,12 +9,15 @@ from tests.systems.replicated_log.recounting import assert_conserved
 BUSY = {"work": constant(15), "records_a_poll": 20, "commit_s": 0.5}
 ROUGH = {
     "long faults": {"nemesis": {"rate_per_s": 0.7, "mean_duration_ms": 3000, "until_share": 0.375}},
-    "short faults": {"network": {"duplicate": 0.05}, "nemesis": {
-        "rate_per_s": 1.5, "mean_duration_ms": 800, "until_share": 0.375, "faults": ["crash", "crash_at", "pause", "isolate"]}},
+    "short faults": {
+        "network": {"duplicate": 0.05},
+        "nemesis": {"rate_per_s": 1.5, "mean_duration_ms": 800, "until_share": 0.375, "faults": ["crash", "crash_at", "pause", "isolate"]},
+    },
 }
 EXPOSING = {
-    "commits_before_the_work": config({"protocol": "none", "work": constant(20)}, nemesis={
-        "rate_per_s": 3, "faults": ["crash", "crash_at"], "mean_duration_ms": 300}),
+    "commits_before_the_work": config(
+        {"protocol": "none", "work": constant(20)}, nemesis={"rate_per_s": 3, "faults": ["crash", "crash_at"], "mean_duration_ms": 300}
+    ),
     "hands_partitions_over_early": config(NEW | BUSY, nemesis={"rate_per_s": 1, "faults": ["crash"], "mean_duration_ms": 1000}),
 }
 """Configs that expose the planted bugs of consumer groups, for tests/systems/planted_bugs.py."""

@@ -99,9 +99,11 @@ class Node:
 
     def on(self, kind: str) -> Callable[[Handler], Handler]:
         """Decorate the handler of a message type. A handler of "init" runs after the adapter has replied to it."""
+
         def register(handler: Handler) -> Handler:
             self._handlers[kind] = handler
             return handler
+
         return register
 
     def send(self, dest: str, body: Mapping[str, object]) -> None:
@@ -271,6 +273,7 @@ class Node:
             result = function()
             if isinstance(result, Coroutine):
                 await result
+
         self._resume(call(), request)
 
     def _resume(self, coroutine: Coroutine[Future, None, object], request: Message | None) -> None:

@@ -152,5 +152,6 @@ def _buffer(consumer: ConsumerState, fetcher: Fetcher, fetched: PartitionData) -
 
 def _is_delivered(batch: Batch, aborted: tuple[CompletedTxn, ...]) -> bool:
     """Whether the consumer delivers the batch: it drops transaction markers and aborted records."""
-    return batch.kind not in (COMMIT, ABORT) and not (aborted and any([
-        txn.producer == batch.producer and txn.first <= batch.base <= txn.last for txn in aborted]))
+    return batch.kind not in (COMMIT, ABORT) and not (
+        aborted and any([txn.producer == batch.producer and txn.first <= batch.base <= txn.last for txn in aborted])
+    )

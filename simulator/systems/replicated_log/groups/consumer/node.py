@@ -5,7 +5,6 @@ polls        the poll loop                         commits      offset commits
 membership   joins, heartbeats, rebalances         requests     pending requests to the group coordinator
 """
 
-
 from collections.abc import Callable
 from typing import TypeVar
 

@@ -1,6 +1,5 @@
 """The consumer's requests to its group coordinator, and their retries."""
 
-
 from typing import TypeVar
 
 from simulator.parts.records import replaced

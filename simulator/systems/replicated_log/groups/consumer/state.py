@@ -16,9 +16,31 @@ WORKING = "working"
 OUT = "out"
 
 
-UNTRACED = ("buffers", "commit_ns", "commit_scheduled", "counter", "done", "ends", "fetched", "fetchers", "last_commit", "last_resets",
-            "maybe_lost", "member_serial", "needs_rejoin", "offsets_partition", "orphaned", "pending", "processing_time", "reported",
-            "reset_offsets", "revoking", "target", "tasks", "work_ns")
+UNTRACED = (
+    "buffers",
+    "commit_ns",
+    "commit_scheduled",
+    "counter",
+    "done",
+    "ends",
+    "fetched",
+    "fetchers",
+    "last_commit",
+    "last_resets",
+    "maybe_lost",
+    "member_serial",
+    "needs_rejoin",
+    "offsets_partition",
+    "orphaned",
+    "pending",
+    "processing_time",
+    "reported",
+    "reset_offsets",
+    "revoking",
+    "target",
+    "tasks",
+    "work_ns",
+)
 """Working state: kept in slots, so it is not traced."""
 
 

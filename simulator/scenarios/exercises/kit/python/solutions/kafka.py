@@ -30,7 +30,7 @@ async def poll(request: Message) -> None:
     msgs = {}
     for key, offset in request.body.offsets.items():
         log = await load(f"log-{key}", EMPTY_LOG)
-        msgs[key] = list(enumerate(log))[offset:offset + MAX_POLL]
+        msgs[key] = list(enumerate(log))[offset : offset + MAX_POLL]
     node.reply(request, {"msgs": msgs})
 
 

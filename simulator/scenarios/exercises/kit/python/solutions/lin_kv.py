@@ -115,10 +115,19 @@ class Raft:
         """Send each follower the entries that it has not been sent. Without any, this is the heartbeat."""
         for peer in node.peers if self.role == "leader" else []:
             start = self.next_index[peer]
-            entries = self.log[start:start + MAX_ENTRIES]
+            entries = self.log[start : start + MAX_ENTRIES]
             self.next_index[peer] += len(entries)
-            node.send(peer, {"type": "append_entries", "term": self.term, "prev_index": start - 1, "prev_term": self.log[start - 1][0],
-                             "entries": entries, "commit_index": self.commit_index})
+            node.send(
+                peer,
+                {
+                    "type": "append_entries",
+                    "term": self.term,
+                    "prev_index": start - 1,
+                    "prev_term": self.log[start - 1][0],
+                    "entries": entries,
+                    "commit_index": self.commit_index,
+                },
+            )
 
     def on_append_entries(self, leader: str, body: Body) -> None:
         """Accept entries that continue the log. Otherwise ask for everything after the committed prefix."""
