@@ -1,4 +1,4 @@
-"""A PostgreSQL server in its own folder, for tests that restart it. Uses the installed server if there is one, otherwise one from a wheel."""
+"""A PostgreSQL server in its own folder, for tests that restart it. Uses the installed server, or else one from a wheel."""
 
 import os
 import re

@@ -145,13 +145,11 @@ def test_pinch_zooms_without_moving_the_cursor(stage):
     page = stage(390, 844)
     box = track(page).bounding_box()
     hands = page.context.new_cdp_session(page)
-    touch = lambda kind, *xs: hands.send(
-        "Input.dispatchTouchEvent",
-        {  # noqa: E731
-            "type": kind,
-            "touchPoints": [{"x": box["x"] + x * box["width"], "y": box["y"] + 40, "id": finger} for finger, x in enumerate(xs)],
-        },
-    )
+
+    def touch(kind, *xs):
+        points = [{"x": box["x"] + x * box["width"], "y": box["y"] + 40, "id": finger} for finger, x in enumerate(xs)]
+        hands.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": points})
+
     touch("touchStart", 0.4)
     touch("touchStart", 0.4, 0.6)
     touch("touchMove", 0.2, 0.8)

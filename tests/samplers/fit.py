@@ -1,4 +1,4 @@
-"""Goodness of fit of a sample to a closed form, and independence of two samples. A check's false-positive rate is about one in a million."""
+"""Goodness of fit of a sample to a closed form, and independence of two samples. A check's false-positive rate is about 1 in a million."""
 
 from collections.abc import Callable
 from math import erfc, exp, factorial, lgamma, log, sqrt

@@ -1,4 +1,4 @@
-"""Every shareable object treats private recordings and private scenarios alike: sharing needs confirmation, and their names are redacted."""
+"""Every shareable object treats private recordings and scenarios alike: sharing needs confirmation, and their names are redacted."""
 
 import io
 import json

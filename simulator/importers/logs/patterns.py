@@ -76,7 +76,7 @@ MEANINGS: dict[str, list[tuple[str, dict[str, object]]]] = {
 
 @dataclass(frozen=True)
 class Column:
-    """A field of a line. blanks: the number of spaces in it, as in dates. several: a comma-separated list, as NGINX writes after a retry."""
+    """A field of a line. blanks: how many spaces it has, as in dates. several: a comma-separated list, as NGINX writes after a retry."""
 
     name: str
     blanks: int = 0

@@ -94,8 +94,8 @@ class RecordedArrivals(Option, title=N_("Recorded")):
         False,
         N_("Resample the day"),
         about=N_(
-            "Builds a different day of traffic for each seed by resampling blocks of the recording. Experiments always resample, regardless "
-            "of this setting."
+            "Builds a different day of traffic for each seed by resampling blocks of the recording. "
+            "Experiments always resample, regardless of this setting."
         ),
     )
 

@@ -119,8 +119,8 @@ class Config(Option, title=N_("Architecture")):
         about=N_("Maximum number of busy execution environments across all functions. Empty: only the per-function limits apply."),
     )
     nemesis: NemesisOptions = Field(
-        NemesisOptions(),
-        title=N_("Nemesis"),  # type: ignore[call-arg]
+        NemesisOptions(),  # type: ignore[call-arg]
+        title=N_("Nemesis"),
         description=N_("Injects random faults while the system runs and repairs each one after a while."),
     )
     faulty: Literal[

@@ -96,7 +96,8 @@ class Clients(Option, title=N_("Clients")):
         only_set=True,
         source="CVE-2023-44487",
         about=N_(
-            "The clients cancel each request right after sending it, but the server keeps processing it, as in an HTTP/2 Rapid Reset attack."
+            "The clients cancel each request right after sending it, but the server keeps processing it, as in an HTTP/2 Rapid Reset "
+            "attack."
         ),
     )
     anonymous: bool = quantity(
@@ -318,9 +319,10 @@ class QueuePart(Option, title=N_("Queue")):
         only_set=True,
         source=ASYNCHRONOUS,
         about=N_(
-            "Delivers every message immediately. A failed invocation is retried after one minute and, if it fails again, two minutes later. "
-            "A throttled invocation is retried with a backoff that grows from 1 s to 5 minutes. The max attempts and timeout settings of "
-            "the queue and its link are ignored."
+            "Delivers every message immediately. "
+            "A failed invocation is retried after one minute and, if it fails again, two minutes later. "
+            "A throttled invocation is retried with a backoff that grows from 1 s to 5 minutes. "
+            "The max attempts and timeout settings of the queue and its link are ignored."
         ),
     )
     error_tries: int | None = quantity(
@@ -467,8 +469,8 @@ class FunctionPart(Option, title=N_("Function")):
         le=86_400,
         only_set=True,
         about=N_(
-            "An invocation that runs longer than this is aborted. Its execution environment is shut down unless other invocations are using "
-            "it. Empty: no timeout."
+            "An invocation that runs longer than this is aborted. "
+            "Its execution environment is shut down unless other invocations are using it. Empty: no timeout."
         ),
     )
     start_timeout_s: float | None = quantity(
@@ -479,7 +481,8 @@ class FunctionPart(Option, title=N_("Function")):
         le=86_400,
         only_set=True,
         about=N_(
-            "A cold start that takes longer than this is retried, and the retry counts towards the invocation's duration. Empty: no timeout."
+            "A cold start that takes longer than this is retried, and the retry counts towards the invocation's duration. "
+            "Empty: no timeout."
         ),
     )
     burst: int = quantity(1000, N_("Scaling burst"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior")

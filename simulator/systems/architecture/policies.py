@@ -136,8 +136,8 @@ class Rollout(Option, title=N_("Rolling deploys")):
         le=3600,
         source="Kubernetes, lifecycle.preStop",
         about=N_(
-            "How long an instance keeps accepting calls after it has started to shut down. If this is shorter than the endpoint propagation "
-            "delay, calls are refused."
+            "How long an instance keeps accepting calls after it has started to shut down. "
+            "If this is shorter than the endpoint propagation delay, calls are refused."
         ),
     )
     grace_s: float = quantity(

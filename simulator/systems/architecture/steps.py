@@ -45,7 +45,8 @@ class Call(Option, title=N_("Call")):
         max_length=40,
         only_set=True,
         about=N_(
-            "A cache without a backend. A read looks there first, and fills it after a miss. A write invalidates the entry. Empty: no cache."
+            "A cache without a backend. A read looks there first, and fills it after a miss. A write invalidates the entry. "
+            "Empty: no cache."
         ),
     )
     wait: bool = quantity(

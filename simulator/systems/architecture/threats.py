@@ -87,8 +87,8 @@ class Theft(Option, title=N_("Stolen tokens")):
         ge=0,
         le=86_400 * 90,
         about=N_(
-            "How long after the theft the tokens are added to a revocation list. The list is checked on every request. Empty: no revocation "
-            "list."
+            "How long after the theft the tokens are added to a revocation list. The list is checked on every request. "
+            "Empty: no revocation list."
         ),
     )
     look_ms: float = quantity(0.1, N_("Cost of a revocation check"), "ms", ge=0, le=60_000)

@@ -103,8 +103,8 @@ class _Checker:
                 component,
                 ("shared",),
                 N_(
-                    "“{name}” is a look-aside cache, so it fetches nothing that it could coalesce. Turn off single-flight, or give the cache "
-                    "a backend to make it read-through."
+                    "“{name}” is a look-aside cache, so it fetches nothing that it could coalesce. "
+                    "Turn off single-flight, or give the cache a backend to make it read-through."
                 ),
             )
         if not isinstance(component, BalancerPart | GatewayPart | QueuePart) or not component.routes:

@@ -54,8 +54,8 @@ class Devices(Option, title=N_("Devices")):
         ge=1,
         le=200,
         about=N_(
-            "If there are more devices than nodes, each node represents a batch of devices. The devices in a batch share one link, and they "
-            "fail and roam together."
+            "If there are more devices than nodes, each node represents a batch of devices. "
+            "The devices in a batch share one link, and they fail and roam together."
         ),
     )
     join_within_s: float = quantity(
@@ -162,7 +162,8 @@ class Mqtt(Option, title=N_("MQTT")):
         ge=0.001,
         le=DAY_S,
         about=N_(
-            "MQTT 3.1.1 only. Empty: a lost packet breaks the connection, and unacknowledged messages are resent after the client reconnects."
+            "MQTT 3.1.1 only. Empty: a lost packet breaks the connection, and unacknowledged messages are resent after the client "
+            "reconnects."
         ),
     )
     in_flight: int = quantity(20, N_("Max in-flight messages per session"), ge=1, le=65_535, source=MOSQUITTO + "max_inflight_messages: 20")
@@ -181,8 +182,8 @@ class Mqtt(Option, title=N_("MQTT")):
         le=10_000_000,
         source=MOSQUITTO + "max_queued_messages: 1000",
         about=N_(
-            "When the broker's queue for a client is full, new messages are dropped. 0: no queueing. Empty: unlimited (Mosquitto uses 0 for "
-            "unlimited)."
+            "When the broker's queue for a client is full, new messages are dropped. 0: no queueing. "
+            "Empty: unlimited (Mosquitto uses 0 for unlimited)."
         ),
     )
     queue_qos_0: bool = quantity(False, N_("Queue QoS 0 messages while disconnected"), source=MOSQUITTO + "queue_qos0_messages: false")

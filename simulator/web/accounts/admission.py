@@ -66,7 +66,7 @@ def verified_address(token: Claims, userinfo: Claims) -> str:
 
 
 def _address(value: object) -> str:
-    """`value` if it is an e-mail address, otherwise "". An Entra ID guest's principal name (#EXT#) has the host's domain and is rejected."""
+    """`value` if it is an e-mail address, else "". An Entra ID guest's principal name (#EXT#) has the host's domain and is rejected."""
     return value if isinstance(value, str) and value.count("@") == 1 and len(value) <= 254 and "#ext#" not in value.lower() else ""
 
 

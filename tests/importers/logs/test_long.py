@@ -25,7 +25,8 @@ def test_result_is_independent_of_chunk_size(monkeypatch):
         {
             "format": "nginx",
             "pattern": (
-                '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" $request_time'
+                '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent '
+                '"$http_referer" "$http_user_agent" $request_time'
             ),
         },
     )

@@ -60,7 +60,8 @@ FACTS = {
         old in one.wrote(key) and value in other.wrote(key) and shown_before(everybody, key, old, value)
     ),
     "In {key}, {value} (written by {other}) follows {old} (written by {one}). "
-    "No read shows this order directly, but reversing it would also cause an anomaly.": lambda one, other, key, value, old, everybody, **_: (
+    "No read shows this order directly, "
+    "but reversing it would also cause an anomaly.": lambda one, other, key, value, old, everybody, **_: (
         old in one.wrote(key)
         and value in other.wrote(key)
         and not any(old in read and value in read for raw in everybody for read in raw.reads(key) if raw not in (one, other))
@@ -75,12 +76,14 @@ FACTS = {
     "{reader} read {value} from {key}, written by {writer}, which aborted.": lambda reader, writer, key, value, **_: (
         reader.saw(key, value) and value in writer.wrote(key) and writer.outcome == "fail"
     ),
-    "{reader} read the intermediate value {value} from {key}; {writer} went on to write {last}.": lambda reader, writer, key, value, last, **_: (
+    "{reader} read the intermediate value {value} from {key}; "
+    "{writer} went on to write {last}.": lambda reader, writer, key, value, last, **_: (
         any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read and last not in read)
         and value in writer.wrote(key)[:-1]
         and last == writer.wrote(key)[-1]
     ),
-    "{reader} read a state of {key} that ends with {value}, but the last append by {writer} was {last}.": lambda reader, writer, key, value, last, **_: (
+    "{reader} read a state of {key} that ends with {value}, "
+    "but the last append by {writer} was {last}.": lambda reader, writer, key, value, last, **_: (
         any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read)
         and value in writer.wrote(key)[:-1]
         and last == writer.wrote(key)[-1]
@@ -91,10 +94,12 @@ FACTS = {
     "{reader} found {value} twice in {key}, but {writer} appended it once.": lambda reader, writer, key, value, **_: (
         any(read.count(value) > 1 for read in reader.reads(key)) and writer.wrote(key).count(value) == 1
     ),
-    "{reader} read {value} after {before} in {key}, but {writer} appended them in the opposite order.": lambda reader, writer, key, value, before, **_: (
+    "{reader} read {value} after {before} in {key}, "
+    "but {writer} appended them in the opposite order.": lambda reader, writer, key, value, before, **_: (
         shown_before([reader], key, before, value) and writer.wrote(key).index(value) < writer.wrote(key).index(before)
     ),
-    "{reader} read {value} from {key} but not {before}, which {writer} had appended earlier.": lambda reader, writer, key, value, before, **_: (
+    "{reader} read {value} from {key} but not {before}, "
+    "which {writer} had appended earlier.": lambda reader, writer, key, value, before, **_: (
         any(value in read and before not in read for read in reader.reads(key))
         and writer.wrote(key).index(before) < writer.wrote(key).index(value)
     ),

@@ -54,7 +54,7 @@ def impatient(visitor, path):
 
 
 class Peaks:
-    """Peak resident memory of the web server and of the largest other process, as the kernel reports it. Jobs are sampled while they run."""
+    """Peak resident memory of the web server and of the largest other process, from the kernel. Jobs are sampled while they run."""
 
     def __init__(self, stack):
         self._web, self._worker = stack.pids()["web"], stack.pids()["worker"]

@@ -108,7 +108,7 @@ def test_a_message_larger_than_the_spool_evicts_nothing(drop):
 @pytest.mark.parametrize(("skips", "arrived"), [(False, 0), (True, 30)])
 @pytest.mark.parametrize("rate_kb_s", [1250, 0.19])
 def test_qos_0_waits_for_a_full_window_unless_it_bypasses_it(skips, arrived, rate_kb_s):
-    """The device's status message fills the bridge's window and is never acknowledged. On the slow uplink, readings go through the spool."""
+    """The device's status message fills the bridge's window and is never acknowledged. On the slow uplink, readings are spooled."""
     config = laid(
         THIRTY,
         {

@@ -1,4 +1,4 @@
-"""Each beat's claims hold at the time of that beat. test_federated_scenarios.py checks the metrics of whole runs and of their comparisons."""
+"""Each beat's claims hold at the time of that beat. test_federated_scenarios.py checks the metrics of whole runs and their comparisons."""
 
 from collections import Counter
 

@@ -208,7 +208,7 @@ class Queue(ObjectModel):
 
 
 def steps(model: ObjectModel, operations: Iterable[Operation]) -> tuple[list[Step], list[int]]:
-    """The steps, numbered from 0 in invocation order, and the operation ID of each. Failed operations and indeterminate reads are dropped."""
+    """The steps, numbered from 0 in invocation order, and their operation IDs. Failed operations and indeterminate reads are dropped."""
     compiled_steps: list[Step] = []
     owners = []
     for operation in operations:

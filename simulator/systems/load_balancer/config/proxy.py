@@ -17,8 +17,8 @@ class ProxyQueue(Option, title=N_("Proxy queue")):
         N_("Queue in the proxy"),
         source=f"{HAPROXY}, 5.2, maxconn",
         about=N_(
-            "On: a request waits for the next server that has a free connection, as in HAProxy. With a hash-based strategy it waits for its "
-            "own server. Off: the request fails, as in NGINX."
+            "On: a request waits for the next server that has a free connection, as in HAProxy. "
+            "With a hash-based strategy it waits for its own server. Off: the request fails, as in NGINX."
         ),
     )
     limit: int | None = quantity(
@@ -57,8 +57,8 @@ class PassiveChecks(Option, title=N_("Passive health checks")):
         False,
         N_("Passive health checks"),
         about=N_(
-            "Counts refused connections, resets and per-attempt timeouts, and rejections if they are retried. Has no effect if there is only "
-            "one server."
+            "Counts refused connections, resets and per-attempt timeouts, and rejections if they are retried. "
+            "Has no effect if there is only one server."
         ),
     )
     max_fails: int = quantity(

@@ -65,8 +65,8 @@ class Consumers(Option, title=N_("Consumers")):
         N_("Commit offsets"),
         labels={"after": N_("after processing"), "before": N_("before processing")},
         about=N_(
-            "Committing after processing gives at-least-once semantics: a crash causes reprocessing. Committing first gives at-most-once: a "
-            "crash can skip records."
+            "Committing after processing gives at-least-once semantics: a crash causes reprocessing. "
+            "Committing first gives at-most-once: a crash can skip records."
         ),
     )
     commit_s: float = quantity(
