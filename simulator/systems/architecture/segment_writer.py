@@ -8,10 +8,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.clock import MS, NEVER
-from simulator.engine.rows import CUT, DELIVERED, IN_FLIGHT, LOST
 from simulator.engine.simulation import Plan
-from simulator.parts.jit.tables import Bools, Ints
+from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.backlog import Backlog, current_backlog
+from simulator.systems.architecture.call_messages import CALL, INBOUND, OUTBOUND, RESPONSE, is_in_window, message_rows
+from simulator.systems.architecture.call_messages import Direction as Direction
 from simulator.systems.architecture.figures import Figures
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, NodeState, Outcome, Stage, Undelivered
 from simulator.systems.architecture.kernel.layout import LogColumn, State, nodes_of
@@ -24,8 +25,6 @@ Columns = dict[str, NDArray[np.number]]
 
 MAX_MESSAGES, MAX_REQUESTS = 800, 50
 """In a segment. Beyond the first limit, only every second, fourth, ... request is kept, with all its calls."""
-CALL, RESPONSE = range(2)
-"""The `kind` of a message: indexes of the system's `messages`."""
 NO_CALLS = np.zeros((0, len(LogColumn)), np.int64)
 TIMER_COLUMNS = (
     ("id", "f8"),
@@ -41,21 +40,6 @@ TIMER_COLUMNS = (
 LEVELS = ("busy", "waiting", "outside", "taken", "environments", "dead_letters", "pending")
 """The columns that every segment has for each instance and sample."""
 TRACE_TABLES = ("health", "network", "notes", "actions", "breaches", "reached", "joined")
-
-
-class Direction(NamedTuple):
-    """The columns of the call log that describe a call's message, or its response's."""
-
-    sent: LogColumn
-    arrived: LogColumn
-    number: LogColumn
-    cause: LogColumn
-    source: LogColumn
-    target: LogColumn
-
-
-OUTBOUND = Direction(LogColumn.SENT, LogColumn.ARRIVED, LogColumn.CALL_MESSAGE, LogColumn.CALL_CAUSE, LogColumn.CALLER, LogColumn.NODE)
-INBOUND = Direction(LogColumn.LEFT, LogColumn.DONE, LogColumn.RESPONSE_MESSAGE, LogColumn.RESPONSE_CAUSE, LogColumn.NODE, LogColumn.CALLER)
 
 
 class SampledMessages(NamedTuple):
@@ -280,7 +264,7 @@ class SegmentWriter:
     def _messages(self, calls: Ints, from_ns: int) -> SampledMessages:
         """The messages of these calls in the window, thinned out to at most `at_most`."""
         index, stride = self._index_at_client(calls), 1
-        in_window = [_is_in_window(calls, direction, from_ns) & (calls[:, LogColumn.LINK] >= 0) for direction in (OUTBOUND, INBOUND)]
+        in_window = [is_in_window(calls, direction, from_ns) & (calls[:, LogColumn.LINK] >= 0) for direction in (OUTBOUND, INBOUND)]
         count = in_window[0].astype(np.int64) + in_window[1]
         last_index = index[calls[:, LogColumn.LINK] >= 0].max(initial=0)
         while self.at_most is not None and stride <= last_index and int(count @ (index & (stride - 1) == 0)) > self.at_most:
@@ -288,7 +272,7 @@ class SegmentWriter:
         is_kept = index & (stride - 1) == 0
         calls = calls[is_kept]
         rows = np.concatenate(
-            [_message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT), _message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)]
+            [message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT), message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)]
         )
         rows = rows[np.concatenate([mask[is_kept] for mask in in_window])]
         rows = rows[np.argsort(rows[:, 0], kind="stable")]
@@ -366,35 +350,6 @@ def _busy(state: State) -> Ints:
 def _requests(calls: Ints) -> Ints:
     """The rows that are requests of clients."""
     return calls[(calls[:, LogColumn.LINK] < 0) & (calls[:, LogColumn.REQUEST_TYPE] >= 0)]
-
-
-def _is_in_window(calls: Ints, direction: Direction, from_ns: int) -> Bools:
-    """Whether each call's message in this direction was sent, and arrived or would have arrived after from_ns."""
-    arrived = calls[:, direction.arrived]
-    is_later = (np.where(arrived >= 0, arrived, calls[:, LogColumn.DUE]) > from_ns) | (arrived == -1) | (from_ns == 0)
-    mask: Bools = is_later & (calls[:, direction.sent] >= 0) & (calls[:, direction.source] >= 0) & (calls[:, direction.target] >= 0)
-    return mask
-
-
-def _message_rows(calls: Ints, direction: Direction, kind: int, detail: LogColumn) -> Ints:
-    """(number, sent, arrives, cause, source, target, kind, fate, request, detail, attempt) of each call's message in this direction."""
-    arrived = calls[:, direction.arrived]
-    undelivered = np.where(arrived == Undelivered.LINK_DOWN.value, CUT, np.where(arrived == Undelivered.DROPPED.value, LOST, IN_FLIGHT))
-    return np.column_stack(
-        [
-            calls[:, direction.number],
-            calls[:, direction.sent],
-            np.where(arrived >= 0, arrived, calls[:, LogColumn.DUE]),
-            calls[:, direction.cause],
-            calls[:, direction.source],
-            calls[:, direction.target],
-            np.full(len(calls), kind),
-            np.where(arrived >= 0, DELIVERED, undelivered),
-            calls[:, LogColumn.REQUEST],
-            calls[:, detail],
-            calls[:, LogColumn.ATTEMPT],
-        ]
-    )
 
 
 def _latency_columns(calls: Ints, sample_of_call: Ints, samples: int) -> Columns:
