@@ -73,12 +73,6 @@ def shop(faulty="none", **more):
     """A cached catalogue, orders with a saga of payment and shipment, and a queue for mails."""
     delay, retried = {"law": "exponential", "minimum_ms": 0.3, "mean_ms": 0.3}, {"tries": 3, "timeout_ms": 300, "backoff_ms": 50}
 
-    def work(mean_ms):
-        return {"do": "work", "time": {"law": "exponential", "mean_ms": mean_ms}}
-
-    def call(part, endpoint, **more):
-        return {"do": "call", "part": part, "endpoint": endpoint, **more}
-
     return {
         "parts": [
             clients(
@@ -97,53 +91,14 @@ def shop(faulty="none", **more):
                 "instances": 3,
                 "cores": 2,
                 "endpoints": [
-                    {"name": "browse", "steps": [work(2), call("catalogue", "read")]},
-                    {"name": "rate", "steps": [work(2), call("catalogue", "write")]},
-                    {"name": "checkout", "steps": [work(3), call("orders", "place")]},
+                    {"name": "browse", "steps": [_work(2), _call("catalogue", "read")]},
+                    {"name": "rate", "steps": [_work(2), _call("catalogue", "write")]},
+                    {"name": "checkout", "steps": [_work(3), _call("orders", "place")]},
                 ],
             },
             {"kind": "cache", "name": "catalogue", "target": "products", "ttl_s": 30},
             {"kind": "store", "name": "products", "instances": 3, "failover_s": 1},
-            {
-                "kind": "service",
-                "name": "orders",
-                "instances": 2,
-                "cores": 2,
-                "endpoints": [
-                    {
-                        "name": "place",
-                        "steps": [
-                            work(2),
-                            {
-                                "do": "saga",
-                                "steps": [
-                                    {"part": "payment", "endpoint": "charge", "undo": "refund"},
-                                    {"part": "shipping", "endpoint": "ship", "undo": "cancel"},
-                                ],
-                            },
-                            call("mails", "put", needed=False),
-                        ],
-                    }
-                ],
-            },
-            {
-                "kind": "service",
-                "name": "payment",
-                "instances": 2,
-                "endpoints": [
-                    {"name": "charge", "steps": [work(4)], "deed": "payment"},
-                    {"name": "refund", "steps": [work(1)], "undoes": "payment"},
-                ],
-            },
-            {
-                "kind": "service",
-                "name": "shipping",
-                "instances": 2,
-                "endpoints": [
-                    {"name": "ship", "steps": [work(5)], "errors": 0.05, "deed": "shipment"},
-                    {"name": "cancel", "steps": [work(1)], "undoes": "shipment"},
-                ],
-            },
+            *_order_services(),
             {"kind": "queue", "name": "mails", "target": "mailer"},
             service("mailer", constant(20)),
         ],
@@ -164,6 +119,60 @@ def shop(faulty="none", **more):
         "faulty": faulty,
         **more,
     }
+
+
+def _order_services():
+    """Orders, and the two participants of their saga."""
+    return [
+        {
+            "kind": "service",
+            "name": "orders",
+            "instances": 2,
+            "cores": 2,
+            "endpoints": [
+                {
+                    "name": "place",
+                    "steps": [
+                        _work(2),
+                        {
+                            "do": "saga",
+                            "steps": [
+                                {"part": "payment", "endpoint": "charge", "undo": "refund"},
+                                {"part": "shipping", "endpoint": "ship", "undo": "cancel"},
+                            ],
+                        },
+                        _call("mails", "put", needed=False),
+                    ],
+                }
+            ],
+        },
+        {
+            "kind": "service",
+            "name": "payment",
+            "instances": 2,
+            "endpoints": [
+                {"name": "charge", "steps": [_work(4)], "deed": "payment"},
+                {"name": "refund", "steps": [_work(1)], "undoes": "payment"},
+            ],
+        },
+        {
+            "kind": "service",
+            "name": "shipping",
+            "instances": 2,
+            "endpoints": [
+                {"name": "ship", "steps": [_work(5)], "errors": 0.05, "deed": "shipment"},
+                {"name": "cancel", "steps": [_work(1)], "undoes": "shipment"},
+            ],
+        },
+    ]
+
+
+def _work(mean_ms):
+    return {"do": "work", "time": {"law": "exponential", "mean_ms": mean_ms}}
+
+
+def _call(part, endpoint, **more):
+    return {"do": "call", "part": part, "endpoint": endpoint, **more}
 
 
 def fortress():
