@@ -18,6 +18,8 @@ PAGES = {
     "systems": "/systems/{}/",
     "challenges": "/challenges/{}/",
     "assignments": "/assignments/{}/",
+    "questions": "/experiments/{}/",
+    "classes": "/classes/{}/",
 }
 LINK = re.compile(r'href="(/[^"#]*)"')
 LEFT_OUT = re.compile(r"^/(static|admin|accounts|jsi18n)/")

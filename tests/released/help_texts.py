@@ -20,12 +20,21 @@ class Argument:
 def help_text(command: str) -> str:
     """The output of `distviz COMMAND --help`; of `distviz --help` for the command "distviz"."""
     with redirect_stdout(StringIO()) as output, suppress(SystemExit):
-        main(["--help"] if command == "distviz" else [command, "--help"])
+        main(["--help"] if command == "distviz" else [*command.split(), "--help"])
     return output.getvalue()
 
 
 def listed_commands(overview: str) -> set[str]:
     return set(re.findall(r"^  ([a-z-]+) ", overview, re.MULTILINE))
+
+
+def listed_subcommands(text: str) -> set[str]:
+    return set(re.findall(r"^    ([a-z-]+)  ", text.partition("\n  COMMAND\n")[2].partition("\n\n")[0], re.MULTILINE))
+
+
+def command_of(text: str) -> str:
+    """The command that a help text describes, such as "judge" or "maelstrom test"."""
+    return re.match(r"usage: \S+ ([a-z -]+)\[", text)[1].strip()
 
 
 def arguments(text: str) -> dict[str, Argument]:

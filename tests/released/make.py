@@ -2,13 +2,16 @@
 
     .venv/bin/python -m tests.released.make tests/released/NAME
 
-Everything is requested over REST and computed in this process, without a worker or Redis. The result is `kept.json`, with ids,
-accounts and the secret key, and `files.tar.xz`, with the layout of the large archives:
+Everything is requested over REST or the pages' forms, in single-user mode, and computed in this process, without a worker or Redis.
+The result is `kept.json`, with ids, accounts and the secret key, and `files.tar.xz`, with the layout of the large archives:
 
     var/db.sqlite3      the database; its segments are stored uncompressed here and compressed again when it is unpacked
-    runs.json           id, digest and system of the visitor's runs
+    runs.json           id, digest and system of the local user's runs
     NAME.KIND.json      runs, scenarios, experiments and a challenge as documents
     openapi.json, help/, inputs/, exports/, extensions/
+    programs/           the files of the folder `programs` beside this one, and their output in programs/expected/
+    site/               the marker and the first page of a static site (small copies only)
+    components.json     components as the workbench copies them to the clipboard (small copies only)
     responses.json      {owner: {address: response}} of the REST API (small copies only)
     segments.json       {run id: SHA-256 of its segments in version 1, uncompressed} (small copies only)
     home.playback       the beginning of the playback of the home page (small copies only)
@@ -44,13 +47,15 @@ def main(target: Path) -> None:
         django.setup()
         from django.test import override_settings
 
-        from tests.released import make_data, make_files, server
+        from tests.released import make_data, make_files, make_programs, server
 
-        with server.tasks_at_once(), override_settings(**server.SETTINGS, SECRET_KEY=SECRET_KEY, ALLOWED_HOSTS=["testserver"]):
+        with server.tasks_at_once(), override_settings(**server.SETTINGS, **server.SINGLE_USER, SECRET_KEY=SECRET_KEY):
             sources = make_data.write_extensions(folder / "extensions")
+            recorded = make_programs.recorded_runs(Path(scratch, "recorded"))
             with server.extensions(sources, Path(scratch, "systems")):
-                kept, clients = make_data.fill()
+                kept, clients = make_data.fill(recorded)
                 make_files.write(folder, kept, clients)
+        make_programs.write(folder, Path(scratch, "programs"))
         copy_database(var / "db.sqlite3", folder / "var" / "db.sqlite3")
         del kept["runs"]  # they are in runs.json
         target.mkdir(parents=True, exist_ok=True)
@@ -74,7 +79,7 @@ def archive(folder: Path, forbidden: list[str]) -> bytes:
         for file in sorted(path for path in folder.rglob("*") if path.is_file() and "__pycache__" not in path.parts):
             content, entry = file.read_bytes(), tarfile.TarInfo(file.relative_to(folder).as_posix())
             assert not [path for path in forbidden if path.encode() in content], f"{entry.name} contains a path of this machine"
-            entry.size = len(content)
+            entry.size, entry.mode = len(content), 0o755 if content.startswith(b"#!") else 0o644
             packed.addfile(entry, io.BytesIO(content))
     return lzma.compress(buffer.getvalue(), preset=7 | lzma.PRESET_EXTREME)
 

@@ -1,4 +1,4 @@
-"""Fills the database of a small copy with one object of each kind, as a visitor, a teacher and a student would."""
+"""Fills the database of a small copy with one object of each kind, as the local user, a visitor, a teacher and a student would."""
 
 from datetime import timedelta
 from functools import partial
@@ -19,9 +19,11 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.web.accounts.models import Token
 from tests.own_folder import example
+from tests.released import make_course
 from tests.released import make_inputs as inputs
 from tests.released.asking import post, upload
-from tests.released.release import VISITOR
+from tests.released.release import LOCAL, VISITOR
+from tests.released.server import browser
 
 CRASH = {"kind": "crash", "target": "server-1", "params": {}}
 
@@ -35,16 +37,21 @@ def write_extensions(folder: Path) -> list[Path]:
     return sorted(folder.glob("*.*"))
 
 
-def fill() -> tuple[dict, dict[str, Client]]:
-    """The content of kept.json, and the client of each owner."""
+def fill(recorded: dict[str, dict]) -> tuple[dict, dict[str, Client]]:
+    """The content of kept.json, and the client of each owner. `recorded` has the run.json of programs by name."""
     call_command("migrate", verbosity=0)
     accounts, clients = _accounts()
     call_command("prepare", stdout=StringIO())
-    visitor = clients[VISITOR] = Client()
+    local, visitor, student = clients.setdefault(LOCAL, browser(local=True)), clients.setdefault(VISITOR, browser()), clients["student"]
     visitor.get("/runs/")
-    kept = _visitor_work(visitor) | _classroom(clients["teacher"], clients["student"])
-    kept["runs_of_student"] |= _student_runs(clients["student"])
-    kept |= _unfinished(clients["student"]) | {"session": visitor.session.session_key, "accounts": accounts}
+    kept = _local_work(local) | _classroom(clients["teacher"], student)
+    _add_workbench(local, kept)
+    kept["runs"] |= {name: _described(local, post(local, "/api/runs/import/", document)) for name, document in recorded.items()}
+    kept["runs_of_visitor"] = {"visitor": _described(visitor, post(visitor, "/api/runs/", {"document": inputs.PAXOS}))}
+    submitted = _described(student, post(student, "/api/runs/import/", recorded["program-deterministic"]))
+    kept["runs_of_student"] |= _student_runs(student) | {"submitted-program": submitted}
+    kept |= make_course.fill(clients, submitted["id"]) | _unfinished(student)
+    kept |= {"session": visitor.session.session_key, "accounts": accounts}
     return kept, clients
 
 
@@ -57,8 +64,9 @@ def _accounts() -> tuple[dict, dict[str, Client]]:
         user = users.create_user(name, password=password, first_name=name.title(), last_name="Example")
         _row, token = Token.objects.create(user, expiry=lifetime, name="A", scope=scope)
         accounts[name] = {"password": password, "scope": scope, "token": token}
-        clients[name] = Client()
-        assert clients[name].post("/accounts/login/", {"username": name, "password": password}).status_code == 302
+    for name, account in accounts.items():
+        clients[name] = browser()
+        assert clients[name].post("/accounts/login/", {"username": name, "password": account["password"]}).status_code == 302
     return accounts, clients
 
 
@@ -68,32 +76,43 @@ def _described(client: Client, run: dict) -> dict:
     return {name: done[name] for name in ("id", "digest", "system")}
 
 
-def _visitor_work(visitor: Client) -> dict:
-    send = partial(post, visitor)
-    recording = upload(visitor, "/api/recordings/", "log.csv", inputs.FILES["log.csv"])["key"]
+def _local_work(local: Client) -> dict:
+    send = partial(post, local)
+    recording = upload(local, "/api/recordings/", "log.csv", inputs.FILES["log.csv"])["key"]
     diagrams = {
-        name.partition(".")[0]: upload(visitor, "/api/recordings/architecture/", name, inputs.FILES[name])
+        name.partition(".")[0]: upload(local, "/api/recordings/architecture/", name, inputs.FILES[name])
         for name in ("compose.yaml", "traces.json")
     }
     own = send("/api/scenarios/", {"document": inputs.TRAFFIC})["key"]
+    proxy = upload(local, "/api/recordings/proxy-config/", "nginx.conf", inputs.FILES["nginx.conf"])["key"]
     replayed = inputs.TRAFFIC["config"] | {"arrivals": {"law": "recorded", "recording": recording}}
     documents = inputs.SYSTEMS | {"recording": inputs.TRAFFIC | {"config": replayed}}
     documents |= {name: diagram["document"] | {"duration_s": 0.51, "warm_up_s": 0} for name, diagram in diagrams.items()}
     runs = {name: send("/api/runs/", {"document": document}) for name, document in documents.items()}
     runs["branch"] = send(f"/api/runs/{runs['load_balancer']['id']}/branch/", {"at_ns": 900_000_000, "action": CRASH})
     runs["protocol-branch"] = send(f"/api/runs/{runs['raft']['id']}/branch/", {"at_ns": 450_000_000, "action": CRASH})
-    assert visitor.patch(f"/api/runs/{runs['paxos']['id']}/", {"visibility": "public"}, "application/json").status_code == 200
+    assert local.patch(f"/api/runs/{runs['paxos']['id']}/", {"visibility": "public"}, "application/json").status_code == 200
     lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("round_robin", "least_connections")]
     comparison = send("/api/comparisons/", {"scenario": own, "lanes": lanes})["id"]
     branch = send(f"/api/comparisons/{comparison}/branch/", {"at_ns": 900_000_000, "action": CRASH})["id"]
+    third = {"lane": 0, "title": "random", "config": {"strategy": {"name": "random"}}}
+    wider = send(f"/api/comparisons/{comparison}/lanes/", {"lanes": [{"lane": 0}, {"lane": 1}, third]})["id"]
     return {
         "recording": recording,
-        "scenarios": {"own": own} | {name: diagram["key"] for name, diagram in diagrams.items()},
-        "comparisons": {"comparison": comparison, "branch": branch},
+        "scenarios": {"own": own, "nginx": proxy} | {name: diagram["key"] for name, diagram in diagrams.items()},
+        "comparisons": {"comparison": comparison, "branch": branch, "lanes": wider},
         "hunt": send("/api/hunts/", {"document": inputs.PAXOS, "seeds": 10, "config": {"faulty": "accepts_below_promise"}})["id"],
         "experiments": {name: send("/api/experiments/", body)["id"] for name, body in inputs.EXPERIMENTS.items()},
-        "runs": {name: _described(visitor, run) for name, run in runs.items()},
+        "runs": {name: _described(local, run) for name, run in runs.items()},
     }
+
+
+def _add_workbench(local: Client, kept: dict) -> None:
+    """A diagram with positions, its run, and a question about it."""
+    key = kept["scenarios"]["workbench"] = post(local, "/api/scenarios/", {"document": inputs.DIAGRAM})["key"]
+    kept["positions"] = inputs.DIAGRAM["positions"]
+    kept["runs"]["workbench"] = _described(local, post(local, "/api/runs/", {"scenario": key}))
+    kept["questions"] = {"size": post(local, "/api/questions/", {"scenario": key, "question": "size", "component": "web"})["id"]}
 
 
 def _classroom(teacher: Client, student: Client) -> dict:
@@ -104,7 +123,7 @@ def _classroom(teacher: Client, student: Client) -> dict:
     begun = post(student, f"/api/challenges/{key}/runs/", {"assignment": assignment})
     solved = post(student, f"/api/runs/{begun['id']}/branch/", {"at_ns": inputs.ISOLATE_AT_NS, "action": inputs.ISOLATE})
     assert post(student, f"/api/assignments/{assignment}/hand-ins/", {"challenge": key, "run": solved["id"]})["met"]
-    pupil = Client()
+    pupil = browser()
     pupil.get("/runs/")
     untouched = post(pupil, f"/api/challenges/{key}/runs/", {"assignment": assignment})
     assert not post(pupil, f"/api/assignments/{assignment}/hand-ins/", {"challenge": key, "run": untouched["id"], "name": "Pu Pil"})["met"]
@@ -112,7 +131,7 @@ def _classroom(teacher: Client, student: Client) -> dict:
 
 
 def _student_runs(student: Client) -> dict:
-    """A run that shares the trace of the visitor's, and one of each extension."""
+    """A run that shares the trace of the local user's, and one of each extension."""
     documents = {
         "shared-trace": inputs.PAXOS,
         "token_ring": inputs.scenario("token_ring", 0.51),

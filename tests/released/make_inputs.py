@@ -41,6 +41,17 @@ SYSTEMS = {
     )
 }
 
+DIAGRAM = scenario(
+    "architecture",
+    1.02,
+    parts=[
+        {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": 10}, "asks": [{"part": "web"}]},
+        {"kind": "service", "name": "web", "instances": 3, "endpoints": [{"steps": [{"do": "work"}, {"do": "call", "part": "db"}]}]},
+        {"kind": "store", "name": "db"},
+    ],
+    links=[{"source": "web", "target": "db", "timeout_ms": 250, "tries": 2}],
+) | {"title": "A small diagram", "positions": {"users": [32, 96], "web": [256, 48], "db": [480, 160]}}
+
 EXPERIMENTS = {
     "grid": {
         "document": TRAFFIC,
@@ -87,6 +98,8 @@ def _span(trace: int, number: int, service: str, kind: str, start_us: int, durat
 FILES = {
     "log.csv": b"time,work\n" + b"".join(b"%.2f,%d\n" % (number / 20, 1 + number % 3) for number in range(20)),
     "compose.yaml": b'services:\n  web: {build: ., ports: ["80:80"], deploy: {replicas: 2}, depends_on: [db]}\n  db: {image: postgres}\n',
+    "nginx.conf": b"http { upstream web { least_conn; server web-1 weight=2; server web-2; } "
+    b"server { location / { proxy_pass http://web; } } }\n",
     "traces.json": json.dumps(
         [
             span

@@ -14,11 +14,11 @@ from uuid import UUID
 
 HERE = Path(__file__).resolve().parent
 SHARED = HERE.parents[2] / "shared" / "released"
-RELEASES = ["dea996b", "fccde2f"]
+RELEASES = ["dea996b", "fccde2f", "6212eb7e"]
 """Oldest first. Each has a small copy in a folder of this name, and may have a large archive in SHARED."""
 
-VISITOR = "visitor"
-"""The owner of what the browser session of `kept.json` made. All other owners are named after their account."""
+VISITOR, LOCAL = "visitor", "local"
+"""The browser session of `kept.json`, and the user of single-user mode. All other owners are named after their account."""
 
 TABLES = {
     "runs": "runs_run",
@@ -32,7 +32,7 @@ TABLES = {
 }
 """By the name of their collection in the REST API."""
 
-UNFINISHED_DIGESTS = {"fccde2f": ["c8ff2fc1", "1d0cff70", "5e59b0cd"]}
+UNFINISHED_DIGESTS = {"fccde2f": ["c8ff2fc1", "1d0cff70", "5e59b0cd"], "6212eb7e": ["31a8b70e", "d5767614", "a02a4c9f", "c5e8c757"]}
 """Digest prefixes with which the unfinished runs of a large archive end under its own engine. The archives do not hold them."""
 
 
@@ -40,6 +40,7 @@ UNFINISHED_DIGESTS = {"fccde2f": ["c8ff2fc1", "1d0cff70", "5e59b0cd"]}
 class Release:
     """An unpacked copy. `kept` is its kept.json; `runs` has the id and digest of each run that has a `NAME.run.json`."""
 
+    name: str
     folder: Path
     kept: dict
     runs: dict[str, dict]
@@ -52,6 +53,11 @@ class Release:
     @property
     def engine(self) -> str:
         return self.document("branch.run")["engine_version"]
+
+    @property
+    def author(self) -> str:
+        """The owner of `runs`, the hunt and the experiments. Only a copy made in single-user mode lists the visitor's runs apart."""
+        return LOCAL if "runs_of_visitor" in self.kept else VISITOR
 
     @property
     def unfinished(self) -> dict[str, str]:
@@ -71,15 +77,28 @@ class Release:
         return rows(self.database, query, *values)
 
     def owners(self) -> list[str]:
-        return [VISITOR, *(name for name, account in self.kept.get("accounts", {}).items() if "token" in account)]
+        accounts = [name for name, account in self.kept.get("accounts", {}).items() if "token" in account]
+        return list(dict.fromkeys([self.author, VISITOR, *accounts]))
+
+    def owner_key(self, owner: str) -> str | None:
+        """The `session_key` of the rows of an owner without an account."""
+        return {VISITOR: self.kept["session"], LOCAL: "local"}.get(owner)
+
+    def rows_of(self, owner: str, table: str) -> list[dict]:
+        """The rows that `owner` has in a table; none if the release lacks the table."""
+        if not self.rows("SELECT 1 FROM sqlite_master WHERE name = ?", table):
+            return []
+        key = self.owner_key(owner)
+        where = "session_key = ?" if key else "owner_id = (SELECT id FROM auth_user WHERE username = ?)"
+        return self.rows(f"SELECT * FROM {table} WHERE {where}", key or owner)
 
     def owned(self, owner: str, collection: str) -> dict[str, dict]:
         """{id or key: row} of what `owner` has in a collection."""
-        if not self.rows("SELECT 1 FROM sqlite_master WHERE name = ?", TABLES[collection]):
-            return {}
-        where = "session_key = ?" if owner == VISITOR else "owner_id = (SELECT id FROM auth_user WHERE username = ?)"
-        found = self.rows(f"SELECT * FROM {TABLES[collection]} WHERE {where}", self.kept["session"] if owner == VISITOR else owner)
-        return {row.get("key") or str(UUID(row["id"])): row for row in found}
+        return {row.get("key") or str(UUID(row["id"])): row for row in self.rows_of(owner, TABLES[collection])}
+
+    def experiments(self, owner: str, questions: bool = False) -> list[str]:
+        """The ids of the grids and sizings, or else of the questions, which are stored in the same table."""
+        return [id for id, row in self.owned(owner, "experiments").items() if ("question" in json.loads(row["plan"])) == questions]
 
     def finished_runs(self, owner: str, extensions: bool = False) -> dict[str, dict]:
         """The finished runs of built-in systems and strategies, or else those of extensions."""
@@ -104,6 +123,11 @@ def rows(database: Path, query: str, *values) -> list[dict]:
         return [dict(row) for row in connection.execute(query, values)]
 
 
+def name_of(source: Path) -> str:
+    """The name of a small copy, such as "fccde2f", or of a large archive, such as "shared-fccde2f"."""
+    return f"shared-{source.name.removesuffix('.tar.xz')}" if source.suffix == ".xz" else source.name
+
+
 def unpack(source: Path, folder: Path) -> Release:
     """Unpack a small copy (a folder) or a large archive into `folder`."""
     if source.is_file():
@@ -113,7 +137,7 @@ def unpack(source: Path, folder: Path) -> Release:
     else:
         kept = _unpack_first(source, folder)
     named = kept.get("runs") or json.loads((folder / "runs.json").read_bytes())
-    release = Release(folder, kept, {name: run for name, run in named.items() if "digest" in run})
+    release = Release(name_of(source), folder, kept, {name: run for name, run in named.items() if "digest" in run})
     _reset_deadlines(release)
     return release
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from unittest.mock import patch
 
-from django.conf import global_settings
+from django.conf import global_settings, settings
 from django.contrib.auth import get_user_model
 from django.contrib.contenttypes.models import ContentType
 from django.contrib.sessions.backends.db import SessionStore
@@ -21,13 +21,21 @@ from distviz.celery import app
 from simulator.engine import ENGINE_VERSION
 from simulator.runs.custom_systems import folder
 from tests.own_folder import opened
-from tests.released.release import VISITOR, Release
+from tests.released.release import LOCAL, VISITOR, Release
 
 SETTINGS = {
     "DISTVIZ_TASK_S": 100_000,  # a slow machine must not change a result
     "DISTVIZ_THROTTLES": {},
     "PASSWORD_HASHERS": getattr(product_settings, "PASSWORD_HASHERS", global_settings.PASSWORD_HASHERS),  # not the quick one of the tests
 }
+SINGLE_USER = {"DISTVIZ_SINGLE_USER": True, "ALLOWED_HOSTS": ["127.0.0.1"]}
+
+
+def browser(local: bool = False, **headers: str) -> Client:
+    """A client without cookies. In single-user mode it is the local user's, or else looks as if it came through a proxy."""
+    if not settings.DISTVIZ_SINGLE_USER:
+        return Client(headers=headers)
+    return Client(headers={"host": "127.0.0.1"} | ({} if local else {"x-forwarded-for": "127.0.0.1"}) | headers)
 
 
 @dataclass(frozen=True)
@@ -42,10 +50,13 @@ class Server:
         """Whether what is computed again must equal what the release computed."""
         return self.release.engine == ENGINE_VERSION
 
-    def client(self, owner: str = VISITOR) -> Client:
-        """The browser of the stored session, or one that is signed in to an account."""
+    def client(self, owner: str | None = None) -> Client:
+        """The browser of the local user, of the stored session or of an account. By default that of the copy's author."""
+        owner = owner or self.release.author
         if owner not in self.clients:
-            client = self.clients[owner] = Client()
+            client = self.clients[owner] = browser(local=owner == LOCAL)
+            if owner == LOCAL:
+                return client
             if owner != VISITOR:
                 client.force_login(get_user_model().objects.get(username=owner))
                 return client
@@ -54,7 +65,7 @@ class Server:
                 SessionStore(self.release.kept["session"]).save()  # sign it again: the key of the first release was not kept
         return self.clients[owner]
 
-    def finished(self, id: str, owner: str = VISITOR) -> dict:
+    def finished(self, id: str, owner: str | None = None) -> dict:
         """A run as the REST API returns it; it must be done."""
         run = self.client(owner).get(f"/api/runs/{id}/").json()
         assert run.get("state") == "done", run
@@ -63,9 +74,10 @@ class Server:
 
 @contextmanager
 def serving(release: Release, database: Path) -> Iterator[Server]:
-    """Serve `database` with the secret key of the release."""
+    """Serve `database` with the secret key and in the mode of the release."""
     key = {"SECRET_KEY": release.kept["secret_key"]} if "secret_key" in release.kept else {}
-    with data_of(database), tasks_at_once(), override_settings(**SETTINGS, **key):
+    mode = SINGLE_USER if release.author == LOCAL else {}
+    with data_of(database), tasks_at_once(), override_settings(**SETTINGS, **key, **mode):
         try:
             yield Server(release)
         finally:
@@ -88,8 +100,8 @@ def extensions(files: list[Path], scratch: Path) -> Iterator[None]:
 def data_of(database: Path) -> Iterator[None]:
     """Point Django at `database` instead of the test database."""
     before = connections["default"]
-    settings = before.settings_dict | {"NAME": str(database)}
-    connections["default"] = load_backend(settings["ENGINE"]).DatabaseWrapper(settings, "default")
+    options = before.settings_dict | {"NAME": str(database)}
+    connections["default"] = load_backend(options["ENGINE"]).DatabaseWrapper(options, "default")
     ContentType.objects.clear_cache()
     try:
         yield

@@ -19,6 +19,8 @@ from pathlib import Path
 
 import django
 
+import distviz
+
 FILE = "signatures.json.xz"
 INTERNAL = {"kernel", "oracle", "migrations", "layout"}
 """Migrations and the internals of the compiled kernels, which no program calls."""
@@ -39,6 +41,17 @@ def offered(checkout: Path) -> dict[str, Parameters]:
                 for name, parameters in _defined(ast.parse(file.read_bytes()).body)
                 if not (file.stem == "__init__" and file.with_name(f"{name}.py").exists())
             }  # importing that module rebinds the name
+    return found
+
+
+def python_api() -> dict[str, Parameters]:
+    """The names of `import distviz` and the public members of its classes, inherited ones included."""
+    found = {}
+    for name in distviz.__all__:
+        value = getattr(distviz, name)
+        members = {f"{name}.{member}": inner for member, inner in inspect.getmembers(value) if member[0] != "_"}
+        for path, inner in ({name: value} | (members if inspect.isclass(value) else {})).items():
+            found[f"distviz:{path}"] = _words(inspect.signature(inner)) if inspect.isfunction(inner) or inspect.ismethod(inner) else None
     return found
 
 
@@ -100,6 +113,14 @@ def _parameters(arguments: ast.arguments) -> list[str]:
     return [one.arg + "=" * (index >= required) for index, one in enumerate(positional)] + ["*"] * bool(keywords) + keywords
 
 
+def _words(signature: inspect.Signature) -> list[str]:
+    def of_kind(*kinds) -> list[str]:
+        return [one.name + "=" * (one.default is not one.empty) for one in signature.parameters.values() if one.kind in kinds]
+
+    keywords = of_kind(Parameter.KEYWORD_ONLY)
+    return of_kind(Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD) + ["*"] * bool(keywords) + keywords
+
+
 def _fields(node: ast.ClassDef) -> Parameters:
     bases = list(map(ast.unparse, node.bases))
     if bases != ["NamedTuple"] and (bases or not any(ast.unparse(line).startswith("dataclass") for line in node.decorator_list)):
@@ -115,7 +136,7 @@ def main(checkout: Path, folder: Path) -> None:
     """Write the signatures of the release in `checkout` into its small copy."""
     os.environ["DJANGO_SETTINGS_MODULE"] = "tests.settings"
     django.setup()
-    kept = {name: parameters for name, parameters in offered(checkout).items() if not incompatibility(name, parameters)}
+    kept = {name: parameters for name, parameters in (offered(checkout) | python_api()).items() if not incompatibility(name, parameters)}
     (folder / FILE).write_bytes(lzma.compress(json.dumps(kept, separators=(",", ":")).encode()))
 
 

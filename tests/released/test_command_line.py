@@ -9,7 +9,7 @@ from django.core.management import CommandError, call_command, get_commands, loa
 from simulator.engine import ENGINE_VERSION
 from tests.released.asking import commands
 from tests.released.conftest import copies
-from tests.released.help_texts import help_text, listed_commands, lost_arguments
+from tests.released.help_texts import command_of, help_text, listed_commands, lost_arguments
 from tests.released.release import HERE
 
 LINES = [
@@ -31,8 +31,9 @@ def test_first_release_options_still_exist():
 
 @copies(since="fccde2f")
 def test_released_commands_and_options_still_exist(release):
-    before = {file.stem: file.read_text(encoding="utf-8") for file in (release.folder / "help").glob("*.txt")}
-    listed = listed_commands(before.pop("distviz"))
+    texts = {file.stem: file.read_text(encoding="utf-8") for file in (release.folder / "help").glob("*.txt")}
+    listed = listed_commands(texts.pop("distviz"))
+    before = {command_of(text): text for text in texts.values()}
     assert "run" in listed and listed <= before.keys() and listed <= listed_commands(help_text("distviz"))
     assert {command: lost_arguments(text, help_text(command)) for command, text in before.items()} == {command: [] for command in before}
 
@@ -61,7 +62,7 @@ def test_judge_keeps_its_exit_codes(release, file, model, expected):
     assert exit_code("judge", str(release.folder / "inputs" / file), "--model", model) == expected
 
 
-@copies(quick=[], large=False)
+@copies(large=False)
 def test_simulate_reads_an_exported_run(release):
     output = StringIO()
     call_command("simulate", str(release.folder / "branch.run.json"), "--json", stdout=output, stderr=StringIO())

@@ -3,6 +3,7 @@
 import re
 import zlib
 from hashlib import sha256
+from uuid import UUID
 
 import msgpack
 import pytest
@@ -12,9 +13,9 @@ from simulator.runs.gallery import home_choice
 from tests.released.asking import PAGES, answer, download, operations, pages
 from tests.released.compare import differences
 from tests.released.conftest import copies
-from tests.released.release import TABLES, VISITOR, rows
+from tests.released.release import TABLES, rows
 
-LISTS = ["/", "/runs/", "/hunts/", "/experiments/", "/recordings/", "/judge/", "/compare/new/", "/challenges/"]
+LISTS = ["/", "/runs/", "/hunts/", "/experiments/", "/recordings/", "/judge/", "/compare/new/", "/challenges/", "/learn/", "/classes/"]
 REBUILT = ("django_migrations", "django_content_type", "auth_permission", "sqlite_sequence")
 """Django and SQLite tables that hold no user data."""
 
@@ -28,22 +29,28 @@ WITH_LOGS = ["multi_paxos", "replicated_log", "two_phase_commit", "protocol-bran
 def objects(release, owner: str) -> dict[str, list[str]]:
     """{collection: ids or keys} in the released database, excluding unfinished runs and runs of extensions."""
     found = {collection: list(release.owned(owner, collection)) for collection in TABLES}
-    return found | {"runs": list(release.finished_runs(owner)), "systems": ["load_balancer", "paxos"] if owner == VISITOR else []}
+    return found | {
+        "runs": list(release.finished_runs(owner)),
+        "experiments": release.experiments(owner),
+        "questions": release.experiments(owner, questions=True),
+        "classes": [str(UUID(row["id"])) for row in release.rows_of(owner, "runs_courseclass")],
+        "systems": ["load_balancer", "paxos"] if owner == release.author else [],
+    }
 
 
 def cheapest_runs(release) -> list[str]:
-    """The visitor's load balancer run and Paxos run with the fewest events."""
+    """The author's load balancer run and Paxos run with the fewest events."""
     runs = release.rows(
         "SELECT id, json_extract(document, '$.system') AS system FROM runs_run WHERE system IN ('load_balancer', 'paxos') "
         "ORDER BY json_extract(summary, '$.events') DESC, id"
     )
-    ids = {id.replace("-", ""): id for id in release.finished_runs(VISITOR)}
+    ids = {id.replace("-", ""): id for id in release.finished_runs(release.author)}
     return list({run["system"]: ids[run["id"]] for run in runs if run["id"] in ids}.values())
 
 
 def one_of_each(release, owner: str) -> dict[str, list[str]]:
     found = {collection: ids[:1] for collection, ids in objects(release, owner).items()}
-    return found | {"runs": cheapest_runs(release) if owner == VISITOR else [], "systems": ["paxos"] if owner == VISITOR else []}
+    return found | ({"runs": cheapest_runs(release), "systems": ["paxos"]} if owner == release.author else {"runs": []})
 
 
 def lasting_columns(table: str, row: dict, reloaded: set[int]) -> dict:
@@ -93,10 +100,11 @@ def test_every_run_keeps_its_digest(server):
     }
 
 
-@copies(since="fccde2f", quick=[])
+@copies(since="fccde2f")
 def test_the_copy_has_twelve_systems_and_both_segment_versions(release):
     systems = {run["system"] for run in release.runs.values()}
-    assert len(systems) >= 12 and systems <= registered().keys()
+    built_in = systems - {"maelstrom"}  # the system of recorded programs is unlisted
+    assert len(built_in) >= 12 and built_in <= registered().keys()
     versions = {msgpack.unpackb(zlib.decompress(row["payload"]))["v"] for row in release.rows("SELECT payload FROM runs_segment")}
     assert versions == {1, 2}
 
@@ -128,7 +136,7 @@ def test_segments_are_served_as_they_were_stored(server):
             check_segments(server, owner, id, run)
 
 
-@copies(since="fccde2f", large=False)
+@copies(since="fccde2f", quick=["fccde2f"], large=False)
 @pytest.mark.parametrize("names", [pytest.param(["raft"], id="raft"), pytest.param(WITH_LOGS, id="others", marks=pytest.mark.proof)])
 def test_segments_are_converted_to_version_1_as_the_release_did(server, names):
     for run in (server.release.runs[name] for name in names):
@@ -142,7 +150,7 @@ def check_operations(server, known: dict[str, dict], wanted=lambda address: True
     statuses, openapi = {}, server.release.document("openapi")
     for owner, ids in known.items():
         for path, address in operations(openapi, ids):
-            if wanted(address) and (owner == VISITOR or "{" in path):
+            if wanted(address) and (owner == server.release.author or "{" in path):
                 statuses.setdefault(path, set()).add(answer(server.client(owner), address).split()[0])
     assert {path: found for path, found in statuses.items() if found - {"200", "409"}} == {}
     may_refuse = [] if server.same_engine else ["/api/runs/{id}/why/"]  # a different engine explains only traces that it reproduces
@@ -150,7 +158,7 @@ def check_operations(server, known: dict[str, dict], wanted=lambda address: True
     assert len(statuses) > 30
 
 
-@copies(since="fccde2f", large=False)
+@copies(since="fccde2f", quick=["fccde2f"], large=False)
 def test_get_endpoints_respond_for_one_object_of_each_kind(server):
     """The next test and test_exports.py cover the slow operations."""
     known = {owner: one_of_each(server.release, owner) for owner in server.release.owners()}
@@ -161,7 +169,7 @@ def test_get_endpoints_respond_for_one_object_of_each_kind(server):
 def test_get_endpoints_respond_for_every_object(server):
     """Only two runs are simulated again, and a stored run is exported in test_documents.py."""
     cheap = cheapest_runs(server.release)
-    as_html = [cheap[0], *list(server.release.owned(VISITOR, "comparisons"))[:1]]
+    as_html = [cheap[0], *list(server.release.owned(server.release.author, "comparisons"))[:1]]
 
     def wanted(address: str) -> bool:
         if "file.html" in address:
@@ -176,7 +184,7 @@ def addresses_of(known: dict[str, list[str]]) -> list[str]:
     return [PAGES[collection].format(id) for collection, ids in known.items() for id in ids]
 
 
-@copies(since="fccde2f", large=False)
+@copies(since="fccde2f", quick=["fccde2f"], large=False)
 def test_detail_page_loads_for_each_object_kind(server):
     for owner in server.release.owners():
         for address in addresses_of(one_of_each(server.release, owner)):
@@ -186,11 +194,13 @@ def test_detail_page_loads_for_each_object_kind(server):
 @copies(quick=[])
 def test_all_pages_and_their_links_load(server):
     for owner in server.release.owners():
-        answers = pages(server.client(owner), (LISTS if owner == VISITOR else ["/runs/"]) + addresses_of(objects(server.release, owner)))
+        answers = pages(
+            server.client(owner), (LISTS if owner == server.release.author else ["/runs/"]) + addresses_of(objects(server.release, owner))
+        )
         assert {link: said for link, said in answers.items() if not said.startswith("200")} == {}
 
 
-@copies(quick=[], large=False)
+@copies(large=False)
 def test_home_page_has_default_questions(server):
     assert home_choice.choice() == home_choice.default_choice()
     assert len(server.client().get("/").context["home"]["featured"]) == len(home_choice.default_choice().featured)

@@ -15,7 +15,12 @@ from simulator.scenarios.document import parse
 from tests.released.asking import post, upload
 from tests.released.compare import differences
 from tests.released.conftest import copies
-from tests.released.release import VISITOR
+
+
+def scenario_of(release, name: str) -> dict:
+    """A scenario as REST gave it. Some archives hold only its document, with the key in kept.json."""
+    stored = release.document(f"{name}.scenario")
+    return stored if "document" in stored else {"key": release.kept["scenarios"][name], "builtin": False, "document": stored}
 
 
 def check_export(server, name: str) -> None:
@@ -23,7 +28,7 @@ def check_export(server, name: str) -> None:
     assert differences(server.release.document(f"{name}.run"), now) == [], name
 
 
-@copies(quick=["dea996b"], large=False)
+@copies(large=False)
 def test_export_of_run_with_recording_is_unchanged(server):
     check_export(server, "recording")
 
@@ -47,6 +52,8 @@ def check_import(server, name: str) -> None:
     again = server.finished(post(server.client(), "/api/runs/import/", document)["id"])
     if server.same_engine:
         assert (again["digest"], again["older"]) == (document["digest"], None), name
+    elif document["scenario"]["system"] == "maelstrom":  # a program's recording is replayed, and only the new result is shown
+        assert (again["summary"]["output"]["valid"], again["older"]) == (document["summary"]["output"]["valid"], None), name
     else:
         older = again["older"]
         assert (older["engine_version"], older["digest"]) == (document["engine_version"], document["digest"]), name
@@ -73,7 +80,8 @@ def test_every_imported_run_keeps_digest_or_reports_both(unshared):
 
 @copies()
 def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
-    for name, before in server.release.documents("scenario").items():
+    for name in server.release.documents("scenario"):
+        before = scenario_of(server.release, name)
         if not before["builtin"]:
             assert differences(before, server.client().get(f"/api/scenarios/{before['key']}/").json()) == [], name
         imported = post(server.client(), "/api/scenarios/", {"document": before["document"]})
@@ -93,9 +101,12 @@ def test_released_uploads_yield_same_requests_and_components(server):
 
     inputs = server.release.folder / "inputs"
     for name, file in (("compose", "compose.yaml"), ("traces", "traces.json")):
-        assert components(send("/api/recordings/architecture/", inputs / file)) == components(server.release.document(f"{name}.scenario"))
+        assert components(send("/api/recordings/architecture/", inputs / file)) == components(scenario_of(server.release, name))
     (log,) = inputs.glob("*log*")
-    stored, read = server.release.owned(VISITOR, "recordings")[server.release.kept["recording"]], send("/api/recordings/", log)
+    stored, read = (
+        server.release.owned(server.release.author, "recordings")[server.release.kept["recording"]],
+        send("/api/recordings/", log),
+    )
     assert (read["rows"], read["refused_total"]) == (stored["rows"], stored["refused_total"])
 
 
@@ -107,7 +118,7 @@ def test_every_experiment_gives_the_same_results(server):
         assert differences(before, server.client().get(f"/api/experiments/{before['id']}/results.json").json()) == [], name
 
 
-@copies(quick=["dea996b"], large=False)
+@copies(large=False)
 def test_a_stored_scenario_can_be_changed_and_reverted(server):
     scenario = Scenario.objects.filter(builtin=False).first()
     before, author = scenario.document, Who(scenario.owner, scenario.session_key, open_mode=True)

@@ -10,9 +10,9 @@ from django.utils import timezone
 
 from tests.released.asking import PAGES
 from tests.released.conftest import copies
-from tests.released.release import TABLES
+from tests.released.release import LOCAL, TABLES
 
-pytestmark = [copies(quick=()), pytest.mark.parametrize("loss", ["expired", "deleted"])]
+pytestmark = pytest.mark.parametrize("loss", ["expired", "deleted"])
 
 
 @pytest.fixture
@@ -28,7 +28,7 @@ def work(server, settings, loss) -> dict[str, list[tuple[str, str]]]:
     for collection, table in TABLES.items():
         for row in server.release.rows(f"SELECT * FROM {table} WHERE session_key != ''") if table in tables else ():
             found[row["session_key"]].append((collection, row.get("key") or str(UUID(row["id"]))))
-    assert {"runs", "hunts", "experiments"} <= {collection for collection, _key in found[server.release.kept["session"]]}
+    assert {"runs", "hunts", "experiments"} <= {collection for collection, _key in found[server.release.owner_key(server.release.author)]}
     return found
 
 
@@ -39,15 +39,21 @@ def assert_owns(client: Client, work: list[tuple[str, str]]) -> None:
         assert client.get(PAGES[collection].format(key)).status_code == 200, (collection, key)
 
 
+@copies(quick=[])
 def test_single_user_owns_data_without_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = True
     client = Client(headers={"host": "127.0.0.1"})
-    assert_owns(client, [item for owned in work.values() for item in owned])
+    assert_owns(client, [item for key, owned in work.items() if not key.startswith("browser-") for item in owned])
+    for collection, key in (item for key, owned in work.items() if key.startswith("browser-") for item in owned):
+        assert not client.get(f"/api/{collection}/{key}/").json().get("mine"), "the work of other browsers stays theirs"
     for row in server.release.rows("SELECT id FROM runs_run WHERE owner_id IS NOT NULL AND visibility = 'private'"):
         assert row["id"] not in client.get("/api/runs/?limit=200").content.decode().replace("-", "")
 
 
-def test_shared_installation_requires_original_cookie(server, work):
+@copies()
+def test_shared_installation_requires_original_cookie(server, settings, work):
+    settings.DISTVIZ_SINGLE_USER = False
+    work.pop(LOCAL, None)  # it has no cookie
     for session_key, owned in work.items():
         client = Client(headers={"host": "127.0.0.1"})
         client.cookies["sessionid"] = session_key

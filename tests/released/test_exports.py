@@ -17,6 +17,9 @@ from tests.web.parquet import columns_of
 SIMULATED_AGAIN = re.compile(r"\.(requests|messages|shiviz|chrome-trace)\.")
 """These exports come from the current engine. If it is not the release's, only their structure is compared."""
 
+ELSEWHERE = ("history.verdicts.json", "program-deterministic.results.json")
+"""Files that no GET returns."""
+
 VECTOR_CLOCK = re.compile(rb'^\S+ \{".*\}$', re.MULTILINE)
 
 
@@ -30,7 +33,10 @@ def export_differences(name: str, before: bytes, now: bytes, values: bool) -> li
     kind = name.rpartition(".")[2]
     if kind in ("csv", "parquet"):
         read = csv_columns if kind == "csv" else columns_of
-        return table_differences(read(before), read(now), values)
+        old, new = read(before), read(now)
+        if name == "class.progress.csv" and "challenges" in new:
+            new["challenges"] = old["challenges"]  # a release may add challenges to an assigned chapter
+        return table_differences(old, new, values)
     if kind == "json" and values:
         return differences(json.loads(before), json.loads(now))
     if kind == "json":  # the arguments of an event depend on the messages that were sent
@@ -42,13 +48,13 @@ def export_differences(name: str, before: bytes, now: bytes, values: bool) -> li
     return [] if before == now else ["entries"]
 
 
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=["fccde2f"])
 def test_every_export_has_the_columns_and_rows_of_the_release(server):
-    """Notebooks and verdicts on an upload are tested below, runs of extensions in test_extensions.py. An HTML file needs no server."""
+    """Notebooks, verdicts and results are tested below, runs of extensions in test_extensions.py. An HTML file needs no server."""
     release, found = server.release, {}
     for file in sorted((release.folder / "exports").iterdir()):
         extension = file.name.endswith(".run.json") and "+" in json.loads(file.read_bytes())["engine_version"]
-        if not (extension or file.suffix in (".py", ".html") or file.name == "history.verdicts.json"):
+        if not (extension or file.suffix in (".py", ".html") or file.name in ELSEWHERE):
             owner, address = address_of(file.name, release.kept, release.runs)
             values = server.same_engine or not SIMULATED_AGAIN.search(file.name)
             found[file.name] = export_differences(file.name, file.read_bytes(), download(server.client(owner), address), values)
@@ -73,3 +79,14 @@ def test_released_notebooks_load_their_experiments(server):
 def test_an_uploaded_history_gets_the_same_verdicts(server):
     now = upload(server.client(), "/api/judge/", "history.edn", (server.release.folder / "inputs" / "history.edn").read_bytes())
     assert differences(server.release.document("exports/history.verdicts"), now) == []
+
+
+@copies(since="6212eb7e")
+def test_results_of_a_program_agree_with_its_stored_run(server):
+    """`maelstrom test` writes the summary's `output`. The large archive also has its results.json."""
+    release = server.release
+    now = server.finished(release.runs["program-deterministic"]["id"])["summary"]["output"]
+    assert now["valid"] == "yes" and differences(release.document("program-deterministic.run")["summary"]["output"], now) == []
+    for file in (release.folder / "exports").glob("program-deterministic.results.json"):
+        before = json.loads(file.read_bytes())
+        assert [(check["check"], check["valid"]) for check in before["checks"]] == [(check["check"], True) for check in now["checks"]]

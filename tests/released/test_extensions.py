@@ -41,20 +41,25 @@ def check_stored_run(server, name: str) -> None:
     assert (again["digest"] == before["digest"]) == server.same_engine
 
 
-@copies(since="fccde2f")
+def runs_of_extensions(release) -> list[str]:
+    """Their names. The first is that of a protocol whose file has the same name."""
+    stored = release.finished_runs("student", extensions=True)
+    names = [name for name, run in release.kept["runs_of_student"].items() if run["id"] in stored]
+    assert len(names) == 4
+    return names
+
+
+@copies(since="fccde2f", quick=["fccde2f"])
 @pytest.mark.parametrize(
-    "names",
-    [
-        pytest.param(["token_ring"], id="protocol"),
-        pytest.param(["my-protocol", "shortest_expected_delay", "my_strategy"], id="others", marks=pytest.mark.proof),
-    ],
+    "chosen", [pytest.param(slice(1), id="protocol"), pytest.param(slice(1, None), id="others", marks=pytest.mark.proof)]
 )
-def test_stored_runs_of_extensions_open_and_are_reproduced(server, tmp_path, names):
+def test_stored_runs_of_extensions_open_and_are_reproduced(server, tmp_path, chosen):
+    names = runs_of_extensions(server.release)[chosen]
     files = [file for file in files_of(server.release) if len(names) > 1 or file.stem in names]  # loading a strategy is slow
     with extensions(files, tmp_path / "systems"):
         for name in names:
             check_stored_run(server, name)
-        for key in ("token-ring", *(file.stem for file in files if file.suffix == ".json")):
+        for key in (file.stem.replace("_", "-") for file in files if file.suffix == ".json" or file.stem == "token_ring"):
             assert answer(server.client("student"), f"/api/scenarios/{key}/") == "200 application/json"
 
 

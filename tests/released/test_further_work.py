@@ -9,7 +9,6 @@ from simulator.runs.reconcile import reconcile
 from simulator.runs.scheduling import task_queue
 from tests.released.asking import download, post
 from tests.released.conftest import copies
-from tests.released.release import VISITOR
 
 
 def ends_of(server, id: str) -> list[bytes]:
@@ -30,7 +29,7 @@ def test_recreating_branch_leaves_parent_unchanged(server):
     version.
     """
     Run.objects.update(trace_key=None)  # simulate it, instead of sharing the trace of the stored branch
-    for name in (name for name in ("branch", "protocol-branch") if name in server.release.runs):
+    for name in (name for name in ("branch", "protocol-branch", "workbench-branch") if name in server.release.runs):
         branch = server.finished(server.release.runs[name]["id"])
         parent, segments = server.finished(branch["parent"]), ends_of(server, branch["parent"])
         made = server.finished(post(server.client(), f"/api/runs/{parent['id']}/branch/", last_action(branch["journal"]))["id"])
@@ -54,7 +53,7 @@ def test_comparison_branch_is_recreated(server):
 
 @copies(quick=[])
 def test_a_cell_of_every_stored_experiment_becomes_a_run(server):
-    for id in server.release.owned(VISITOR, "experiments"):
+    for id in server.release.experiments(server.release.author):
         server.finished(post(server.client(), f"/api/experiments/{id}/cells/0/run/", {})["run"]["id"])
 
 
@@ -73,7 +72,7 @@ def test_the_reconciler_completes_queued_and_half_done_runs(server):
         check_completed(server, id)
 
 
-@copies(since="fccde2f", quick=[])
+@copies(since="fccde2f")
 def test_task_queued_by_release_completes_partial_run(server):
     """Redis holds a task name and a run id."""
     id = next(iter(server.release.unfinished))

@@ -33,6 +33,14 @@ ADDED_IN_FCCDE2F = {
     "simulator.parts.balancing.strategies": "BUSY_UNTIL LOAD NOTES SLOTS WORKED WORKED_AT strategy",
 }
 
+ADDED_IN_6212EB7E = {
+    "simulator.engine.cost": "Cost",
+    "simulator.engine.measure": "Measure",
+    "simulator.engine.system": "LogFields",
+    "simulator.engine.world": "World node_as",
+    "simulator.parts.options": "NetworkOptions",
+}
+
 
 @pytest.fixture(scope="module")
 def openapi() -> dict:
@@ -62,5 +70,5 @@ def test_breaking_api_changes_are_found(openapi):
 
 
 def test_released_imports_still_work():
-    modules = OFFERED | ADDED_IN_FCCDE2F
-    assert [(module, name) for module, names in modules.items() for name in names.split() if not hasattr(import_module(module), name)] == []
+    modules = [*OFFERED.items(), *ADDED_IN_FCCDE2F.items(), *ADDED_IN_6212EB7E.items()]
+    assert [(module, name) for module, names in modules for name in names.split() if not hasattr(import_module(module), name)] == []

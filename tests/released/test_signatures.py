@@ -7,13 +7,19 @@ import pytest
 from tests.released.release import HERE, RELEASES
 from tests.released.signatures import changed_call, incompatibility, recorded
 
-pytestmark = pytest.mark.proof
 
-
+@pytest.mark.proof
 @pytest.mark.parametrize("name", RELEASES)
 def test_released_calls_still_work(name):
     signatures = recorded(HERE / name)
     assert len(signatures) > 500
+    assert {path: reason for path, parameters in signatures.items() if (reason := incompatibility(path, parameters))} == {}
+
+
+@pytest.mark.parametrize("name", RELEASES[RELEASES.index("6212eb7e") :])
+def test_released_python_api_is_called_in_the_same_way(name):
+    signatures = {path: parameters for path, parameters in recorded(HERE / name).items() if path.startswith("distviz:")}
+    assert {"distviz:simulate", "distviz:Run.assert_ok", "distviz:Table.to_pandas"} <= signatures.keys()
     assert {path: reason for path, parameters in signatures.items() if (reason := incompatibility(path, parameters))} == {}
 
 

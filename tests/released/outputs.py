@@ -1,0 +1,51 @@
+"""Compares the recorded output of a user's program with the current one, as far as a later release must keep it."""
+
+import json
+import re
+
+from tests.released.compare import MISSING, differences
+
+FIELD_LINE = re.compile(r"^(\S+): (.*)$", re.MULTILINE)
+BUILT_IN_TEXT = re.compile(r"document\.(title|text|summary|watch_for|beats|concepts|compare)\b")
+"""In a command's output, `document` is a built-in scenario, whose texts may be reworded."""
+
+
+def stable_differences(before, now, path: str = "stable") -> list[str]:
+    """The paths at which `now` differs. Dictionaries may gain keys, and lists of names, such as columns, may gain entries."""
+    if isinstance(before, dict) and isinstance(now, dict):
+        return [found for key, value in before.items() for found in stable_differences(value, now.get(key, MISSING), f"{path}.{key}")]
+    if isinstance(before, list) and isinstance(now, list):
+        if before and all(isinstance(name, str) for name in before):
+            remaining = iter(now)
+            return [] if all(name in remaining for name in before) else [path]
+        if len(before) == len(now):
+            return [found for place, old in enumerate(before) for found in stable_differences(old, now[place], f"{path}.{place}")]
+    return differences(before, now, path, verbatim=True)
+
+
+def output_differences(name: str, before: str, now: str, same_engine: bool) -> list[str]:
+    """For one command. Under another engine, simulated results keep only their fields, and all others everything but their numbers."""
+    if not before:
+        return ["it is no longer empty"] if now else []
+    if not name.endswith(".json"):
+        old, new = dict(FIELD_LINE.findall(before)), dict(FIELD_LINE.findall(now))
+        assert old, f"{name} has no `key: value` lines"
+        return [key for key, value in old.items() if key not in new or (same_engine and " " not in value and value != new[key])]
+    if not now:
+        return ["it is empty"]
+    if same_engine:
+        found = differences(json.loads(before), json.loads(now))
+    elif re.search(r'"(digest|engine_version|events)"', before):
+        found = lost_fields(json.loads(before), json.loads(now))
+    else:
+        found = differences(*(json.loads(text, parse_int=lambda _: 0, parse_float=lambda _: 0) for text in (before, now)))
+    return [path for path in found if not BUILT_IN_TEXT.match(path)]
+
+
+def lost_fields(before, now, path: str = "") -> list[str]:
+    """The fields that `now` lacks. Depending on the results, a value may be null and a list may have another length."""
+    if isinstance(before, list) and isinstance(now, list):
+        return sorted({found for old, new in zip(before, now, strict=False) for found in lost_fields(old, new, path)})
+    if isinstance(before, dict) and isinstance(now, dict):
+        return [found for key, value in before.items() for found in lost_fields(value, now.get(key, MISSING), f"{path}.{key}".lstrip("."))]
+    return [path] if now is MISSING or (isinstance(before, dict | list) and now is not None) else []
