@@ -9,7 +9,7 @@ A subclass gives every field its first value in `begin`, and changes its fields 
 
 Handlers change only their own node and ask the engine for the rest. Field values are never changed in
 place (a dict is replaced): that is how the engine sees what changed, and why a state can be kept by
-reference. Fields whose names begin with "_" are not shown. checked_cluster.py enforces these rules for custom systems.
+reference. Fields whose names begin with "_" are not shown. checked_cluster.py checks these rules for custom systems.
 """
 
 import re

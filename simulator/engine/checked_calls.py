@@ -1,9 +1,11 @@
-"""Explains a call of the node API that cannot work, such as a message without a handler. Each function raises NodeError."""
+"""Explains a call of the node API that cannot work, such as a message without a handler. Each function raises NodeError, or reports it."""
 
+from collections.abc import Hashable
 from difflib import get_close_matches
-from typing import NoReturn, get_args
+from typing import NoReturn, cast, get_args
 
 from simulator.engine.actor import Node, snake
+from simulator.engine.node_warnings import report
 from simulator.engine.words import N_
 
 UNKNOWN_NODE = N_("There is no node {name} to send to: use one id from self.roster, such as {example}.")
@@ -31,12 +33,12 @@ class NodeError(Exception):
 def check_send(node: Node, dst: object, m: object) -> None:
     """The receiver must exist, and have a handler for the message."""
     nodes = node.cluster.nodes
-    receiver = nodes.get(dst) if isinstance(dst, str) else None
+    receiver = nodes.get(cast(str, dst)) if type(dst) is str or isinstance(dst, Hashable) else None
     if receiver is None:
-        ids = [id for ids in node.roster.values() for id in ids]
+        ids = [id for ids in node.cluster.roster.values() for id in ids]
         if dst in ids:
             raise NodeError(SENT_IN_BEGIN, role=type(node).__name__)
-        raise NodeError(UNKNOWN_NODE, name=repr(dst), example=repr(next(iter(get_close_matches(str(dst), ids)), ids[0])))
+        raise NodeError(UNKNOWN_NODE, name=repr(dst), example=repr(next(iter(get_close_matches(str(dst), map(str, ids))), ids[0])))
     if m.__class__ not in receiver.kinds:
         _refuse_message(receiver, m)
 
@@ -49,10 +51,13 @@ def check_timer(node: Node, name: str) -> None:
         raise NodeError(UNHANDLED_TIMER, role=type(node).__name__, name=repr(name), handler=handler)
 
 
-def check_then(node: Node, then: str) -> None:
-    """The handler that `persist` is to call must exist."""
+def check_then(node: Node, then: str, force: bool) -> None:
+    """The handler that `persist` is to call must exist. A write that is not forced never calls it."""
     if then and not hasattr(node, handler := f"on_{then}"):
-        raise NodeError(UNHANDLED_WRITE, role=type(node).__name__, name=repr(then), handler=handler)
+        error = NodeError(UNHANDLED_WRITE, role=type(node).__name__, name=repr(then), handler=handler)
+        if force:
+            raise error
+        report(node, error)
 
 
 def check_point(node: Node, point: str) -> None:
@@ -66,9 +71,10 @@ def check_rule(node: Node, rule: str) -> None:
     faulty = getattr(node.options, "faulty", "none")
     if faulty in ("none", rule) or rule in node.cluster.facts.twins:
         return
-    choices = get_args(getattr(node.options.__class__, "model_fields", {})["faulty"].annotation)
-    if choices and rule not in choices and get_close_matches(rule, choices, 1) == [faulty]:
-        raise NodeError(MISSPELT_BUG, name=repr(rule), faulty=repr(faulty))
+    option = getattr(node.options.__class__, "model_fields", {}).get("faulty")
+    choices = [choice for choice in get_args(option and option.annotation) if isinstance(choice, str)]
+    if choices and rule not in choices and get_close_matches(str(rule), choices, 1) == [faulty]:
+        report(node, NodeError(MISSPELT_BUG, name=repr(rule), faulty=repr(faulty)))
 
 
 def wrong_signature(role: type[Node], handler: str, arguments: int) -> NodeError:

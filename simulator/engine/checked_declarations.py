@@ -1,19 +1,24 @@
-"""Repairs or refuses declarations of a custom system that would have no effect, such as a property that watches no existing field."""
+"""Repairs or reports declarations of a custom system that would have no effect, such as a property that watches no existing field."""
 
 import dis
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import replace
+from contextlib import suppress
+from dataclasses import fields, is_dataclass, replace
 from inspect import signature, unwrap
 from itertools import count, pairwise
 from types import CodeType, FunctionType
+from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Node, snake
-from simulator.engine.checked_node import RESERVED, RESERVED_NAME, NodeError
-from simulator.engine.cluster import Cluster
+from simulator.engine.checked_calls import NodeError
 from simulator.engine.properties import Property
+from simulator.engine.reserved_names import RESERVED, RESERVED_NAME
 from simulator.engine.system import System
 from simulator.engine.words import N_
+
+if TYPE_CHECKING:
+    from simulator.engine.checked_cluster import CheckedCluster
 
 EVENTS = ("operations", "health")
 """Events that a property may watch besides fields."""
@@ -34,14 +39,26 @@ def with_distinct_keys(properties: Iterable[Property]) -> tuple[Property, ...]:
     return tuple(found.values())
 
 
-def check_messages(cluster: Cluster) -> None:
-    """NodeError if a message shares its handler with the start of a node."""
+def name_fields(messages: Iterable[type]) -> None:
+    """Give `_fields` to a message class that is not a NamedTuple, so that the stage and the exports can show it."""
+    for message in messages if isinstance(messages, (tuple, list)) else ():
+        if isinstance(message, type) and not hasattr(message, "_fields"):
+            with suppress(TypeError, ValueError):  # a built-in class
+                names = [field.name for field in fields(message)] if is_dataclass(message) else signature(message).parameters
+                type.__setattr__(message, "_fields", tuple(names))
+
+
+def check_messages(cluster: "CheckedCluster") -> None:
+    """Report a message that shares its handler with the start of a node. NodeError if a node could not even start."""
     for message in cluster.message_kinds:
         handler = f"on_{snake(message.__name__)}"
         if handler in ("on_start", "on_restart"):
             methods = [getattr(node, handler) for node in cluster.ordered]
-            if not (all(accepts(method, 0) for method in methods) and any(accepts(method, 2) for method in methods)):
-                raise NodeError(TAKEN_HANDLER, name=message.__name__, handler=handler)
+            error, starts = NodeError(TAKEN_HANDLER, name=message.__name__, handler=handler), all(accepts(method, 0) for method in methods)
+            if handler == "on_start" and not starts:
+                raise error
+            if not (starts and any(accepts(method, 2) for method in methods)):
+                cluster.findings.report(error)
 
 
 def accepts(method: Callable[..., object], arguments: int) -> bool:
@@ -53,17 +70,17 @@ def accepts(method: Callable[..., object], arguments: int) -> bool:
     return True
 
 
-def check_watches(cluster: Cluster) -> None:
-    """NodeError for the first such property. A field counts if a node has it, or if the system's code names it: its node may join later."""
-    fields = {*EVENTS, *(name for node in cluster.ordered for name in vars(node))}
+def check_watches(cluster: "CheckedCluster") -> None:
+    """Report each such property. A field counts if a node has it, or if the system's code names it: its node may join later."""
+    known = {*EVENTS, *(name for node in cluster.ordered for name in vars(node))}
     roles = dict.fromkeys(type(node) for node in cluster.ordered)
     for checked in cluster.telling.properties:
-        if checked.watch and fields.isdisjoint(checked.watch):
+        if checked.watch and known.isdisjoint(checked.watch):
             modules = dict.fromkeys([checked.check.__module__, *(role.__module__ for role in roles)])
             code = [*roles, *(value for module in modules for value in _own_values(module))]
             if set(_attribute_names(code)).isdisjoint(checked.watch):
                 name = checked.watch if isinstance(checked.watch, str) else ", ".join(checked.watch)
-                raise NodeError(NOT_WATCHED, property=checked.key, name=name)
+                cluster.findings.report(NodeError(NOT_WATCHED, property=checked.key, name=name))
 
 
 def check_unchecked_nodes(system: System, config: object) -> None:

@@ -1,29 +1,25 @@
-"""Keeps the names of a custom node apart from the engine's: `state` is free, and the other engine attributes are read-only.
+"""Checks what a custom node passes to the engine, and keeps its names apart from the engine's.
 
 `CheckedNode` is inserted between a custom class and `Node` when the class is first used, so built-in nodes pay nothing for it.
 """
 
-import sys
 from collections.abc import Hashable
-from copy import deepcopy
-from dataclasses import is_dataclass
 from traceback import walk_tb
 from typing import Literal
 
 from simulator.engine.actor import Node
 from simulator.engine.checked_calls import NodeError, check_point, check_rule, check_send, check_then, check_timer
-from simulator.engine.field_values import immutable, unsupported
+from simulator.engine.field_values import detached, unsupported
+from simulator.engine.node_warnings import is_strict, report
+from simulator.engine.reserved_names import RESERVED, RESERVED_NAME, guarded, separate
 from simulator.engine.words import N_
 
-RESERVED = (*(name for name in Node.__slots__ if name not in ("__dict__", "state")), "dice", "engine_state")
-"""Names that a custom node may read but not assign or declare."""
-
-RESERVED_NAME = N_("{name} is reserved by the engine: choose another name.")
 HIDDEN_METHOD = N_("The field {name} shadows a method with the same name: rename the field.")
 LIST = N_("{name} contains a list: use a tuple, and replace it instead of mutating it.")
 SET = N_("{name} contains a set: use a frozenset, and replace it instead of mutating it.")
 NOT_FINITE = N_("{name} contains {value}, which a trace cannot record: use None or a finite number.")
 OTHER_TYPE = N_("{name} contains a value of type {type}, which a trace cannot record: use a number, str, Enum, tuple, frozenset or dict.")
+SHARED_OBJECT = N_("{name} contains an object of class {type}, which sender and receiver share: use a NamedTuple or a dataclass.")
 
 
 class _EngineState:
@@ -34,7 +30,7 @@ class _EngineState:
 
 
 class CheckedNode(Node):
-    """The base of custom nodes. A value that leaves a node is checked, and copied if it could still be changed."""
+    """The base of custom nodes. A value that leaves a node is copied if it could still be changed. Only a strict run checks its type."""
 
     __slots__ = ()
     state = _EngineState()
@@ -43,10 +39,13 @@ class CheckedNode(Node):
         """See Node.send."""
         check_send(self, dst, m)
         names = getattr(m, "_fields", None)
-        if isinstance(m, tuple) and names and not immutable(m):
+        if isinstance(m, tuple) and names and is_strict(self):
             for name, value in zip(names, m, strict=True):
                 check_type(f"{type(m).__name__}.{name}", value, finite=False)
-        super().send(dst, detached(m))
+        shared: list[object] = []
+        super().send(dst, detached(m, shared))
+        for value in shared:
+            report(self, NodeError(SHARED_OBJECT, name=type(m).__name__, type=type(value).__name__))
 
     def set_timer(self, name: str, after_ns: int, about: Hashable = None) -> None:
         """See Node.set_timer."""
@@ -55,7 +54,7 @@ class CheckedNode(Node):
 
     def persist(self, *fields: str, force: bool = True, then: str = "", about: Hashable = None) -> None:
         """See Node.persist."""
-        check_then(self, then)
+        check_then(self, then, force)
         super().persist(*fields, force=force, then=then, about=about)
 
     def reach(self, point: str, chance: float = 0.0, restart_after_ns: int | None = None) -> None:
@@ -70,36 +69,42 @@ class CheckedNode(Node):
 
     def note(self, template: str, **values: object) -> None:
         """See Node.note."""
-        for name, value in values.items():
+        for name, value in values.items() if is_strict(self) else ():
             check_type(f"{type(self).__name__}.note({name})", value)
         super().note(template, **values)
 
     def invoke(self, f: str, key: object = None, value: object = None) -> int:
         """See Node.invoke."""
-        check_type(f"{type(self).__name__}.invoke(key)", key)
-        check_type(f"{type(self).__name__}.invoke(value)", value)
+        if is_strict(self):
+            check_type(f"{type(self).__name__}.invoke(key)", key)
+            check_type(f"{type(self).__name__}.invoke(value)", value)
         return super().invoke(f, detached(key), detached(value))
 
     def complete(self, operation: int, outcome: Literal["ok", "fail", "info"], result: object = None) -> None:
         """See Node.complete."""
-        check_type(f"{type(self).__name__}.complete(result)", result)
+        if is_strict(self):
+            check_type(f"{type(self).__name__}.complete(result)", result)
         super().complete(operation, outcome, detached(result))
 
 
-def install_checks(role: type[Node]) -> None:
-    """Make `role` a CheckedNode. NodeError if it declares a reserved name as a class attribute, a method or a durable field."""
+def install_checks(role: type[Node]) -> list[NodeError]:
+    """Make `role` a CheckedNode. Returns a finding for each reserved name that it declares as an attribute, a method or a durable field."""
     hidden_state = any("state" in vars(base) for base in role.__mro__[role.__mro__.index(Node) + 1 :])  # in a mixin listed after Node
-    for name in (*RESERVED, "state") if hidden_state else RESERVED:
-        declared = any(name in vars(base) for base in role.__mro__ if base not in (Node, CheckedNode))
-        if declared or (isinstance(role.durable, (tuple, list, set, frozenset)) and name in role.durable):
-            raise NodeError(RESERVED_NAME, name=f"{role.__name__}.{name}")
+    durable = role.durable if isinstance(role.durable, (tuple, list, set, frozenset)) else ()
+    declared = [name for name in RESERVED if any(name in vars(base) for base in role.__mro__ if base not in (Node, CheckedNode))]
+    for name in declared:
+        if name != "dice":  # overriding the random stream works as it is
+            separate(role, name)
     if not issubclass(role, CheckedNode):
         bases = role.__bases__
-        role.__bases__ = tuple(CheckedNode if base is Node else base for base in bases) if Node in bases else (*bases, CheckedNode)
+        bases = tuple(CheckedNode if base is Node else base for base in bases) if Node in bases else (*bases, CheckedNode)
+        type.__setattr__(role, "__bases__", bases)
+    names = [name for name in RESERVED if name in declared or name in durable] + ["state"] * hidden_state
+    return [NodeError(RESERVED_NAME, name=f"{role.__name__}.{name}") for name in names]
 
 
 def check_type(name: str, value: object, finite: bool = True) -> None:
-    """NodeError if `value`, which is called `name`, holds something that a trace cannot record."""
+    """NodeError if `value`, which is called `name`, holds a type that the node API does not list."""
     found = unsupported(value, finite)
     if isinstance(found, list):
         raise NodeError(LIST, name=name)
@@ -109,13 +114,6 @@ def check_type(name: str, value: object, finite: bool = True) -> None:
         raise NodeError(NOT_FINITE, name=name, value=str(found))
     if found is not None:
         raise NodeError(OTHER_TYPE, name=name, type=type(found).__name__)
-
-
-def detached(value: object) -> object:
-    """`value` itself if it cannot change, otherwise a copy, as if it had been serialised."""
-    if immutable(value) or not (isinstance(value, (tuple, dict)) or is_dataclass(value)):
-        return value
-    return deepcopy(value)
 
 
 def hidden_method(node: Node, error: TypeError) -> NodeError | None:
@@ -129,17 +127,5 @@ def hidden_method(node: Node, error: TypeError) -> NodeError | None:
     return None
 
 
-def _read_only(name: str) -> property:
-    """The attribute `name` of Node, which only the engine may assign."""
-    attribute = vars(Node)[name]
-
-    def assign(node: Node, value: object) -> None:
-        if sys._getframe(1).f_globals.get("__package__") != __package__:
-            raise NodeError(RESERVED_NAME, name=f"{type(node).__name__}.{name}")
-        attribute.__set__(node, value)
-
-    return property(attribute.__get__, assign)
-
-
 for _name in RESERVED:
-    setattr(CheckedNode, _name, _read_only(_name))
+    setattr(CheckedNode, _name, guarded(_name))

@@ -34,6 +34,7 @@ class Cluster(Ledger):
     """
 
     __class_getitem__ = classmethod(GenericAlias)  # Cluster[Config], for type checkers: see cluster.pyi
+    telling_class = Telling
 
     def __init__(self, facts, options, seed: int, network: Network, setup, trace):
         """facts: the System. setup: the nodes' clocks and disks (see setup.py). trace: None where nothing is told."""
@@ -41,7 +42,7 @@ class Cluster(Ledger):
         if trace is not None:
             self.ends, self.came = {}, {}
         self.facts, self.options, self.seed, self.network, self.setup = facts, options, seed, network, setup
-        self.telling = Telling(trace, tuple(one for one in facts.properties if one.applies(options)), facts.cache, facts.timed)
+        self.telling = self.telling_class(trace, tuple(one for one in facts.properties if one.applies(options)), facts.cache, facts.timed)
         self.events = self.unborn = 0
         self.heap: list[tuple] = []
         self.nodes: dict[str, Node] = {}

@@ -25,6 +25,7 @@ class Cluster(Ledger, Generic[_Config_co]):
     seed: int
     network: Network
     setup: Setup
+    telling_class: type[Telling]
     telling: Telling
     events: int
     heap: list[tuple[int, int, object, object, _Handler | None]]

@@ -93,9 +93,8 @@ def _tuple(before: object, after: tuple[object, ...]) -> Edit:
 
 
 def _list(before: object, after: list[object]) -> Edit:
-    if type(before) is list:
-        plain(after)  # raises: a node's state cannot hold a list
-    return WHOLE, after
+    kind, what = _tuple(tuple(before), tuple(after)) if type(before) is list else (WHOLE, after)
+    return kind, after if kind == WHOLE else what
 
 
 EDITORS: dict[type, Callable[..., Edit]] = {dict: _entries, tuple: _tuple, Log: _log, list: _list}

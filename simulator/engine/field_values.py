@@ -1,50 +1,22 @@
-"""Inspects the values of fields and messages: which types the trace can record, and which parts can change in place."""
+"""Inspects and copies the values of fields and messages."""
 
-import sys
-from collections import deque
 from collections.abc import Iterable
-from copy import copy
+from copy import deepcopy
 from dataclasses import fields, is_dataclass
 from enum import Enum
-from itertools import count
 from math import isfinite
-from types import SimpleNamespace
 
-from simulator.engine.actor import Node
 from simulator.engine.log import Log
 from simulator.engine.plain import SCALARS
+from simulator.engine.recordable import attributes, is_data_object
+from simulator.engine.snapshots import CONTAINERS
 
 FINITE_SCALARS = SCALARS - {float}
-CONTAINERS = (dict, list, set, deque, bytearray)
-
-
-class Snapshot:
-    """The mutable parts of a value, each with a shallow copy, to detect a later change in place."""
-
-    __slots__ = ("_copies", "_parts", "value")
-
-    def __init__(self, value: object, new: object, earlier: "Snapshot | None" = None) -> None:
-        """Search only `new`; reuse `earlier` for the rest of `value`."""
-        self.value = value
-        self._parts: list[object] = []
-        _collect(new, self._parts, ())
-        self._copies = [part.values() if isinstance(part, _Attributes) else copy(part) for part in self._parts]
-        if earlier is not None:
-            self._parts, self._copies = earlier._parts + self._parts, earlier._copies + self._copies
-
-    @property
-    def mutable(self) -> bool:
-        """Whether the value has any part that can change in place."""
-        return bool(self._parts)
-
-    @property
-    def modified(self) -> bool:
-        """Whether a part has changed since the snapshot was taken."""
-        return self._parts != self._copies
+IMMUTABLE_SCALARS = SCALARS | {bytes}
 
 
 def unsupported(value: object, finite: bool) -> object | None:
-    """The first part of `value` that a trace cannot record, or None. With `finite`, infinity and NaN count too."""
+    """The first part of `value` whose type the node API does not list, or None. With `finite`, infinity and NaN count too."""
     if value.__class__ in SCALARS:
         return value if finite and isinstance(value, float) and not isfinite(value) else None
     if isinstance(value, Enum):
@@ -76,24 +48,44 @@ def identical(first: object, other: object) -> bool:
 def immutable(value: object) -> bool:
     """Whether `value` is made only of scalars, tuples and frozensets. A quick test for the usual message."""
     if isinstance(value, (tuple, frozenset)):
-        return SCALARS.issuperset(map(type, value)) or all(map(immutable, value))
-    return value.__class__ in SCALARS
+        return IMMUTABLE_SCALARS.issuperset(map(type, value)) or all(map(immutable, value))
+    return value.__class__ in IMMUTABLE_SCALARS
 
 
-class _Attributes:
-    """The attributes of an object. It equals a list that holds their current values."""
+def detached(value: object, shared: list[object] | None = None) -> object:
+    """`value` itself if it cannot change, otherwise a copy, as if it had been serialised.
 
-    __slots__ = ("_owner",)
-    __hash__ = None  # type: ignore[assignment]
+    An object that equals only itself is never copied, because its copy would be another value. If it holds data, it is added to `shared`.
+    """
+    try:
+        if immutable(value) or not (isinstance(value, (tuple, *CONTAINERS)) or is_dataclass(value)):
+            return value
+        kept = _kept_by_identity(value)
+        if shared is not None:
+            shared += [item for item in kept.values() if not _is_record(item) and is_data_object(item) and attributes(item)]
+        return deepcopy(value, kept)
+    except (TypeError, AttributeError, KeyError, RecursionError):  # it cannot be copied
+        return value
 
-    def __init__(self, owner: object) -> None:
-        self._owner = owner
 
-    def values(self) -> list[object]:
-        return list(_items(self._owner))
-
-    def __eq__(self, other: object) -> bool:
-        return self.values() == other
+def _kept_by_identity(value: object) -> dict[int, object]:
+    kept: dict[int, object] = {}
+    waiting, visited = [value], set()
+    while waiting:
+        item = waiting.pop()
+        if type(item) in SCALARS or id(item) in visited:
+            continue
+        visited.add(id(item))
+        by_identity = type(item).__eq__ is object.__eq__
+        if isinstance(item, (tuple, frozenset, Log, *CONTAINERS)):
+            waiting += (*item, *item.values()) if isinstance(item, dict) else item
+        elif _is_record(item) and not (by_identity and item.__dataclass_params__.frozen):  # type: ignore[attr-defined]
+            waiting += _items(item)
+        elif by_identity or not is_data_object(item):
+            kept[id(item)] = item
+        else:
+            waiting += attributes(item).values()
+    return kept
 
 
 def _is_record(value: object) -> bool:
@@ -101,48 +93,9 @@ def _is_record(value: object) -> bool:
 
 
 def _items(value: object) -> Iterable[object]:
-    """The values that `value` holds directly."""
+    """The values that a collection or a dataclass holds directly."""
     if isinstance(value, dict):
         return value.values()
-    if isinstance(value, (tuple, frozenset, Log, *CONTAINERS)):
+    if isinstance(value, (tuple, frozenset, Log)):
         return value
-    if is_dataclass(value):
-        return [getattr(value, field.name, None) for field in fields(value)]
-    if isinstance(value, count):
-        return [repr(value)]
-    if hasattr(value, "getstate"):  # a random number generator
-        return [value.getstate()]
-    return getattr(value, "__dict__", {}).values()
-
-
-def _holds_data(value: object) -> bool:
-    """Whether an object is the system's own data, and not code or a service such as a logger or the cluster."""
-    if isinstance(value, (Enum, Node, type)) or hasattr(value, "__get__"):
-        return False
-    if isinstance(value, (SimpleNamespace, count)) or is_dataclass(value) or hasattr(value, "getstate"):
-        return True
-    module = type(value).__module__
-    return module.partition(".")[0] not in sys.stdlib_module_names and not module.startswith(__package__)
-
-
-def _collect(value: object, parts: list[object], path: tuple[object, ...]) -> None:
-    """Append the mutable parts of `value`. `path` holds its enclosing values, to stop at cycles."""
-    if value.__class__ in SCALARS:
-        return
-    if isinstance(value, CONTAINERS):
-        part: object = value
-    elif isinstance(value, (tuple, frozenset, Log)):
-        part = None
-    elif not _holds_data(value):
-        return
-    else:
-        part = None if getattr(getattr(value, "__dataclass_params__", None), "frozen", False) else _Attributes(value)
-    if part is not None:
-        if any(value is outer for outer in path):
-            return
-        parts.append(part)
-        path = (*path, value)
-    items = _items(value)
-    if not SCALARS.issuperset(map(type, items)):
-        for item in items:
-            _collect(item, parts, path)
+    return [getattr(value, field.name, None) for field in fields(value)]  # type: ignore[arg-type]

@@ -22,7 +22,7 @@ UNITS_PER_SECOND = {"s": 1.0, "ms": 1000.0}
 AGE_TOLERANCE = 0.1
 """How far from one second per second an age may grow: the clocks of nodes drift."""
 
-NOTHING_TO_MEASURE = (ArithmeticError, LookupError, ValueError)
+NOTHING_TO_MEASURE = (ArithmeticError, AssertionError, AttributeError, LookupError, StopIteration, TypeError, ValueError)
 
 Gauge = Callable[[Cluster], float | None]
 

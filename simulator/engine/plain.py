@@ -4,6 +4,7 @@ from dataclasses import fields, is_dataclass
 from enum import Enum
 
 from simulator.engine.log import Log
+from simulator.engine.recordable import recordable
 
 ATOMS = (str, int, float, bool, type(None))
 SCALARS = frozenset(ATOMS)
@@ -16,7 +17,7 @@ def plain(value, known: dict | None = None):
 
     A NamedTuple becomes an object with its fields, a tuple or a Log a list, a frozenset a sorted list, an Enum its name, and the
     keys of a dict texts ("a/b" where they are tuples). known: remembers what NamedTuples became, so that a
-    log that grows is not told anew with each entry; what it gives is shared and must not be changed.
+    log that grows is not told anew with each entry; what it gives is shared and must not be changed. Other types: see recordable.
     """
     kind = type(value)
     if kind in SCALARS:
@@ -32,11 +33,11 @@ def plain(value, known: dict | None = None):
         return [inner if type(inner) in SCALARS else plain(inner, known) for inner in value]
     if isinstance(value, frozenset):
         return sorted((plain(inner, known) for inner in value), key=repr)
-    if is_dataclass(value):
+    if is_dataclass(value) and not isinstance(value, type):
         return {one.name: plain(getattr(value, one.name), known) for one in fields(value)}
     if isinstance(value, Enum):
         return value.name
-    raise AssertionError(f"a node's state cannot hold a {type(value).__name__}: {value!r}")
+    return plain(recordable(value), known)
 
 
 def _record(value, known: dict | None) -> dict:

@@ -4,7 +4,8 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.agenda import Interrupted
 from simulator.engine.faults import perform, specs
 from simulator.engine.checked_cluster import CheckedCluster
-from simulator.engine.checked_declarations import check_messages, check_unchecked_nodes, check_watches, with_distinct_keys
+from simulator.engine.checked_declarations import check_messages, check_unchecked_nodes, check_watches, name_fields, with_distinct_keys
+from simulator.engine.checked_telling import tolerant_lines
 from simulator.engine.cluster import Cluster
 from simulator.engine.failure import located
 from simulator.engine.fast_json import fast_lines
@@ -33,6 +34,7 @@ def actors(*, key=None, **keywords):
         build.__module__ = cast.__module__
         own = facts.pop("actions", ())
         facts["properties"] = with_distinct_keys(facts.get("properties", ()))
+        name_fields(facts.get("messages", ()))
         every = specs(facts.get("points", {}), facts.get("joins", {}), own)
         facts = {"estimate": _unknown, **facts, "measures": (*MEASURES, *facts.get("measures", ()))}
         system = System(key=name, build=build, **facts, kernel="actors", cast=cast, actions=every)
@@ -54,7 +56,7 @@ class Protocol:
     def __init__(self, facts, config, seed: int, cut, header: dict, keep: bool = True):
         """facts: the System. cut: the Plan."""
         self.facts, self.config, self.cut, self.keep = facts, config, cut, keep
-        self.trace = Trace(header, fast_lines if facts.plain_values else lines)
+        self.trace = Trace(header, fast_lines if facts.plain_values else tolerant_lines if facts.check_nodes else lines)
         self.warm_ns = header.get("warm_up_ns", 0)
         self._specs = {spec.kind: spec for spec in facts.actions}
         if not facts.check_nodes:

@@ -168,6 +168,8 @@ class Recording:
         columns["hue"] = array("i", map(self.hue, bodies) if self._cluster.facts.hue else [-1] * len(bodies))
         columns |= self._moments(entries)
         known = self.known
+        if self._cluster.facts.check_nodes:  # earlier releases simulated messages of any class
+            bodies = [m if isinstance(m, tuple) else [getattr(m, name, None) for name in getattr(m, "_fields", ())] for m in bodies]
         values = [[*m] if SCALARS.issuperset(map(type, m)) else [value if type(value) in SCALARS else plain(value, known) for value in m]
                   for m in bodies]
         return ({"messages": columns, "bodies": values}, {"seen": seen, "kept": len(entries), "stride": stride})

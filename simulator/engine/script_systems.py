@@ -6,11 +6,11 @@ Such a system can be defined again under the same key. Its definition is kept, s
 import re
 import sys
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib import import_module
 
 from simulator.engine.hot_reload import clear_derived, is_staging
-from simulator.engine.system import System, enlist, exchange, system_keys
+from simulator.engine.system import System, enlist, enlist_unlisted, exchange, find_system, system_keys
 
 KEY = re.compile(r"[a-z][a-z0-9_]{0,39}")
 TEST_MODULE = re.compile(r"test_\w*|\w+_test|tests|conftest")
@@ -53,6 +53,9 @@ def key_for(cast: Callable[..., object], key: str | None, title: object) -> str:
     if key is None:
         name = str(title) if cast.__name__ in GENERIC_NAMES else re.sub(r"(?<=[a-z])(?=[A-Z])", "_", cast.__name__)
         key = re.sub(r"[^a-z0-9]+", "_", name.lower()).strip("_")
+        import_module(BUILT_IN.rstrip("."))  # declares the built-in keys
+        if not KEY.fullmatch(key) or ((taken := find_system(key)) and taken.build.__module__.startswith(BUILT_IN)):
+            key = f"custom_{key}"[:40].rstrip("_")  # earlier releases ran such a system under its module's name
     if not isinstance(key, str) or not KEY.fullmatch(key):
         raise ValueError(
             f"{key!r} is not a valid key for a system: pass key= to @actors, with up to 40 lower-case letters, digits and _, "
@@ -75,6 +78,8 @@ def register(system: System, definition: Definition, named: bool) -> None:
         if key in system_keys() and key not in _definitions:
             raise ValueError(f'"{key}" is already the key of a built-in or installed system, so pass another key= to @actors.')
         exchange((), {key: system})
+        if not named:  # the key that earlier releases gave it
+            enlist_unlisted(replace(system, key=cast.__module__.split(".")[0]))
     else:
         spec = getattr(sys.modules.get(cast.__module__), "__spec__", None)
         if key in _definitions and _imports.get(key) is not spec:

@@ -16,6 +16,7 @@ from simulator.engine.field_diff import EDITORS, WHOLE, edit
 from simulator.engine.failure import note_property
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.properties import Property
+from simulator.engine.recordable import recordable
 from simulator.engine.rows import FATE, IN_FLIGHT, KIND, MESSAGE, SIZE, WAITING, WHAT
 from simulator.engine.usual_changes import UsualChanges, usual_changes
 
@@ -318,7 +319,10 @@ def picture(node, known: dict | None = None) -> dict:
 
 def shown(fields: dict, known: dict | None = None) -> dict:
     """The fields that people see, as JSON."""
-    return {name: value if type(value) in SCALARS else plain(value, known) for name, value in fields.items() if name[0] != "_"}
+    try:
+        return {name: value if type(value) in SCALARS else plain(value, known) for name, value in fields.items() if name[0] != "_"}
+    except RecursionError:  # a custom node's value contains itself
+        return {name: plain(recordable(value)) for name, value in fields.items() if name[0] != "_"}
 
 
 def wiring(world) -> dict:

@@ -45,6 +45,7 @@ class Telling:
     latencies_ns: array[int]
     outcomes: dict[str, int]
     values: list[object]
+    _changes: list[tuple[int, str, str, int, object, int]]
     hashed: int
     settled_at: int
     display: DisplayLog

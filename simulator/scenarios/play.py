@@ -61,6 +61,12 @@ class Playing:
         return self._simulation.cluster.telling.breaches
 
     @property
+    def warnings(self) -> list[Phrase]:
+        """The rules of the node API that a custom system has broken so far."""
+        findings = getattr(getattr(self._simulation, "cluster", None), "findings", None)
+        return [Phrase(finding.template, **finding.values) for finding in findings.warnings.values()] if findings else []
+
+    @property
     def told(self) -> list[dict]:
         """Every operation of the clients so far, in the order of invocation; only a system of actors has any."""
         return [operation.row() for operation in self._simulation.cluster.operations]

@@ -82,8 +82,8 @@ def test_bad_key_is_refused(cell, key, message):
 
 
 def test_errors_in_a_cell_are_explained(cell):
-    with pytest.raises(NodeError, match="contains a list"):
-        distviz.simulate(cell(RING.replace("        self.working = False\n\n", "        self.working, self.queue = False, []\n\n", 1)).cast)
+    with pytest.raises(NodeError, match="The timer 'work' is not declared"):
+        distviz.simulate(cell(RING.replace('timers=("work", ', "timers=(")).cast)
     with pytest.raises(distviz.DistvizError, match="must return a mapping"):
         distviz.simulate(cell(RING.replace("Member for n", "Token for n")).cast)
     with pytest.raises(ValueError, match="cannot be defined in a notebook cell"):

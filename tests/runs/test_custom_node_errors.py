@@ -5,6 +5,7 @@ import re
 import pytest
 from django.core.management import CommandError, call_command
 
+from simulator.engine.node_warnings import NodeWarning
 from simulator.runs import service
 from simulator.runs.models import State
 from simulator.runs.runs.worker import execute
@@ -133,11 +134,14 @@ FIXED = (
 )
 SCENARIO = {"format": "distviz-scenario/1", "system": "lease_lock", "title": "Lock", "duration_s": 10}
 MISTAKES = {
-    "list": (WITH_LIST, r"^LockServer\.waiting contains a list: use a tuple, and replace it instead of mutating it\.$"),
-    "name": (
-        FIXED.replace("self.highest", "self.seen").replace('durable = ("highest",)', ""),
-        r"^lease_lock\.py, line \d+: Storage\.seen is reserved by the engine: choose another name\..* self\.seen = 0$",
+    "timer": (
+        FIXED.replace('"retry", "work")', '"retry")'),
+        r"^lease_lock\.py, line \d+: The timer 'work' is not declared: add it to timers= in @actors\..* self\.set_timer\(.*$",
     ),
+}
+RISKY = {
+    "list": (WITH_LIST, "LockServer.waiting was mutated in place: assign a new value to the field instead."),
+    "name": (FIXED.replace("highest", "seen"), "Storage.seen is reserved by the engine: choose another name."),
 }
 
 
@@ -166,6 +170,15 @@ def test_web_run_fails_with_same_error(own, who, mistake):
     run.refresh_from_db()
     assert run.state == State.FAILED
     assert re.search(said, service.run_json(run, who)["error"])
+
+
+@pytest.mark.parametrize("pattern", RISKY)
+def test_hunt_finds_the_same_with_a_risky_pattern_and_warns_once(own, pattern):
+    source, said = RISKY[pattern]
+    with pytest.warns(NodeWarning) as warned:
+        found = violations(own, source, "no_fencing", 6)
+    assert [str(warning.message) for warning in warned] == [said]
+    assert found == violations(own, FIXED, "no_fencing", 6) > 0
 
 
 def violations(own, source, faulty, seeds, strategy="auto"):

@@ -1,9 +1,12 @@
-"""The advice that is stored with the summary of a load balancer's run, in every language. told.told_summary picks the reader's."""
+"""The advice that is stored with the summary of a run, in every language. told.told_summary picks the reader's."""
+
+from collections.abc import Sequence
 
 from django.conf import settings
 from django.utils import translation
 
 from simulator.importers import proxies
+from simulator.runs import Phrase
 from simulator.runs.advice.warnings import change_warnings, scenario_warnings
 from simulator.runs.models import Run
 from simulator.runs.privacy.private_sources import recording_keys
@@ -40,4 +43,13 @@ def advice_for(run: Run, prediction: Prediction | None = None) -> dict[str, obje
                 "prediction": prediction and prediction.document(said),
             }
         by_language[language] = {name: part for name, part in parts.items() if part}
+    return {ADVICE: by_language} if by_language else {}
+
+
+def node_advice(warnings: Sequence[Phrase]) -> dict[str, object]:
+    """The same for the warnings about a custom system's nodes."""
+    by_language = {}
+    for language, _name in settings.LANGUAGES if warnings else ():
+        with translation.override(language):
+            by_language[language] = {"warnings": [said(warning) for warning in warnings]}
     return {ADVICE: by_language} if by_language else {}

@@ -1,7 +1,8 @@
 """Reports custom code that keeps a command from making progress, in the command's own process and in its workers.
 
 A timer samples the stack by CPU time, so the engine's loop is unchanged and a busy machine raises no alarm. Nothing is interrupted,
-because a slow handler may still return. Processes share their findings as files in a temporary folder.
+because a slow handler may still return. Processes share their findings as files in a temporary folder, which also
+lets them show each warning about a custom node only once.
 """
 
 import os
@@ -9,6 +10,7 @@ import signal
 import time
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
+from hashlib import sha256
 from linecache import getline
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -16,6 +18,7 @@ from traceback import walk_stack, walk_tb
 from types import FrameType
 from typing import NamedTuple
 
+from simulator.engine import node_warnings
 from simulator.engine.actor import Node
 from simulator.engine.clock import text_s
 from simulator.engine.cluster import Cluster
@@ -66,6 +69,12 @@ class _Watch:
                 if was_recorded:
                     self._file.unlink()
 
+    def warn(self, text: str) -> None:
+        """Show a warning about a custom node, unless another process has."""
+        with suppress(OSError):
+            (self.findings / sha256(text.encode()).hexdigest()).touch(exist_ok=False)
+            os.write(2, ("\n" * os.isatty(2) + f"Warning: {text}\n").encode())
+
     def _report(self, sample: Sample, stalled_s: float, is_same_call: bool) -> None:
         if stalled_s >= RECORD_AFTER_S and not self._is_recorded:
             self._is_recorded = True
@@ -97,6 +106,7 @@ def watching() -> Iterator[None]:
         finally:
             signal.setitimer(signal.ITIMER_VIRTUAL, 0)
             signal.signal(signal.SIGVTALRM, before)
+            node_warnings.printers.clear()
 
 
 def watched() -> Path | None:
@@ -108,7 +118,9 @@ def watched() -> Path | None:
 def watch(findings: Path | None) -> None:
     """Start sampling this process, if `findings` is a folder."""
     if findings:
-        signal.signal(signal.SIGVTALRM, _Watch(findings))
+        handler = _Watch(findings)
+        node_warnings.printers[:] = [handler.warn]
+        signal.signal(signal.SIGVTALRM, handler)
         signal.setitimer(signal.ITIMER_VIRTUAL, SAMPLE_S, SAMPLE_S)
 
 

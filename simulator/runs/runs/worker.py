@@ -24,7 +24,7 @@ from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.staleness import staleness
 from simulator.runs import Phrase, codec
-from simulator.runs.advice.summary import advice_for, predicted
+from simulator.runs.advice.summary import advice_for, node_advice, predicted
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
@@ -177,7 +177,7 @@ def final_summary(run: Run, playing: play.Playing) -> dict:
 def _measured(run: Run, playing: play.Playing) -> dict:
     """The part of a finished run's summary that needs no further simulation."""
     summary = playing.summary()
-    return summary_for(run, summary | flagged(run, playing, summary) | advice_for(run))
+    return summary_for(run, summary | flagged(run, playing, summary) | advice_for(run) | node_advice(playing.warnings))
 
 
 def flagged(run: Run, playing: play.Playing, summary: dict | None = None) -> dict:

@@ -7,7 +7,7 @@ from typing import get_args
 from simulator.engine.actor import Node, snake
 from simulator.engine.checked_calls import wrong_signature
 from simulator.engine.checked_declarations import EVENTS, accepts, reserved_assignments
-from simulator.engine.checked_node import RESERVED
+from simulator.engine.reserved_names import RESERVED
 from simulator.scenarios.conformance.calls import call_arguments, misspelt_attributes
 from simulator.scenarios.conformance.explanations import from_node_error
 from simulator.scenarios.conformance.report import Finding, failure, warning

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from traceback import walk_tb
 
-from simulator.engine import checked_cluster, checked_node
+from simulator.engine import checked_fields, checked_node
 from simulator.engine.actor import Node
 from simulator.engine.checked_calls import NodeError
 from simulator.engine.cluster import Cluster
@@ -99,7 +99,7 @@ def _rule_location(source: Source, error: RuleBroken) -> Location | None:
 def _node_error_location(source: Source, error: NodeError) -> Location | None:
     """The engine checks fields after the handler has returned, so the traceback often lacks the line that matters."""
     owner, _dot, name = (error.values.get("property") or error.values.get("name", "")).rpartition(".")
-    if error.template in (checked_cluster.IN_PLACE, checked_cluster.SHARED):
+    if error.template in (checked_fields.IN_PLACE, checked_fields.SHARED):
         return source.mutation(name, owner) or source.raised_at(error)
     find = source.collection if error.template in (checked_node.LIST, checked_node.SET) else source.definition
     return source.raised_at(error) or find(name, owner) or source.keyword("")

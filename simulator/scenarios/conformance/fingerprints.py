@@ -77,11 +77,8 @@ def fingerprint(subject: Subject, case: Case, seed: int, until_ns: int | None = 
 
 
 def _checksum(values: Sequence[object]) -> int:
-    try:
-        shown = [(len(value), value[-1:]) if isinstance(value, Log) else value for value in values]
-        return crc32(repr(plain(tuple(shown))).encode())
-    except AssertionError:  # a value that no trace records, such as a timer's `about`
-        return 0
+    shown = [(len(value), value[-1:]) if isinstance(value, Log) else value for value in values]
+    return crc32(repr(plain(tuple(shown))).encode())
 
 
 def _main() -> None:

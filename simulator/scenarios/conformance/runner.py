@@ -7,6 +7,7 @@ from typing import cast
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, text_s
+from simulator.engine.node_warnings import strict
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, plan
 from simulator.scenarios.conformance.explanations import explain, explain_stuck
@@ -35,7 +36,8 @@ class Run:
         self, document: ScenarioDocument, seed: int, keep: bool, cut: Plan | None = None, alive: Callable[[], None] = lambda: None
     ) -> None:
         self.duration_ns = document.duration_ns
-        self.protocol = cast("Protocol", document.facts.build(document.options, seed, cut or plan(self.duration_ns), {}, {}, keep))
+        with strict():
+            self.protocol = cast("Protocol", document.facts.build(document.options, seed, cut or plan(self.duration_ns), {}, {}, keep))
         self.cluster, self.alive = self.protocol.cluster, alive
         self._actions = sorted(document.deeds(), key=lambda action: action.at_ns)
         self._slice_ns = 4 * MS

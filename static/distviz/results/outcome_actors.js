@@ -4,6 +4,7 @@ import { number, span, three } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
+import { Warnings } from "../recordings/reading_note.js";
 import { worstOf, worstWords } from "../stage/status_line.js";
 import { Digest } from "./digest.js";
 import { Figure, time } from "./figures.js";
@@ -25,13 +26,14 @@ export function Verdict({ lane, kernel, system, open }) {
     <${Properties} lane=${lane} system=${system} open=${open} /></section>`;
 }
 
-/** `failureReasons`: texts shown beside the count of failed operations; `children`: tables shown below the figures. */
-export function Outcome({ lane, failureReasons = [], children }) {
+/** `failureReasons`: texts shown beside the count of failed operations; `children`: tables shown below the figures.
+ * `alone`: no other lane stands beside it; a comparison lists the warnings of its lanes itself. */
+export function Outcome({ lane, alone, failureReasons = [], children }) {
   const { run } = lane;
   const { summary } = run;
   const { messages, operations, latency_ms: latency } = summary;
   const lost = messages.lost + messages.cut + messages.down + messages.dropped;
-  return html`<div class="figures-groups">
+  return html`${alone && html`<${Warnings} warnings=${summary.warnings} />`}<div class="figures-groups">
     ${summary.metrics?.length > 0 && html`<dl class="figures" aria-label=${t("System metrics")}>
       ${summary.metrics.map(({ key, title, value, unit }) => html`<${Figure} key=${key} name=${title} value=${said(value, unit)} />`)}</dl>`}
     ${hasOperations(summary) && html`<dl class="figures" aria-label=${t("Operations")}>

@@ -9,7 +9,9 @@ import pytest
 from django.core.management import CommandError
 
 from simulator.engine.checked_declarations import SETTINGS
-from simulator.engine.checked_node import RESERVED
+from simulator.engine.node_warnings import NodeWarning
+from simulator.engine.reserved_names import RESERVED
+from simulator.engine.system import system_named
 from simulator.runs.custom_systems import folder
 from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.json_lines import line_of_field
@@ -25,9 +27,6 @@ COMMANDS = {"simulate": ["simulate"], "hunt": ["hunt", "--seeds", "12", "--set",
 both_commands = pytest.mark.parametrize("command", COMMANDS)
 MISUSE = {
     "state without checks": ({"=Config,": "=Config, check_nodes=False,"}, "Client.state is reserved by the engine"),
-    "list": (in_begin("self.log = []"), "Storage.log contains a list: use a tuple"),
-    "set": (in_begin("self.log = {'a': set()}"), "Storage.log contains a set: use a frozenset"),
-    "dict": (in_begin("self.log = {}") | on_write("self.log[src] = 1"), "Storage.log was mutated in place"),
     "undeclared message": ({"Grant, Write)": "Grant)"}, "The message Write is not declared"),
     "no handler": ({"def on_write": "def write"}, "Storage has no handler for the message Write: define on_write(self, m, src)."),
     "class": ({"Acquire())": "Acquire)"}, "The class Acquire was sent instead of a message"),
@@ -48,6 +47,14 @@ def refusal(own, command: str, key: str = "lease-lock") -> str:
     return str(refused.value)
 
 
+def warning(own, command: str) -> str:
+    system_named("lease_lock").cache.clear()  # as in a new process, which has shown no warning yet
+    with pytest.warns(NodeWarning) as warned:
+        piped(*COMMANDS[command], "lease-lock", "--systems", own.path)
+    (text,) = (str(each.message) for each in warned if each.category is NodeWarning)
+    return text
+
+
 @both_commands
 @pytest.mark.parametrize("name", MISUSE)
 def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
@@ -57,17 +64,24 @@ def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
 
 
 @pytest.mark.parametrize("checks", [{}, UNCHECKED], ids=["checked", "unchecked"])
-def test_every_reserved_name_is_refused_by_every_command(own, checks):
+def test_every_reserved_name_is_reported_by_every_command(own, checks):
     for name in (name for name in RESERVED if not checks or name not in SETTINGS):
-        (finding,) = checked(own, changed(checks | in_begin(f"self.{name} = 0")), "declarations").findings
-        assert finding.location.text == f"self.{name} = 0"
-        for text in (finding.message, *(refusal(own, command) for command in COMMANDS)):
+        line = f"self.{name} = self.{name}" if name in ("id", "options") else f"self.{name} = 0"  # the system reads those two
+        (finding,) = checked(own, changed(checks | in_begin(line)), "declarations").findings
+        assert finding.location.text == line
+        for text in (finding.message, *((refusal if checks else warning)(own, command) for command in COMMANDS)):
             assert f"Storage.{name} is reserved by the engine" in text
 
 
 def test_a_misspelt_planted_bug_does_not_make_a_hunt_report_nothing(own):
     own.save("lease_lock.py", changed({'lacks("no_fencing")': 'lacks("no_fence")'}))
-    assert "lacks('no_fence') names no planted bug. Did you mean 'no_fencing'?" in refusal(own, "hunt")
+    assert "lacks('no_fence') names no planted bug. Did you mean 'no_fencing'?" in warning(own, "hunt")
+
+
+@both_commands
+def test_mutation_in_place_gets_one_sentence(own, command):
+    own.save("lease_lock.py", changed(in_begin("self.log = {}") | on_write("self.log[src] = 1")))
+    assert warning(own, command) == "Storage.log was mutated in place: assign a new value to the field instead."
 
 
 @both_commands

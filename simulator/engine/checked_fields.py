@@ -1,0 +1,228 @@
+"""Watches the fields and class attributes of a custom node.
+
+The engine detects a change by comparing a field with its previous value, and disks keep values by reference. A value that is changed in
+place would therefore skip the invariants, and survive a crash without having been written. So both get the value as it was before.
+"""
+
+from collections.abc import Callable, Collection
+from typing import TYPE_CHECKING
+
+from simulator.engine.actor import Crashed, Node
+from simulator.engine.checked_node import NodeError, check_type, hidden_method
+from simulator.engine.field_diff import edit
+from simulator.engine.field_values import FINITE_SCALARS, identical
+from simulator.engine.log import Log
+from simulator.engine.reserved_names import RESERVED_NAME
+from simulator.engine.snapshots import Snapshot
+from simulator.engine.words import N_
+
+if TYPE_CHECKING:
+    from simulator.engine.checked_cluster import CheckedCluster
+
+IN_PLACE = N_("{name} was mutated in place: assign a new value to the field instead.")
+SHARED = N_(
+    "The class attribute {name} was modified, but it is shared by all nodes and runs. Initialise it as an instance field in "
+    "begin() instead."
+)
+NO_FIELD = N_("{name} is persisted but is not a field: initialise it in begin().")
+DURABLE = N_("{name} must be a tuple of field names; a single name needs a trailing comma.")
+MAX_WRITES_WATCHED = 8
+"""For each field. An overloaded disk has any number of writes queued, and each costs a comparison after every event."""
+
+
+class _Different:
+    __array_ufunc__ = None  # a NumPy array then leaves the comparison to this class
+
+
+DIFFERENT = _Different()
+"""Replaces the previous value of a field where the engine's comparison would miss a change, or fail."""
+
+
+class Fields:
+    """The checks of one node.
+
+    A public field is recorded in the trace. A private one ("_") may change in place unless a property watches it, it has been
+    persisted, or its value belongs to the module.
+    """
+
+    def __init__(self, cluster: "CheckedCluster", node: Node, shared: "ClassAttributes") -> None:
+        self._cluster, self._node, self._shared = cluster, node, shared
+        self._report = cluster.findings.report
+        self._role, self._watched = "", frozenset[str]()
+        self._current: dict[str, Snapshot] = {}
+        self._persisted: dict[str, list[Snapshot]] = {}
+
+    def begun(self, watched: frozenset[str]) -> None:
+        """The node's first begin() has returned."""
+        self._role, self._watched = type(self._node).role or self._node.role, watched
+        self.check(first=True)
+
+    def run(self, function: Callable[..., object], *arguments: object) -> object:
+        """Call a handler, then check the node."""
+        try:
+            result = function(*arguments)
+        except Crashed:
+            self.check()
+            raise
+        except TypeError as error:
+            if explained := hidden_method(self._node, error):
+                raise explained.with_traceback(error.__traceback__) from None
+            raise
+        self.check()
+        return result
+
+    def check(self, first: bool = False) -> None:
+        """Report what breaks a rule. `first`: after begin(), whose values are not yet changes and may be infinite."""
+        fields, current = self._node.__dict__, self._current
+        self.find_mutations()
+        if self._persisted:
+            self._protect_disk()
+        for name in self._shared.modified():
+            self._report(NodeError(SHARED, name=name))
+        if fields.get("role", self._role) != self._role:
+            self._report(NodeError(RESERVED_NAME, name=self._named("role")))
+        seen = self._node.seen
+        for name, value in fields.items():
+            old = seen.get(name, value)
+            if old is not value and (name[0] != "_" or name in self._watched) and _is_hidden_change(old, value):
+                seen[name] = DIFFERENT
+            if value.__class__ in FINITE_SCALARS:
+                if name in current:
+                    del current[name]
+            elif (name not in current or current[name].value is not value) and (name[0] != "_" or name in self._watched):
+                current[name] = self._inspected(name, value, first)
+
+    def find_mutations(self) -> None:
+        """Let the engine see each change in place, as if the value had been replaced."""
+        for name, snapshot in self._current.items():
+            if snapshot.modified:
+                self._report(NodeError(IN_PLACE, name=self._named(name)))
+                before = snapshot.as_taken(shared=True)
+                self._node.seen[name] = DIFFERENT if before is snapshot.value else before
+                self._cluster.mutated.setdefault(self._node.index, {})[name] = before
+                self._current[name] = snapshot.refreshed()
+
+    def persisting(self, names: Collection[str]) -> None:
+        """The disk is about to keep the values of these fields."""
+        fields = self._node.__dict__
+        if isinstance(names, str) and (self._cluster.findings.is_strict or not fields.keys() >= set(names)):
+            raise NodeError(DURABLE, name=self._named("durable"))
+        self._protect_disk()
+        for name in names:
+            if name not in fields:
+                raise NodeError(NO_FIELD, name=self._named(name))
+            earlier = self._persisted.get(name, [])
+            latest = _snapshot(fields[name], earlier[-1] if earlier else None)
+            stored = {id(values.get(name)) for values in self._writes()} if any(each.mutable for each in earlier) else ()
+            others = [each for each in earlier if each is not latest and each.mutable and id(each.value) in stored]
+            self._persisted[name] = [*others[1 - MAX_WRITES_WATCHED :], latest]
+
+    def restarting(self) -> None:
+        """The fields are about to get the disk's values."""
+        self._protect_disk()
+        seen = self._node.seen
+        seen.update({name: DIFFERENT for name, value in seen.items() if hasattr(type(value), "ndim") and getattr(value, "shape", None)})
+
+    def restarted(self) -> None:
+        """The fields hold the disk's values again, which may be older than the last write."""
+        self._persisted = {name: [Snapshot(value, value)] for name, value in self._node.disk.holds.items()}
+        self.check()
+
+    def _protect_disk(self) -> None:
+        """Wherever the disk refers to a value that has changed since it was written, give it a copy of what was written."""
+        for name, snapshots in self._persisted.items():
+            for snapshot in [each for each in snapshots if each.modified]:
+                self._report(NodeError(IN_PLACE, name=self._named(name)))
+                snapshots[snapshots.index(snapshot)] = snapshot.refreshed()
+                if holders := self._holders(name, snapshot.value):
+                    written = snapshot.preserved()
+                    snapshots.insert(0, written)
+                    for values in holders:
+                        values[name] = written.value
+
+    def _holders(self, name: str, value: object) -> list[dict[str, object]]:
+        found = [values for values in self._writes() if values.get(name) is value]
+        for _at_ns, before, written in reversed(self._node.disk.history or ()):
+            shown = [values for values in (before, written) if values and values.get(name) is value]
+            if not shown:
+                break
+            found += shown
+        return found
+
+    def _writes(self) -> list[dict[str, object]]:
+        disk = self._node.disk
+        return [disk.holds, disk.buffer, *(values for _done_ns, values, _then in disk.pending)]
+
+    def _inspected(self, name: str, value: object, first: bool) -> Snapshot:
+        before = self._current.get(name)
+        if name[0] != "_" and self._cluster.findings.is_strict:
+            if before is None:
+                check_type(self._named(name), value, finite=not first)
+            else:
+                new = value if value.__class__ not in (tuple, dict, Log) else edit(before.value, value)[1]
+                check_type(self._named(name), new, finite=new != before.value)
+        return _snapshot(value, before)
+
+    def _named(self, field: str) -> str:
+        return f"{type(self._node).__name__}.{field}"
+
+
+class ClassAttributes:
+    """The class attributes of a custom node, as they were before its first run."""
+
+    def __init__(self, role: type[Node]) -> None:
+        self._bases = [base for base in role.__mro__ if base is not object and not base.__module__.startswith(__package__)]
+        self._live = [vars(base) for base in self._bases]
+        self._first = [dict(attributes) for attributes in self._live]
+        snapshots = {
+            f"{base.__name__}.{name}": Snapshot(value, value)
+            for base in self._bases
+            for name, value in vars(base).items()
+            if not _is_pythons(name)
+        }
+        self._mutable = {name: snapshot for name, snapshot in snapshots.items() if snapshot.mutable}
+        self._modified: dict[str, None] = {}
+
+    def modified(self) -> Collection[str]:
+        """The names of those that were assigned or changed in place, in this run or an earlier one."""
+        for name, snapshot in self._mutable.items():
+            if name not in self._modified and snapshot.modified:
+                self._modified[name] = None
+        try:
+            if self._live == self._first:
+                return self._modified
+        except ValueError:  # an array was replaced
+            pass
+        for base, first in zip(self._bases, self._first, strict=True):
+            for name, value in vars(base).items():
+                is_code = callable(value) or hasattr(type(value), "__get__")
+                if not _is_pythons(name) and not is_code and (name not in first or first[name] is not value):
+                    self._modified[f"{base.__name__}.{name}"] = None
+        self._first = [dict(attributes) for attributes in self._live]
+        return self._modified
+
+
+def _is_hidden_change(old: object, value: object) -> bool:
+    """Whether the values are equal but of different types, or cannot be compared."""
+    try:
+        return bool(old == value) and not identical(old, value)
+    except (ValueError, RecursionError):
+        return True
+
+
+def _snapshot(value: object, before: Snapshot | None) -> Snapshot:
+    """A snapshot of `value`, which replaces `before`. Of a long log or tuple only the new entries are searched."""
+    if before is None:
+        return Snapshot(value, value)
+    if value is before.value:
+        return before
+    if isinstance(value, Log) and isinstance(before.value, Log) and value.grew_from(before.value):
+        return Snapshot(value, value[len(before.value) :], before)
+    if value.__class__ is tuple and not before.mutable:
+        return Snapshot(value, edit(before.value, value)[1])
+    return Snapshot(value, value)
+
+
+def _is_pythons(name: str) -> bool:
+    """Whether Python itself manages this class attribute."""
+    return name.endswith("__") or name == "_abc_impl"

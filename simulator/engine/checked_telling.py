@@ -1,0 +1,78 @@
+"""Records the changes of custom nodes, whose values may be of any type and may later change in place."""
+
+import json
+from collections import deque
+from collections.abc import Callable
+from typing import TYPE_CHECKING, cast
+
+from simulator.engine.actor import Node
+from simulator.engine.cluster import Cluster
+from simulator.engine.field_diff import ITEMS, WHOLE, Edit, edit
+from simulator.engine.plain import SCALARS, plain
+from simulator.engine.recordable import recordable
+from simulator.engine.telling import Telling
+from simulator.engine.trace import lines
+
+if TYPE_CHECKING:
+    from simulator.engine.checked_cluster import CheckedCluster
+
+Pairs = tuple[tuple[object, object], ...]
+
+
+class CheckedTelling(Telling):
+    """Rows are hashed and shown long after their event, so they get copies of whatever could change until then."""
+
+    def changed(self, world: Cluster, node: Node, handler: Callable[..., None] | None = None) -> None:
+        """See Telling.changed."""
+        changes, first, first_value = self._changes, len(self._changes), len(self.values)
+        super().changed(world, node, handler)
+        mutated = cast("CheckedCluster", world).mutated.pop(node.index, {})
+        if not mutated and all(type(row[4]) in SCALARS for row in changes[first:]):
+            return
+        rows, changes[first:], self.values[first_value:] = changes[first:], [], []
+        for row in rows:
+            at_ns, id, name, kind, what, event = row
+            value = node.__dict__.get(name)
+            if kind == WHOLE and name in mutated and type(mutated[name]) is type(value):
+                kind, what = _shorter(mutated[name], value)
+            kind, what = _copied(kind, what)
+            if name in mutated and type(what) is str and what == recordable(mutated[name]):
+                continue  # nothing that is shown has changed, as in a random number generator
+            changes.append((at_ns, id, name, kind, what, event))
+            if kind != WHOLE:
+                self.values.append(value)
+
+
+def tolerant_lines(rows: list[object]) -> bytes:
+    """The same as `trace.lines`, which refuses infinity and NaN."""
+    try:
+        return lines(rows)
+    except ValueError:
+        if len(rows) > 1:
+            return b"".join(tolerant_lines([row]) for row in rows)
+        return json.dumps(plain(rows[0]), sort_keys=True, separators=(",", ":")).encode() + b","
+
+
+def _shorter(before: object, after: object) -> Edit:
+    """A diff also for the types that are stored whole when they are replaced. One that is mutated usually grows with every event."""
+    if isinstance(before, dict) and isinstance(after, dict):
+        return edit(dict(before), dict(after))
+    if isinstance(before, deque) and isinstance(after, deque):
+        return edit(tuple(before), tuple(after))
+    if isinstance(before, set) and isinstance(after, set):
+        return edit(_in_shown_order(before), _in_shown_order(after))
+    return WHOLE, after
+
+
+def _in_shown_order(items: set[object]) -> tuple[object, ...]:
+    return tuple(sorted(items, key=repr) if SCALARS.issuperset(map(type, items)) else plain(items))
+
+
+def _copied(kind: int, what: object) -> Edit:
+    try:
+        if kind in (WHOLE, ITEMS):
+            return kind, recordable(what)
+        gone, *groups = cast(tuple[Pairs, ...], what)
+        return kind, (gone, *(tuple((key, recordable(value)) for key, value in pairs) for pairs in groups))
+    except RecursionError:
+        return kind, what
