@@ -13,6 +13,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.sync.server import ServerConnection, serve
 
 ADAPTERS = {"actors": "/static/distviz/stage/adapter_actors.js", "traffic": "/static/distviz/systems/load_balancer/adapter_traffic.js"}
+FOREVER = "max-age=86400, immutable"
 ROOT = Path(__file__).parents[2]
 POLICY = "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self' %s; object-src 'none'"
 """The product's Content Security Policy, except that the product serves its WebSockets from the same origin."""
@@ -38,6 +39,7 @@ class Answer:
     body: str | bytes
     content_type: str = "text/html"
     status: int = 200
+    cached: bool = False
 
 
 def told(value, status: int = 200) -> Answer:
@@ -101,7 +103,7 @@ class _Handler(SimpleHTTPRequestHandler):
         self.send_response(answer.status)
         self.send_header("Content-Type", answer.content_type)
         self.send_header("Content-Length", str(len(content)))
-        self.send_header("Cache-Control", "no-store")
+        self.send_header("Cache-Control", FOREVER if answer.cached else "no-store")
         self.end_headers()
         self.wfile.write(content)
         return True
@@ -115,7 +117,7 @@ class _Handler(SimpleHTTPRequestHandler):
         """Add the product's Content Security Policy to every response."""
         self.send_header("Content-Security-Policy", POLICY % self.site.socket)
         if getattr(self, "kept", False):
-            self.send_header("Cache-Control", "max-age=86400, immutable")
+            self.send_header("Cache-Control", FOREVER)
             self.kept = False
         super().end_headers()
 
