@@ -10,7 +10,7 @@ def address_of(file: str, kept: dict, runs: dict[str, dict]) -> tuple[str, str]:
     author = LOCAL if "runs_of_visitor" in kept else VISITOR
     name, _, suffix = file.partition(".")
     objects = {
-        "hunt.json": (author, f"/api/hunts/{kept['hunt']}/"),
+        "hunt.json": (author, f"/api/hunts/{kept['hunt']}/?raw=true"),
         "comparison.json": (author, f"/api/comparisons/{kept['comparisons']['comparison']}/"),
         "recording.json": (author, f"/api/recordings/{kept['recording']}/"),
         "assignment.csv": ("teacher", f"/api/assignments/{kept['assignment']}/results.csv"),

@@ -9,6 +9,9 @@ FIELD_LINE = re.compile(r"^(\S+): (.*)$", re.MULTILINE)
 BUILT_IN_TEXT = re.compile(r"document\.(title|text|summary|watch_for|beats|concepts|compare)\b")
 """In a command's output, `document` is a built-in scenario, whose texts may be reworded."""
 
+DEPENDS_ON_RESULTS = re.compile(r"(^|[._])(values|reached)$")
+"""Dictionaries whose keys are the placeholders of a verdict's sentence, or the coverage checks that were reached."""
+
 
 def stable_differences(before, now, path: str = "stable") -> list[str]:
     """The paths at which `now` differs. Dictionaries may gain keys, and lists of names, such as columns, may gain entries."""
@@ -47,5 +50,6 @@ def lost_fields(before, now, path: str = "") -> list[str]:
     if isinstance(before, list) and isinstance(now, list):
         return sorted({found for old, new in zip(before, now, strict=False) for found in lost_fields(old, new, path)})
     if isinstance(before, dict) and isinstance(now, dict):
-        return [found for key, value in before.items() for found in lost_fields(value, now.get(key, MISSING), f"{path}.{key}".lstrip("."))]
+        fields = {} if DEPENDS_ON_RESULTS.search(path) else before
+        return [found for key, value in fields.items() for found in lost_fields(value, now.get(key, MISSING), f"{path}.{key}".lstrip("."))]
     return [path] if now is MISSING or (isinstance(before, dict | list) and now is not None) else []

@@ -53,7 +53,7 @@ def test_a_challenge_is_exported_and_read_unchanged(server):
         assert differences(before, parse(before).document(), verbatim=True) == []
 
 
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=[])
 def test_an_exported_challenge_is_imported(server):
     """The import runs the solution. With another engine, the same actions need not solve the challenge any more."""
     for document in server.release.documents("challenge").values():

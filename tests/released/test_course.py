@@ -2,10 +2,13 @@
 
 import json
 
+from django.contrib.auth import get_user_model
+
 from tests.released.asking import download
 from tests.released.compare import csv_columns
 from tests.released.conftest import copies
 from tests.released.release import LOCAL, VISITOR
+from tests.released.server import browser
 
 pytestmark = copies(since="6212eb7e")
 
@@ -24,6 +27,15 @@ def test_every_learner_keeps_their_answers_and_stories(server):
         progress = server.client(owner).get("/api/course/progress/").json()
         assert progress["answers"] == stored != {}, owner
         assert {row["scenario"] for row in server.release.rows_of(owner, "runs_finishedstory")} <= set(progress["scenarios"]), owner
+
+
+def test_student_on_the_local_machine_has_all_the_exported_progress(server):
+    """There, an account's progress includes that of the local user."""
+    client = browser(local=True)
+    client.force_login(get_user_model().objects.get(username="student"))
+    before, now = server.release.document("exports/progress.student"), client.get("/api/course/progress/").json()
+    assert before["answers"].items() <= now["answers"].items() and set(before["scenarios"]) <= set(now["scenarios"])
+    assert now["challenges"] == [server.release.kept["challenge"]]
 
 
 def test_members_see_the_assigned_chapters_and_only_the_teacher_sees_the_table(server):

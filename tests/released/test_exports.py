@@ -17,8 +17,11 @@ from tests.web.parquet import columns_of
 SIMULATED_AGAIN = re.compile(r"\.(requests|messages|shiviz|chrome-trace)\.")
 """These exports come from the current engine. If it is not the release's, only their structure is compared."""
 
-ELSEWHERE = ("history.verdicts.json", "program-deterministic.results.json")
-"""Files that no GET returns."""
+ELSEWHERE = ("history.verdicts.json", "program-deterministic.results.json", "progress.student.json")
+"""Files that are tested below or in test_course.py."""
+
+ONLY_ON_UPLOAD = {"recording.json": ("scenario", "scenario_url")}
+"""An archive holds the response to the upload, which has more fields than that to a GET."""
 
 VECTOR_CLOCK = re.compile(rb'^\S+ \{".*\}$', re.MULTILINE)
 
@@ -57,7 +60,8 @@ def test_every_export_has_the_columns_and_rows_of_the_release(server):
         if not (extension or file.suffix in (".py", ".html") or file.name in ELSEWHERE):
             owner, address = address_of(file.name, release.kept, release.runs)
             values = server.same_engine or not SIMULATED_AGAIN.search(file.name)
-            found[file.name] = export_differences(file.name, file.read_bytes(), download(server.client(owner), address), values)
+            paths = export_differences(file.name, file.read_bytes(), download(server.client(owner), address), values)
+            found[file.name] = [path for path in paths if path not in ONLY_ON_UPLOAD.get(file.name, ())]
     assert {name: paths[:5] for name, paths in found.items() if paths} == {}
     assert len(found) >= 20
 
@@ -89,4 +93,5 @@ def test_results_of_a_program_agree_with_its_stored_run(server):
     assert now["valid"] == "yes" and differences(release.document("program-deterministic.run")["summary"]["output"], now) == []
     for file in (release.folder / "exports").glob("program-deterministic.results.json"):
         before = json.loads(file.read_bytes())
-        assert [(check["check"], check["valid"]) for check in before["checks"]] == [(check["check"], True) for check in now["checks"]]
+        verdicts = {check["model"]: check["verdict"] == "yes" for check in now["checks"]}
+        assert {check["check"]: check["valid"] for check in before["checks"]} == verdicts
