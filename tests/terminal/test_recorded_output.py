@@ -17,9 +17,10 @@ from tests.web.proxy_files import NGINX
 
 FOLDER = Path(__file__).with_name("transcripts")
 SHORT = "--set duration_s=12 --set warm_up_s=1"
+CHANGES = "--servers +1 --set strategy.name=least_connections"
 COMMANDS = {
     "simulate-servers": f"simulate one-slow-server {SHORT} --objective 'p99 <= 900 ms'",
-    "simulate-log": "simulate --recording access.log --proxy-config nginx.conf --workers 1 --servers +1 --set strategy=least_connections",
+    "simulate-log": f"simulate --recording access.log --proxy-config nginx.conf --workers 1 {CHANGES}",
     "simulate-architecture": "simulate shop.json",
     "simulate-violation": "simulate raft-figure-8-broken",
     "simulate-clients": "simulate store-eventual",
