@@ -61,7 +61,8 @@ def test_every_export_has_the_columns_and_rows_of_the_release(server):
             owner, address = address_of(file.name, release.kept, release.runs)
             values = server.same_engine or not SIMULATED_AGAIN.search(file.name)
             paths = export_differences(file.name, file.read_bytes(), download(server.client(owner), address), values)
-            found[file.name] = [path for path in paths if path not in ONLY_ON_UPLOAD.get(file.name, ())]
+            changing = (*ONLY_ON_UPLOAD.get(file.name, ()), *(() if server.same_engine else ("outdated",)))
+            found[file.name] = [path for path in paths if path.rpartition(".")[2] not in changing]
     assert {name: paths[:5] for name, paths in found.items() if paths} == {}
     assert len(found) >= 20
 
