@@ -53,6 +53,7 @@ def check_import(server, name: str) -> None:
     if server.same_engine:
         assert (again["digest"], again["older"]) == (document["digest"], None), name
     elif document["scenario"]["system"] == "maelstrom":  # a program's recording is replayed, and only the new result is shown
+        assert again["summary"]["output"], f"the replay of {name} ended without a verdict"
         assert (again["summary"]["output"]["valid"], again["older"]) == (document["summary"]["output"]["valid"], None), name
     else:
         older = again["older"]
