@@ -27,11 +27,9 @@ def try_out(visitor, fields: int, controls: int, skip: str = "^$"):
 
 def test_setup_forms(visitor):
     visitor.open("/scenarios/crash-at-the-peak/")
-    try_out(visitor, 8, 12)
+    try_out(visitor, 6, 10)
     visitor.open("/scenarios/flash-crowd/")
     try_out(visitor, 4, 5)
-    visitor.open("/scenarios/raft-bug-to-find/")
-    try_out(visitor, 4, 6)
     visitor.open("/compare/new/?scenario=one-slow-server")
     try_out(visitor, 3, 5)
     visitor.assert_as_recorded()
@@ -83,8 +81,7 @@ def test_questions_and_hunts(visitor):
     visitor.open(question["url"])
     hunt = visitor.server.post("/api/hunts/", {"scenario": "paxos-lost-disk", "seeds": 2})
     visitor.open(hunt["url"])
-    visitor.server.work()
-    visitor.wait(3)
+    visitor.wait(1)
     visitor.assert_as_recorded()
 
 

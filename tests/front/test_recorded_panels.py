@@ -53,9 +53,11 @@ def test_controls_and_actions(visitor):
     visitor.press("Slow", ".menu")
     visitor.press("Apply", ".menu")
     visitor.keys(["Space", "U"], "main")
-    visitor.drag(".lane-canvas", [[480, 2], [470, 250], [485, 555]])
-    visitor.keys(["Space", "Shift+Y"], "main")
-    visitor.press_each("dialog", "^Close", 6)
+    visitor.seek(2.6)
+    visitor.drag(".lane-canvas", [[2, 330], [480, 320], [955, 200]])
+    visitor.keys(["Escape", "Shift+Y"], "main")
+    visitor.server.computes = False
+    visitor.keys(["N", "P"], "main")
     visitor.resize(390, 800, [360, 420])
     visitor.assert_as_recorded()
 

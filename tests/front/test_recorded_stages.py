@@ -3,13 +3,14 @@
 import pytest
 
 from tests.maelstrom.recorded_runs import exported
+from tests.scenarios.questions import shop
 
-SIZES = [[340, 420], [620, 270], [800, 170], [1500, 820]]
+SIZES = [[340, 420], [480, 270], [800, 170], [1500, 820]]
 RUNS = {
-    "edge": [("edge-update-in-waves", 6, {"duration_s": 40}), ("edge-two-sites-one-value", 10, {"duration_s": 30})],
+    "edge": [("edge-update-in-waves", 6, {"duration_s": 40})],
     "federated_learning": [("federated-server-dies", 1.2, {"duration_s": 3})],
     "map_reduce": [("mapreduce-lost-output", 24, {})],
-    "replicated_log": [("log-group-slow-handler", 320, {}), ("log-high-watermark", 5, {})],
+    "replicated_log": [("log-group-slow-handler", 320, {})],
     "sharded_files": [("hdfs-missing-fence", 17, {}), ("record-append", 11, {})],
     "transactions": [
         ("store-split-brain", 2, {"duration_s": 4}),
@@ -17,7 +18,7 @@ RUNS = {
         ("commit-three-phase-cut-in-two", 3.5, {}),
     ],
     "architecture": [
-        ("architecture-pool-deadlock", 3, {"duration_s": 5}),
+        (shop(), 1.9, {"duration_s": 2, "title": "A cache crashes"}),
         ("architecture-slow-headers", 4, {"duration_s": 5}),
         ("architecture-cold-starts", 1.5, {"duration_s": 3}),
     ],

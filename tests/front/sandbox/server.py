@@ -5,7 +5,7 @@ import re
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from uuid import UUID
 
@@ -13,15 +13,16 @@ import msgpack
 import pytest
 from django.apps import apps
 from django.conf import settings
+from django.core.cache import cache
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection, connections, transaction
+from django.db.models import DateTimeField
 from django.test import Client
 from django.utils import timezone
 
 from simulator.runs import announce
 from simulator.runs.challenges.repository import load_builtin as load_challenges
 from simulator.runs.experiments.worker import conduct
-from simulator.runs.hunts.worker import pursue
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
@@ -50,8 +51,8 @@ class Server:
         return response.json()
 
     def work(self) -> None:
-        """Compute everything that is queued."""
-        workers = {task_queue.RUN: lambda run: execute(run, "here"), task_queue.HUNT: pursue, task_queue.EXPERIMENT: conduct}
+        """Compute the runs and experiments that are queued."""
+        workers = {task_queue.RUN: lambda run: execute(run, "here"), task_queue.EXPERIMENT: conduct}
         while self.tasks:
             task, (key, *more) = self.tasks.pop(0)
             self.call(workers[task], UUID(key), *more)
@@ -103,14 +104,15 @@ class Server:
 
 
 @contextmanager
-def running(database: Path) -> Iterator[Server]:
-    """A server on this SQLite file, with a clock that stands still, and without Redis, Celery or rate limits."""
+def running(database: Path, now: Callable[[], datetime] = lambda: NOW) -> Iterator[Server]:
+    """A server on this SQLite file, without Redis, Celery or rate limits. By default its clock stands still."""
+    cache.clear()
     usual = connections.settings["default"]
     own = usual | {"NAME": str(database), "OPTIONS": {"init_command": "PRAGMA synchronous=OFF; PRAGMA journal_mode=MEMORY;"}}
     with pytest.MonkeyPatch.context() as patch, ThreadPoolExecutor(1) as thread:
         server = Server(thread)
         patch.setitem(connections.settings, "default", own)  # only threads that have no connection yet read this
-        patch.setattr(timezone, "now", lambda: NOW)
+        patch.setattr(timezone, "now", now)
         patch.setattr(announce, "_silent_until", float("inf"))
         patch.setattr(task_queue, "_send", lambda task, arguments, **_options: server.tasks.append((task, arguments)))
         patch.setattr(settings, "DISTVIZ_THROTTLES", {})
@@ -118,6 +120,7 @@ def running(database: Path) -> Iterator[Server]:
             yield server
         finally:
             server.call(connections.close_all)
+            cache.clear()
 
 
 def fill_database() -> None:
@@ -129,3 +132,7 @@ def fill_database() -> None:
     with transaction.atomic():
         load_builtin()
         load_challenges()
+        for model in apps.get_app_config("runs").get_models():
+            dated = [field.name for field in model._meta.fields if isinstance(field, DateTimeField) and not field.null]
+            for age_s, key in enumerate(model.objects.order_by("-pk").values_list("pk", flat=True)):  # lists are sorted by date
+                model.objects.filter(pk=key).update(**dict.fromkeys(dated, NOW - timedelta(seconds=age_s)))

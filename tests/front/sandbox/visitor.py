@@ -9,9 +9,11 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.utils import timezone
 from playwright.sync_api import Error, Page
 
 from simulator.scenarios import library
+from simulator.scenarios.document import parse
 from tests.front.sandbox.server import Server, fill_database, running
 from tests.front.site import ROOT, Answer, Site
 from tests.recorded_text import assert_as_recorded
@@ -45,12 +47,12 @@ class Visitor:
         before = self.page.evaluate(TAKE, '["transcript"]')[-1000:]
         pytest.fail(f"...{before}\n{step} failed: {failure}\n{self.page.troubles}", pytrace=False)
 
-    def open_run(self, scenario: str, at_s: float, lanes: list[dict] | None = None, **changes) -> str:
+    def open_run(self, scenario: str | dict, at_s: float, lanes: list[dict] | None = None, **changes) -> str:
         """Open the paused stage of a built-in scenario, or of a comparison of these lanes. Returns its path. `changes`: see `shortened`."""
         body = {"document": shortened(scenario, **changes)} if changes else {"scenario": scenario}
         made = self.server.post("/api/comparisons/", body | {"lanes": lanes}) if lanes else self.server.post("/api/runs/", body)
         self.server.work()
-        self.open(f"{made['url']}?t={at_s}", f"{scenario} at {at_s} s")
+        self.open(f"{made['url']}?t={at_s}", f"{scenario if isinstance(scenario, str) else made['title']} at {at_s} s")
         return made["url"]
 
     def assert_as_recorded(self) -> None:
@@ -59,9 +61,9 @@ class Visitor:
         assert_as_recorded(self.request.config, TRANSCRIPTS / f"{name}.txt", self.transcript())
 
 
-def shortened(scenario: str, duration_s: float, **changes) -> dict:
-    """The document of a built-in scenario without its story or warm-up, with its actions compressed into this duration."""
-    document = library.builtin()[scenario].document()
+def shortened(scenario: str | dict, duration_s: float, **changes) -> dict:
+    """A document, or that of a built-in scenario, without its story or warm-up, with its actions compressed into this duration."""
+    document = (library.builtin()[scenario] if isinstance(scenario, str) else parse(scenario)).document()
     share = duration_s / document["duration_s"]
     actions = [action | {"at_ns": round(action["at_ns"] * share)} for action in document["actions"]]
     document.pop("beats", None)
@@ -73,7 +75,7 @@ def shortened(scenario: str, duration_s: float, **changes) -> dict:
 def sandbox_database(tmp_path_factory, django_db_blocker) -> Path:
     """The database of which each test gets a copy."""
     file = tmp_path_factory.mktemp("sandbox") / "db.sqlite3"
-    with django_db_blocker.unblock(), running(file) as server:
+    with django_db_blocker.unblock(), running(file, timezone.now) as server:  # other tests get the same rows, so with real dates
         server.call(fill_database)
     return file
 
