@@ -51,7 +51,7 @@ from tests.test_tidy import name, tracked
 
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs"
-PAGES = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted(DOCS.rglob("*.md"))]
+PAGES = [*sorted(ROOT.glob("*.md")), *sorted(DOCS.rglob("*.md"))]
 TEXTS = {page: page.read_text(encoding="utf-8") for page in PAGES}
 SITE, DEPLOYED = "http://127.0.0.1:8000", "https://distviz.example"
 OWN = re.compile(r"\bmy[-_]")

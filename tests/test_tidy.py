@@ -27,7 +27,7 @@ HTTP_METHODS = {"get", "post", "put", "patch", "delete", "head", "options"}
 OURS = {".py", ".js", ".css", ".html"}
 TEXTS = OURS | {".md", ".toml", ".txt", ".ini", ".cfg", ".json", ".sh", ".yml", ".yaml", ".po", ".svg", ""}
 TOP_LEVEL = {"manage.py", "distviz", "simulator", "templates", "static", "tests", "requirements.txt", "README.md",
-             "LICENSE", "CHANGELOG.md", "Makefile", "pyproject.toml", "docs", "deploy"}
+             "LICENSE", "CHANGELOG.md", "Makefile", "pyproject.toml", "docs", "deploy", "CONTRIBUTING.md", "SECURITY.md", "PKG-INFO"}
 
 # Words that must not stand in our own text are spelled so that this file does not hold them.
 LEFT_OVERS = re.compile(r"\b(TO" r"DO|FIX" r"ME|XX" r"X|HA" r"CK)\b")
