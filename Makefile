@@ -1,7 +1,8 @@
 # make run    starts everything on http://127.0.0.1:8000 (PORT=8001 for another port); Ctrl-C stops it
 #             SYSTEMS=DIR loads your own systems from a folder and reloads them when they change; SHARED=1 gives each browser its own work
-# make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/internals/testing.md)
-# make lint checks new files; make costs and make witnesses update the tests' tables
+# make test   runs the quick tests (docs/internals/testing.md)
+# make proof  runs the expensive tests of what changed (BASE=COMMIT: since then) and one share of the rest; ONLY=raft a subject, FULL=1 all
+# make lint   runs the static checks; make format formats; make costs, make transcripts and make witnesses update the tests' recordings
 # make validate compares the simulator with real NGINX, HAProxy, etcd and Mosquitto (docs/validation.md)
 # make bench measures; make messages compiles the translations; make docs generates the manual's tables
 # make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/operations/install.md)
@@ -20,9 +21,9 @@ INSTALL = @python=; \
 VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 # One process for each core, up to four.
 PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgroup --no-loadscope-reorder
-SHARE ?= commit
+PROOFS = $(if $(ONLY),--only=$(ONLY),$(if $(FULL),,$(if $(SHARE),--share=$(SHARE),--share=commit '--changed-since=$(BASE)')))
 
-.PHONY: run tools chromium kernels test proof costs witnesses validate bench docs messages lint lock wheels ranges
+.PHONY: run tools chromium kernels test proof costs transcripts witnesses validate bench docs messages lint format lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -39,14 +40,17 @@ kernels: tools
 	@$(VENV) -c "from simulator.runs.warm import warm; warm()"
 
 test: chromium kernels
-	@$(PYTEST) --whole-files -m "not proof"
+	@$(PYTEST) --whole-files -m "not proof and not lint"
 
 # FULL=1 can be interrupted, and resumes if the code has not changed.
 proof: chromium kernels
-	@$(PYTEST) -m proof $(if $(FULL),-p tests.tools.journal) $(if $(ONLY),--only=$(ONLY),$(if $(FULL),,--share=$(SHARE)))
+	@$(PYTEST) -m proof $(if $(FULL),-p tests.tools.journal) $(PROOFS)
 
 costs: chromium kernels
 	@$(PYTEST) --whole-files --record-costs=$(if $(ONLY)$(FULL),all,changed) $(if $(ONLY),--only=$(ONLY))
+
+transcripts: chromium kernels
+	@$(PYTEST) --whole-files --record-transcripts $$(grep -rlE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(ONLY),tests))
 
 witnesses: tools
 	@$(VENV) -m tests.systems.witnesses $(shell echo $(ONLY) | tr , ' ')
@@ -75,9 +79,14 @@ wheels: tools
 ranges: tools
 	@$(VENV) -m tests.tools.ranges $(ONLY)
 
-# Checks new files: style, mistakes, types. mypy gets what Ruff checks but the tests, so that the exempt files are listed only once.
+# mypy gets what Ruff checks but the tests, so that the exempt files are listed only once.
 # JavaScript has its rules and exempt files in tests/lint_js.toml.
 lint: tools
 	@.venv/bin/ruff check
+	@.venv/bin/ruff format --check
 	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep -E '\.pyi?$$' | xargs -r .venv/bin/python -m mypy
 	@.venv/bin/python -m tests.tools.lint_js
+	@$(VENV) -m pytest --quiet -m lint tests/test_*.py
+
+format: tools
+	@.venv/bin/ruff format

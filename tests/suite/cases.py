@@ -6,7 +6,17 @@ from typing import NamedTuple
 
 import pytest
 
-QUICK, PROOF = "quick", "proof"
+QUICK, PROOF, LINT = "quick", "proof", "lint"
+
+STATIC_CHECKS = (
+    "tests/test_lint_js.py",
+    "tests/test_texts.py",
+    "tests/test_tidy.py",
+    "tests/test_typing.py",
+    "tests/test_vocabulary.py",
+    "tests/test_walls.py",
+)
+"""Files that read the source instead of running it. `make lint` runs them."""
 
 SUBJECT_OF_FILE = {
     "tests/systems/test_truth_commit.py": "two_phase_commit",
@@ -33,7 +43,7 @@ SUBJECT_OF_FILE = {
 
 
 class Group(NamedTuple):
-    """Cases that share a row of the cost table: the quick ones of a file, or the proofs of one function about one subject."""
+    """Cases that share a row of the cost table: the quick or static ones of a file, or the proofs of one function about one subject."""
 
     tier: str
     test: str
@@ -49,10 +59,14 @@ def group_of(item: pytest.Item) -> Group:
     """The Group of a case."""
     function = name_of(item.nodeid).partition("[")[0]
     file = function.partition("::")[0]
-    if item.get_closest_marker("proof") is None:
-        return Group(QUICK, file)
-    parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
-    return Group(PROOF, function, subject_of(file, [value for value in parameters if isinstance(value, str)]))
+    if item.get_closest_marker(PROOF) is None:
+        return Group(LINT if item.get_closest_marker(LINT) else QUICK, file)
+    return Group(PROOF, function, subject_of(file, _parameters(item)))
+
+
+def systems_of(item: pytest.Item) -> list[str]:
+    """The systems that the parameters of a case name, by their key or by that of a scenario."""
+    return [systems()[value] for value in _parameters(item) if value in systems()]
 
 
 def subject_of(file: str, parameters: list[str]) -> str:
@@ -73,3 +87,7 @@ def systems() -> dict[str, str]:
     from simulator.scenarios.library import builtin
 
     return {key: document.system for key, document in builtin().items()} | {key: key for key in registered()}
+
+
+def _parameters(item: pytest.Item) -> list[str]:
+    return [value for value in item.callspec.params.values() if isinstance(value, str)] if hasattr(item, "callspec") else []

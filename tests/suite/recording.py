@@ -9,7 +9,7 @@ from dataclasses import astuple
 import pytest
 from xdist.workermanage import WorkerController
 
-from tests.suite import rotation, table
+from tests.suite import table
 from tests.suite.cases import PROOF, QUICK, Group, group_of, name_of
 from tests.suite.meter import Meter, Sample
 from tests.suite.selection import COLLECTED, keep
@@ -33,20 +33,9 @@ def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(Recorder(config, meter), "recorder")
 
 
-def updated(old: Table, measured: Table) -> Table:
-    """The table with new measurements. A proof keeps its slot unless its cost has changed by more than half."""
-    kept = {
-        group: cost._replace(slot=old[group].slot)
-        for group, cost in measured.items()
-        if group in old and abs(cost.seconds - old[group].seconds) <= old[group].seconds / 2
-    }
-    unmeasured = {group: cost for group, cost in old.items() if group not in measured}
-    return rotation.placed(unmeasured | kept, {group: cost for group, cost in measured.items() if group not in kept})
-
-
 def outgrown(recorded: Table, measured: Table) -> list[Group]:
-    """The files that took over twice their recorded cost, after normalising for machine speed by the median file."""
-    both = {group: (cost.seconds, recorded[group].seconds) for group, cost in measured.items() if group.tier == QUICK and group in recorded}
+    """The files that took over twice their recorded cost, after normalising for machine speed by the median file. A new file has none."""
+    both = {group: (cost.seconds, recorded.get(group, Cost(0, 0.0)).seconds) for group, cost in measured.items() if group.tier == QUICK}
     ratios = [now_s / then_s for now_s, then_s in both.values() if then_s >= 1]
     if len(ratios) < 20:
         return []
@@ -96,7 +85,7 @@ class Recorder:
             passed = session.exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED)
             whole = passed and _collects_everything(self.config)  # only then does an uncollected test count as deleted
             old = {group: cost for group, cost in table.read(self.config.rootpath).items() if group in self.collected or not whole}
-            table.write(self.config.rootpath, updated(old, self._measured()))
+            table.write(self.config.rootpath, old | self._measured())
             if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
                 session.exitstatus = pytest.ExitCode.OK
 
@@ -109,10 +98,11 @@ class Recorder:
             return
         for group in [group for group, sample in self.meter.samples.items() if sample.failed]:
             terminalreporter.line(f"Not recorded, because it failed: {group.test}", red=True)
+        for group in table.cheap_proofs(costs):
+            terminalreporter.line(f"Under {table.CHEAP_S} s a case, so it belongs in `make test`: {group.test}", yellow=True)
         subject, subject_s = next(iter(table.subject_totals(costs).items()), ("none", 0.0))
         terminalreporter.section("CPU-seconds of the reference machine")
         terminalreporter.line(f"make test: {table.quick_total(costs):.0f} of {table.QUICK_BUDGET_S}")
-        terminalreporter.line(f"largest share: {max(rotation.share_totals(costs)):.0f} of {table.SHARE_BUDGET_S}")
         terminalreporter.line(f"largest subject ({subject}): {subject_s:.0f} of {table.SUBJECT_BUDGET_S}")
 
     def _measured(self) -> Table:

@@ -1,36 +1,69 @@
-"""A pytest plugin that selects a tier, a share or a subject, and prints how to rerun failures."""
+"""A pytest plugin that assigns the tiers, selects the proofs of a change, a share or a subject, and prints how to rerun failures."""
 
 import shlex
-from collections import Counter, defaultdict
+from collections import Counter
+from pathlib import Path
 
 import pytest
+from xdist.workermanage import WorkerController
 
 from tests.suite import rotation, table
-from tests.suite.cases import PROOF, Group, group_of, name_of, systems
+from tests.suite.affected import affected
+from tests.suite.cases import LINT, PROOF, STATIC_CHECKS, Group, group_of, name_of, systems, systems_of
+from tests.suite.changes import changes
+from tests.suite.importers import Importers
+from tests.suite.plan import Proof, matches, plan
 
 COLLECTED = pytest.StashKey[Counter[Group]]()
 """How many cases each Group has, selected or not."""
 
+PROOFS = pytest.StashKey[list[Proof]]()
+"""All proofs, selected or not."""
+
 MISSING_ROWS = pytest.StashKey[list[str]]()
+
+LEFT_OUT = pytest.StashKey[dict[str, int]]()
+"""For each subject, the number of affected cases that did not fit the time limit."""
+
+CHANGES = pytest.StashKey[str]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     """The options behind `make proof`."""
     parser.addoption("--share", help=f"run one share of the proofs: 0 to {rotation.SHARES - 1}, or 'commit' for that of HEAD")
+    parser.addoption("--changed-since", metavar="COMMIT", help="add the proofs of what differs from this commit; empty for the main branch")
     parser.addoption("--only", help="run the proofs of these subjects or paths, separated by commas")
+    parser.addoption("--cases", metavar="FILE", help="run the cases that this file names; thousands of arguments would be slow")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Convert `--share` to a number. xdist workers inherit it from the controller."""
+    """Resolve the options once. xdist workers get the result, so that all select the same cases even if a file changes meanwhile."""
+    config.stash[LEFT_OUT] = {}
+    if hasattr(config, "workerinput"):
+        config.option.share, config.option.affected = config.workerinput["selection"]
+        return
     share = config.option.share
     if share == "commit":
         config.option.share = rotation.share_of_commit(config.rootpath)
-    elif isinstance(share, str):
+    elif share is not None:
         if not share.isdecimal() or int(share) >= rotation.SHARES:
             raise pytest.UsageError(f"There is no share {share}: they are numbered from 0 to {rotation.SHARES - 1}.")
         config.option.share = int(share)
-    if config.option.only and not hasattr(config, "workerinput"):
+    config.option.affected = []
+    if config.option.changed_since is not None:
+        found = changes(config.rootpath, config.option.changed_since)
+        config.option.affected = affected(found, Importers(config.rootpath))
+        subjects = ", ".join(config.option.affected[1]) or "no subject"
+        known = f"{len(found.paths)} {found.source}, affecting {subjects}"
+        config.stash[CHANGES] = known if found.complete else f"unknown, because {found.source}; every proof counts as affected"
+    if config.option.only:
         _check_subjects(config)
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_configure_node(node: WorkerController) -> None:
+    """Send the resolved options to a worker."""
+    node.workerinput["selection"] = node.config.option.share, node.config.option.affected
 
 
 def _check_subjects(config: pytest.Config) -> None:
@@ -44,17 +77,13 @@ def _wanted(config: pytest.Config) -> list[str]:
     return [name.strip().removeprefix("./").rstrip("/") for name in (config.option.only or "").split(",") if name.strip()]
 
 
-def matches(group: Group, wanted: list[str]) -> bool:
-    """Whether a Group has one of these subjects or is under one of these paths."""
-    file = group.test.partition("::")[0]
-    return any(name in (group.subject, file) or file.startswith(f"{name}/") for name in wanted)
-
-
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """`quick_rows("a", "b")` keeps these rows of a parametrised test in `make test`, and marks the others as `proof`."""
+    """Mark the static checks. `quick_rows("a", "b")` keeps these rows of a parametrised test in `make test`; the others are proofs."""
+    if item.nodeid.partition("::")[0] in STATIC_CHECKS:
+        item.add_marker(LINT)
     mark = item.get_closest_marker("quick_rows")
     if mark and _row(item) not in mark.args:
-        item.add_marker("proof")
+        item.add_marker(PROOF)
 
 
 def _row(item: pytest.Item) -> str:
@@ -71,26 +100,30 @@ def missing_rows(items: list[pytest.Item]) -> list[str]:
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Count all cases, then keep the selected ones."""
-    groups: dict[Group, list[pytest.Item]] = defaultdict(list)
-    for item in items:
-        groups[group_of(item)].append(item)
-    config.stash[COLLECTED] = Counter({group: len(cases) for group, cases in groups.items()})
+    groups = {item: group_of(item) for item in items}
+    proofs = _proofs(groups, table.read(config.rootpath))
+    config.stash[COLLECTED] = Counter(groups.values())
+    config.stash[PROOFS] = list(proofs.values())
     config.stash[MISSING_ROWS] = missing_rows(items)
     if wanted := _wanted(config):
-        keep(config, items, {item for group, cases in groups.items() if matches(group, wanted) for item in cases})
-    if config.option.share is not None:
-        costs = table.estimated(table.read(config.rootpath), config.stash[COLLECTED])
-        keep(
-            config,
-            items,
-            {
-                cases[position]
-                for group, cases in groups.items()
-                if group.tier == PROOF
-                for position in rotation.due(costs[group], config.option.share)
-                if position < len(cases)
-            },
-        )
+        keep(config, items, {item for item, group in groups.items() if matches(group.test, [group.subject], wanted)})
+    if config.option.cases:
+        named = set(Path(config.option.cases).read_text(encoding="utf-8").splitlines())
+        keep(config, items, {item for item in items if name_of(item.nodeid) in named})
+    if config.option.share is not None or config.option.affected:
+        chosen, left_out = plan(config.stash[PROOFS], config.option.share, config.option.affected, table.PROOF_BUDGET_S)
+        config.stash[LEFT_OUT] = dict(Counter(proof.subjects[0] for proof in left_out))
+        keep(config, items, {item for item, proof in proofs.items() if proof in chosen})
+
+
+def _proofs(groups: dict[pytest.Item, Group], costs: table.Table) -> dict[pytest.Item, Proof]:
+    seen: Counter[str] = Counter()
+    proofs = {}
+    for item, group in groups.items():
+        if group.tier == PROOF:
+            proofs[item] = Proof(group.test, seen[group.test], (group.subject, *systems_of(item)), table.case_s(costs, group))
+            seen[group.test] += 1
+    return proofs
 
 
 def keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.Item]) -> None:
@@ -99,19 +132,31 @@ def keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.Ite
     items[:] = [item for item in items if item in chosen]
 
 
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    """Only the workers collect, and only the controller prints."""
+    if hasattr(session.config, "workeroutput"):
+        session.config.workeroutput["left_out"] = session.config.stash[LEFT_OUT]
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_testnodedown(node: WorkerController) -> None:
+    """Receive what a worker left out."""
+    node.config.stash[LEFT_OUT].update(getattr(node, "workeroutput", {}).get("left_out", {}))
+
+
 def pytest_report_header(config: pytest.Config) -> list[str]:
-    """Report the selected share."""
+    """Report the selected share and the changes."""
     share = config.option.share
-    return [] if share is None else [f"proofs: share {share} of {rotation.SHARES}; `make proof SHARE={share}` repeats it"]
+    lines = [] if share is None else [f"proofs: share {share} of {rotation.SHARES}; `make proof SHARE={share}` repeats it"]
+    return [*lines, f"changed files: {config.stash[CHANGES]}"] if CHANGES in config.stash else lines
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    """Print the commands that rerun the failures. A case is the same in every share, so its name is enough."""
-    reports = [*terminalreporter.stats.get("failed", ()), *terminalreporter.stats.get("error", ())]
-    if not reports:
-        return
-    terminalreporter.section("to repeat a failure")
-    for name in dict.fromkeys(name_of(report.nodeid) for report in reports):
-        terminalreporter.line(f".venv/bin/python -m pytest {shlex.quote(name)}")
-    if config.option.share is not None:
-        terminalreporter.line(f"make proof SHARE={config.option.share}")
+    """Print the commands that run what was left out, and that rerun the failures. A case is the same in every selection."""
+    if left_out := config.stash[LEFT_OUT]:
+        terminalreporter.section(f"{sum(left_out.values())} affected cases did not fit the time limit; to run their subjects in full")
+        terminalreporter.line(f"make proof ONLY={','.join(sorted(left_out))}")
+    if reports := [*terminalreporter.stats.get("failed", ()), *terminalreporter.stats.get("error", ())]:
+        terminalreporter.section("to repeat a failure")
+        for name in dict.fromkeys(name_of(report.nodeid) for report in reports):
+            terminalreporter.line(f".venv/bin/python -m pytest {shlex.quote(name)}")

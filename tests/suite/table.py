@@ -1,11 +1,11 @@
-"""The recorded cost of every test (tests/costs.tsv), and the budgets that the sums must fit.
+"""The recorded cost of the tests (tests/costs.tsv), and the budgets that the sums must fit.
 
-All costs are CPU-seconds of the reference machine, child processes included.
+All costs are CPU-seconds of the reference machine, child processes included. The table only orders and limits work: a test that it lacks
+runs all the same.
 """
 
 import csv
 from collections import Counter
-from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,25 +16,30 @@ FILE = "tests/costs.tsv"
 REFERENCE_PER_S = 30_000
 """The reference machine has two idle cores, and runs SimPy's documented pattern at this many requests per CPU-second."""
 
-QUICK_BUDGET_S = 920
-"""`make test` in 8 minutes: 960 CPU-seconds, less start-up, collection and idle time."""
+CHEAP_S = 0.3
+"""A case that takes less belongs in `make test`."""
+
+QUICK_BUDGET_S = 820
+"""`make test` in nine tenths of 8 minutes: 864 CPU-seconds, less start-up, collection and idle time."""
 
 SHARE_BUDGET_S = 1200
-"""The part of the 25 minutes of `.ci/run` left for `make proof` after installing, compiling, lint and `make test`."""
+"""One share in about 10 minutes, which leaves most of PROOF_BUDGET_S to the affected proofs."""
+
+PROOF_BUDGET_S = 2700
+"""The part of the 40 minutes of `.ci/run` left for `make proof` after installing, compiling, lint and `make test`."""
 
 SUBJECT_BUDGET_S = 2200
 """`make proof ONLY=subject` in 20 minutes."""
 
 UNRECORDED_S = 1.0
-"""The cost assumed for an unrecorded case. It is far above the average, so that new tests must soon be recorded."""
+"""The cost assumed for a case of an unrecorded proof."""
 
 
 class Cost(NamedTuple):
-    """The total cost of a Group's cases. slot: for a proof, the share in which its first case runs."""
+    """The total cost of a Group's cases."""
 
     cases: int
     seconds: float
-    slot: int = 0
 
 
 Table = dict[Group, Cost]
@@ -44,29 +49,27 @@ def read(root: Path) -> Table:
     """Read the committed table."""
     with (root / FILE).open(encoding="utf-8", newline="") as lines:
         return {
-            Group(row["tier"], row["test"], row["subject"]): Cost(int(row["cases"]), float(row["cpu_s"]), int(row["slot"] or 0))
+            Group(row["tier"], row["test"], row["subject"]): Cost(int(row["cases"]), float(row["cpu_s"]))
             for row in csv.DictReader(lines, delimiter="\t")
         }
 
 
 def write(root: Path, table: Table) -> None:
     """Replace the committed table."""
-    rows = [("tier", "cases", "cpu_s", "slot", "subject", "test")]
+    rows = [("tier", "cases", "cpu_s", "subject", "test")]
     for group, cost in sorted(table.items(), key=lambda row: (row[0].tier != QUICK, row[0])):
-        slot = str(cost.slot) if group.tier == PROOF else ""
-        rows.append((group.tier, str(cost.cases), f"{cost.seconds:.1f}", slot, group.subject, group.test))
+        rows.append((group.tier, str(cost.cases), f"{cost.seconds:.2f}", group.subject, group.test))
     (root / FILE).write_text("".join("\t".join(row) + "\n" for row in rows), encoding="utf-8")
 
 
-def estimated(table: Table, collected: Mapping[Group, int]) -> Table:
-    """The table, plus estimates for the collected cases that are not recorded in it."""
-    result = dict(table)
-    for group, cases in collected.items():
-        known = table.get(group, Cost(0, 0.0))
-        if cases > known.cases:
-            each_s = max(UNRECORDED_S, known.seconds / max(known.cases, 1))
-            result[group] = known._replace(cases=cases, seconds=known.seconds + (cases - known.cases) * each_s)
-    return result
+def case_s(table: Table, group: Group) -> float:
+    """The mean cost of a Group's cases."""
+    return table[group].seconds / table[group].cases if group in table else UNRECORDED_S
+
+
+def cheap_proofs(table: Table) -> list[Group]:
+    """The proofs whose cases are cheap enough for `make test`."""
+    return [group for group in table if group.tier == PROOF and case_s(table, group) < CHEAP_S]
 
 
 def quick_total(table: Table) -> float:

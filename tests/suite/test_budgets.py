@@ -1,48 +1,51 @@
-"""The recorded costs fit their budgets. These tests read a table, so a slow machine cannot fail them."""
+"""The recorded costs fit their budgets. These tests read a table, so neither a slow machine nor a new test can fail them."""
 
 import pytest
 
 from tests.suite import rotation, table
-from tests.suite.cases import QUICK
-from tests.suite.selection import COLLECTED, MISSING_ROWS
+from tests.suite.cases import LINT, QUICK, STATIC_CHECKS
+from tests.suite.plan import plan
+from tests.suite.selection import COLLECTED, MISSING_ROWS, PROOFS
 
-ADVICE = "run `make costs`; if that is not enough, make tests cheaper (docs/internals/testing.md)"
+ADVICE = "make tests cheaper, or turn expensive quick cases into proofs (docs/internals/testing.md)"
 
 
 @pytest.fixture
 def costs(pytestconfig):
-    """The committed table, plus an estimate for each collected case that is not recorded in it."""
     if pytestconfig.option.record_costs:
         pytest.skip("the table is being rewritten; `make costs` prints the new sums")
-    return table.estimated(table.read(pytestconfig.rootpath), pytestconfig.stash[COLLECTED])
+    return table.read(pytestconfig.rootpath)
 
 
 def test_the_quick_tests_fit_their_budget(costs):
-    total_s = round(table.quick_total(costs))
     largest = sorted(((round(cost.seconds), group.test) for group, cost in costs.items() if group.tier == QUICK), reverse=True)[:5]
-    assert 0 < total_s <= table.QUICK_BUDGET_S, f"{ADVICE}; the most expensive files: {largest}"
+    assert 0 < table.quick_total(costs) <= table.QUICK_BUDGET_S, f"{ADVICE}; the most expensive files: {largest}"
 
 
-def test_every_share_of_the_proofs_fits_its_budget(costs):
-    assert 0 < max(rotation.share_totals(costs)) <= table.SHARE_BUDGET_S, ADVICE
+def test_no_cheap_test_is_a_proof(costs, pytestconfig):
+    assert [group.test for group in table.cheap_proofs(costs) if group in pytestconfig.stash[COLLECTED]] == [], "remove the marker"
+
+
+def test_every_test_folder_has_a_quick_case(costs, pytestconfig):
+    def folders(*tiers: str) -> set[str]:
+        groups = [group for group in {*costs, *pytestconfig.stash[COLLECTED]} if not tiers or group.tier in tiers]
+        return {group.test.partition("::")[0].rpartition("/")[0] for group in groups}
+
+    assert folders() == folders(QUICK)
+
+
+def test_every_share_of_the_proofs_fits_its_budget(costs, pytestconfig):
+    shares = [plan(pytestconfig.stash[PROOFS], share, [], 0)[0] for share in range(rotation.SHARES)]
+    assert max(sum(proof.seconds for proof in share) for share in shares) <= table.SHARE_BUDGET_S, ADVICE
 
 
 def test_the_proofs_of_every_subject_fit_their_budget(costs):
     assert {subject: total for subject, total in table.subject_totals(costs).items() if total > table.SUBJECT_BUDGET_S} == {}, ADVICE
 
 
-def test_forty_commits_run_every_case(costs):
-    missed = [
-        group
-        for group, cost in costs.items()
-        if {case for share in range(rotation.SHARES) for case in rotation.due(cost, share)} != set(range(cost.cases))
-    ]
-    assert missed == []
-
-
-def test_every_recorded_file_exists(costs, pytestconfig):
-    files = {group.test.partition("::")[0] for group in costs}
-    assert [file for file in files if not (pytestconfig.rootpath / file).is_file()] == [], "run `make costs`"
+def test_the_static_checks_exist_and_make_lint_runs_them(pytestconfig):
+    assert [file for file in STATIC_CHECKS if not (pytestconfig.rootpath / file).is_file()] == []
+    assert f"-m {LINT}" in (pytestconfig.rootpath / "Makefile").read_text(encoding="utf-8").partition("\nlint:")[2]
 
 
 def test_every_id_in_quick_rows_exists(pytestconfig):

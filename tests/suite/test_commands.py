@@ -10,6 +10,8 @@ import pytest
 
 from tests.suite import table
 from tests.suite.cases import PROOF, QUICK, Group
+from tests.suite.rotation import share_of_case
+from tests.suite.test_changes import commit, git
 from tests.tools import chromium
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -35,10 +37,10 @@ def test_a_child_works(): subprocess.run([sys.executable, "-c", "import time\\nw
 @pytest.fixture
 def run(tmp_path):
     """run(*options) -> pytest's output in the small project."""
-    (tmp_path / "pytest.ini").write_text("[pytest]\ntestpaths = tests\nmarkers =\n  proof\n  quick_rows\n")
+    (tmp_path / "pytest.ini").write_text("[pytest]\ntestpaths = tests\nmarkers =\n  proof\n  lint\n  quick_rows\n")
     (tmp_path / "tests").mkdir()
     (tmp_path / "tests/test_small.py").write_text(TESTS)
-    table.write(tmp_path, {Group(PROOF, "tests/test_small.py::test_a_child_works", "project"): table.Cost(1, 100, 20)})
+    table.write(tmp_path, {Group(PROOF, "tests/test_small.py::test_a_child_works", "project"): table.Cost(1, 100)})
 
     def output_of(*options: str) -> str:
         command = [sys.executable, "-m", "pytest", *(f"-p{plugin}" for plugin in PLUGINS), "-v", *options]
@@ -53,10 +55,29 @@ def ran(output: str) -> list[str]:
     return re.findall(r"^tests/test_small.py::(\S+) (?:PASSED|FAILED)", output, re.MULTILINE)
 
 
+@pytest.mark.proof
 def test_share_runs_its_cases_and_prints_rerun_commands(run):
-    output = run("-m", "proof", "--share=7")
-    assert ran(output) == ["test_seeds[7-raft]", "test_seeds[7-paxos]"]
-    assert "\n.venv/bin/python -m pytest 'tests/test_small.py::test_seeds[7-raft]'\nmake proof SHARE=7\n" in output
+    output = run("-m", "proof", f"--share={share_of_case('tests/test_small.py::test_seeds', 14)}")
+    assert ran(output) == ["test_seeds[7-raft]", "test_seeds[27-raft]"]
+    assert "\n.venv/bin/python -m pytest 'tests/test_small.py::test_seeds[7-raft]'\n" in output
+
+
+def test_a_change_runs_the_proofs_of_its_system_and_the_share(run, tmp_path):
+    git(tmp_path, "init")
+    commit(tmp_path, "first")
+    (tmp_path / "simulator/systems/paxos").mkdir(parents=True)
+    (tmp_path / "simulator/systems/paxos/roles.py").touch()
+    output = run("-m", "proof", "--changed-since=", f"--share={share_of_case('tests/test_small.py::test_seeds', 14)}")
+    assert set(ran(output)) == {"test_seeds[7-raft]", "test_seeds[27-raft]", *(f"test_seeds[{number}-paxos]" for number in range(40))}
+    assert "affecting consensus, paxos" in output and "did not fit" not in output
+
+
+@pytest.mark.proof
+def test_without_git_the_proofs_fill_the_time_limit_and_the_rest_is_named(run, tmp_path):
+    table.write(tmp_path, {Group(PROOF, "tests/test_small.py::test_seeds", "raft"): table.Cost(40, 40 * table.PROOF_BUDGET_S)})
+    output = run("-m", "proof", "--changed-since=", "--numprocesses=2")
+    assert " 43 passed" in output and "every proof counts as affected" in output
+    assert "40 affected cases did not fit" in output and "\nmake proof ONLY=raft\n" in output
 
 
 @pytest.mark.proof
