@@ -1,8 +1,10 @@
 """The wheel contains the whole product, tested in a separate environment and directory."""
 
+import stat
 import subprocess
 import sys
 import sysconfig
+import tarfile
 from zipfile import ZipFile
 
 import pytest
@@ -42,6 +44,16 @@ def test_wheel_has_all_runtime_files_and_declares_dependencies(wheel):
         ("polars", 'extra == "polars"'),
     }
     assert "distviz = distviz.__main__:main" in about["entry_points.txt"]
+
+
+@pytest.mark.proof
+def test_source_archive_has_every_file_of_the_repository(tmp_path):
+    subprocess.run([sys.executable, "-m", "hatchling", "build", "-t", "sdist", "-d", tmp_path], cwd=ROOT, check=True, capture_output=True)
+    with tarfile.open(next(tmp_path.glob("*.tar.gz"))) as archive:
+        modes = {member.name.partition("/")[2]: member.mode for member in archive}
+    assert {name(file) for file in tracked()} <= set(modes)
+    assert modes[".ci/run"] & stat.S_IXUSR
+    assert [file for file in modes if file.startswith((".venv/", "var/")) or file.endswith((".pyc", ".nbc", "/.env"))] == []
 
 
 @pytest.mark.proof
