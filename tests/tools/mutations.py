@@ -1,73 +1,93 @@
-"""Checks that `make test` catches the one-line faults in tests/mutations.json.
+"""Checks that the tests named in tests/mutations.json are quick and catch their one-line faults.
 
-    python -m tests.tools.mutations [PATH ...]     all mutations, or those in files below these paths
-
-Each is applied to a copy of the project. The test that is known to catch it runs first, and all quick tests if that one does not.
+python -m tests.tools.mutations [PATH ...]     all mutations, or those in files below these paths
 """
 
 import json
 import os
+import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
-ALL_CORES = ("--numprocesses=logical", "--maxprocesses=4", "--dist=loadgroup", "--whole-files", "--no-loadscope-reorder")
+QUICK = ("-m", "not proof and not lint")
 
 
 class Mutation(NamedTuple):
-    """A line of a file, its replacement, and a test that catches the change (None if none is known)."""
+    """A line of a file, its replacement, and a test that catches the change, or the reason why no test can."""
 
     file: str
     before: str
     after: str
-    caught_by: str | None
+    caught_by: str | None = None
+    equivalent: str | None = None
 
 
-def mutated(source: str, mutation: Mutation) -> str | None:
-    """The source with the mutation; None unless it has that line exactly once."""
-    lines = source.split("\n")
+def listed() -> list[Mutation]:
+    """The mutations of tests/mutations.json."""
+    return [Mutation(**entry) for entry in json.loads((ROOT / "tests/mutations.json").read_text(encoding="utf-8"))]
+
+
+def mutated(mutation: Mutation) -> str | None:
+    """The source with the mutation; None unless its file has that line exactly once."""
+    lines = (ROOT / mutation.file).read_text(encoding="utf-8").split("\n") if (ROOT / mutation.file).is_file() else []
     if lines.count(mutation.before) != 1:
         return None
     lines[lines.index(mutation.before)] = mutation.after
     return "\n".join(lines)
 
 
-def fails(copy: Path, *arguments: str) -> bool:
-    """Whether one of the selected quick tests fails."""
-    command = [sys.executable, "-m", "pytest", "--exitfirst", "-m", "not proof", *arguments]
-    done = subprocess.run(command, cwd=copy, capture_output=True, check=False, env=os.environ | {"PYTHONDONTWRITEBYTECODE": "1"})
-    return done.returncode in (pytest.ExitCode.TESTS_FAILED, pytest.ExitCode.INTERRUPTED)  # xdist interrupts at the first failure
+@contextmanager
+def mutant(mutation: Mutation) -> Iterator[Path]:
+    """A temporary copy of the project with the mutation. Each gets its own, because a mutated kernel changes the compiler's cache."""
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+        copy = Path(shutil.copytree(ROOT, Path(folder) / "distviz", ignore=shutil.ignore_patterns(".venv", ".git", "var", ".*_cache")))
+        (copy.parent / "shared").symlink_to(ROOT.parent / "shared")  # public test files, if there are any
+        (copy / mutation.file).write_text(mutated(mutation), encoding="utf-8")
+        yield copy
 
 
-def outcome(copy: Path, mutation: Mutation, test: str) -> str:
-    """ "caught", "survived", or "outdated" if the line has changed since."""
-    original = ROOT / mutation.file
-    source = mutated(original.read_text(encoding="utf-8"), mutation) if original.is_file() else None
-    if source is None:
+def first_failure(copy: Path, arguments: list[str], timeout_s: float) -> str | None:
+    """The first of the selected quick tests that fails or does not end, or None."""
+    command = [sys.executable, "-u", "-m", "pytest", "--exitfirst", "--verbose", "--tb=no", "-rN", *QUICK, *arguments]
+    with subprocess.Popen(command, cwd=copy, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True) as run:
+        try:
+            output = run.communicate(timeout=timeout_s)[0]
+        except subprocess.TimeoutExpired:
+            os.killpg(run.pid, signal.SIGKILL)
+            output = run.communicate()[0]
+    if run.returncode in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED):
+        return None
+    begun = re.findall(r"^(tests/\S+::.*?) (?:PASSED|FAILED|ERROR|SKIPPED|$)", output, re.MULTILINE)
+    if not begun and run.returncode == pytest.ExitCode.USAGE_ERROR and "not found" in output:
+        return None
+    return begun[-1] if begun else arguments[0]  # the mutation may break an import
+
+
+def outcome(mutation: Mutation) -> str:
+    """Whether the mutation is caught or survived, or outdated because its line has changed since."""
+    if mutated(mutation) is None:
         return "outdated"
-    (copy / mutation.file).write_text(source, encoding="utf-8")
-    caught = fails(copy, test) or fails(copy, *ALL_CORES)
-    shutil.copy2(original, copy / mutation.file)
-    return "caught" if caught else "survived"
+    with mutant(mutation) as copy:
+        return "caught" if mutation.caught_by and first_failure(copy, [mutation.caught_by], timeout_s=600) else "survived"
 
 
 def main(paths: list[str]) -> int:
-    """Print the outcome of each mutation that a test is known to catch; 1 if one survives."""
-    listed = [Mutation(**entry) for entry in json.loads((ROOT / "tests/mutations.json").read_text(encoding="utf-8"))]
+    """Print the outcome of each mutation that changes behaviour; 1 if one survives."""
     outcomes = []
-    with tempfile.TemporaryDirectory() as folder:
-        copy = Path(shutil.copytree(ROOT, Path(folder) / "distviz", ignore=shutil.ignore_patterns(".venv", ".git", "var", ".*_cache")))
-        (copy.parent / "shared").symlink_to(ROOT.parent / "shared")  # public test files, if there are any
-        for mutation in listed:
-            if mutation.caught_by and mutation.file.startswith(tuple(paths) or ""):
-                outcomes.append(outcome(copy, mutation, mutation.caught_by))
-                print(f"{outcomes[-1]:9}{mutation.file}: {mutation.after.strip()}", flush=True)
+    for mutation in listed():
+        if not mutation.equivalent and mutation.file.startswith(tuple(paths) or ""):
+            outcomes.append(outcome(mutation))
+            print(f"{outcomes[-1]:9}{mutation.file}: {mutation.after.strip()}", flush=True)
     print(f"{outcomes.count('caught')} of {len(outcomes)} caught")
     return int("survived" in outcomes or not outcomes)
 
