@@ -15,6 +15,8 @@ from simulator.engine import ENGINE_VERSION
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.builtin import builtin, systems
+from tests.readable import checksum
+from tests.recorded_text import assert_as_recorded
 from tests.scenarios import digests
 from tests.scenarios.expected_violations import EXPECTED, expected
 
@@ -63,24 +65,30 @@ def test_the_recorded_digests_are_of_this_engine_and_these_scenarios():
 
 
 @cache
-def outcome_of(key: str, seed: int) -> tuple[str, set[str]]:
-    """The digest of a run and the invariants that it violates. The next two tests share it."""
+def outcome_of(key: str, seed: int) -> tuple[str, set[str], str]:
+    """The digest of a run, the invariants that it violates and a checksum of its summary. The next three tests share it."""
     summary = simulate(builtin()[key], seed)
-    return summary["digest"], {violation["property"] for violation in summary.get("breaches", ())}
+    return summary["digest"], {violation["property"] for violation in summary.get("breaches", ())}, checksum(json.loads(json.dumps(summary)))
 
 
 @pytest.mark.parametrize("key", builtin())
 def test_the_digest_is_frozen(key):
     """Under the scenario's own seed if a digest is recorded for that, otherwise under seed 1."""
     seed = builtin()[key].seed if builtin()[key].seed in digests.SEEDS else 1
-    digest, _violated = outcome_of(key, seed)
+    digest, _violated, _summary = outcome_of(key, seed)
     assert digest == digests.frozen()["digests"][key][str(seed)]
 
 
 @pytest.mark.parametrize("key", builtin())
 def test_a_scenario_violates_exactly_what_it_declares(key):
-    _digest, violated = outcome_of(key, builtin()[key].seed)
+    _digest, violated, _summary = outcome_of(key, builtin()[key].seed)
     assert violated == expected(key), "tests/scenarios/expected_violations.py lists the violations that a scenario is meant to show"
+
+
+def test_the_summaries_are_as_recorded(pytestconfig):
+    """test_recorded_summaries.py has some of them in full."""
+    lines = [f"{key} {outcome_of(key, document.seed)[2]}" for key, document in builtin().items()]
+    assert_as_recorded(pytestconfig, Path(__file__).with_name("transcripts") / "all-summaries.txt", "\n".join(lines))
 
 
 def test_each_declared_violation_belongs_to_a_scenario_and_has_a_reason():
