@@ -51,7 +51,7 @@ def pack(segment: Segment) -> bytes:
         "number": segment.number, "from_ns": segment.from_ns, "until_ns": segment.until_ns,
         "keyframe": segment.keyframe, "meta": meta,
         "tables": {name: _packed(table) for name, table in tables.items()},
-    }), LEVEL)
+    }, default=int.__repr__), LEVEL)  # a custom node's integer may exceed 64 bits
 
 
 def unpack(payload: bytes) -> dict:
