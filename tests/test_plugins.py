@@ -42,12 +42,14 @@ def test_plugin_protocol_runs_its_bundled_scenario(tmp_path, examples):
 
 
 @pytest.mark.proof
-def test_plugin_strategy_serves_requests(tmp_path, examples):
-    (tmp_path / "shortest_expected_delay.py").write_text(examples["shortest_expected_delay.py"])
-    plugin(tmp_path, "shortest", "distviz.strategies", "shortest_expected_delay")
-    chosen = ("strategy.name=shortest_expected_delay", "duration_s=1", "warm_up_s=0")
+@pytest.mark.parametrize("name", ["shortest_expected_delay", "haproxy_leastconn"])
+def test_plugin_strategy_serves_requests(tmp_path, examples, name):
+    (tmp_path / f"{name}.py").write_text(examples["shortest_expected_delay.py"].replace("shortest_expected_delay", name))
+    plugin(tmp_path, "shortest", "distviz.strategies", name)
+    chosen = (f"strategy.name={name}", "duration_s=1", "warm_up_s=0")
     done = ran(tmp_path, "simulate", "calm", *(word for pair in chosen for word in ("--set", pair)))
     assert done.returncode == 0 and "served: True" in done.stdout, done.stderr
+    assert ("replaces the built-in one" in done.stderr) == (name == "haproxy_leastconn")
 
 
 @pytest.mark.proof

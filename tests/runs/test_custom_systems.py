@@ -46,6 +46,22 @@ def test_documented_strategy_is_registered_until_file_is_removed(own):
         parse(chosen)
 
 
+def test_strategy_keeps_a_name_that_a_later_release_gave_to_a_built_in_one(own):
+    built_in = strategies()["nginx_hash"]
+    chosen = DOCUMENT | {"config": DOCUMENT["config"] | {"strategy": {"name": "nginx_hash"}}}
+    for comment in ("# saved", "# saved again"):
+        with pytest.warns(RuntimeWarning, match="nginx_hash replaces the built-in one"):
+            own.save("nginx_hash.py", STRATEGY.replace("shortest_expected_delay", "nginx_hash") + comment)
+        assert (own.said(), type(parse(chosen).options.strategy).__module__) == ([], "nginx_hash")
+    own.remove("nginx_hash.py")
+    assert strategies()["nginx_hash"] is built_in and type(parse(chosen).options.strategy) is built_in.config
+
+
+def test_strategy_cannot_take_a_name_that_was_always_built_in(own):
+    own.save("maglev.py", STRATEGY.replace("shortest_expected_delay", "maglev"))
+    assert "must be the only one of the name maglev" in own.said()[0]
+
+
 def test_next_run_uses_saved_file(own):
     before = play.simulate(parse(SCENARIO))["digest"]
     own.save("token_ring.py", RING.replace("quantity(5,", "quantity(3,"))

@@ -18,16 +18,22 @@ def collect_registrations(old: Collection[str]) -> Iterator[dict[str, Strategy]]
     The yielded dict is filled when the block ends. The names in `old` may be registered again.
     """
     registered: dict[str, Strategy] = {}
-    others = {name: strategy for name, strategy in strategies().items() if name not in old}
+    others = _without(old)
     saved, registry._strategies = registry._strategies, dict(others)
     try:
         yield registered
-        registered |= {name: strategy for name, strategy in registry._strategies.items() if name not in others}
+        registered |= {name: strategy for name, strategy in registry._strategies.items() if strategy is not others.get(name)}
     finally:
         registry._strategies = saved
 
 
 def replace_strategies(gone: Collection[str], new: Mapping[str, Strategy]) -> None:
     """Replace the strategies named in `gone` with `new`, in the registry and in every `strategy` option."""
-    registry._strategies = {name: strategy for name, strategy in strategies().items() if name not in gone} | dict(new)
+    registry._strategies = _without(gone) | dict(new)
     refresh_strategy_options()
+
+
+def _without(names: Collection[str]) -> dict[str, Strategy]:
+    """The registry without these custom strategies. A built-in one that was replaced returns."""
+    kept = {name: strategy for name, strategy in strategies().items() if name not in names}
+    return registry._built_in | kept

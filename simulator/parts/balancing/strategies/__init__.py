@@ -42,6 +42,7 @@ memory: float64[balancer, server, 4], that of every balancer. If it needs a tabl
 is called, in Python, at first and whenever those servers change; weight is that of servers that do not start slowly.
 """
 
+import warnings
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache
@@ -60,7 +61,11 @@ served there, if all are served in the order in which they came: for one slot th
 done; NEVER while the server is down or paused. SLOTS: so many. WORKED: time (ns) its slots have been busy, summed,
 up to the time WORKED_AT. NOTES: the strategy's own, from here on."""
 
+REPLACEABLE = frozenset({"haproxy_hash", "haproxy_leastconn", "haproxy_random", "haproxy_round_robin", "nginx_hash"})
+"""Built-in strategies whose names were free in an earlier release. A custom strategy of such a name takes its place."""
+
 _strategies: dict[str, "Strategy"] = {}
+_built_in: dict[str, "Strategy"] = {}
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,13 +130,21 @@ def strategy(*, config: type, title: str, description: str, source: str,
         if name == "__main__":
             raise ValueError("A strategy is compiled from its file, so it cannot be defined in a notebook cell or a script: "
                              "save it in a folder as NAME.py, and call distviz.load_systems(folder).")
-        if name in _strategies or config.model_fields["name"].default != name:
+        is_built_in, other = pick.__module__ == f"{__name__}.{name}", _strategies.get(name)
+        replaces = other is not None and name in REPLACEABLE and is_built_in != (other is _built_in.get(name))
+        if (other and not replaces) or config.model_fields["name"].default != name:
             raise AssertionError(f"the strategy in {name}.py must be the only one of the name {name}")
         config.model_config.update(title=title, json_schema_extra={"family": family})
         config.__doc__ = description
         config.model_rebuild(force=True)
-        _strategies[name] = Strategy(name, title, family, description, source, config, pick, observe, served,
-                                     build, truthful or served is not _note_nothing, cookies, params, table_use, when_full)
+        new = Strategy(name, title, family, description, source, config, pick, observe, served,
+                       build, truthful or served is not _note_nothing, cookies, params, table_use, when_full)
+        if replaces:
+            warnings.warn(f"The custom strategy {name} replaces the built-in one, also in imported proxy configurations: rename it.",
+                          RuntimeWarning, stacklevel=2)
+        if is_built_in and name in REPLACEABLE:
+            _built_in[name] = new
+        _strategies[name] = other if replaces and is_built_in else new  # a plugin may register before the built-in strategies
         return pick
 
     return register
