@@ -76,8 +76,10 @@ def message_texts() -> Texts:
 def told_files() -> list[Path]:
     """Python files whose sentences stand in the rows of a Trace (notes, breaches): the browser translates them."""
     systems = (file for file in ROOT.glob("simulator/systems/*/*.py") if file.parent.name != "load_balancer" and file.name != "config.py")
+    nested = (file for file in ROOT.glob("simulator/systems/*/*/**/*.py")
+              if "load_balancer" not in file.relative_to(ROOT).parts and file.name != "options.py")
     parts = (file for file in ROOT.glob("simulator/parts/*.py") if file.name != "options.py")
-    return translated(sorted([*systems, *parts, *ROOT.glob("simulator/systems/*.py"), *ROOT.glob("simulator/engine/*.py")]))
+    return translated(sorted([*systems, *nested, *parts, *ROOT.glob("simulator/systems/*.py"), *ROOT.glob("simulator/engine/*.py")]))
 
 
 def browser_texts() -> Texts:
