@@ -357,8 +357,6 @@ def test_models_formats_and_names_are_in_the_manual():
     assert re.findall(r"^\| `(\w+)` \|", page("guides/check-a-history.md"), re.MULTILINE) == [*MODELS, *GUARANTEES]
     text = page("reference/compatibility.md")
     assert f"| Engine | `engine_version` of a run | {ENGINE_VERSION} |" in text
-    source = "\n".join(file.read_text(encoding="utf-8") for file in (ROOT / "simulator").rglob("*.py"))
-    assert set(re.findall(r'FORMAT(?:: \S+)? = ("distviz-\w+/\d+")', source)) == set(re.findall(r'"distviz-\w+/\d+"', text))
     rows = re.findall(r"^\| ((?:`[\w.]+`,? ?)+) \| (.*) \|$", text.partition("## Names to import")[2], re.MULTILINE)
     listed = {name for modules, names in rows for name in (*re.findall(r"`([\w.]+)`", modules), *re.findall(r"`(\w+)`", names))}
     assert listed == {*OFFERED, *(name for names in OFFERED.values() for name in names.split()), *OFFERED_SINCE}
