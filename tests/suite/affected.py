@@ -35,7 +35,7 @@ RULES = (
     (r"docs/examples/", "tests/python_api/test_examples.py", ""),
     (r"docs/|[A-Z]+(\.md)?$", "tests/test_docs.py", ""),
     (r"\.github/|\.ci/|\.gitignore|Makefile", "suite project", ""),
-    (r"tests/(costs\.tsv|mutations\.json|lint_js\.toml|walls\.ini)", "suite", ""),
+    (r"tests/(costs\.tsv|cheap_rows\.txt|mutations\.json|lint_js\.toml|walls\.ini)", "suite", ""),
     (r"(tests/.+)/conftest\.py", r"\1", ""),
     (r"tests/(?!conftest|settings).*\.py$", "", ""),  # only the tests that import it
     (r"(tests/\w+)/", r"\1", ""),

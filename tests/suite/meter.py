@@ -11,8 +11,8 @@ import psutil
 import pytest
 
 from tests.bench._peers import simpy_pattern
-from tests.suite.cases import PROOF, Group, group_of
-from tests.suite.table import REFERENCE_PER_S
+from tests.suite.cases import PROOF, Group, group_of, name_of
+from tests.suite.table import CHEAP_S, REFERENCE_PER_S
 
 SAMPLE_S = 6.0
 """When costs are recorded, the cases of a proof run until they have used this much time. The rest are estimated from them."""
@@ -54,6 +54,8 @@ class Sample:
     setup_s: float = 0.0
     seconds: float = 0.0
     failed: bool = False
+    cheap: tuple[str, ...] = ()
+    """The proofs among them that took under CHEAP_S."""
 
     def total_s(self, cases: int) -> float:
         """The estimated cost of this many cases."""
@@ -69,6 +71,7 @@ class Meter:
     def __init__(self, recording: bool):
         self.samples: dict[Group, Sample] = defaultdict(Sample)
         self._recording, self._yardstick, self._read_s, self._last = recording, Yardstick(), 0.0, False
+        self._skipped = False
 
     def pytest_collection_finish(self) -> None:
         """Startup and collection are not charged to any test."""
@@ -83,10 +86,14 @@ class Meter:
         if skipped:
             item.add_marker(pytest.mark.skip("its cost is estimated from other cases"))
         self._last = not skipped and (group.tier == PROOF or nextitem is None or group_of(nextitem) != group)
+        self._skipped, before_s = skipped, sample.setup_s + sample.seconds
         result = yield
-        sample.cases += not skipped
         if self._last:
             sample.seconds += self._lap_s()
+        if group.tier != PROOF or not self._skipped:  # a proof that lacks a program or file would pass for a cheap one
+            sample.cases += 1
+            if group.tier == PROOF and sample.setup_s + sample.seconds - before_s < CHEAP_S:
+                sample.cheap += (name_of(item.nodeid),)
         return result
 
     @pytest.hookimpl(wrapper=True)
@@ -95,6 +102,7 @@ class Meter:
         report = yield
         sample = self.samples[group_of(item)]
         sample.failed |= report.failed
+        self._skipped |= report.skipped
         if report.when == "setup" and not sample.cases:
             sample.setup_s = self._lap_s()
         elif report.when == "call" and self._last:

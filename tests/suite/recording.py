@@ -73,7 +73,11 @@ class Recorder:
         for group, values in output.get("samples", ()):
             mine, theirs = self.meter.samples[Group(*group)], Sample(*values)
             self.meter.samples[Group(*group)] = Sample(
-                mine.cases + theirs.cases, mine.setup_s + theirs.setup_s, mine.seconds + theirs.seconds, mine.failed or theirs.failed
+                mine.cases + theirs.cases,
+                mine.setup_s + theirs.setup_s,
+                mine.seconds + theirs.seconds,
+                mine.failed or theirs.failed,
+                mine.cheap + theirs.cheap,
             )
 
     def pytest_sessionfinish(self, session: pytest.Session) -> None:
@@ -98,8 +102,9 @@ class Recorder:
             return
         for group in [group for group, sample in self.meter.samples.items() if sample.failed]:
             terminalreporter.line(f"Not recorded, because it failed: {group.test}", red=True)
-        for group in table.cheap_proofs(costs):
-            terminalreporter.line(f"Under {table.CHEAP_S} s a case, so it belongs in `make test`: {group.test}", yellow=True)
+        if cheap := [case for sample in self.meter.samples.values() for case in sample.cheap]:
+            terminalreporter.section(f"proofs under {table.CHEAP_S} s: remove the marker, or list single rows in {table.CHEAP_ROWS}")
+            terminalreporter.line("\n".join(cheap))
         subject, subject_s = next(iter(table.subject_totals(costs).items()), ("none", 0.0))
         terminalreporter.section("CPU-seconds of the reference machine")
         terminalreporter.line(f"make test: {table.quick_total(costs):.0f} of {table.QUICK_BUDGET_S}")

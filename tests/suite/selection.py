@@ -2,6 +2,7 @@
 
 import shlex
 from collections import Counter
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -78,12 +79,20 @@ def _wanted(config: pytest.Config) -> list[str]:
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """Mark the static checks. `quick_rows("a", "b")` keeps these rows of a parametrised test in `make test`; the others are proofs."""
+    """Mark the static checks, and the proofs among a test's rows: `quick_rows("a", "b")` keeps these rows quick, as CHEAP_ROWS does."""
     if item.nodeid.partition("::")[0] in STATIC_CHECKS:
         item.add_marker(LINT)
     mark = item.get_closest_marker("quick_rows")
     if mark and _row(item) not in mark.args:
         item.add_marker(PROOF)
+    if item.nodeid in _cheap_rows(item.config.rootpath):
+        item.own_markers[:] = [mark for mark in item.own_markers if mark.name != PROOF]
+
+
+@cache
+def _cheap_rows(root: Path) -> set[str]:
+    file = root / table.CHEAP_ROWS
+    return set(file.read_text(encoding="utf-8").splitlines()) if file.exists() else set()
 
 
 def _row(item: pytest.Item) -> str:

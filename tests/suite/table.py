@@ -13,6 +13,9 @@ from tests.suite.cases import PROOF, QUICK, Group
 
 FILE = "tests/costs.tsv"
 
+CHEAP_ROWS = "tests/cheap_rows.txt"
+"""The rows of parametrised proofs that take under CHEAP_S, and therefore run in `make test`. A line that names no case has no effect."""
+
 REFERENCE_PER_S = 30_000
 """The reference machine has two idle cores, and runs SimPy's documented pattern at this many requests per CPU-second."""
 

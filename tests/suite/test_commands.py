@@ -89,13 +89,17 @@ def test_a_subject_runs_all_of_its_proofs_and_nothing_else(run):
 
 
 @pytest.mark.proof
-def test_only_the_named_rows_are_quick(run):
-    assert ran(run("-m", "not proof")) == ["test_rows[b]"]
+def test_only_the_named_rows_are_quick(run, tmp_path):
+    (tmp_path / table.CHEAP_ROWS).write_text("tests/test_small.py::test_seeds[3-paxos]\ntests/test_gone.py::test_gone\n")
+    assert ran(run("-m", "not proof")) == ["test_rows[b]", "test_seeds[3-paxos]"]
 
 
 @pytest.mark.proof
 def test_recorded_costs_include_child_processes_and_skip_failures(run, tmp_path):
-    assert "Not recorded, because it failed: tests/test_small.py::test_seeds" in run("--record-costs=all")
+    output = run("--record-costs=all")
+    assert "Not recorded, because it failed: tests/test_small.py::test_seeds" in output
+    cheap = output.partition("remove the marker")[2].splitlines()
+    assert "tests/test_small.py::test_rows[c]" in cheap and "tests/test_small.py::test_a_child_works" not in cheap
     costs = {(group.tier, group.test.rpartition("::")[2], group.subject): cost for group, cost in table.read(tmp_path).items()}
     assert {group: cost.cases for group, cost in costs.items()} == {
         (QUICK, "tests/test_small.py", ""): 1,
