@@ -12,8 +12,6 @@ from tests.scenarios import digests
 from tests.systems.test_extensions import EXAMPLES, placed
 from tests.test_tidy import ROOT
 
-pytestmark = pytest.mark.proof
-
 SERVER_ONLY = {"distviz.settings", "celery", "redis", "django.db.models", "simulator.runs.models"}
 COMMAND = """
 import atexit, json, runpy, sys
@@ -56,6 +54,7 @@ assert not hasattr(distviz, "nothing") and not {"django", "celery", "pydantic", 
 """)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     "setup",
     [
@@ -70,6 +69,7 @@ def test_tasks_find_the_broker(setup, tmp_path):
     assert output.split() == ["distviz", "redis://127.0.0.1:1/7"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("script", "key", "system"), [("distviz/__main__.py", "paxos-duel", "paxos"), ("manage.py", "raft-first-election", "raft")]
 )
@@ -83,12 +83,14 @@ def test_a_protocol_loads_only_its_system(script, key, system, tmp_path):
     assert "django" not in modules or script == "manage.py"
 
 
+@pytest.mark.proof
 def test_a_custom_protocol_loads_no_built_in_system(tmp_path):
     (tmp_path / "token_ring.py").write_text(example("token_ring.py"))
     output, modules = command("simulate", "token-ring", "--systems", tmp_path, "--set", "duration_s=1")
     assert "digest: " in output and not systems_in(modules) and not modules & {*SERVER_ONLY, "numpy"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", commands.STANDALONE)
 def test_help_needs_no_settings(name):
     output, modules = command(name, "--help")
@@ -99,11 +101,13 @@ def test_standalone_commands_are_those_that_django_finds(settings):
     assert [app for app in settings.INSTALLED_APPS if app in commands.APPS] == list(commands.APPS)
 
 
+@pytest.mark.proof
 def test_the_settings_option_sets_up_django():
     output, modules = command("simulate", "paxos-duel", "--settings=tests.settings")
     assert "digest: " in output and {"tests.settings", "simulator.runs.models"} <= modules
 
 
+@pytest.mark.proof
 def test_import_translates_its_remarks_without_django(tmp_path):
     from simulator.runs.management.import_inputs import imported
 
@@ -116,6 +120,7 @@ def test_import_translates_its_remarks_without_django(tmp_path):
     assert "TAG" in written["text"]["zh-hans"] and remark not in written["text"]["zh-hans"]
 
 
+@pytest.mark.proof
 def test_registry_is_complete_although_systems_load_on_demand():
     keys = sorted(path.parent.name for path in (ROOT / "simulator/systems").glob("*/__init__.py"))
     output = python("""
@@ -135,6 +140,7 @@ print(*registered())
     assert output.splitlines() == [" ".join(keys), "two systems are called raft", " ".join(keys)]
 
 
+@pytest.mark.proof
 def test_a_folder_works_with_systems_that_load_during_or_after_it(tmp_path):
     (tmp_path / "shortest_expected_delay.py").write_text(example("shortest_expected_delay.py"))
     (tmp_path / "token_ring.py").write_text(f"import simulator.systems.paxos\n{example('token_ring.py')}")
@@ -154,6 +160,7 @@ for key in ("architecture", "load_balancer"):
     )
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", ["calm", "architecture-account-limit"])
 def test_a_small_run_compiles_nothing(key, tmp_path):
     output, modules = command("simulate", key, "--seed", 1, NUMBA_CACHE_DIR=str(tmp_path))

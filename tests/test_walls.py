@@ -215,7 +215,6 @@ def browser(tmp_path):
     return write
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("file", "source", "breach"), [
     ("lib/up.js", 'import { f } from "../setup/form.js";\n', "setup, which stands above"),
     ("trace/up.js", 'export * from "../main.js";\n', "main.js, which stands above"),

@@ -10,8 +10,6 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_scenario, wait_until_done
 from tests.browser.test_judge import STALE, file_of
 
-pytestmark = pytest.mark.proof
-
 VIEWS = [(1440, 900, "light"), (1440, 900, "dark"), (390, 844, "dark")]
 SETTLED = """async () => {
   for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame); // until it has the colours of the theme
@@ -97,6 +95,7 @@ def post(page: Page, path: str, **body) -> dict:
     return answer.json()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("path", FOR_ALL)
 def test_page_has_no_accessibility_violations(page, path):
     page.goto(path)
@@ -104,6 +103,7 @@ def test_page_has_no_accessibility_violations(page, path):
     page.troubles.clear()  # the expected 404 for /nowhere/
 
 
+@pytest.mark.proof
 def test_api_docs_have_no_accessibility_violations(page):
     page.goto("/api/docs/")
     assert list(barriers(page, rules={"color-contrast": {"enabled": False}})) == []
@@ -111,6 +111,7 @@ def test_api_docs_have_no_accessibility_violations(page):
     assert list(barriers(page, {"include": [["header"], ["details[open]:first-of-type"]]})) == []
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("title", STAGES)
 def test_stage_has_no_accessibility_violations(page, title):
     page.emulate_media(reduced_motion="reduce")
@@ -124,6 +125,7 @@ def test_stage_has_no_accessibility_violations(page, title):
     assert found == []
 
 
+@pytest.mark.proof
 def test_comparison_has_no_accessibility_violations(page):
     page.goto("/runs/")
     names = "round_robin", "random", "least_connections", "peak_ewma"
@@ -139,6 +141,7 @@ def test_comparison_has_no_accessibility_violations(page):
     assert found == []
 
 
+@pytest.mark.proof
 def test_result_pages_have_no_accessibility_violations(page):
     page.goto("/runs/")
     axes = [
@@ -163,6 +166,7 @@ def test_result_pages_have_no_accessibility_violations(page):
     assert found == []
 
 
+@pytest.mark.proof
 def test_upload_pages_have_no_accessibility_violations(page):
     page.goto("/recordings/")
     log = "time,work_ms\n" + "".join(f"{at / 10},{20 + at % 7}\n" for at in range(600))
@@ -179,6 +183,7 @@ def test_upload_pages_have_no_accessibility_violations(page):
     assert found == []
 
 
+@pytest.mark.proof
 def test_admin_has_no_accessibility_violations(staff):
     found = []
     for path in FOR_STAFF:  # sign in only once: the rate limit is ten sign-ins a minute

@@ -10,7 +10,6 @@ from tests.browser.test_experiments import result
 from tests.stack import COMPILE_S, Stack, command_of, family, wait_until
 from tests.systems.architecture.diagrams import chain, clients
 
-pytestmark = pytest.mark.proof
 PARTS = [
     clients(50, name="clients"),
     {"kind": "balancer", "name": "balancer", "target": "service"},
@@ -43,6 +42,7 @@ def cold(tmp_path_factory):
         stack.stop()
 
 
+@pytest.mark.proof
 def test_default_diagram_sizing_works_after_cold_start(cold, browser):
     assert json.loads((cold.var / "compiler.json").read_text()) == 1
     with browser.new_context(base_url=cold.url) as context:

@@ -8,8 +8,6 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_id, wait_until_done
 from tests.web.proxy_files import HAPROXY, SECRET, TWO_UPSTREAMS, access_log
 
-pytestmark = pytest.mark.proof
-
 WIDTH = "document.documentElement.scrollWidth"
 
 
@@ -18,6 +16,7 @@ def choose(page: Page, name: str, content: bytes) -> None:
     page.locator("#file").set_input_files({"name": name, "mimeType": "text/plain", "buffer": content})
 
 
+@pytest.mark.proof
 def test_configuration_and_log_to_changed_lines(page):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto("/recordings/")
@@ -54,6 +53,7 @@ def test_configuration_and_log_to_changed_lines(page):
     assert page.evaluate("navigator.clipboard.readText()").strip() == "least_conn;"
 
 
+@pytest.mark.proof
 def test_configuration_with_the_traffic_of_a_scenario_on_a_phone(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/recordings/")

@@ -13,8 +13,6 @@ from simulator.scenarios.library import builtin
 from simulator.web.course.site import Site
 from tests.browser.test_accessibility import barriers
 
-pytestmark = pytest.mark.proof
-
 CONCEPT = "leader-election"
 PAINTED = """() => {
   const colours = (canvas) => {  // of a copy: Chromium warns when a canvas is read twice
@@ -51,6 +49,7 @@ def answer(page, right):
     page.get_by_role("button", name="Run it and see").click()
 
 
+@pytest.mark.proof
 def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
     question = library.page(CONCEPT).question
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -66,6 +65,7 @@ def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
     expect_time(page, question.until_ns)
 
 
+@pytest.mark.proof
 def test_the_first_answer_is_kept_and_counts_as_progress(page):
     page.emulate_media(reduced_motion="reduce")
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -85,6 +85,7 @@ def test_the_first_answer_is_kept_and_counts_as_progress(page):
     expect(page.locator("[data-done]")).to_have_text(re.compile(r"^0 of "))
 
 
+@pytest.mark.proof
 def test_a_double_click_answers_once(page):
     page.emulate_media(reduced_motion="reduce")
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -93,6 +94,7 @@ def test_a_double_click_answers_once(page):
     expect(page.locator(".predict-result")).to_contain_text(library.page(CONCEPT).question.explanation.en)
 
 
+@pytest.mark.proof
 def test_answering_by_keyboard_on_a_phone_keeps_the_focus_and_shows_the_verdict(page):
     page.emulate_media(reduced_motion="reduce")
     page.set_viewport_size({"width": 390, "height": 640})
@@ -106,6 +108,7 @@ def test_answering_by_keyboard_on_a_phone_keeps_the_focus_and_shows_the_verdict(
     expect(page.locator(".predict-result")).to_be_in_viewport()
 
 
+@pytest.mark.proof
 def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
     page.emulate_media(reduced_motion="reduce")
     page.route("**/api/course/answers/", lambda route: route.fulfill(status=503), times=2)
@@ -122,6 +125,7 @@ def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
+@pytest.mark.proof
 def test_progress_kept_by_the_browser_moves_to_the_server(page):
     question, scenario = library.page(CONCEPT).question, library.page(CONCEPT).scenarios[0]
     kept = {"answers": {"removed-concept": "a", CONCEPT: question.answer}, "scenarios": [scenario]}
@@ -139,6 +143,7 @@ def test_progress_kept_by_the_browser_moves_to_the_server(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble and "400" not in trouble]
 
 
+@pytest.mark.proof
 def test_the_back_button_shows_the_current_progress(page):
     page.emulate_media(reduced_motion="reduce")
     page.goto("/learn/glossary/")  # pages are cached by cookie, and the first visit sets it
@@ -152,6 +157,7 @@ def test_the_back_button_shows_the_current_progress(page):
     expect(page.locator(".predict-result")).to_contain_text("Correct.")
 
 
+@pytest.mark.proof
 def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
     page.route("**/learn/*/trace/**", lambda route: route.fulfill(status=503), times=1)
     page.goto(f"/learn/{CONCEPT}/")
@@ -161,6 +167,7 @@ def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("system", sorted(first_of_each_system()))
 def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system):
     page.emulate_media(reduced_motion="reduce")
@@ -170,6 +177,7 @@ def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
 
 
+@pytest.mark.proof
 def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
     page.goto("/learn/glossary/")
     for words, term in [("join the SHORTEST queue", "Least connections"), ("最短队列", "Least connections"), ("cap", "CAP theorem")]:
@@ -177,6 +185,7 @@ def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
         expect(page.get_by_role("main").get_by_role("heading", level=3)).to_have_text([re.compile(f"^{term}")])
 
 
+@pytest.mark.proof
 def test_the_course_has_no_accessibility_violations(page):
     page.goto("/learn/")
     found = list(barriers(page))
@@ -201,6 +210,7 @@ def site(tmp_path_factory):
         server.shutdown()
 
 
+@pytest.mark.proof
 def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page, site):
     requested = []
     note = lambda request: requested.append(request.url)  # noqa: E731

@@ -9,8 +9,6 @@ from simulator.scenarios.exercises.library import exercises
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_course import site  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.proof
-
 KEY = "build-lin-kv"
 
 
@@ -21,6 +19,7 @@ def choose(page, right):
     expect(page.locator(".blamed").first).to_contain_text(choice.code.splitlines()[0].strip())
 
 
+@pytest.mark.proof
 def test_the_fix_appears_after_the_first_answer_which_is_kept(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.route("**/api/course/answers/", lambda route: route.fulfill(status=503), times=1)
@@ -43,6 +42,7 @@ def test_the_fix_appears_after_the_first_answer_which_is_kept(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
+@pytest.mark.proof
 def test_the_static_site_copies_commands_and_keeps_the_language_and_the_answer(page, site):  # noqa: F811
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto(f"{site}en/index.html")

@@ -9,13 +9,12 @@ from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.test_config_to_changes import WIDTH, choose
 from tests.web.proxy_files import HAPROXY, TWO_UPSTREAMS, access_log
 
-pytestmark = pytest.mark.proof
-
 
 def top(locator) -> float:
     return locator.bounding_box()["y"]
 
 
+@pytest.mark.proof
 def test_on_a_phone_the_calibration_comes_first_and_row_conditions_have_examples(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/recordings/")
@@ -27,6 +26,7 @@ def test_on_a_phone_the_calibration_comes_first_and_row_conditions_have_examples
     assert page.evaluate(WIDTH) == 390
 
 
+@pytest.mark.proof
 def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
     page.goto("/recordings/")
     choose(page, "haproxy.cfg", HAPROXY.encode())
@@ -39,6 +39,7 @@ def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
     expect(page.locator("#field-seed")).to_have_value("77")
 
 
+@pytest.mark.proof
 def test_the_logged_latencies_line_up_with_the_prediction(page):
     page.goto("/recordings/")
     choose(page, "access.log", access_log())

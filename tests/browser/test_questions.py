@@ -9,7 +9,6 @@ from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.test_architecture_answers import posted
 from tests.scenarios.questions import shop, storm
 
-pytestmark = pytest.mark.proof
 COMPUTING_MS = 300_000
 
 
@@ -20,6 +19,7 @@ def open_run(page: Page, document: dict) -> None:
     page.goto(run["url"])
 
 
+@pytest.mark.proof
 def test_the_database_is_sized_in_the_inspector(page):
     open_run(page, shop())
     page.get_by_role("button", name="How much load can it take?").click()
@@ -35,6 +35,7 @@ def test_the_database_is_sized_in_the_inspector(page):
     assert page.request.get(f"/api/runs/{run_id(page)}/summary/").json()["served"]
 
 
+@pytest.mark.proof
 def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
     open_run(page, storm())
     page.get_by_role("button", name="Will it recover?").click()

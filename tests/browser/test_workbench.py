@@ -11,8 +11,6 @@ from tests.conftest import PATIENCE_MS
 from tests.front.canvas import add, connect, drag, middle, part, swipe
 from tests.importers.traces.written import Piece, numbered, otlp
 
-pytestmark = pytest.mark.proof
-
 COMPOSE = """services:
   web: {image: shop, ports: ["80:80"], depends_on: [db]}
   db: {image: postgres}
@@ -47,6 +45,7 @@ def names(run) -> list[str]:
     return [component["name"] for component in run["config"]["parts"]]
 
 
+@pytest.mark.proof
 def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
     page.add_init_script("addEventListener('pointerdown', () => sessionStorage.gestures = Number(sessionStorage.gestures ?? 0) + 1, true)")
     page.goto("/")
@@ -77,6 +76,7 @@ def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
     expect(effect).to_contain_text(re.compile(r"failed \d+\s% → 0(\.\d)?\s%cost per hour .* →"))
 
 
+@pytest.mark.proof
 def test_positions_names_and_unfinished_components_survive_a_reload_without_a_rerun(page):
     web_shop(page)
     part(page, "checkout").dblclick()
@@ -95,6 +95,7 @@ def test_positions_names_and_unfinished_components_survive_a_reload_without_a_re
     assert middle(part(page, "cache"))[1] < middle(part(page, "catalogue"))[1] and run_id(page) == run["id"]
 
 
+@pytest.mark.proof
 def test_multi_select_copy_paste_undo_and_zoom(page):
     before = web_shop(page)
     first, last = (part(page, name).bounding_box() for name in ("cache", "database"))
@@ -112,6 +113,7 @@ def test_multi_select_copy_paste_undo_and_zoom(page):
     expect(part(page, "cache")).to_have_css("width", re.compile(rf"^{int(width / 1.25)}"))
 
 
+@pytest.mark.proof
 def test_the_keyboard_alone_draws_a_running_system(page):
     page.goto("/draw/")
     for title in ("Clients", "Service"):
@@ -127,6 +129,7 @@ def test_the_keyboard_alone_draws_a_running_system(page):
     assert [action["target"] for action in crashed["journal"]] == ["service-0"]
 
 
+@pytest.mark.proof
 def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
     with browser.new_context(base_url=stack.url, viewport={"width": 390, "height": 844}, has_touch=True, is_mobile=True) as phone:
         page = phone.new_page()
@@ -142,6 +145,7 @@ def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
         assert edited(page, part(page, "database").tap)["summary"]["parts"][2]["answered"]
 
 
+@pytest.mark.proof
 def test_an_error_points_at_its_component_and_the_last_run_stays(page):
     run = web_shop(page)
     part(page, "checkout").click()
@@ -155,6 +159,7 @@ def test_an_error_points_at_its_component_and_the_last_run_stays(page):
     expect(alert).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(page):
     first = run_scenario(page, "Microservice shop: checkout as a saga")
     story = page.get_by_role("region", name="What is happening")
@@ -182,6 +187,7 @@ def drop(page, name, text):
     page.get_by_role("application").dispatch_event("drop", {"dataTransfer": transfer})
 
 
+@pytest.mark.proof
 def test_dropped_files_are_imported(page):
     page.goto("/draw/")
     drop(page, "compose.yaml", COMPOSE)

@@ -11,8 +11,6 @@ from tests.course import answers
 from tests.course.actors import operations
 from tests.course.observed import Observed
 
-pytestmark = pytest.mark.proof
-
 
 def _reader(concept):
     name = concept.replace("-", "_")
@@ -25,6 +23,7 @@ def _by_scenario():
     return sorted(library.chapter_keys(), key=lambda concept: library.page(concept).question.scenario)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("concept", _by_scenario(), ids=lambda concept: f"{library.chapter_keys()[concept]}/{concept}")
 def test_the_run_shows_the_answer_and_no_other_choice(concept):
     question = library.page(concept).question
@@ -36,6 +35,7 @@ def _value_labels(concept):
     return set(re.findall(r"(?a)\b([A-F])(\d{2,})\b", library.page(concept).question.model_dump_json()))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("concept", [concept for concept in _by_scenario() if _value_labels(concept)])
 def test_value_labels_name_the_client_that_wrote_the_value(concept):
     question = library.page(concept).question

@@ -13,8 +13,6 @@ from simulator.scenarios.document import with_config
 from simulator.scenarios.exercises.library import exercises
 from simulator.scenarios.library import builtin
 
-pytestmark = pytest.mark.proof
-
 
 def pages():
     return {key: library.page(key) for key in library.chapter_keys()}

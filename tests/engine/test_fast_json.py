@@ -15,8 +15,6 @@ from simulator.engine.simulation import plan
 from simulator.engine.trace import lines
 from simulator.scenarios.library import builtin
 
-pytestmark = pytest.mark.proof
-
 
 class Pair(NamedTuple):
     left: object

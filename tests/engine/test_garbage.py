@@ -10,8 +10,6 @@ from simulator.scenarios import play
 from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin
 
-pytestmark = pytest.mark.proof
-
 
 @pytest.fixture
 def collector():

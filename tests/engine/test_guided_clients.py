@@ -9,8 +9,6 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin
 
-pytestmark = pytest.mark.proof
-
 
 def faults(clients, kind, seeds=4):
     """The actions of type `kind` after the first operation, in the first seeds whose mix treats clients in this way."""
@@ -33,11 +31,13 @@ def partitions_around_a_server(clients):
     return ["client" in text for text in groups if text.startswith("server")]
 
 
+@pytest.mark.proof
 def test_connected_clients_are_on_neither_side_of_a_partition():
     assert set(partitions_around_a_server("connected")) == {False}
     assert set(partitions_around_a_server("exposed")) == {True}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("kind", ["pause", "lose"])
 def test_spared_clients_are_hit_far_less_often(kind):
     hit = {clients: ["client" in row["target"] for row in faults(clients, kind)] for clients in ("spared", "connected")}

@@ -12,8 +12,6 @@ from simulator.engine.simulation import Plan
 from simulator.engine.swarm import draw_mix
 from tests.tools.toys import start
 
-pytestmark = pytest.mark.proof
-
 PLAN = Plan(5 * S, 5 * S, 5 * S)
 UNTIL_NS = 4 * S
 CONFIG = {"peers": 5, "chats": 2}
@@ -64,6 +62,7 @@ def test_only_the_chosen_fault_is_injected_and_all_is_repaired_in_time(kind):
     assert fault.does in kinds and kinds <= {fault.does, fault.undo, "heal"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("spare", "most"), [("majority", {2}), ("nobody", {3, 4, 5})])
 def test_a_majority_is_spared(spare, most):
     peak = 0
@@ -87,12 +86,14 @@ def crashes(**options):
         yield lengths
 
 
+@pytest.mark.proof
 def test_a_rate_and_a_duration_that_are_not_varied_hold_on_average():
     seeds = list(crashes(mean_duration_ms=20.0))
     assert mean(map(len, seeds)) == pytest.approx(20, rel=0.15)
     assert mean(length for lengths in seeds for length in lengths) == pytest.approx(20, rel=0.15)
 
 
+@pytest.mark.proof
 def test_a_varied_duration_differs_widely_between_seeds():
     means = sorted(mean(lengths) for lengths in crashes(vary=["duration"]))
     assert means[-5] > 5 * means[4]

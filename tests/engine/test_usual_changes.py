@@ -15,8 +15,6 @@ from simulator.engine.trace import Trace
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin
 
-pytestmark = pytest.mark.proof
-
 FIELDS = ("a", "_b", "c", "d", "e", "late", "later")
 
 

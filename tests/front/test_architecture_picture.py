@@ -8,7 +8,6 @@ from simulator.scenarios.library import builtin
 from tests.front.status_cases import CASES
 from tests.front.status_line import S, load, recorded
 
-pytestmark = pytest.mark.proof
 KEYS = [key for key, scenario in builtin().items() if scenario.system == "architecture"]
 SIZES = [(1040, 560), (700, 560), (366, 480), (480, 290)]  # alone, beside a story, on a phone, one of four lanes
 PICTURE = "/static/distviz/systems/architecture/picture"
@@ -40,6 +39,7 @@ def call(part, **options):
     return {"do": "call", "part": part, **options}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", KEYS)
 def test_nothing_overlaps_text_stays_inside_and_dots_stay_on_wires(page, site, key):
     assert (
@@ -61,6 +61,7 @@ def test_nothing_overlaps_text_stays_inside_and_dots_stay_on_wires(page, site, k
     )
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "at_s", "texts", "shapes"),
     [
@@ -85,6 +86,7 @@ def test_trouble_is_named_and_traffic_has_its_shape(page, site, key, at_s, texts
     assert texts <= set(written) and shapes <= set(drawn)
 
 
+@pytest.mark.proof
 def test_card_behind_an_open_breaker_gets_no_calls_and_its_dot_is_in_the_key(page, site):
     link, card, written = evaluate(
         page,
@@ -100,6 +102,7 @@ def test_card_behind_an_open_breaker_gets_no_calls_and_its_dot_is_in_the_key(pag
     assert "instances:|up|paused" in written
 
 
+@pytest.mark.proof
 def test_failures_have_one_name_and_no_goodput_is_an_empty_bar(page, site):
     written, (red, green, blue, _alpha) = evaluate(
         page,
@@ -115,6 +118,7 @@ def test_failures_have_one_name_and_no_goodput_is_an_empty_bar(page, site):
     assert max(red, green, blue) - min(red, green, blue) < 30
 
 
+@pytest.mark.proof
 def test_calls_lost_in_the_network_are_not_shown_as_queued(page, site):
     document, at_s, *_ = CASES["lost requests"]
     written = evaluate(
@@ -130,6 +134,7 @@ def test_calls_lost_in_the_network_are_not_shown_as_queued(page, site):
     assert re.search(r"\d+ hanging", written) and "Unreachable" in written and not re.search("queued|waits", written)
 
 
+@pytest.mark.proof
 def test_between_samples_only_dots_move_and_with_reduced_motion_nothing(page, site):
     assert evaluate(
         page,
@@ -144,6 +149,7 @@ def test_between_samples_only_dots_move_and_with_reduced_motion_nothing(page, si
     ) == [[1, True], [1, False]]
 
 
+@pytest.mark.proof
 def test_draft_with_a_cycle_and_partial_positions_is_drawn_without_a_run(page, site):
     parts = [
         {"kind": "clients", "name": "用户", "asks": []},
@@ -197,6 +203,7 @@ def test_arrows_have_order_routes_and_cache_misses(page, site):
     assert drafted == arrows[1:]
 
 
+@pytest.mark.proof
 def test_svg_export_has_the_icons_and_texts(page, site):
     icons, texts = evaluate(
         page,

@@ -12,7 +12,6 @@ from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.front.fake_cluster import FakeCluster
 from tests.front.frame_recount import nodes_at, segment_at
 
-pytestmark = pytest.mark.proof
 PROBE = "async ([name, ...given]) => (await import('/tests/front/picture_texts.js'))[name](...given)"
 DESK, LESSON, EMBED, PHONE = SIZES = (1406, 500), (660, 330), (782, 308), (372, 490)
 COUNTS = Counter(GETTYSBURG.lower().translate(str.maketrans(",.-", "   ")).split())
@@ -47,6 +46,7 @@ def picture(page, site):
     return load
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("scenario", MOMENTS)
 def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario):
     look, (at_s, *named) = picture(scenario), MOMENTS[scenario]
@@ -57,6 +57,7 @@ def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario):
             assert look(size, share * at_s)["problems"] == [], (size, share * at_s)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("size", SIZES)
 def test_word_count_shows_words_and_the_gantt_chart(picture, size):
     look = picture("mapreduce-word-count")
@@ -67,6 +68,7 @@ def test_word_count_shows_words_and_the_gantt_chart(picture, size):
     assert f": {COUNTS['that']}" not in look(size, 15)["texts"], "the output is not known yet"
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("job", "shown"), [("inverted_index", "lines 3"), ("sort", "We are met"), ("grep", ": line 3"), ("mean", ": 4.2")])
 def test_other_jobs_show_their_records(picture, job, shown):
     look = picture("mapreduce-word-count", {"job": job})
@@ -74,6 +76,7 @@ def test_other_jobs_show_their_records(picture, job, shown):
     assert [problem for size in SIZES for at_s in (7.3, 44) for problem in look(size, at_s)["problems"]] == []
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     "config",
     [
@@ -90,6 +93,7 @@ def test_other_sizes_and_texts_are_readable(picture, config):
         assert found["problems"] == [] and not [text for text in found["texts"] if "NaN" in text or "undefined" in text]
 
 
+@pytest.mark.proof
 def test_next_job_shows_nothing_of_the_previous_one(picture):
     """The crashed master and the crashed worker keep their attempts of the first job."""
     actions = [{"at_ns": 15 * 10**9, "kind": "crash", "target": target} for target in ("master-0", "worker-2")]
@@ -102,11 +106,13 @@ def test_next_job_shows_nothing_of_the_previous_one(picture):
     assert "queued" in texts and "0 s" not in texts and not [text for text in texts if text.startswith(("re-executing", "lost with"))]
 
 
+@pytest.mark.proof
 def test_run_without_samples_shows_the_gantt_chart(picture):
     found = picture("mapreduce-slow-disk", without="display")(DESK, 33)
     assert {"m11", "r3", "worker-3"} <= set(found["texts"]) and "Shuffle" not in found["texts"] and not found["problems"]
 
 
+@pytest.mark.proof
 def test_results_list_the_counts_of_the_input(page, site):
     FakeCluster("mapreduce-word-count").open(page, site, t_ns=1)
     page.get_by_role("tab", name="Results").click()
@@ -117,6 +123,7 @@ def test_results_list_the_counts_of_the_input(page, site):
     assert {row.split()[0]: int(row.split()[1]) for row in output.locator("tbody tr").all_inner_texts()} == COUNTS
 
 
+@pytest.mark.proof
 def test_results_show_a_users_text_as_text(page, site):
     config = {"job": "sort", "input": {"name": "own", "text": "<b>z</b>\n<img src=x>"}}
     FakeCluster(builtin()["mapreduce-word-count"].document(), (("", config),)).open(page, site, t_ns=1)
@@ -124,6 +131,7 @@ def test_results_show_a_users_text_as_text(page, site):
     expect(page.locator(".job-output tbody th")).to_have_text(["<b>z</b>", "<img src=x>"])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("cursor_s", [20, 50])
 def test_bars_end_when_their_worker_crashes(page, picture, cursor_s):
     picture("mapreduce-lost-output")  # worker-2 crashes at 16 s
@@ -138,6 +146,7 @@ def headline_at(page, site, scenario, at_s):
     return dict(row.split("\n") for row in rows.all_inner_texts())
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("scenario", "at_s", "title", "value"),
     [
@@ -153,6 +162,7 @@ def test_headline_shows_a_crash_until_it_is_detected(page, site, scenario, at_s,
     assert headline_at(page, site, scenario, at_s).get(title) == value
 
 
+@pytest.mark.proof
 def test_counts_before_detection_name_their_source_and_add_the_true_figure(page, site):
     before = headline_at(page, site, "hdfs-lost-rack", 61)
     expect(page.locator(".transport-key")).to_have_text("Under-replicated (NameNode's view) 0")
@@ -192,6 +202,7 @@ UNSYNCED_GFS = BUSY_GFS | {
 }
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("scenario", "config", "times"),
     [("record-append", {}, (7, 11.5, 25, 90, 125)), (BUSY_GFS, BUSY, (15, 30, 59)), (UNSYNCED_GFS, {}, (10.3, 10.7, 20))],
@@ -214,6 +225,7 @@ def test_appended_records_are_those_on_the_chunkservers_disks(page, picture, sce
         assert page.evaluate(PROBE, ["appendedAt", at_s * 1e9]) == expected[at_s], at_s
 
 
+@pytest.mark.proof
 def test_duplicate_records_are_drawn_at_every_size_and_counted(page, site, picture):
     look = picture("record-append")
     for size in SIZES:
@@ -221,6 +233,7 @@ def test_duplicate_records_are_drawn_at_every_size_and_counted(page, site, pictu
     assert headline_at(page, site, "record-append", 17)["duplicate records"] == "3"
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("scenario", "at_s"), [("mapreduce-slow-disk", 33), ("mapreduce-lost-output", 50)])
 def test_gantt_labels_stay_inside_their_bars(page, picture, scenario, at_s):
     picture(scenario)

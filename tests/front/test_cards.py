@@ -31,7 +31,6 @@ def test_status_and_commit_index_use_declared_fields(card):
     assert "role_now" not in rows and "mode" in rows, json.dumps(rows)
 
 
-@pytest.mark.proof
 def test_undeclared_fields_fall_back_to_default_names(card):
     for declared in ({}, {"status": None, "committed": None}):
         status, rows = card(**declared)

@@ -1,9 +1,5 @@
 """The import form's fields for the current setup."""
 
-import pytest
-
-pytestmark = pytest.mark.proof
-
 PLACEHOLDER = """async () => {
   const { CurrentSetup } = await import("/static/distviz/recordings/current_setup.js");
   const { html, render } = await import("/static/distviz/lib/html.js");

@@ -5,8 +5,6 @@ import pytest
 from simulator.engine.clock import MS, S
 from tests.front.status_line import load, recorded
 
-pytestmark = pytest.mark.proof
-
 FRAMES = """async (times) => {
   const { frame } = await import("/static/distviz/trace/frame.js");
   return window.desk.lanes.map(({ store }) => times.map((t_ns) => {
@@ -21,6 +19,7 @@ NOTE = """async (lane) => {
 }"""
 
 
+@pytest.mark.proof
 def test_graceful_stop_appears_in_results_but_not_on_stage(page, site):
     config = {
         "arrivals": {"law": "deterministic", "rate_per_s": 20},

@@ -10,8 +10,6 @@ from simulator.judges.consistency.history import of_rows
 from simulator.scenarios import library, play
 from tests.front.fake_cluster import FakeCluster
 
-pytestmark = pytest.mark.proof
-
 CALL = """async ([name, ...given]) => {
   const result = await (await import("/tests/front/actor_probe.js"))[name](...given);
   return name === "load" ? null : result;
@@ -76,6 +74,7 @@ def test_abbreviation_check_rejects_cryptic_text(text):
     assert unexplained_abbreviations([text], ["Prepare", "c0 = client-0"])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", MOMENTS)
 def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
     probe = Probe(page, site, key)
@@ -98,6 +97,7 @@ def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
                 assert seen["logRows"] == sum(name.startswith("server") for name in cards), where
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("system", "config"),
     [
@@ -130,6 +130,7 @@ def test_text_stays_readable_under_random_faults(page, site, system, config):
     assert probe.call("leftovers", seeks) == []
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", ["raft-stale-read", "multi-paxos-isolated-leader"])
 def test_log_of_a_deposed_leader_does_not_look_like_the_leaders(page, site, key):
     probe = Probe(page, site, key)
@@ -140,11 +141,13 @@ def test_log_of_a_deposed_leader_does_not_look_like_the_leaders(page, site, key)
         assert "leader" in seen["legend"] and any("old leader" in line for line in seen["legend"]), size
 
 
+@pytest.mark.proof
 def test_links_and_their_chips_are_not_hidden(page, site):
     assert Probe(page, site, "store-write-skew").look(SIZES[2], 2)["buried"] == 0
     assert not Probe(page, site, "store-cut-available").look(SIZES[2], 40)["chipsOverlap"]
 
 
+@pytest.mark.proof
 def test_legend_and_cards_show_nothing_from_after_the_cursor(page, site):
     duel = Probe(page, site, "paxos-duel")
     assert "Preempted" not in duel.look(DESK, 0.15)["legend"] and "Preempted" in duel.look(DESK, 1)["legend"]
@@ -152,6 +155,7 @@ def test_legend_and_cards_show_nothing_from_after_the_cursor(page, site):
     assert not any("stale read" in text for text in Probe(page, site, "raft-stale-read").look(DESK, 2.21)["texts"])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("key", "any_stale"), [("store-eventual", True), ("raft-stale-read", True), ("store-cut-consistent", False)])
 def test_reads_marked_as_stale_are_those_that_the_checker_finds(page, site, key, any_stale):
     playing = play.prepare(library.builtin()[key])
@@ -161,11 +165,13 @@ def test_reads_marked_as_stale_are_those_that_the_checker_finds(page, site, key,
     assert set(Probe(page, site, key).call("staleReads")) == found and bool(found) == any_stale
 
 
+@pytest.mark.proof
 def test_writes_of_two_clients_with_the_same_counter_look_different(page, site):
     texts = Probe(page, site, "raft-stale-read").look(DESK, 2.23)["texts"]
     assert len({text for text in texts if re.fullmatch("x=[A-F]40", text)}) == 2
 
 
+@pytest.mark.proof
 def test_cards_do_not_contradict_each_other(page, site):
     def cards(key):
         return Probe(page, site, key).look(DESK, MOMENTS[key][0])["cards"]
@@ -176,6 +182,7 @@ def test_cards_do_not_contradict_each_other(page, site):
     assert cards("commit-three-phase-cut-in-two")["coordinator-0"].count("a1") == 1
 
 
+@pytest.mark.proof
 def test_value_given_by_a_user_is_not_shortened(page, site):
     write = {"at_ns": 100_000_000, "kind": "write", "target": "client-0", "params": {"key": "x", "value": "3.14"}}
     document = {

@@ -9,8 +9,6 @@ from simulator.web.words import translated
 from tests.front import pages
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
 
-pytestmark = pytest.mark.proof
-
 STARTED = {"/api/runs/": (201, {"url": "/runs/1/"})}
 
 
@@ -24,6 +22,7 @@ def submitted(page, asked) -> Config:
     return Config.model_validate(asked[-1][2]["document"]["config"])
 
 
+@pytest.mark.proof
 def test_omitted_options_show_their_defaults_and_can_be_set(shown):  # noqa: F811
     page, asked = form(shown, STARTED)
     page.get_by_text("More options").click()
@@ -37,6 +36,7 @@ def test_omitted_options_show_their_defaults_and_can_be_set(shown):  # noqa: F81
     assert (config.queue.on, config.servers[0].max_fails, config.passive.on) == (True, 0, False)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("first", "second"), [("nginx", "envoy"), ("haproxy", "nginx"), ("nginx", "alb")])
 def test_a_preset_replaces_the_one_before(shown, first, second):  # noqa: F811
     system = load_balancer()
@@ -49,6 +49,7 @@ def test_a_preset_replaces_the_one_before(shown, first, second):  # noqa: F811
     assert submitted(page, asked) == Config.model_validate(pages.document()["config"] | preset["config"])
 
 
+@pytest.mark.proof
 def test_the_form_shows_the_servers_warnings_after_a_change(shown):  # noqa: F811
     urls = pages.data()["urls"] | {"check": "/api/scenarios/check/"}
     page, _asked = form(shown, {urls["check"]: (200, {"warnings": ["Weights are ignored."]})}, system=load_balancer(), urls=urls)

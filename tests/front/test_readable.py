@@ -40,7 +40,6 @@ def test_canvas_text_meets_minimum_font_size(page, site, stage, size):
     assert page.evaluate(f"() => [...window.drawn].filter(([, size]) => size < {LEAST_PX - 0.05}).map(([text]) => text)") == []
 
 
-@pytest.mark.quick_rows("value2-open-30-b11 working, b12 preparing")
 @pytest.mark.parametrize(
     ("value", "name", "room", "said"),
     [

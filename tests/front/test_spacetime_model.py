@@ -81,7 +81,6 @@ def test_timers_that_went_off_are_told_once(model):
     assert len(set(told)) == len(told)
 
 
-@pytest.mark.proof
 def test_faults_and_operations(model):
     bands, network, operations = model.evaluate("() => [model.bands, model.network, model.operations]")
     assert [(band["node"], band["kind"], band["from_ns"], band["until_ns"]) for band in bands] == [(ACTORS.index["acceptor-1"], "down", 1.2e9, 2e9)]

@@ -40,7 +40,6 @@ def test_long_log_shows_newest_and_divergent_entries_and_counts_the_rest(ask):
             assert left_out(columns) + len([index for index in seen if index <= 115]) == 115
 
 
-@pytest.mark.proof
 def test_narrow_log_always_shows_its_last_entry(ask):
     for last in range(20, 26):
         assert last in shown(ask("layouts/logs.js", "columnsOf", {"first": 1, "last": last, "parting": [15, 16]}, 10))

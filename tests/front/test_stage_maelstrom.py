@@ -20,8 +20,6 @@ from simulator.runs.told import told_summary
 from tests.front.fake_stage import FakeStage
 from tests.maelstrom import hosting
 
-pytestmark = pytest.mark.proof
-
 S = 10**9
 MARKUP = "<b>{line}</b> leader"
 NO_GOSSIP = f"""
@@ -103,6 +101,7 @@ def test_suggested_links_are_those_that_the_nodes_receive(page, site):
         assert sorted(links) == sorted([int(a), int(b)] for a in sent for b in sent[a] if int(a) < int(b)), (topology, count)
 
 
+@pytest.mark.proof
 def test_nodes_are_largest_and_nothing_overlaps(page, site):
     cases = [
         (count, clients, shape, size)
@@ -195,6 +194,7 @@ def test_only_workloads_with_final_reads_recover(page, site):
     assert [phase == "recovery" for phase in phases] == [workload_class(name).final_reads for name in WORKLOADS]
 
 
+@pytest.mark.proof
 def test_status_line_agrees_with_the_history(page, site, lane):
     start_ns, final_ns = lane.told[0]["invoked_ns"], lane.told[-1]["invoked_ns"]
     times = [start_ns - 1, start_ns + 1000, start_ns + 3 * S // 2, start_ns + 4 * S, final_ns, lane.plan.duration_ns]
@@ -234,6 +234,7 @@ def test_status_line_agrees_with_the_history(page, site, lane):
     assert offered == [["n1|n0,n2"], ["n0|n1,n2"], [], ["n0", "n1", "n2"]]
 
 
+@pytest.mark.proof
 def test_recording_on_a_server_shows_its_evidence_and_offers_no_faults(page, site, lane):
     written = [operation for operation in lane.told if operation["f"] == "broadcast" and operation["client"] == "c1"]
     RecordedStage(lane).open(page, site, t_ns=written[1]["completed_ns"])

@@ -39,7 +39,6 @@ def test_partition_state_comes_from_leader_and_consumers(ask):
     assert [(group["readers"][0]["id"], group["position"]) for group in partition["groups"]] == [("consumer-4", 1)]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("committed", "lag", "backlog"), [({}, 2, 2), ({"t0-0": 0}, 3, 2), ({"t0-0": 2}, 1, 1), ({"t0-0": 4}, 0, 0)])
 def test_lag_starts_at_the_committed_offset_or_else_the_position(ask, committed, lag, backlog):
     there = nodes()
@@ -48,7 +47,6 @@ def test_lag_starts_at_the_committed_offset_or_else_the_position(ask, committed,
     assert (partition["lag"], partition["backlog"], partition["groups"][0]["unprocessed"]) == (lag, backlog, 2)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("members", "owner"), [({"consumer-4.1": ["t0-0"]}, "consumer-4"), ({}, None)])
 def test_crashed_consumer_owns_its_partition_until_the_coordinator_removes_it(ask, members, owner):
     there = nodes()

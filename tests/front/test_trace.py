@@ -31,7 +31,6 @@ def trace(page, site):
     return page
 
 
-@pytest.mark.proof
 def test_arrivals_are_told_over_a_second(trace):
     rates = trace.evaluate("() => [1.5, 2, 2.72].map((s) => frame(store, s * 1e9).rate_per_s)")
     for at_s, rate in zip((1.5, 2, 2.75), rates, strict=True):  # to the end of the sample that holds the moment

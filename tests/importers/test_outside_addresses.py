@@ -7,8 +7,6 @@ import pytest
 from tests.importers.compose.diagrams import Imported
 from tests.importers.kubernetes.written import SHOP, cluster, manifest, service, workload
 
-pytestmark = pytest.mark.proof
-
 
 def with_compose(environment):
     return Imported(f"services:\n  web: {json.dumps({'image': 'a', 'environment': environment})}\n  db: {{image: postgres}}")

@@ -6,8 +6,6 @@ from tests.importers.compose.diagrams import calls
 from tests.importers.compose.test_request_path import compose
 from tests.importers.kubernetes.written import cluster, manifest, service, workload
 
-pytestmark = pytest.mark.proof
-
 BY_NAME = ("Guessed from a word", "Guessed from their names", "classified only by a word")
 
 

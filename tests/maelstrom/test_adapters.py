@@ -9,8 +9,6 @@ import pytest
 from simulator.scenarios.exercises.starter_kit import LANGUAGES, kit_files, write_kit
 from tests.maelstrom.kits import built
 
-pytestmark = pytest.mark.proof
-
 AWKWARD = {
     "text": 'quote " slash \\ / \n\t\x00 é 中 😀 \u2028',
     "numbers": [0, -7, 2**53 - 1, 1.5, -2.5e-7],
@@ -73,6 +71,7 @@ def ready(start, seed=5):
     return probe
 
 
+@pytest.mark.proof
 def test_early_messages_and_timers_wait_for_init(start):
     probe = start(5)
     assert probe.step("n0", {"type": "echo", "msg_id": 0, "echo": AWKWARD}) == []
@@ -83,6 +82,7 @@ def test_early_messages_and_timers_wait_for_init(start):
     ]
 
 
+@pytest.mark.proof
 def test_a_periodic_timer_repeats_until_it_is_cancelled(start):
     probe = ready(start)
     again, tick = ("distviz", {"type": "set_timer", "timer": 1, "after_ms": 20}), ("n0", {"type": "tick"})
@@ -91,6 +91,7 @@ def test_a_periodic_timer_repeats_until_it_is_cancelled(start):
     assert states == [{"role": "probe", "ticks": 1}, {"ticks": 2}]
 
 
+@pytest.mark.proof
 def test_only_unknown_requests_get_error_10(start):
     probe = ready(start)
     [(dest, body)] = probe.step("c1", {"type": "unknown", "msg_id": 4})
@@ -100,6 +101,7 @@ def test_only_unknown_requests_get_error_10(start):
     probe.finish()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("reply", "expected"),
     [
@@ -121,6 +123,7 @@ def test_an_rpc_ends_exactly_once(start, reply, expected):
     assert probe.step("lin-kv", {"type": "read_ok", "value": 4} | matched) == probe.fire(timer["timer"]) == []
 
 
+@pytest.mark.proof
 def test_clock_randomness_and_message_ids_come_from_the_host(start):
     def sample(seed):
         probe = ready(start, seed)
@@ -132,6 +135,7 @@ def test_clock_randomness_and_message_ids_come_from_the_host(start):
     assert first == same and first[0] != other[0] and first[1] != other[1]
 
 
+@pytest.mark.proof
 def test_real_time_uses_real_timers_and_no_extension(start):
     probe = start(None)
     probe.write("c0", probe.init_body())

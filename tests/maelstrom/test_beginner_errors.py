@@ -7,8 +7,6 @@ import pytest
 from simulator.programs.command import ProgramError, find_command
 from tests.maelstrom.hosting import ECHO, program, results, script
 
-pytestmark = pytest.mark.proof
-
 OK = "{'src': me, 'dest': message['src'], 'body': {'type': 'init_ok', 'in_reply_to': 1}}"
 FATAL = {
     "not_json": ("print('starting up', flush=True)", "not JSON: starting up."),
@@ -96,6 +94,7 @@ def test_extension_without_its_flag_and_a_forgotten_done(tmp_path):
     assert [check["check"] for check in found["checks"]] == ["forgot_done"] and found["repeatable"] is None
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("hung", "valid"), [("n1", True), ("n0 n1", False)])
 def test_node_that_stops_replying(tmp_path, hung, valid):
     handler = f"if me not in {hung!r} or message['time'] < 10**9: reply(**({{'value': 0}} if kind == 'read' else {{}}))"
@@ -110,6 +109,7 @@ def test_field_that_maelstrom_rejects_is_a_warning(tmp_path):
     assert found["valid"] is True and ['extra field "note"' in text for text in found["warnings"]] == [True]
 
 
+@pytest.mark.proof
 def test_constant_in_reply_to_is_a_warning_but_a_duplicate_reply_is_not(tmp_path):
     constant = "send(message['src'], {'type': kind + '_ok', 'in_reply_to': 1, 'id': message['id']})"
     options = {"workload": "unique-ids", "deterministic": True, "time_limit_s": 12}

@@ -16,8 +16,6 @@ from tests.maelstrom.hosting import ECHO, program
 from tests.maelstrom.test_hosts import GOSSIP
 from tests.terminal import processes
 
-pytestmark = pytest.mark.proof
-
 SHORT = ("-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50")
 
 
@@ -88,6 +86,7 @@ def test_invalid_flag_is_named(words, message):
         parsed(*words.split())
 
 
+@pytest.mark.proof
 def test_valid_test_writes_its_files_and_runs_again(tmp_path):
     node, store = program(tmp_path, f"print('\\x1b[2Jhello', file=sys.stderr); {ECHO}"), tmp_path / "store"
     result = processes.run("maelstrom", "test", "--bin", node, *SHORT, "--store", store, terminal=True)
@@ -100,12 +99,14 @@ def test_valid_test_writes_its_files_and_runs_again(tmp_path):
     assert (again.code, json.loads(again.out)["valid"], json.loads(again.out)["seed"]) == (1, False, saved["seed"])
 
 
+@pytest.mark.proof
 def test_programs_text_cannot_control_the_terminal(tmp_path):
     node = program(tmp_path, "print('\\x1b[2J[bold]', file=sys.stderr); print('\\x1b]0;title\\x07', flush=True)")
     result = processes.run("maelstrom", "test", "--bin", node, *SHORT, "--no-store", "--log-stderr")
     assert result.code == 1 and "\\x1b[2J[bold]" in result.out and "\x1b" not in result.out + result.err
 
 
+@pytest.mark.proof
 def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
     words = (
         "maelstrom",
@@ -136,11 +137,13 @@ def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
     assert (passing.code, json.loads(passing.out)) == (0, {"valid": True, "hunt": {"seeds": 2, "failed": 0, "undecided": 0}})
 
 
+@pytest.mark.proof
 def test_hunt_refuses_a_program_that_is_not_deterministic(tmp_path):
     result = processes.run("maelstrom", "hunt", "--bin", program(tmp_path, "reply(pid=os.getpid())"), *SHORT, "--no-store")
     assert result.code == 2 and "two runs of seed 1 differed" in result.err
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("ending", [None, signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
 def test_no_child_process_outlives_the_command(tmp_path, ending):
     """The node and three children, two in sessions of their own, hold a FIFO open. It reaches its end only when all are dead."""

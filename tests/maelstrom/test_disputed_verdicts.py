@@ -8,8 +8,6 @@ from tests.maelstrom.test_transaction_workloads import transactions
 from tests.maelstrom.workload_driver import answers, complaint, drive, records, workload
 from tests.maelstrom.workload_models import Database, Log
 
-pytestmark = pytest.mark.proof
-
 
 @pytest.mark.parametrize(
     "rewrite",

@@ -13,8 +13,6 @@ from simulator.terminal import maelstrom_options
 from simulator.terminal.maelstrom_report import results_document
 from tests.maelstrom.kits import built
 
-pytestmark = pytest.mark.proof
-
 PARTITIONED = "-w broadcast --node-count 3 --rate 10 --time-limit 6 --nemesis partition --nemesis-interval 4"
 
 
@@ -43,20 +41,24 @@ def test_every_workload_has_an_exercise():
     assert {step.workload for step in STEPS} == set(WORKLOADS)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_starter_and_the_example_pass(run, language):
     assert run("starter", "-w echo --node-count 1 --time-limit 2", language)["valid"] is True
     assert run("broadcast", PARTITIONED, language)["valid"] is True
 
 
+@pytest.mark.proof
 def test_those_partitions_defeat_a_broadcast_without_retries(run):
     assert failed(run("solutions/broadcast_flood", PARTITIONED)) == ["set_full"]
 
 
+@pytest.mark.proof
 def test_the_broadcast_bug_needs_a_partition(run):
     assert run("bugs/broadcast", f"{PARTITIONED} --nemesis none")["valid"] is True
 
 
+@pytest.mark.proof
 def test_raft_applies_a_duplicated_request_once(run):
     flags = "-w lin-kv --node-count 3 --rate 100 --time-limit 4 --latency 20 --latency-dist exponential --nemesis duplication"
     assert run("solutions/lin_kv", flags)["valid"] is True

@@ -19,8 +19,6 @@ from simulator.terminal import maelstrom_options
 from simulator.terminal.maelstrom_report import results_document
 from simulator.terminal.management.commands.maelstrom import Command
 
-pytestmark = pytest.mark.proof
-
 SYMPTOMS = {
     "build-echo": ("echo", "but replied with"),
     "build-unique-ids": ("unique_ids", '"n111"'),
@@ -75,6 +73,7 @@ def assert_meets_targets(results, check):
     assert 0 < len(check.targets) == sum(found["check"] in TARGET_CHECKS for found in results["checks"])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", exercises())
 def test_the_solution_meets_the_targets_and_exchanges_the_messages_of_the_page(run, key):
     page = exercise_content.page(key)
@@ -88,6 +87,7 @@ def test_the_solution_meets_the_targets_and_exchanges_the_messages_of_the_page(r
     assert {kind for kind, _fields in seen} - {"init", "init_ok", "error"} <= {kind for kind, _fields in shown}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", [key for key, exercise in exercises().items() if exercise.page.benchmarks])
 def test_the_solution_meets_the_benchmarks_in_a_short_run(run, key):
     page = exercise_content.page(key)
@@ -100,6 +100,7 @@ def test_the_starter_passes_the_first_step(run):
     assert run(exercise_content.page("build-echo").checks[0].commands["python"], "--seed", "1")["valid"] is True
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", exercises())
 def test_the_planted_bug_fails_as_the_page_says(run, key):
     results = run(exercise_content.page(key).bug.command)
@@ -108,6 +109,7 @@ def test_the_planted_bug_fails_as_the_page_says(run, key):
     assert words in message
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "flags"),
     [
@@ -120,6 +122,7 @@ def test_a_bug_stays_hidden_where_the_page_says_so(run, key, flags):
     assert run(exercise_content.page(key).bug.command, *flags.split())["valid"] is True
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", exercises())
 def test_only_the_right_answer_blames_code_that_the_fix_changes(key):
     """The code that a wrong answer blames is also in the solution, which passes."""

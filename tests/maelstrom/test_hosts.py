@@ -15,8 +15,6 @@ from simulator.scenarios import play
 from simulator.terminal.maelstrom_report import results_document
 from tests.maelstrom.hosting import ECHO, program, replayed, results, trial
 
-pytestmark = pytest.mark.proof
-
 GOSSIP = """
 print('pid', os.getpid(), kind, file=sys.stderr, flush=True)
 if kind == 'init':
@@ -38,6 +36,7 @@ def tables(recorded, name):
     return [row for segment in playing.segments() for row in segment.tables[name]]
 
 
+@pytest.mark.proof
 def test_real_time_run_replays_as_the_programs_saw_it(tmp_path):
     lines = []
     test = trial(program(tmp_path, GOSSIP, "seen = []"), **THREE, time_limit_s=0.4, recovery_s=0.3, network={"latency_ms": 20})
@@ -51,6 +50,7 @@ def test_real_time_run_replays_as_the_programs_saw_it(tmp_path):
     assert net["clients"]["msg_count"] == 2 * (operations["count"] + 2 * 3)
 
 
+@pytest.mark.proof
 def test_reported_state_becomes_fields_and_other_lines_become_notes(tmp_path):
     recorded = run_test(trial(program(tmp_path, GOSSIP, "seen = []"), **THREE, deterministic=True, time_limit_s=0.5, recovery_s=1))
     last = {row["field"]: row["value"] for row in tables(recorded, "changes") if row["node"] == "n1" and row["field"] != "send"}
@@ -60,6 +60,7 @@ def test_reported_state_becomes_fields_and_other_lines_become_notes(tmp_path):
     assert notes[0].endswith(" init") and not any("@state" in line for line in notes)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("deterministic", [False, True])
 def test_kill_starts_a_new_process_with_init_and_topology(tmp_path, deterministic):
     actions = [Action(50 * MS, "crash", "n1"), Action(100 * MS, "restart", "n1")]
@@ -79,6 +80,7 @@ def test_pause_stops_a_real_process_until_the_test_resumes_it(tmp_path):
     assert replay(recorded, False).results["valid"] == "yes"
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("fault", "is_valid"), [("partition", False), ("kill", False), ("loss", False), ("pause", True), ("duplication", True), ("delay", True)]
 )
@@ -98,6 +100,7 @@ def test_gossip_without_retries_fails_only_under_lossy_faults(tmp_path, fault, i
         assert found.summary["messages"]["sent"] > found.results["net"]["all"]["msg_count"]
 
 
+@pytest.mark.proof
 def test_same_faults_in_another_real_time_run(tmp_path):
     test = trial(
         program(tmp_path),
@@ -118,6 +121,7 @@ def test_fault_outside_the_load_is_refused(tmp_path):
     assert run_test(trial(program(tmp_path), deterministic=True, actions=actions)).recording.header.actions == []
 
 
+@pytest.mark.proof
 def test_timers_and_seed_come_from_the_simulator(tmp_path):
     handler = """
     if kind == 'init':
@@ -147,6 +151,7 @@ def test_repeatability_is_verified(tmp_path):
     assert (unsteady["valid"], unsteady["repeatable"]) == ("unknown", False) and '"in_reply_to": 3' in unsteady["difference"]
 
 
+@pytest.mark.proof
 def test_large_and_odd_values_arrive_unchanged(tmp_path):
     handler = """
     value = {'big': 2**70 + 1, 'list': list(range(30_000)), 'text': '<b>\\u00e9\\U0001f600', 'float': 1.0}
@@ -175,6 +180,7 @@ def test_large_and_odd_values_arrive_unchanged(tmp_path):
     assert found.results["valid"] == "yes" and found.history[0]["result"] == str(2**70 + 1)
 
 
+@pytest.mark.proof
 def test_flood_of_log_lines_is_thinned_and_its_file_is_bounded(tmp_path, monkeypatch):
     monkeypatch.setattr(stderr_lines, "MAX_FILE_BYTES", 100_000)
     test = trial(

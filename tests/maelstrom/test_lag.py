@@ -12,8 +12,6 @@ from simulator.programs.replay import replay
 from simulator.programs.runner import run_test
 from tests.maelstrom.hosting import program, trial
 
-pytestmark = pytest.mark.proof
-
 CONFIG = Config.model_validate({"nodes": tuple(f"n{number}" for number in range(25)), "network": {"latency_ms": 100}})
 SMALL, LARGE = Lag(0.3, 1.0, 4.0), Lag(5.0, 20.0, 90.0)
 

@@ -8,8 +8,6 @@ from simulator.engine.clock import S
 from simulator.maelstrom.config import FAULTS, Config
 from simulator.maelstrom.nemesis import schedule
 
-pytestmark = pytest.mark.proof
-
 
 def config(count, *faults, time_limit_s=3600):
     return Config.model_validate(

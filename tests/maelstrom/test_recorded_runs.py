@@ -22,8 +22,6 @@ from simulator.terminal.screen import Screen
 from tests.maelstrom.recorded_runs import VERDICTS, exported, forged, path_of
 from tests.web.test_html_file import content_of
 
-pytestmark = pytest.mark.proof
-
 
 def command(*words: str) -> str:
     output = StringIO()
@@ -79,6 +77,7 @@ def test_the_messages_have_the_fields_of_their_bodies():
     assert {tuple(row["values"]) for row in messages if row["kind"] == "cas"} == {("from", "key", "to", "msg_id")}
 
 
+@pytest.mark.proof
 def test_the_html_file_has_the_checks_and_explains_the_violation():
     run = distviz.simulate(path_of("stale_read"))
     content = content_of(run.html())["languages"]["en"]

@@ -10,8 +10,6 @@ from simulator.engine.clock import MS
 from simulator.maelstrom.workloads.set_full import quantiles
 from tests.maelstrom.workload_driver import answers, complaint, records, workload
 
-pytestmark = pytest.mark.proof
-
 FINAL = {"final": True}
 
 
@@ -44,6 +42,7 @@ def fate(add, history):
     return "lost" if known is not None and known < last_absent else "never_read"
 
 
+@pytest.mark.proof
 def test_set_full_agrees_with_its_definition():
     seen = Counter()
     for seed in range(1500):

@@ -9,8 +9,6 @@ from simulator.maelstrom.outputs import Entry, Provenance, Send
 from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
 
-pytestmark = pytest.mark.proof
-
 
 class Script:
     """n0 is ready at 1 ms, and greets n1. `later` is what n1 writes."""

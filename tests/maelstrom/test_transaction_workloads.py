@@ -13,8 +13,6 @@ from simulator.maelstrom.workloads.histories import history_of
 from tests.maelstrom.workload_driver import answers, complaint, drive, records, workload
 from tests.maelstrom.workload_models import Database
 
-pytestmark = pytest.mark.proof
-
 WEAK = ("read-committed", "read-uncommitted")
 
 
@@ -54,6 +52,7 @@ def test_consistency_models_have_elles_names():
         isolation_levels(["serializable", "causal"])
 
 
+@pytest.mark.proof
 def test_a_totally_available_store_is_read_committed_but_not_serializable():
     load = workload("txn-rw-register", nodes=2, concurrency=4, consistency_models=WEAK)
     history = drive(load, Database("asynchronous"), 3000, timeouts=0.01)
@@ -91,6 +90,7 @@ def interleaved(rng):
     return txns, writers
 
 
+@pytest.mark.proof
 def test_a_write_cycle_is_reported_only_if_the_writes_really_had_no_serial_order():
     found = 0
     for seed in range(1600):

@@ -19,8 +19,6 @@ from simulator.maelstrom.workloads.topologies import neighbours
 from tests.maelstrom.workload_driver import answers, complaint, drive, records, sentence, workload
 from tests.maelstrom.workload_models import MODELS, Log, Registers
 
-pytestmark = pytest.mark.proof
-
 BUGS = [
     ("echo", "lower case", 'but replied with "please echo'),
     ("echo", "error", "replied with error 13"),
@@ -69,6 +67,7 @@ ODD = [
 ]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", WORKLOADS)
 @pytest.mark.parametrize("clients", [1, 7])
 def test_a_correct_cluster_is_valid_despite_timeouts(name, clients):
@@ -114,6 +113,7 @@ def mutated(value, rng):
     return value
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", WORKLOADS)
 def test_any_reply_leads_to_a_verdict_of_bounded_size(name):
     for seed in range(40):

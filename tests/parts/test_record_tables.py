@@ -60,7 +60,6 @@ def test_enum_members_are_literals_in_interpreted_code():
     assert (translated(7), translated(0), translated.__code__.co_names) == (True, False, ())
 
 
-@pytest.mark.proof
 def test_enum_members_are_integers_in_compiled_code():
     busy = njit(lambda: Phase.BUSY)
     assert (busy(), busy.nopython_signatures[0].return_type) == (7, types.int64)

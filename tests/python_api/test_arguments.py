@@ -6,7 +6,6 @@ import pytest
 import distviz
 from simulator.scenarios import play
 
-pytestmark = pytest.mark.proof
 SHORT = {"system": "paxos", "duration_s": 0.1}
 RUNNING = (distviz.simulate, distviz.compare, distviz.hunt, distviz.experiment)
 CASES = [

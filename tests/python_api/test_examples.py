@@ -9,8 +9,6 @@ import pytest
 from tests.python_api.example_notebooks import EXAMPLES, executed
 from tests.web.test_html_file import content_of
 
-pytestmark = pytest.mark.proof
-
 
 def stage_of(output: dict[str, str]) -> dict:
     return content_of(html.unescape(re.search(r'srcdoc="([^"]*)"', output["text/html"])[1]))["languages"]["en"]
@@ -24,6 +22,7 @@ def test_examples_are_stored_without_outputs():
         assert not any(cell.get("outputs") or cell.get("execution_count") for cell in notebook.cells)
 
 
+@pytest.mark.proof
 def test_load_balancing_notebook():
     outputs = executed("load_balancing")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}
@@ -39,6 +38,7 @@ def test_load_balancing_notebook():
     assert p99_ms[0] > p99_ms[1] > p99_ms[2]
 
 
+@pytest.mark.proof
 def test_custom_protocol_notebook():
     outputs = executed("custom_protocol")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}

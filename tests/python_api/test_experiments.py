@@ -17,7 +17,7 @@ from tests.own_folder import opened
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments
 from tests.stack import ROOT
 
-pytestmark = [pytest.mark.proof, pytest.mark.filterwarnings("error::RuntimeWarning")]
+pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 
 T_975 = {2: 4.302653, 3: 3.182446}
 """Quantiles of Student's t, by degrees of freedom."""
@@ -43,6 +43,7 @@ def ring_scenario(**more):
     return {"system": "token_ring", "duration_s": 2} | more
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", CASES)
 def test_two_processes_give_the_results_of_one(name, ring, tmp_path, monkeypatch):
     sent, submit, steps = [], pool.Pool._submit, []
@@ -59,6 +60,7 @@ def test_two_processes_give_the_results_of_one(name, ring, tmp_path, monkeypatch
     assert ElementTree.fromstring(shared.chart()).tag == f"{SVG}svg"
 
 
+@pytest.mark.proof
 def test_latencies_are_those_of_an_mm1_queue():
     options = {"servers": [{"count": 1}], "service.mean_ms": 10, "client_delay": NO_DELAY, "server_delay": NO_DELAY}
     found = distviz.experiment("calm", {"arrivals.rate_per_s": [30, 70, 130]}, options=options, duration_s=600, jobs=1)
@@ -69,6 +71,7 @@ def test_latencies_are_those_of_an_mm1_queue():
     assert found.cells["stable"] == [True, True, False] and found.load_limits["largest_served"] == [70]
 
 
+@pytest.mark.proof
 def test_a_sizing_finds_the_server_count_of_erlang_c():
     def slower_than_380_ms(servers, erlangs=12, limit=3.8):
         """The tail of the response time of M/M/c, in units of the mean service time."""
@@ -110,6 +113,7 @@ def test_the_ranking_separates_pooled_percentiles_from_the_means_that_are_compar
     assert "requests of all seeds together" in repr(grid)
 
 
+@pytest.mark.proof
 def test_a_replication_is_the_run_of_its_seed():
     found = distviz.experiment(**CASES["metrics"], jobs=1)
     for row in found.replications:
@@ -120,18 +124,21 @@ def test_a_replication_is_the_run_of_its_seed():
     assert [(row["backups.on"], row["status"]) for row in found.ranking[:2]] == [(True, "best"), (False, "behind")]
 
 
+@pytest.mark.proof
 def test_a_custom_system_reports_its_metric_and_its_violations(ring):
     found = distviz.experiment(**CASES["custom system"], jobs=1)
     assert found.cells["metrics.lap_ms"] == [60, 100, 60, 100] and found.cells["broken_seeds"] == [0, 0, 2, 2]
     assert "+" in found.summary["engine_version"] and not found.run(3).ok
 
 
+@pytest.mark.proof
 def test_each_seed_resamples_a_log_unless_an_option_forbids_it(tmp_path):
     varied, exact = (distviz.experiment(**arguments(name, tmp_path) | {"warm_up_s": 0}, jobs=1) for name in ("resampled log", "exact log"))
     assert len(set(varied.replications["sent"])) > 1 and set(exact.replications["sent"]) == {1500}
     assert varied.summary["recording"]["rows"] == 1500 and "least_conn" in json.dumps(varied.summary["changes"])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "given"),
     [
@@ -148,6 +155,7 @@ def test_every_system_with_experiments_has_results_and_a_chart(key, given):
     assert ElementTree.fromstring(found.chart()) is not None and len(found.ranking) + len(found.load_limits) and "<h1>" in found.html()
 
 
+@pytest.mark.proof
 def test_an_axis_keeps_the_options_that_the_new_alternative_also_has():
     axes = {"service.law": ["exponential", "deterministic"], "strategy.name": ["power_of_two", "random"]}
     found = distviz.experiment("calm", axes, options={"service.mean_ms": 7, "strategy.choices": 3}, seeds=2, duration_s=2, warm_up_s=0)
@@ -188,6 +196,7 @@ def test_text_from_users_is_escaped(ring):
         assert "Lap &lt;b&gt;time" in page and "<b>" not in page and "<script" not in page
 
 
+@pytest.mark.proof
 def test_it_saves_by_suffix_and_the_json_reproduces_it(grid, tmp_path):
     for name in ("a.json", "a.html", "a.svg"):
         grid.save(tmp_path / name)
@@ -197,6 +206,7 @@ def test_it_saves_by_suffix_and_the_json_reproduces_it(grid, tmp_path):
     assert "Paired differences" in (tmp_path / "a.html").read_text() and (tmp_path / "a.svg").read_text() == grid.chart()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("given", "message"),
     [
@@ -236,6 +246,7 @@ def test_bad_arguments_of_a_result_get_one_sentence(grid, tmp_path):
             call()
 
 
+@pytest.mark.proof
 def test_a_script_with_its_own_system_needs_no_django_settings(tmp_path):
     script = f"""
 import pathlib, sys, distviz

@@ -18,8 +18,6 @@ from tests.python_api.test_runs import command_json
 from tests.terminal.processes import run
 from tests.test_tidy import ROOT
 
-pytestmark = pytest.mark.proof
-
 BUG = {"faulty": "decides_when_in_doubt"}
 USERS_TEST = """
 import distviz
@@ -47,6 +45,7 @@ def found():
     return distviz.hunt("two_phase_commit", BUG | {"duration_s": 1}, stop_at_first=True, jobs=1)
 
 
+@pytest.mark.proof
 @pytest.mark.filterwarnings("error::RuntimeWarning")
 def test_the_result_does_not_depend_on_the_cores_and_is_the_commands(at_once):
     one, three = (distviz.hunt("paxos-duel", {"faulty": "accepts_below_promise"}, seeds=40, first_seed=5, jobs=jobs) for jobs in (1, 3))
@@ -54,12 +53,14 @@ def test_the_result_does_not_depend_on_the_cores_and_is_the_commands(at_once):
     assert one.summary == command_json("hunt", "paxos-duel", "--set", "faulty=accepts_below_promise", "--seeds", "40", "--first-seed", "5")
 
 
+@pytest.mark.proof
 def test_stopping_at_the_first_violation_gives_the_first_violating_seed(found, at_once):
     assert (found.violations, found.failing_seed) == (1, found.seeds)
     assert distviz.hunt(found.scenario, seeds=found.seeds, jobs=1).summary == found.summary
     assert distviz.hunt(found.scenario, stop_at_first=True, jobs=2).summary == found.summary
 
 
+@pytest.mark.proof
 def test_the_command_forks_and_gives_the_sequential_result(found):
     words = ("hunt", "two_phase_commit", "--set", "faulty=decides_when_in_doubt", "--set", "duration_s=1", "--stop-at-first", "--json")
     result = run(*words, "--jobs", "3", python=["-X", "importtime"])
@@ -85,6 +86,7 @@ class ShuffledWorkers:
         return key, self.running.pop(key)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("most", [0, 2, 7])
 def test_parallel_shrinking_equals_sequential_shrinking_whichever_attempt_finishes_first(most, monkeypatch):
     monkeypatch.setattr(minimization, "TRIES_AT_MOST", 40)
@@ -117,6 +119,7 @@ def test_parallel_shrinking_equals_sequential_shrinking_whichever_attempt_finish
     assert states == set(minimization.OVER) and busiest == most
 
 
+@pytest.mark.proof
 def test_the_failing_seed_replays_and_its_schedule_is_minimal(found):
     invariant = found.violation.invariant
     assert found.failing_run.violations[0] == found.violation
@@ -145,6 +148,7 @@ def test_a_correct_protocol_passes():
         bool(result)
 
 
+@pytest.mark.proof
 def test_a_consistency_model_is_hunted():
     result = distviz.hunt("store-sequential", seeds=2, model="linearizable", jobs=1)
     assert result.verdict.startswith("Consistency model linearizable violated in") and result.table[0]["key"] == "linearizable"
@@ -166,6 +170,7 @@ def test_bad_arguments_get_one_sentence(scenario, arguments, message):
         distviz.hunt(scenario, **arguments)
 
 
+@pytest.mark.proof
 def test_a_folder_is_loaded_and_edits_take_effect(tmp_path):
     source = example("add-a-system.md")
     with opened(tmp_path):
@@ -181,6 +186,7 @@ def test_a_folder_is_loaded_and_edits_take_effect(tmp_path):
             distviz.simulate("token-ring")
 
 
+@pytest.mark.proof
 def test_another_folder_with_the_same_file_name_replaces_the_first(tmp_path):
     source = example("add-a-system.md")
     for name, text in (("correct", source), ("faulty", source.replace("if self.index == 0:", "if self.index < 2:"))):
@@ -192,6 +198,7 @@ def test_another_folder_with_the_same_file_name_replaces_the_first(tmp_path):
             assert distviz.simulate("token-ring").ok == (name == "correct")
 
 
+@pytest.mark.proof
 def test_check_system_reports_a_folders_refused_scenario(tmp_path):
     with opened(tmp_path) as folder:
         folder.save("token_ring.py", example("add-a-system.md"))
@@ -200,6 +207,7 @@ def test_check_system_reports_a_folders_refused_scenario(tmp_path):
         assert ["nodez" in finding.message for finding in distviz.check_system("token_ring", seeds=5).failures] == [True]
 
 
+@pytest.mark.proof
 def test_a_failure_in_a_users_suite_prints_the_seed_and_the_schedule(tmp_path, found):
     (tmp_path / "test_mine.py").write_text(example("add-a-system.md") + USERS_TEST)
     environment = {"PATH": os.environ["PATH"], "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}

@@ -15,8 +15,6 @@ from tests.runs.test_simulate_proxy import FILES
 from tests.test_docs import blocks, page
 from tests.test_tidy import ROOT
 
-pytestmark = pytest.mark.proof
-
 NO_SIDE_EFFECTS = """
 import gc, os, signal, sys, threading
 
@@ -62,11 +60,13 @@ def python(tmp_path):
     )
 
 
+@pytest.mark.proof
 def test_importing_and_using_it_changes_nothing_in_the_process(python):
     done = python("-c", NO_SIDE_EFFECTS)
     assert (done.returncode, done.stdout, done.stderr) == (0, "", ""), done.stderr
 
 
+@pytest.mark.proof
 def test_mypy_accepts_correct_use_and_reports_mistakes(python):
     done = python("-m", "mypy", "--follow-imports=silent", "--ignore-missing-imports", f"--cache-dir={os.devnull}", "-c", MISTAKES)
     reported = [int(line.split(":")[1]) for line in done.stdout.splitlines() if ": error:" in line]
@@ -96,11 +96,13 @@ def test_the_reference_names_every_function_argument_and_attribute():
     assert names - internal - set(re.findall(r"\w+", " ".join(re.findall(r"`([^`]+)`", text)))) == set()
 
 
+@pytest.mark.proof
 def test_the_guide_shows_a_real_failure():
     found = distviz.hunt("two_phase_commit", {"duration_s": 1, "faulty": "forgets_too_early"}, seeds=200, stop_at_first=True, jobs=1)
     assert blocks(page("guides/python.md"), "text") == [f"{found!r}\n"]
 
 
+@pytest.mark.proof
 def test_the_guides_examples_run(python, tmp_path):
     (tmp_path / "access.log").write_text(
         "".join(

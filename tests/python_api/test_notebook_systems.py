@@ -15,7 +15,6 @@ from tests.own_folder import example, opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
 
 # ruff: noqa: F811
-pytestmark = pytest.mark.proof
 
 SLOWER = RING.replace("1000 * MS", "1500 * MS")
 ELSEWHERE = """
@@ -104,12 +103,14 @@ def test_engine_version_follows_the_code(cell):
     assert engine_version({"system": "raft"}) == ENGINE_VERSION
 
 
+@pytest.mark.proof
 def test_another_process_gets_the_latest_definition(cell):
     old = distviz.simulate(cell(RING).cast, BUGGY)
     new = distviz.simulate(cell(SLOWER).cast, BUGGY)
     assert digest_elsewhere("token_ring") == new.digest != old.digest
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("name", "key"), [("test_my_ring", "token_ring"), ("my_ring", "my_ring")])
 def test_system_in_an_imported_module(cell, tmp_path, monkeypatch, name, key):
     monkeypatch.syspath_prepend(tmp_path)

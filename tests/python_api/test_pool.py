@@ -16,8 +16,6 @@ from simulator.python_api.pool import Pool
 from tests.own_folder import example, opened
 from tests.test_tidy import ROOT
 
-pytestmark = pytest.mark.proof
-
 WAIT_S = 120
 FORKING = """
 import os, signal, sys, threading, warnings
@@ -73,6 +71,7 @@ def fifo(tmp_path):
     release.cancel()
 
 
+@pytest.mark.proof
 def test_results_are_in_order_and_workers_have_the_folder_and_end(fifo, tmp_path_factory):
     with opened(tmp_path_factory.mktemp("systems")) as folder, Pool(2) as two:
         folder.save("token_ring.py", example("add-a-system.md"))
@@ -82,12 +81,14 @@ def test_results_are_in_order_and_workers_have_the_folder_and_end(fifo, tmp_path
     assert caller == os.getpid() != worker and has_system and not psutil.pid_exists(worker)
 
 
+@pytest.mark.proof
 def test_an_error_is_raised_in_the_caller_with_its_own_traceback(fifo):
     with Pool(2) as two, pytest.raises(ZeroDivisionError, match="in the caller") as raised:
         list(two.map(meet, [(fifo, number, os.getpid(), "both") for number in range(3)]))
     assert raised.traceback[-1].name == "meet"
 
 
+@pytest.mark.proof
 def test_work_continues_with_a_warning_if_only_the_worker_fails(fifo):
     with Pool(2) as two, pytest.warns(RuntimeWarning, match="continues on one core.*in a worker"):
         results = list(two.map(meet, [(fifo, number, os.getpid(), "worker") for number in range(6)]))

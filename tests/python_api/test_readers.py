@@ -12,8 +12,6 @@ from tests.python_api.test_runs import command_json
 from tests.runs.test_simulate_proxy import FILES
 from tests.test_tidy import ROOT
 
-pytestmark = pytest.mark.proof
-
 STALE_READ = [
     {"type": "invoke", "process": 0, "f": "write", "value": 1},
     {"type": "ok", "process": 0, "f": "write", "value": 1},
@@ -33,6 +31,7 @@ def files(tmp_path, monkeypatch):
     return tmp_path
 
 
+@pytest.mark.proof
 def test_a_log_and_its_proxy_configuration_replay_as_in_the_command(files):
     config = distviz.read_proxy_config(files / "nginx.conf")
     log = distviz.read_log("requests.csv", MAPPING, proxy_config=config, workers=2)
@@ -118,6 +117,7 @@ def test_the_initial_value_can_be_given():
     assert [distviz.check(read, "linearizable", initial=value).ok for value in (1, None)] == [True, False]
 
 
+@pytest.mark.proof
 def test_a_run_is_checked():
     run = distviz.simulate("store-sequential")
     result = distviz.check(run, ["linearizable", "sequential"])

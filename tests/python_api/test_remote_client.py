@@ -13,8 +13,6 @@ import distviz
 from simulator.engine import ENGINE_VERSION
 from simulator.python_api import remote, remote_client
 
-pytestmark = pytest.mark.proof
-
 TOKEN = "distviz_" + "5ec7e7" * 10
 SYSTEM = (200, {"key": "paxos"})
 JOB = {

@@ -12,8 +12,6 @@ import distviz
 from simulator.engine.system import registered
 from simulator.scenarios.library import builtin
 
-pytestmark = pytest.mark.proof
-
 SHORT = {"duration_s": 5, "warm_up_s": 0}
 
 
@@ -23,6 +21,7 @@ def command_json(*arguments: str):
     return json.loads(output.getvalue())
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("system", sorted(registered()))
 def test_every_table_of_every_system_converts(system):
     run = distviz.simulate(system, {"duration_s": 1})
@@ -40,6 +39,7 @@ def test_the_summary_is_the_commands_json():
     assert run.seed == 7 and run.ok and run.digest != distviz.simulate("raft-first-election", {"clients": 1, "duration_s": 11}).digest
 
 
+@pytest.mark.proof
 def test_requests_recount_to_the_summary():
     run = distviz.simulate("calm", SHORT, actions=[(1, "crash", "server-1")])
     requests = run.requests.to_pandas()
@@ -85,6 +85,7 @@ def test_a_scenario_may_be_a_key_a_file_a_document_or_a_scenario(tmp_path):
     assert digests != {distviz.simulate("paxos-duel", seed=3).digest}
 
 
+@pytest.mark.proof
 def test_an_exported_run_keeps_its_seed_and_actions_unless_overridden():
     crash = {"at_ns": 10**9, "kind": "crash", "target": "server-1"}
     exported = {
@@ -103,6 +104,7 @@ def test_a_skipped_action_is_reported():
     assert len(run.warnings) == 1 and "crash at 0.6 s was skipped" in run.warnings[0] and run.warnings[0] in repr(run)
 
 
+@pytest.mark.proof
 def test_progress_reaches_the_total():
     seen = []
     distviz.compare("calm", ["random", "round_robin"], options=SHORT, progress=lambda done, total: seen.append((done, total)))
@@ -141,6 +143,7 @@ def test_bad_arguments_get_one_sentence(call, message):
         call()
 
 
+@pytest.mark.proof
 def test_lanes_share_their_traffic_and_equal_single_runs():
     comparison = distviz.compare("one-slow-server", ["round_robin", "least_conn", "peak_ewma"], seed=4)
     arrivals = [sorted(run.requests["sent_ns"]) for run in comparison.runs.values()]
@@ -154,6 +157,7 @@ def test_lanes_share_their_traffic_and_equal_single_runs():
     )
 
 
+@pytest.mark.proof
 def test_a_comparison_defaults_to_the_suggested_lanes_and_names_a_violating_one():
     assert list(distviz.compare("one-slow-server", options=SHORT).runs)[-1] == "Peak EWMA"
     comparison = distviz.compare("raft-figure-8-broken", np.array(["current", "none"]))
@@ -165,6 +169,7 @@ def test_the_list_has_every_builtin_scenario():
     assert set(distviz.list_scenarios("raft")["system"]) == {"raft"}
 
 
+@pytest.mark.proof
 def test_a_run_is_headed_by_the_options_that_were_changed():
     scenario = distviz.load_scenario("one-slow-server", SHORT | {"strategy.name": "random"})
     run = distviz.simulate(scenario, {"strategy.name": "peak_ewma", "seed": 4})
@@ -173,6 +178,7 @@ def test_a_run_is_headed_by_the_options_that_were_changed():
     assert run.scenario.to_dict()["title"] == builtin()["one-slow-server"].document()["title"]
 
 
+@pytest.mark.proof
 def test_a_comparison_displays_percentages_and_words():
     comparison = distviz.compare("calm", ["random", "round_robin"], options=SHORT)
     rows = {row["metric"]: row for row in comparison.metrics}

@@ -20,7 +20,6 @@ from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
 from tests.web.test_html_file import content_of, segments_of
 
 # ruff: noqa: F811
-pytestmark = pytest.mark.proof
 
 SHORT = {"duration_s": 2, "warm_up_s": 0}
 ALONE = """
@@ -43,6 +42,7 @@ def english(page: str) -> dict:
     return content_of(page)["languages"]["en"]
 
 
+@pytest.mark.proof
 @pytest.mark.django_db
 def test_file_equals_the_servers_export(monkeypatch):
     monkeypatch.setattr("simulator.runs.runs.worker.announce", lambda *what: None)
@@ -61,6 +61,7 @@ def test_file_equals_the_servers_export(monkeypatch):
     assert run.html() == ours
 
 
+@pytest.mark.proof
 def test_user_process_and_folders_are_untouched(tmp_path):
     theirs = {
         "DJANGO_SETTINGS_MODULE": "their.settings",
@@ -75,6 +76,7 @@ def test_user_process_and_folders_are_untouched(tmp_path):
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.proof
 def test_custom_systems_have_explanations(cell, tmp_path):
     def explained(source: object) -> list[int]:
         run = distviz.simulate(source, BUGGY)
@@ -90,6 +92,7 @@ def test_custom_systems_have_explanations(cell, tmp_path):
     assert explained(cell(printing).cast) != in_folder
 
 
+@pytest.mark.proof
 def test_replayed_log_is_shown_without_its_lines(tmp_path):
     (tmp_path / "shop.csv").write_text("timestamp,service_ms\n" + "".join(f"{1_700_000_000 + n / 50},{5 + n % 7}\n" for n in range(300)))
     run = distviz.simulate(distviz.read_log(tmp_path / "shop.csv"))
@@ -98,6 +101,7 @@ def test_replayed_log_is_shown_without_its_lines(tmp_path):
     assert "mapping" not in shown["summary"]["recording"]
 
 
+@pytest.mark.proof
 def test_comparison_has_its_labels_and_moment():
     lanes = [distviz.load_scenario("calm", SHORT | {"strategy.name": name}) for name in ("random", "round_robin")]
     page = stage.stage_html(lanes, ["a", "b"], at_ns=1_500_000_000)
@@ -111,6 +115,7 @@ def test_comparison_has_its_labels_and_moment():
             stage.stage_html(wrong)
 
 
+@pytest.mark.proof
 def test_renderer_is_restarted_after_it_has_exited():
     run = distviz.simulate("calm", SHORT)
     page = run.html()
@@ -118,6 +123,7 @@ def test_renderer_is_restarted_after_it_has_exited():
     assert run.html() == page
 
 
+@pytest.mark.proof
 def test_frame_holds_exactly_the_page():
     page = distviz.simulate("calm", SHORT | {"title": '"></iframe><b>&amp;'}).html()
     tags = []
@@ -129,6 +135,7 @@ def test_frame_holds_exactly_the_page():
     assert "allow-same-origin" not in tags[-1][1]["sandbox"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("limit", "value", "message"),
     [

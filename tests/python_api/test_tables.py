@@ -6,8 +6,6 @@ import pytest
 
 from distviz import Table
 
-pytestmark = pytest.mark.proof
-
 LARGE = 2**53 + 1
 ROWS = [{"at_ns": LARGE, "share": 1, "value": [1], "name": "<b>\x1b[2J"}, {"at_ns": None, "share": 0.5, "value": "x", "extra": True}]
 

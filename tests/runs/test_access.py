@@ -10,7 +10,6 @@ from tests.runs.conftest import DOCUMENT
 NOBODY = Who()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("visibility", "seen", "listed"), [
     ("private", False, False), ("unlisted", True, False), ("public", True, True)])
 def test_what_another_person_sees_and_finds(run, who, other, visibility, seen, listed):

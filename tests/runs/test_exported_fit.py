@@ -19,8 +19,6 @@ from simulator.scenarios.recordings.prediction import predict
 from simulator.web.runs.document_export import pieces
 from tests.importers.logs.proxy_logs import Setup, haproxy_log, serve, traffic
 
-pytestmark = pytest.mark.proof
-
 COLUMNS = {"arrival_ns": [0, 5], "demand_ns": [3, 3]}
 
 
@@ -34,6 +32,7 @@ def exported(log, who) -> dict:
     return json.loads("".join(pieces(service.create_run(logs.replay(log), who), who)))
 
 
+@pytest.mark.proof
 def test_simulate_predicts_from_an_exported_run(db, log, who, tmp_path):
     document, file, output = exported(log, who), tmp_path / "run.json", io.StringIO()
     file.write_text(json.dumps(document))

@@ -12,7 +12,7 @@ from django.core.management.base import CommandError
 from tests.importers.kubernetes.written import SHOP
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, zipkin
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 SPANS = numbered(*(Piece("shop", "GET /", 100_000 * at, 100_000 * at + 900, "server") for at in range(30)))
 FILES = {
@@ -46,6 +46,7 @@ def parts(arguments):
     return {part["name"]: part for part in json.loads(command(f"import {arguments}")[0])["config"]["parts"]}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", ["compose.yaml", "shop.yaml", "otlp.json"])
 def test_the_scenario_file_runs_without_a_database(name):
     report, errors = command(f"import {name} -o out.json")

@@ -17,7 +17,7 @@ from simulator.systems.load_balancer import simulation as load_balancer
 from simulator.systems.load_balancer.kernel import compiled_kernel
 from tests.terminal.screens import piped
 
-pytestmark = [pytest.mark.proof, pytest.mark.skipif(not compiled.POSSIBLE, reason="needs Numba")]
+pytestmark = pytest.mark.skipif(not compiled.POSSIBLE, reason="needs Numba")
 
 
 @pytest.fixture(params=["calm", "architecture-account-limit"])
@@ -37,6 +37,7 @@ def cold(monkeypatch, document):
     monkeypatch.setattr(architecture, "MAX_INTERPRETED_EVENTS", limit)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("terminal", [True, False])
 def test_runs_are_interpreted_until_the_budget_is_spent(cold, document, terminal, monkeypatch, capsys):
     monkeypatch.setattr(sys.stderr, "isatty", lambda: terminal)
@@ -55,6 +56,7 @@ def test_replications_are_interpreted_with_the_same_result(cold, document):
         assert repr(record(document, 1, 0, {})) == repr(expected)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("document", ["architecture-account-limit"], indirect=True)
 @pytest.mark.parametrize("words", [("hunt", "--seeds", "1"), ("experiment", "--seeds", "3", "--vary", "parts.0.arrivals.rate_per_s=50,90")])
 def test_commands_report_that_they_compile(cold, document, words, tmp_path, monkeypatch, capsys):

@@ -21,7 +21,7 @@ from tests.runs.test_kills import DOCUMENT, FINAL, LAST_MOMENT_S, MEASURED, WANT
 from tests.scenarios.experiments import grid
 from tests.stack import Stack, Visitor, wait_until
 
-pytestmark = [pytest.mark.stack, pytest.mark.proof]
+pytestmark = pytest.mark.stack
 ROUNDS = 20
 KILLS = 5
 """Kills per round, 100 in total. Each round also restarts Valkey and PostgreSQL once."""

@@ -162,7 +162,6 @@ def test_followers_continue_after_cancellation(run, who, other, queued, monkeypa
     assert Segment.objects.count() == WHOLE
 
 
-@pytest.mark.quick_rows("order5")
 @pytest.mark.parametrize("order", list(itertools.permutations(range(3))))
 def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, order):
     work(queued)

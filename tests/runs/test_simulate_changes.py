@@ -10,8 +10,6 @@ from django.core.management import CommandError, call_command
 
 from simulator.runs.management.simulation_inputs import Options, read_inputs
 
-pytestmark = pytest.mark.proof
-
 UPSTREAM = "events {}\nhttp {\nupstream shop {\n%s}\nserver { location / { proxy_pass http://shop; } }\n}\n"
 
 
@@ -57,6 +55,7 @@ def simulate(arguments: str) -> str:
     return output.getvalue()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("servers", "active", "lines"),
     [
@@ -101,6 +100,7 @@ def test_a_strategy_can_be_named_by_its_directive(directive, name):
     assert read_inputs(Options(preset="nginx", pairs=[f"strategy.name={directive}"])).document.options.strategy.name == name
 
 
+@pytest.mark.proof
 def test_lines_that_give_another_strategy_are_a_warning():
     def warnings(strategy):
         return json.loads(simulate(f"--proxy-config mixed.conf --set duration_s=15 --set strategy.name={strategy} --json"))["warnings"]
@@ -110,6 +110,7 @@ def test_lines_that_give_another_strategy_are_a_warning():
     assert "do not give exactly the simulated setup" in inexact and "ignores the weights" in inexact
 
 
+@pytest.mark.proof
 def test_a_slow_server_splits_the_pool_and_the_output_shows_it(files):
     log, latencies = access_log([1, 1, 0.5, 1, 1, 1], 50)
     (files / "access.log").write_text(log)
@@ -122,6 +123,7 @@ def test_a_slow_server_splits_the_pool_and_the_output_shows_it(files):
     assert f"and p99 {p99:.0f} ms." in whole.rpartition("\n\nSummary (")[2]
 
 
+@pytest.mark.proof
 def test_a_contradicted_strategy_is_not_called_missing(files):
     (files / "access.log").write_text(access_log([1] * 6, 95, least=True)[0])
     text = simulate("--proxy-config equal.conf --recording access.log --workers 2")
@@ -129,6 +131,7 @@ def test_a_contradicted_strategy_is_not_called_missing(files):
     assert "does not look like" not in simulate("--recording access.log --workers 2 --today-strategy least_conn")
 
 
+@pytest.mark.proof
 def test_only_what_was_guessed_is_asked_for(files):
     (files / "access.log").write_text(access_log([1] * 6, 90, named=False)[0])
     configured, alone = simulate("--proxy-config equal.conf --recording access.log"), simulate("--recording access.log")
@@ -137,6 +140,7 @@ def test_only_what_was_guessed_is_asked_for(files):
     assert "The verdicts on capacity are about that setup" in alone and "--today N" in alone and "--today N" not in configured
 
 
+@pytest.mark.proof
 def test_slow_clients_are_part_of_the_prediction(files):
     log, latencies = access_log([1] * 6, 70, download_s=0.5)
     (files / "access.log").write_text(log)
@@ -146,6 +150,7 @@ def test_slow_clients_are_part_of_the_prediction(files):
     assert any(warning.startswith("Slow clients add") for warning in result["warnings"])
 
 
+@pytest.mark.proof
 def test_host_names_are_paired_with_addresses_by_weight(files):
     (files / "names.conf").write_text(UPSTREAM % "server big.internal weight=2;\nserver a.internal;\nserver b.internal;\n")
     (files / "access.log").write_text(access_log([1, 1, 2], 55, turns=(2, 0, 1, 2))[0])

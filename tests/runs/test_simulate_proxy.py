@@ -97,7 +97,6 @@ def test_a_configuration_alone_runs_and_has_nothing_to_change(monkeypatch):
     assert "Lines to change" not in simulate("scenario.json", "--proxy-config", "nginx.conf")
 
 
-@pytest.mark.proof
 def test_includes_are_followed_from_the_files_folder(files):
     (files / "etc").mkdir()
     (files / "etc" / "nginx.conf").write_text("events {}\nhttp { include shop.conf; }\n")
@@ -173,7 +172,6 @@ def test_todays_setup_can_be_given_without_a_configuration(files):
     assert (options.strategy.name, [(group.count, group.slots) for group in options.servers]) == ("random", [(3, 2)])
 
 
-@pytest.mark.quick_rows("conf-as-log", "traces-as-log", "upstream-alone")
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

@@ -68,7 +68,6 @@ def test_killed_compiler_is_restarted_until_it_succeeds(monkeypatch):
     assert codes == [1]
 
 
-@pytest.mark.proof
 def test_first_runs_need_only_the_lean_kernel(monkeypatch):
     from simulator.systems.load_balancer.kernel import lean
 

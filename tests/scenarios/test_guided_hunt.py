@@ -18,8 +18,6 @@ from tests.bench._hunt_cases import cases, scenario_key
 from tests.systems.planted_bugs import setups
 from tests.tools.lease_lock import define
 
-pytestmark = pytest.mark.proof
-
 DEFAULT_FAULTS = ["crash", "pause", "partition", "cut", "delay_link", "lose"]
 UNIFORM = {"nemesis": {"strategy": "uniform"}}
 
@@ -69,11 +67,13 @@ def test_a_setting_on_a_hunted_scenario_is_no_longer_varied():
     assert hunted(hunted(paxos()), {"nemesis": {"rate_per_s": 9}}).config["nemesis"]["vary"] == ["duration"]
 
 
+@pytest.mark.proof
 def test_the_uniform_strategy_is_the_nemesis_of_a_plain_run():
     plain = with_config(builtin()["paxos-duel"], {"faulty": "ignores_accepted", "nemesis": {"rate_per_s": 1.25}})
     assert search(with_bug("paxos-duel", "ignores_accepted", UNIFORM), range(1, 21)) == search(plain, range(1, 21))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("pairs", "overrides"), [([], None), (["nemesis.strategy=uniform"], UNIFORM)])
 def test_the_command_is_guided_unless_told_otherwise(pairs, overrides):
     out = io.StringIO()
@@ -81,12 +81,14 @@ def test_the_command_is_guided_unless_told_otherwise(pairs, overrides):
     assert json.loads(out.getvalue())["events"] == search(with_bug("paxos-duel", "none", overrides), range(1, 11))["events"]
 
 
+@pytest.mark.proof
 def test_chunks_of_seeds_are_independent():
     document, seeds = with_bug("paxos-duel", "ignores_accepted"), range(1, 31)
     whole = search(document, seeds)
     assert whole["violations"] and whole == merged(search(document, reversed(seeds[1::2])), search(document, seeds[::2]))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "bug"),
     [
@@ -109,12 +111,14 @@ def test_the_failing_seed_replays_with_a_trace_and_without_the_nemesis(key, bug)
     assert (shrinking["state"], shrinking["breach"]["at_ns"]) == ("going", found["at_ns"])
 
 
+@pytest.mark.proof
 def test_an_architecture_is_checked_without_verdicts_as_in_a_full_run():
     document = with_bug("architecture-bug-to-find", "forgets_what_it_did")
     tally = search(document, [1])
     assert tally["violations"] and tally == tally_of(1, play.simulate(document, 1))
 
 
+@pytest.mark.proof
 def test_a_lost_promise_shrinks_to_a_few_actions_with_a_restart():
     document = with_bug("paxos-duel", "promise_is_not_persisted")
     found = search(document, range(1, 101))["earliest"][0]
@@ -126,6 +130,7 @@ def test_a_lost_promise_shrinks_to_a_few_actions_with_a_restart():
     assert play.simulate(parse(minimization.scheduled(document, shrinking).document()))["breaches"][0]["property"] == found["property"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("key", "bug", "seeds"), [("paxos-duel", "promise_is_not_persisted", 300), ("record-append", "lease_is_not_waited_out", 80)]
 )
@@ -134,12 +139,14 @@ def test_guided_finds_a_rare_bug_at_least_three_times_as_often(key, bug, seeds):
     assert guided >= 3 * max(uniform, 1)
 
 
+@pytest.mark.proof
 def test_clients_that_reach_both_sides_of_a_partition_expose_stale_reads():
     scenario = cases()["tuned/replicated_store-reads_without_checking"].scenario("reads_without_checking", 1)
     guided, uniform = (search(hunted(scenario, overrides), range(1, 31))["violations"] for overrides in (None, UNIFORM))
     assert guided >= 2 * max(uniform, 1)
 
 
+@pytest.mark.proof
 def test_a_lease_lock_without_fencing_fails_under_a_long_pause_or_delay(lease_lock):
     document = hunted(with_config(lease_lock, {"faulty": "no_fencing"}))
     tally = search(document, range(1, 301))
@@ -148,12 +155,14 @@ def test_a_lease_lock_without_fencing_fails_under_a_long_pause_or_delay(lease_lo
     assert search(hunted(lease_lock), [*seeds, *range(301, 331)])["violations"] == 0
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", [name for name in cases() if name.startswith("tuned/")])
 def test_each_planted_bug_is_found(name):
     case = cases()[name]
     assert any(search(hunted(case.scenario(case.bug, seed)), [seed])["violations"] for seed in range(1, 401))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("setup", "seed"),
     [("late_writes_taken", 758003), ("late_writes_taken", 758009), ("late_writes_taken", 758014), ("sequences_forgotten", 759005)],
@@ -163,6 +172,7 @@ def test_a_deposed_partition_leader_raises_no_alarm(setup, seed):
     assert search(hunted(setups()[f"replicated_log-{setup}"].scenario("none", seed)), [seed])["properties"] == {}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", sorted({scenario_key(setup) for setup in setups().values()}))
 def test_a_correct_protocol_raises_no_alarm(key):
     assert search(with_bug(key, "none"), range(1, 4))["properties"] == {}

@@ -117,7 +117,6 @@ def test_lowest_latency_is_reported_for_displayed_metric(latencies, lower, measu
     assert str(headline(DOCUMENT, PLAN, found, cells, measure)) == said
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("states", "said"),
     [

@@ -6,8 +6,6 @@ from simulator.scenarios.concepts import concepts
 from simulator.scenarios.mentions import phrases, pieces
 from tests.builtin import builtin
 
-pytestmark = pytest.mark.proof
-
 
 def linked(text, tags=()):
     return [(part, key) for part, key in pieces(text, tags) if key]
@@ -53,6 +51,7 @@ def test_an_ambiguous_word_counts_in_a_scenario_about_its_concept():
     assert linked("The session timeout expires.", ["timeout"]) == []
 
 
+@pytest.mark.proof
 def test_pieces_add_up_to_every_built_in_text():
     for document in builtin().values():
         for language in ("en", "zh-hans"):

@@ -12,8 +12,6 @@ from simulator.scenarios.questions.faults import in_force
 from simulator.scenarios.questions.search import smallest
 from tests.scenarios.questions import S, answer, answers, exponential, scenario, service, shop, single, users
 
-pytestmark = pytest.mark.proof
-
 
 def erlang_b(servers: int, load: float) -> float:
     return load**servers / factorial(servers) / sum(load**count / factorial(count) for count in range(servers + 1))
@@ -59,17 +57,20 @@ def test_down_compares_one_instance_with_all():
     assert found["sentence"] == "If api is down, 100 % of requests fail."
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("rate", "below_ms"), [(330, 65), (140, 55), (720, 54)])
 def test_the_cores_of_a_database_are_those_of_mmc(rate, below_ms):
     cores = next(count for count in range(1, 20) if late_share(count, rate, 100, below_ms / 1000) <= 0.01)
     assert answer(database(rate, "read", below_ms), "size", "db")["result"]["value"] == cores
 
 
+@pytest.mark.proof
 def test_a_loose_slo_still_leaves_headroom():
     found = answer(single(450, objective={"below_ms": 5000}), "size", "api")
     assert found["result"]["value"] == 6  # 4.5 busy cores are 90 % of five instances
 
 
+@pytest.mark.proof
 def test_read_replicas_are_offered_for_reads_only():
     reads, writes = (answer(database(250, endpoint, 500), "size", "db") for endpoint in ("read", "write"))
     assert reads["result"]["value"] == writes["result"]["value"] == 3
@@ -77,6 +78,7 @@ def test_read_replicas_are_offered_for_reads_only():
     assert "would not be enough" in writes["notes"][0]
 
 
+@pytest.mark.proof
 def test_the_concurrency_limit_of_a_function_is_that_of_erlang_b():
     function = {
         "kind": "function",
@@ -89,12 +91,14 @@ def test_the_concurrency_limit_of_a_function_is_that_of_erlang_b():
     assert found["result"]["value"] == next(limit for limit in range(1, 30) if erlang_b(limit, 5) <= 0.013)
 
 
+@pytest.mark.proof
 def test_the_deliveries_of_a_queue_follow_from_littles_law():
     worker = {"kind": "service", "name": "worker", "endpoints": [{"steps": [{"do": "pause", "time": exponential(100)}]}]}
     found = answer(scenario([users(72), {"kind": "queue", "name": "jobs", "target": "worker", "at_once": 2}, worker]), "size", "jobs")
     assert found["result"]["value"] == 9  # 7.2 are in progress: 90 % of eight, 80 % of nine
 
 
+@pytest.mark.proof
 def test_sizing_the_database_cures_the_run_in_which_the_cache_crashed():
     raw = shop()
     found = answer(raw, "size", "db")
@@ -120,23 +124,27 @@ def test_a_component_can_be_down_in_a_zone_that_has_failed():
     assert [case["errors"] for case in answer(raw, "down", "extra")["cases"]] == [0, 0]
 
 
+@pytest.mark.proof
 def test_sizing_names_the_bottleneck_if_it_is_elsewhere():
     found = answer(shop(), "size", "a")
     assert (found["sentence"], found["change"]) == ("Scaling a will not help: the bottleneck is db.", None)
 
 
+@pytest.mark.proof
 def test_a_changed_load_counts_but_is_not_written_into_the_diagram():
     found = answer(single(80, actions=[{"at_ns": S, "kind": "rate", "params": {"factor": 3}}]), "size", "api")
     assert "Load: 240 req/s." in found["assumptions"] and found["result"]["value"] == 3
     assert found["change"]["config"]["parts"][0]["arrivals"]["rate_per_s"] == 80
 
 
+@pytest.mark.proof
 def test_an_autoscaled_service_gets_the_number_as_its_minimum():
     found = answer(single(240, options={"autoscaling": {"min_instances": 1, "max_instances": 2}}), "size", "api")
     scaling = found["change"]["config"]["parts"][1]["autoscaling"]
     assert (scaling["min_instances"], scaling["max_instances"]) == (3, 3)
 
 
+@pytest.mark.proof
 def test_an_autoscaled_service_is_measured_after_it_has_scaled_out():
     raw = single(
         500,
@@ -149,6 +157,7 @@ def test_an_autoscaled_service_is_measured_after_it_has_scaled_out():
     assert answer(raw, "down", "api")["cases"][-1]["errors"] == 1
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("rate", [5, 300])
 def test_capacity_is_the_load_at_which_mm1_reaches_the_slo(rate):
     found = answer(single(rate, objective={"below_ms": 100}), "capacity")
@@ -156,6 +165,7 @@ def test_capacity_is_the_load_at_which_mm1_reaches_the_slo(rate):
     assert found["sentence"].endswith("api saturates first.")
 
 
+@pytest.mark.proof
 def test_capacity_names_the_component_with_the_highest_demand():
     parts = [users(20), service("front", 4, {"do": "call", "part": "back", "times": 3}), service("back", 2)]
     found = answer(scenario(parts, objective={"below_ms": 900}), "capacity")
@@ -177,12 +187,14 @@ def range_of(raw: dict, key: str, component: str = "") -> tuple[str, list]:
     return guesses.range_sentence(plan.guesses_of(document, question), dict(zip(variants, results, strict=True))), results
 
 
+@pytest.mark.proof
 def test_guessed_cores_give_a_range_of_capacities():
     sentence, results = range_of(single(100, options={"cores": 2, "guessed": ["cores"]}, objective={"below_ms": 2000}), "capacity")
     assert [result["value"] for result in results] == pytest.approx([190, 95, 760], rel=0.05)
     assert sentence.startswith("The answer depends on guessed values: the cores of api. With half the cores: 9")
 
 
+@pytest.mark.proof
 def test_an_answer_says_when_the_guesses_do_not_matter():
     sentence, _results = range_of(single(20, options={"cores": 8, "guessed": ["cores"]}), "slower", "api")
     assert sentence == "The answer does not depend on the guessed values (the cores of api)."

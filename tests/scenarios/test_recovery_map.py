@@ -9,8 +9,6 @@ from simulator.scenarios.questions.recovery_verdict import verdict
 from simulator.scenarios.questions.trials import Lab
 from tests.scenarios.questions import answer, scenario, service, single, storm, users
 
-pytestmark = pytest.mark.proof
-
 
 def row(raw: dict, load: float, lengths_s: list[float], mitigated: bool = False, **changes) -> list[dict]:
     document, setup = parse(raw), answer(raw, "recovery") | {"lengths_s": lengths_s} | changes
@@ -29,6 +27,7 @@ def verdict_of(raw: dict) -> dict:
     return verdict(document.options, setup, *rows)
 
 
+@pytest.mark.proof
 def test_the_axes_surround_the_load_and_end_below_the_capacity():
     parts = [users(37), service("front", 2, {"do": "call", "part": "back"}), service("back", 20, instances=2)]
     setup = answer(scenario(parts), "recovery")
@@ -37,6 +36,7 @@ def test_the_axes_surround_the_load_and_end_below_the_capacity():
     assert 100 / setup["slowdown"] <= 37 / 2
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("load", [500, 800])
 def test_without_retries_the_backlog_drains_as_in_the_fluid_model(load):
     cells = row(single(700, options={"cores": 10}), load, [10, 20], slowdown=4, seeds=3)
@@ -44,11 +44,13 @@ def test_without_retries_the_backlog_drains_as_in_the_fluid_model(load):
     assert max(queued for _at_s, queued in cells[1]["queue"]) == pytest.approx((load - 250) * 20, rel=0.05)
 
 
+@pytest.mark.proof
 def test_a_backlog_that_outlasts_the_horizon_is_not_called_metastable():
     (cell,) = row(single(70, {"timeout_ms": 500}), 90, [100], slowdown=4)  # the fluid model: 650 s
     assert cell["state"] == "slow"
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("attempts", [2, 3])
 def test_the_boundary_is_where_all_attempts_exceed_the_capacity(attempts):
     raw = single(70, {"timeout_ms": 500, "tries": attempts})
@@ -57,23 +59,27 @@ def test_the_boundary_is_where_all_attempts_exceed_the_capacity(attempts):
     assert above["amplified"] == ("api", pytest.approx(attempts, abs=0.2)) and above["retrying"]
 
 
+@pytest.mark.proof
 def test_a_storm_starts_only_once_the_wait_passes_the_timeout():
     raw = single(700, {"timeout_ms": 2000, "tries": 3}, {"cores": 10})
     # The wait grows by (700 - 250) / 1000 s per second, so it reaches 2 s after 4.4 s. The slow phase itself times out after 2 s.
     assert states(row(raw, 700, [1.5, 5.5], slowdown=4, seeds=1)) == ["recovers", "never"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("mitigation", ["retry_budget", "load_shedding"])
 def test_each_mitigation_ends_the_storm(mitigation):
     assert states(row(storm(), 70, [5, 10], mitigated=True, mitigation=mitigation)) == ["recovers"] * 2
 
 
+@pytest.mark.proof
 def test_a_bounded_queue_with_collapsed_goodput_has_not_recovered():
     raw = single(70, {"timeout_ms": 500, "tries": 3}, {"threads": 1, "backlog": 150})
     (cell,) = row(raw, 70, [5])
     assert cell["state"] == "never" and max(queued for _at_s, queued in cell["queue"]) <= 151
 
 
+@pytest.mark.proof
 def test_a_deadline_that_keeps_the_queue_finite_does_not_hide_the_failure():
     raw = storm()
     raw["config"]["parts"][0]["patience_ms"] = 3000
@@ -81,6 +87,7 @@ def test_a_deadline_that_keeps_the_queue_finite_does_not_hide_the_failure():
     assert cell["state"] == "never" and max(queued for _at_s, queued in cell["queue"]) < 1000
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("options", [{}, {"threads": 1, "backlog": 10}])
 def test_a_load_above_the_capacity_is_unstable_and_not_metastable(options):
     found = verdict_of(single(130, options=options))
@@ -92,17 +99,20 @@ def test_a_diagram_without_retries_gets_a_yes():
     assert (found["word"], found["helps"]) == ("Yes.", False) and "No call is retried" in found["details"][-1]
 
 
+@pytest.mark.proof
 def test_a_diagram_with_retries_gets_a_no_and_the_cure():
     found = verdict_of(storm())
     assert (found["word"], found["helps"]) == ("No.", True) and "or longer starts a retry storm" in found["sentence"]
 
 
+@pytest.mark.proof
 def test_a_varying_load_is_replaced_by_its_mean():
     raw = storm()
     raw["config"]["parts"][0]["arrivals"] = {"law": "curve", "points": [[0, 20], [30, 80]]}
     assert answer(raw, "recovery")["load"] == pytest.approx(50, rel=0.06)
 
 
+@pytest.mark.proof
 def test_the_load_of_a_closed_loop_is_its_users():
     raw = storm()
     raw["config"]["parts"][0]["arrivals"] = {"law": "closed", "clients": 40, "think_ms": 1000}
@@ -111,6 +121,7 @@ def test_the_load_of_a_closed_loop_is_its_users():
     assert states(row(raw, 40, [5])) == ["recovers"]
 
 
+@pytest.mark.proof
 def test_a_busy_diagram_gets_fewer_cells_and_seeds():
     small, large = (answer(single(rate, options={"cores": rate // 70}), "recovery") for rate in (70, 28_000))
     assert (small["seeds"], len(small["lengths_s"])) == (3, 8) and (large["seeds"], len(large["lengths_s"])) == (1, 4)

@@ -6,8 +6,6 @@ from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.server_groups import main_group, pool_size
 
-pytestmark = pytest.mark.proof
-
 PLAN = {"axes": [], "sizing": {"servers": "servers.1.count", "low": 1, "high": 9, "percentile": 0.99, "below_ms": 100, "lost": 0}}
 
 

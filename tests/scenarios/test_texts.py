@@ -10,8 +10,6 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.systems.truth import bounded_pareto
 
-pytestmark = pytest.mark.proof
-
 S = 1_000_000_000
 
 
@@ -79,6 +77,7 @@ def about(value: float):
     return pytest.approx(value, rel=0.06)
 
 
+@pytest.mark.proof
 def test_calm():
     found = lanes("calm")
     assert played("calm").summary["utilisation"] == pytest.approx(0.6, abs=0.02)
@@ -87,6 +86,7 @@ def test_calm():
     assert (found["Random"].p99_ms(), found["Power of two choices"].p99_ms()) == (about(1300), about(730))
 
 
+@pytest.mark.proof
 def test_overload():
     for run in lanes("overload").values():
         assert run.summary["stable"] is False and run.summary["latency_ms"]["p99"] is None
@@ -94,6 +94,7 @@ def test_overload():
         assert run.counted("ok", 10, 60) / 50 == about(200)
 
 
+@pytest.mark.proof
 def test_one_slow_server():
     found = lanes("one-slow-server")
     assert [run.summary["stable"] for run in found.values()] == [False, True, True, True]
@@ -108,6 +109,7 @@ def test_crash_at_the_peak():
     assert run.p99_ms() == about(2300)
 
 
+@pytest.mark.proof
 def test_crash_with_two_choices():
     run = played("crash-with-two-choices")
     assert run.summary["failed"] == 25
@@ -115,6 +117,7 @@ def test_crash_with_two_choices():
     assert lanes("crash-with-two-choices")["Round robin"].summary["failed"] == 23
 
 
+@pytest.mark.proof
 def test_bursts():
     bursty, poisson = lanes("bursts").values()
     assert 500 < bursty.most("queued") < 560
@@ -122,6 +125,7 @@ def test_bursts():
     assert (bursty.p99_ms(), poisson.p99_ms()) == (about(2600), about(790))
 
 
+@pytest.mark.proof
 def test_many_small_and_few_large_servers():
     small, large = played("many-small-servers"), played("few-large-servers")
     assert (small.summary["failed"], large.summary["failed"]) == (3, 30)
@@ -130,12 +134,14 @@ def test_many_small_and_few_large_servers():
     assert (np.median(small.latencies_ms(25, 45)), np.median(large.latencies_ms(25, 45))) == (about(400), about(830))
 
 
+@pytest.mark.proof
 def test_black_hole():
     found = lanes("black-hole")
     assert played("black-hole").counted("sent", 20, 25) == 714
     assert [run.summary["failed"] for run in found.values()] == [92, about(175), 376, about(175)]
 
 
+@pytest.mark.proof
 def test_long_pause():
     round_robin, two_choices, least, _ewma = lanes("long-pause").values()
     assert [run.summary["servers"][6]["max_queue"] for run in (round_robin, two_choices, least)] == [26, 4, 1]
@@ -143,6 +149,7 @@ def test_long_pause():
                for run in lanes("long-pause").values())
 
 
+@pytest.mark.proof
 def test_timeouts_and_bounded_queues():
     endless, bounded = played("timeouts"), played("bounded-queues")
     assert (endless.summary["failed"], endless.summary["sent"]) == (5343, 11508)
@@ -153,6 +160,7 @@ def test_timeouts_and_bounded_queues():
     assert bounded.counted("failed", 26, 60) < 30
 
 
+@pytest.mark.proof
 def test_a_few_huge_requests():
     _random, round_robin, two_choices, least = lanes("a-few-huge-requests").values()
     assert round_robin.summary["latency_ms"]["p50"] == about(150)
@@ -160,11 +168,13 @@ def test_a_few_huge_requests():
     assert round_robin.summary["utilisation"] == pytest.approx(0.55, abs=0.02)
 
 
+@pytest.mark.proof
 def test_rolling_update():
     run = played("rolling-update")
     assert (run.counted("failed", 0, 30), run.counted("failed", 30, 60)) == (33, 0)
 
 
+@pytest.mark.proof
 def test_large_cluster():
     found = lanes("large-cluster")
     assert played("large-cluster").summary["in_system"] == about(1750)
@@ -174,6 +184,7 @@ def test_large_cluster():
         assert found[title].summary["latency_ms"]["max"] > 15_000
 
 
+@pytest.mark.proof
 def test_an_autoscaler_that_sees_a_hundred_per_cent_at_most_orders_too_few():
     """autoscaler"""
     late, soon, always = lanes("autoscaler").values()
@@ -183,6 +194,7 @@ def test_an_autoscaler_that_sees_a_hundred_per_cent_at_most_orders_too_few():
     assert [ordered.count(at_s) for at_s in sorted(set(ordered))] == [2, 3, 4]
 
 
+@pytest.mark.proof
 def test_retry_storm():
     storm, bucket, breaker, shedding = lanes("retry-storm").values()
     assert storm.counted("ok", 0, 20) / 20 > 265 and storm.counted("ok", 30, 90) == 0
@@ -194,6 +206,7 @@ def test_retry_storm():
         assert cured.counted("failed", 26, 90) < 50
 
 
+@pytest.mark.proof
 def test_grey_failure():
     failed = [run.summary["failed"] for run in lanes("grey-failure").values()]
     assert failed == [about(1060), about(160), about(90), about(170)]
@@ -202,6 +215,7 @@ def test_grey_failure():
     assert work.counted("failed", 30, 60) == 0 < ended.counted("failed", 50, 60)
 
 
+@pytest.mark.proof
 def test_outlier_ejection():
     nobody, ejection, retry = lanes("outlier-ejection").values()
     assert nobody.counted("failed", 20, 70) / 50 == about(47)
@@ -209,6 +223,7 @@ def test_outlier_ejection():
     assert (ejection.summary["failed"], retry.summary["failed"]) == (10, 1)
 
 
+@pytest.mark.proof
 def test_panic():
     panics, never = lanes("panic").values()
     assert panics.summary["failed"] == 0 and panics.p99_ms() == about(280)
@@ -216,12 +231,14 @@ def test_panic():
     assert never.most("queued") == about(3000)
 
 
+@pytest.mark.proof
 def test_diurnal_day():
     day, steady = lanes("diurnal-day").values()
     assert (day.most("queued"), steady.most("queued")) == (165, 29)
     assert (np.median(day.latencies_ms(90, 100)), np.median(day.latencies_ms(0, 20))) == (about(650), about(193))
 
 
+@pytest.mark.proof
 def test_flash_crowd():
     endless, bounded = lanes("flash-crowd").values()
     assert 2500 < endless.most("queued") < 2600
@@ -230,6 +247,7 @@ def test_flash_crowd():
     assert endless.queued(40, 57).min() > 100 and endless.queued(59, 60).min() == 0
 
 
+@pytest.mark.proof
 def test_closed_or_open():
     closed, opened = lanes("closed-or-open").values()
     assert (closed.most("in_system"), opened.most("in_system")) == (119, about(510))
@@ -239,12 +257,14 @@ def test_closed_or_open():
     assert opened.summary["latency_ms"]["mean"] == about(780)
 
 
+@pytest.mark.proof
 def test_fan_out():
     hundred, ten, single = lanes("fan-out").values()
     assert np.mean(hundred.latencies_ms(0, 60) > 461 + 110) == pytest.approx(0.634, abs=0.05)  # 110 ms are spent on the way
     assert [np.median(run.latencies_ms(0, 60)) for run in (hundred, ten, single)] == [about(620), about(370), about(170)]
 
 
+@pytest.mark.proof
 def test_layer_4_and_layer_7():
     layer_4, layer_7, one_core = lanes("layer-4-and-layer-7").values()
     busy, longest = ([server[name] for server in layer_4.summary["servers"]] for name in ("utilisation", "max_queue"))
@@ -256,6 +276,7 @@ def test_layer_4_and_layer_7():
     assert max(server["max_queue"] for server in one_core.summary["servers"]) <= 3, "the queue is not at the servers"
 
 
+@pytest.mark.proof
 def test_a_cache_in_front():
     recent, first, none = lanes("a-cache-in-front").values()
     assert 0.5 < first.summary["cache_hit_ratio"] < recent.summary["cache_hit_ratio"] < 1.1 * first.summary["cache_hit_ratio"]
@@ -264,6 +285,7 @@ def test_a_cache_in_front():
     assert cold > 3 * calm and warm < 1.5 * calm, (calm, cold, warm)
 
 
+@pytest.mark.proof
 def test_processor_sharing():
     sharing, queueing = lanes("processor-sharing").values()
     for name in ("p50", "mean"):
@@ -277,6 +299,7 @@ def test_processor_sharing():
     assert queued.summary["latency_ms"]["mean"] < shared.summary["latency_ms"]["mean"] == about(sharing.summary["latency_ms"]["mean"])
 
 
+@pytest.mark.proof
 def test_garbage_collection():
     stops, choices, none = lanes("garbage-collection").values()
     paused = [row for segment in stops.segments for row in segment.tables["changes"] if row["state"] == "paused"]

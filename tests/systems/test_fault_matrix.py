@@ -23,9 +23,6 @@ def ready(key, spec, place):
     return run, found
 
 
-@pytest.mark.quick_rows(
-    "map_reduce-ail", "sharded_files-leave_safe_mode", "sharded_files-restore_rack", "sharded_files-retire",
-    "sharded_files-restart_wiped")
 @pytest.mark.parametrize(("key", "kind"), CELLS, ids=map("-".join, CELLS))
 def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
     facts = ACTORS[key]

@@ -89,7 +89,6 @@ def has_effect(key, kind) -> bool:
     return observed(key, kind, apply) != observed(key, kind, placebo)
 
 
-@pytest.mark.quick_rows("paxos-propose", "sharded_files-create", "sharded_files-append", "sharded_files-read", "sharded_files-corrupt")
 @pytest.mark.parametrize(("key", "kind"), SPECS, ids=map("-".join, SPECS))
 def test_system_action_is_accepted_and_has_an_effect(key, kind):
     assert has_effect(key, kind), "nothing changed: does it need an entry in SETUPS?"

@@ -9,7 +9,6 @@ from django.core.management import CommandError
 import distviz
 from tests.terminal.screens import as_json, flat, piped, row, shown, suggested, value
 
-pytestmark = pytest.mark.proof
 SHORT = ("--set", "duration_s=20")
 EXPERIMENT = (
     "experiment",
@@ -26,6 +25,7 @@ EXPERIMENT = (
 )
 
 
+@pytest.mark.proof
 def test_each_lane_is_the_run_that_simulate_gives():
     names = ("round_robin", "random", "least_conn", "peak_ewma")
     words = ("compare", "one-slow-server", "--seed", "5", *names)
@@ -39,6 +39,7 @@ def test_each_lane_is_the_run_that_simulate_gives():
     assert max(len(line) for line in shown(*words, columns=60).splitlines() if "distviz " not in line) <= 60
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("words", "alone"),
     [
@@ -62,10 +63,12 @@ def test_a_lane_without_progress_is_not_called_good():
     assert "! Fixed retry interval: No invariant violated (5 checked). No operation succeeded" in flat(shown("compare", "paxos-duel"))
 
 
+@pytest.mark.proof
 def test_the_suggested_lanes_survive_set():
     assert [lane["label"] for lane in as_json("compare", "one-slow-server", *SHORT)["lanes"]][:2] == ["Round robin", "Power of two choices"]
 
 
+@pytest.mark.proof
 def test_an_experiment_is_that_of_the_api_in_every_format(tmp_path):
     axes = {"servers.0.count": [16, 20], "strategy": [{"name": "random"}, {"name": "least_connections"}]}
     expected = distviz.experiment("calm", axes, options={"duration_s": 20}, seeds=3, jobs=1)
@@ -79,6 +82,7 @@ def test_an_experiment_is_that_of_the_api_in_every_format(tmp_path):
         assert value(row(output, "16")[1].split(" ±")[0]) == pytest.approx(expected.cells["p99_ms"][0], rel=0.001)
 
 
+@pytest.mark.proof
 def test_compare_suggests_an_experiment_that_runs():
     words = ("compare", "calm", *SHORT, "random", 'strategy={"name":"power_of_two","choices":3}')
     repeat = suggested(shown(*words))[-1]

@@ -11,8 +11,6 @@ import distviz
 from tests.terminal.processes import ROOT
 from tests.terminal.screens import as_json, piped
 
-pytestmark = pytest.mark.proof
-
 INTERRUPTING = """
 import runpy, signal, sys
 
@@ -37,6 +35,7 @@ def test_ctrl_c_during_an_import_exits_quietly(module, reaction):
     assert (done.returncode, done.stdout, done.stderr) == (130, "", "")
 
 
+@pytest.mark.proof
 def test_python_takes_the_axes_and_files_of_the_terminal(tmp_path):
     summary = as_json(
         "experiment",

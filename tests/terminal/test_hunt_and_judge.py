@@ -8,7 +8,6 @@ from django.core.management import CommandError, call_command
 from simulator.runs.management.commands import hunt, judge
 from tests.terminal.screens import as_json, figure, flat, piped, row, shown, suggested
 
-pytestmark = pytest.mark.proof
 HUNT = ("hunt", "paxos-bug", "--set", "duration_s=6", "--seeds", "60")
 WRITES = [(0, "write", 1, 1), (0, "write", 2, 2)]
 
@@ -23,6 +22,7 @@ def history(folder, operations, name="history.edn"):
     return folder / name
 
 
+@pytest.mark.proof
 def test_a_hunt_shows_its_verdict_and_schedule_and_its_commands_replay_it(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     found, text = as_json(*HUNT, "--jobs", "1"), shown(*HUNT, "--jobs", "1")
@@ -44,6 +44,7 @@ def test_a_hunt_without_a_violation_saves_nothing(tmp_path):
     assert suggested(text) == [["hunt", "paxos-one-proposer", "--first-seed", "4", "--seeds", "30"]]
 
 
+@pytest.mark.proof
 def test_a_hunt_that_stops_at_the_first_violation_reports_the_seeds_that_ran():
     found = as_json(*HUNT, "--stop-at-first")
     ran = found["earliest"][0]["seed"]
@@ -53,6 +54,7 @@ def test_a_hunt_that_stops_at_the_first_violation_reports_the_seeds_that_ran():
     assert f"1 of {ran} seed" in text and "to 60" not in text and "stopped at the first failing seed" in text
 
 
+@pytest.mark.proof
 def test_the_output_of_a_hunt_does_not_depend_on_jobs(monkeypatch):
     monkeypatch.setattr("simulator.python_api.pool.START_AFTER_S", 0)
     released = StringIO()

@@ -15,7 +15,6 @@ from simulator.terminal.progress import _count
 from tests.own_folder import example, opened
 from tests.terminal.screens import Terminal, as_json, figure, flat, piped, shown, suggested
 
-pytestmark = pytest.mark.proof
 RING = example("add-a-system.md")
 RAISES = RING.replace('waits for the token."""', 'waits for the token."""\n        self.working = 1 // 0')
 
@@ -62,6 +61,7 @@ def test_a_history_is_decided_only_if_an_operation_succeeded(outcome, decided):
     assert checked([write | {"outcome": outcome}], "linearizable") == (decided, None)
 
 
+@pytest.mark.proof
 def test_a_fault_rate_of_zero_is_kept(systems):
     systems.save("token_ring.py", RAISES)  # any restart would raise
     for options in ({"nemesis.rate_per_s": 0}, {"nemesis": {"rate_per_s": 0}}):
@@ -71,6 +71,7 @@ def test_a_fault_rate_of_zero_is_kept(systems):
     assert figure(text, "Fault rate") == "0/s"
 
 
+@pytest.mark.proof
 def test_each_violation_is_shown_with_its_own_run(systems):
     timed = RING.replace('at the same time."), first', 'at {now}."), now=world.now_ns, first')
     systems.save(
@@ -85,6 +86,7 @@ def test_each_violation_is_shown_with_its_own_run(systems):
     assert f"Violation with only this schedule: {minimal.message}" in flat(shown(*words))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("limit", "key", "sentence"),
     [
@@ -118,6 +120,7 @@ def test_a_run_without_invariants_does_not_claim_that_they_held(systems):
     assert "no invariants" in sentence and sentence in flat(shown("simulate", "token-ring", "--systems", systems.path))
 
 
+@pytest.mark.proof
 def test_a_handlers_exception_is_short_on_a_terminal_and_can_be_repeated(systems, tmp_path_factory):
     def message(*words):
         stderr = Terminal()

@@ -11,8 +11,6 @@ from simulator.scenarios.library import builtin
 from simulator.systems.load_balancer.strategies import strategies
 from tests.terminal.screens import as_json, piped, row, shown
 
-pytestmark = pytest.mark.proof
-
 
 def keys(*words) -> list[str]:
     return [entry["key"] for entry in as_json("list", *words)]
@@ -25,6 +23,7 @@ def test_the_lists_are_complete():
     assert set(keys("invariants", "paxos")) == {one.key for one in registered()["paxos"].properties}
 
 
+@pytest.mark.proof
 def test_a_pipe_gets_one_line_an_entry_and_a_terminal_gets_groups():
     assert [line.split()[:2] for line in piped("list").splitlines()[1:]] == [[entry["key"], entry["system"]] for entry in as_json("list")]
     assert shown("list").count("█") == len(registered()) + 1

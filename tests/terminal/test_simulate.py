@@ -14,7 +14,6 @@ from simulator.scenarios.files import BUILTIN
 from tests.terminal.processes import run
 from tests.terminal.screens import as_json, figure, flat, piped, raw, row, shown, suggested, value
 
-pytestmark = pytest.mark.proof
 LOG = Path(__file__).parent.parent / "validation/recorded/b-nginx-today.log.xz"
 SCENARIOS = (
     "calm",
@@ -50,6 +49,7 @@ def test_the_examples_cover_every_system():
     assert {next(BUILTIN.glob(f"*/{key}.json")).parent for key in SCENARIOS} == {path for path in BUILTIN.iterdir() if path.is_dir()}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_figures_match_the_json_and_fit_a_narrow_terminal(key):
     summary, text = as_json("simulate", key), shown("simulate", key)
@@ -80,6 +80,7 @@ def test_a_violation_comes_first_with_its_sentence_and_time():
     assert shown("simulate", "raft-figure-8-broken", LINES="24").rstrip().endswith(first["template"].format(**first["values"]))
 
 
+@pytest.mark.proof
 def test_an_overload_has_no_latencies():
     servers, text = as_json("simulate", "one-slow-server")["servers"], shown("simulate", "one-slow-server")
     assert flat(text).startswith("✗ Load not sustained") and "No percentiles" in text and "p99" not in text
@@ -88,6 +89,7 @@ def test_an_overload_has_no_latencies():
     )
 
 
+@pytest.mark.proof
 def test_everything_about_a_log_and_a_configuration_is_shown(tmp_path):
     (tmp_path / "access.log").write_bytes(b"".join(lzma.decompress(LOG.read_bytes()).splitlines(True)[:600]) + b"no request\n")
     (tmp_path / "nginx.conf").write_text(NGINX)
@@ -135,6 +137,7 @@ def test_other_encodings_get_replacements(tmp_path, encoding):
     assert text.encode(encoding) and "+ No invariant violated" in text and ("p99 <= 1 ?" in text or "p99 ≤ 1 ?" in text)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("words", [("paxos-duel",), ("one-slow-server", "--preset", "nginx"), ("paxos-duel", "--json")])
 def test_a_pipe_gets_the_output_of_the_base_command(words):
     released = StringIO()
@@ -143,6 +146,7 @@ def test_a_pipe_gets_the_output_of_the_base_command(words):
     assert (raw("simulate", *words) == released.getvalue()) == ("--json" in words)
 
 
+@pytest.mark.proof
 def test_a_custom_system_has_the_same_report(tmp_path):
     assert run("new-system", "ring_vote", "--systems", tmp_path).code == 0
     key = json.loads(run("list", "ring_vote", "--systems", tmp_path, "--json").out)[0]["key"]

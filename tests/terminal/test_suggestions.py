@@ -10,8 +10,6 @@ from simulator.scenarios.files import builtin_files
 from simulator.scenarios.spelling import similar
 from tests.terminal.screens import piped
 
-pytestmark = pytest.mark.proof
-
 
 @pytest.mark.parametrize(
     ("scenario", "key", "value", "meant"),
@@ -73,6 +71,7 @@ def test_arguments(words, meant):
         piped(*words)
 
 
+@pytest.mark.proof
 def test_a_key_with_one_letter_missing_is_found_and_nonsense_is_not():
     keys = list(builtin_files())
     assert [key for key in keys[::4] if key not in similar(key[:2] + key[3:], keys)] == []

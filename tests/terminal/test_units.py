@@ -1,10 +1,6 @@
 """Numbers in human units."""
 
-import pytest
-
 from simulator.terminal import units
-
-pytestmark = pytest.mark.proof
 
 
 def test_values_get_the_unit_that_suits_them():

@@ -18,7 +18,7 @@ from simulator.runs.models import Answer, CourseClass, Membership
 from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, course_of, small_course  # noqa: F401  (a fixture)
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("db", "small_course")]
+pytestmark = pytest.mark.usefixtures("db", "small_course")
 
 FORM = {"title": "Spring", "assign-balancing": "on", "due-balancing": "2030-03-01", "assign-copies": "on"}
 
@@ -117,6 +117,7 @@ def test_a_chapter_is_overdue_once_its_day_has_ended_everywhere(teacher, join, m
     assert ["chapter-overdue" in chapter for chapter in chapters] == [overdue, False, False]
 
 
+@pytest.mark.proof
 def test_200_learners_match_a_recount_and_need_no_more_queries(teacher, join, person):
     def queries() -> list[int]:
         counts = []
@@ -162,6 +163,7 @@ def test_a_visitor_needs_a_valid_name(teacher, visitor, name):
     assert not Membership.objects.exists()
 
 
+@pytest.mark.proof
 def test_nobody_but_the_teacher_sees_or_changes_the_class(teacher, join, visitor, boss):
     join("Secret Name")
     removal = {"learner": Membership.objects.get().pk}

@@ -6,7 +6,7 @@ from simulator.runs.models import Comparison
 from simulator.scenarios.library import builtin
 from simulator.web.sharing import display
 
-pytestmark = [pytest.mark.proof, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def beats_of(client, key: str, places: list[int], **more) -> list[dict]:
@@ -20,10 +20,12 @@ def beats_of(client, key: str, places: list[int], **more) -> list[dict]:
     return beats
 
 
+@pytest.mark.proof
 def test_beats_name_the_lane_that_they_describe(visitor):
     assert beats_of(visitor, "one-slow-server", [3, 0]) == [beat | {"lane": 1} for beat in builtin()["one-slow-server"].story("en")]
 
 
+@pytest.mark.proof
 def test_an_invitation_to_compare_is_left_out(visitor):
     story = builtin()["black-hole"].story("en")
     assert story[-1]["turn"]["compare"]

@@ -103,7 +103,6 @@ def test_a_term_finds_its_scenario_first(visitor, language):
 
 
 @pytest.mark.django_db
-@pytest.mark.proof
 def test_a_saved_scenario_is_found_by_its_tags_and_only_by_its_owner(visitor, client_of, person, scenario_of):
     mine = scenario_of(who_of(visitor), concepts=["sharding", "week <3>"])
     assert searched(visitor, "en", ["分片", "week 3"]) == {"分片": [mine.key], "week 3": [mine.key]}

@@ -10,7 +10,7 @@ from simulator.runs.course import service
 from simulator.runs.models import Course
 from tests.web.small_course import course_of, small_course  # noqa: F401  (a fixture)
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("db", "small_course")]
+pytestmark = pytest.mark.usefixtures("db", "small_course")
 
 ADD = "/admin/runs/course/add/"
 TRIMMED = {

@@ -20,7 +20,7 @@ from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, course_of
 from tests.web.test_course_admin import ADD, checked_boxes
 
-pytestmark = [pytest.mark.proof, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 CHAPTER = "build-your-own"
 
@@ -29,6 +29,7 @@ def text_of(html):
     return unescape(re.sub("<[^>]+>", "", html))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
 def test_every_exercise_page_has_all_its_parts(client, language):
     files = kit_files("python")
@@ -56,6 +57,7 @@ def test_the_targets_of_efficient_broadcast_are_the_published_ones():
     assert "Gossip Glomers" in page.credit[0]
 
 
+@pytest.mark.proof
 def test_the_scenario_of_an_exercise_leads_back_to_it(visitor):
     load_builtin()
     scenario = exercises()["build-kafka"].page.scenario
@@ -73,6 +75,7 @@ def test_the_first_answer_counts_until_progress_is_reset(visitor):
     assert answer(visitor, "build-echo", "key").json()["right"] is True
 
 
+@pytest.mark.proof
 def test_a_class_completes_the_chapter_without_a_challenge(person, client_of):
     teacher, learner = client_of(person("teacher")), client_of(person("learner"))
     link = teacher.post("/classes/new/", {"title": "Spring", f"assign-{CHAPTER}": "on"}).url

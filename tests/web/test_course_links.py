@@ -12,7 +12,7 @@ from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 from tests.web.small_course import attempt, course_of, small_course  # noqa: F401  (a fixture)
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("db")]
+pytestmark = pytest.mark.usefixtures("db")
 small = pytest.mark.usefixtures("small_course")
 
 
@@ -29,6 +29,7 @@ def warnings_of(boss, course, **chapters: list[str]) -> list[str]:
     return [str(message) for message in response.context["messages"] if message.level_tag == "warning"]
 
 
+@pytest.mark.proof
 def test_the_stage_gets_the_allowed_kinds_of_action(visitor):
     assert challenge_data(visitor, "remote-call-timeout")["allowed_kinds"] == []
     data = challenge_data(visitor, "raft-two-leaders")
@@ -45,6 +46,7 @@ def test_a_challenge_leads_on_in_the_learners_course(visitor, key, url, chapter)
     assert challenge_data(visitor, key)["course"] == {"url": url, "chapter": chapter}
 
 
+@pytest.mark.proof
 def test_every_questions_stage_leads_back_to_its_concept(visitor):
     load_builtin()
     pages = {key: library.page(key) for key in library.chapter_keys()}
@@ -56,6 +58,7 @@ def test_every_questions_stage_leads_back_to_its_concept(visitor):
         assert next_step(pages[key].question.scenario, service.builtin_outline(), [], key) == Step("scenario", pages[key].scenarios[0], key)
 
 
+@pytest.mark.proof
 @small
 def test_the_editor_names_the_classes_that_a_change_affects(boss, person):
     course, teacher = course_of("Own", copies=["quorum"], agreement=["raft", "paxos"]), Who(person())
@@ -71,6 +74,7 @@ def test_the_editor_names_the_classes_that_a_change_affects(boss, person):
     assert ["“Site”: Agreement" in text for text in warnings_of(boss, None, copies=["quorum"])] == [True]
 
 
+@pytest.mark.proof
 @small
 @pytest.mark.parametrize("from_list", [False, True])
 def test_deleting_the_sites_course_names_the_classes_that_it_affects(boss, person, from_list):

@@ -19,7 +19,7 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.builtin_rows import load_builtin
 
-pytestmark = [pytest.mark.proof, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def data_of(response):
@@ -30,6 +30,7 @@ def with_lanes(count):
     return next(key for key in library.chapter_keys() if len(library.page(key).question.lanes) == count)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
 def test_every_concept_page_has_all_its_parts(client, language):
     glossary = client.get("/learn/glossary/", headers={"Accept-Language": language}).content.decode()
@@ -48,6 +49,7 @@ def test_every_concept_page_has_all_its_parts(client, language):
         assert f'href="/learn/{key}/"' in glossary
 
 
+@pytest.mark.proof
 def test_next_links_lead_through_the_whole_course_in_order(client):
     url, visited = re.search(r'data-continue href="([^"]+)"', client.get("/learn/").content.decode()), []
     while url:
@@ -56,12 +58,14 @@ def test_next_links_lead_through_the_whole_course_in_order(client):
     assert visited == [key for chapter in library.chapters().values() for key in chapter.concepts]
 
 
+@pytest.mark.proof
 def test_the_last_concept_of_a_chapter_leads_to_its_challenge(client):
     for chapter in (chapter for chapter in library.chapters().values() if chapter.challenge):
         turn = client.get(f"/learn/{chapter.concepts[-1]}/").content.decode().partition('class="concept-turn"')[2].partition("</nav>")[0]
         assert f'href="/challenges/{chapter.challenge}/"' in turn
 
 
+@pytest.mark.proof
 def test_the_live_picture_is_the_scenarios_own_run_and_stores_nothing(client, settings):
     settings.DISTVIZ_OPEN = False  # a visitor without the right to create runs
     question = library.page("leader-election").question
@@ -77,6 +81,7 @@ def test_the_live_picture_is_the_scenarios_own_run_and_stores_nothing(client, se
     assert not Run.objects.exists()
 
 
+@pytest.mark.proof
 def test_a_live_picture_that_fails_is_not_cached(client, monkeypatch):
     def not_compiled(_run):
         raise NotCompiled
@@ -95,6 +100,7 @@ def test_unknown_concepts_and_lanes_are_not_found(client, path):
     assert client.get(path).status_code == 404
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("lanes", [0, 1, 2])
 def test_the_full_stage_opens_the_live_pictures_setup_at_the_question(client, lanes):
     load_builtin()

@@ -106,7 +106,6 @@ def test_solving_reveals_bug_to_student_and_teacher_but_not_classmates(visitor, 
     assert [client.get(f"/runs/{run.pk}/").context["page_data"]["challenge"]["answer"] for client in viewers] == [BUG, BUG, ""]
 
 
-@pytest.mark.proof
 @pytest.mark.django_db(transaction=True)
 def test_websocket_hides_bug(visitor):
     run = service.start_attempt(stored(), who_of(visitor))

@@ -277,7 +277,6 @@ def test_why_explains_an_event_in_at_most_twenty_sentences(visitor, done):
     assert all(row["sentence"] for row in said["slice"])
 
 
-@pytest.mark.quick_rows("99999999999999999999-400", "999999-404")
 @pytest.mark.parametrize(("event", "status"), [("", 400), ("x", 400), ("-1", 400), ("1e3", 400), ("9" * 20, 400), ("999999", 404)])
 def test_an_event_that_is_none(visitor, done, event, status):
     answer = visitor.get(f"/api/runs/{done.pk}/why/", {"event": event})

@@ -7,7 +7,7 @@ import pytest
 from tests.runs.test_import_command import FILES, command
 from tests.web.test_architectures import ARCHITECTURE, upload
 
-pytestmark = [pytest.mark.proof, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.parametrize("name", ["compose.yaml", "shop.yaml", "otlp.json"])

@@ -11,8 +11,6 @@ from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 from tests.web.small_course import course_of, small_course  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.proof
-
 
 def stage_of(client, address: str) -> dict:
     """The page data of the stage that a POST to `address` opens."""
@@ -21,6 +19,7 @@ def stage_of(client, address: str) -> dict:
     return client.post(address, follow=True).context["page_data"]
 
 
+@pytest.mark.proof
 def test_every_builtin_scenario_leads_on_to_a_challenge_or_through_its_system():
     systems, course = {}, service.builtin_outline()
     for key, document in builtin().items():
@@ -55,6 +54,7 @@ def test_the_order_of_the_steps(scenario, concept, expected):
     assert next_step(scenario, service.builtin_outline(), ["first", "second"], concept) == expected
 
 
+@pytest.mark.proof
 @pytest.mark.usefixtures("small_course")
 def test_the_concept_is_passed_from_stage_to_stage(visitor):
     first = stage_of(visitor, "/scenarios/raft-isolated-leader/?concept=raft")

@@ -21,8 +21,6 @@ from tests.maelstrom.recorded_runs import exported, path_of, recording_in
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.proof
-
 GOOD = exported("lost_element")
 SCENARIO = GOOD["scenario"]
 ((KEY, RECORDING),) = GOOD["recordings"].items()
@@ -69,6 +67,7 @@ def with_header_key(extra: dict) -> dict:
     return GOOD | {"recordings": {KEY: RECORDING | {"data": data}}}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", ["bin", "command", "arguments"])
 def test_no_part_of_a_run_document_or_request_takes_a_program(name, visitor):
     extra = {name: "./node"}
@@ -110,6 +109,7 @@ def test_a_socket_message_cannot_restart_a_recorded_program(visitor, imported):
     assert str(refusal.value) == FIXED and Run.objects.count() == 1
 
 
+@pytest.mark.proof
 def test_a_server_replays_without_the_host_and_without_a_process(tmp_path):
     environment = {name: value for name, value in os.environ.items() if name != "DATABASE_URL"} | {
         "DJANGO_SETTINGS_MODULE": "distviz.settings",

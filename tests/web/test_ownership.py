@@ -150,7 +150,6 @@ def test_signing_in_and_out_keeps_local_and_account_work_separate(person):
     assert listed(client) == local and client.get(f"/api/runs/{private}/").status_code == 404
 
 
-@pytest.mark.proof
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(("headers", "message"), [({}, "run"), ({"via": "proxy"}, "error")])
 def test_a_websocket_needs_no_cookie_unless_it_comes_through_a_proxy(headers, message):

@@ -57,7 +57,6 @@ def test_no_page_needs_anything_inline(visitor, made):
         assert not re.search(r"<style|\sstyle=|\son[a-z]+=[\"']", text), url
 
 
-@pytest.mark.proof
 def test_the_stage_is_given_its_lanes_and_its_moment(visitor, made):
     data = data_of(visitor.get(made["stage"]))
     assert data["t_ns"] == 4_210_000_000 and data["comparison"] is None

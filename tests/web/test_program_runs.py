@@ -27,7 +27,7 @@ from tests.web import every_route
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("db")]
+pytestmark = pytest.mark.usefixtures("db")
 
 GOOD = exported("lost_element")
 ((KEY, RECORDING),) = GOOD["recordings"].items()
@@ -48,6 +48,7 @@ def with_scenario(**changes) -> dict:
     return GOOD | {"scenario": GOOD["scenario"] | changes}
 
 
+@pytest.mark.proof
 def test_the_server_computes_the_verdict_and_ignores_the_files(visitor, imported):
     lie = GOOD | {"engine_version": "1", "digest": "0" * 64, "summary": exported("real_time")["summary"]}
     run = imported(visitor, lie)
@@ -59,6 +60,7 @@ def test_the_server_computes_the_verdict_and_ignores_the_files(visitor, imported
     assert why["slice"][-1]["sentence"].endswith(verdicts["verdicts"][0]["said"])
 
 
+@pytest.mark.proof
 def test_an_export_is_imported_by_another_user_with_the_same_digest(visitor, imported, client_of, person):
     document = json.loads(downloaded(visitor, f"/api/runs/{imported(visitor, 'real_time').pk}/document.json"))
     assert document["recordings"] == exported("real_time")["recordings"]
@@ -71,6 +73,7 @@ def test_an_export_is_imported_by_another_user_with_the_same_digest(visitor, imp
     assert run.digest == exported("real_time")["digest"] == json.loads(downloaded(other, f"/api/runs/{again}/document.json"))["digest"]
 
 
+@pytest.mark.proof
 def test_every_page_and_export_works_or_refuses_in_a_sentence(visitor, imported, boss):
     run = imported(visitor, "stale_read")
     assert visitor.patch(f"/api/runs/{run.pk}/", {"visibility": "unlisted"}, content_type="application/json").status_code == 200
@@ -92,6 +95,7 @@ def test_every_page_and_export_works_or_refuses_in_a_sentence(visitor, imported,
     assert not any(b"maelstrom" in downloaded(visitor, url) for url in ("/api/systems/", "/api/recordings/", "/search-index/"))
 
 
+@pytest.mark.proof
 def test_varying_it_is_refused_before_anything_is_stored(visitor, imported):
     run, lanes = imported(visitor), [{"title": "a", "config": {}}, {"title": "b", "config": {}}]
     for scenario, sentence in ((GOOD["scenario"], FIXED), ({"format": "distviz-scenario/1", "system": "maelstrom"}, NO_PROGRAM)):
@@ -132,6 +136,7 @@ def test_a_damaged_or_changed_file_is_refused_and_nothing_is_stored(visitor, doc
     assert not Run.objects.exists() and not StoredRecording.objects.exists()
 
 
+@pytest.mark.proof
 def test_a_recording_that_expands_too_far_is_refused(visitor):
     bomb = ProgramRecording(recording_in(GOOD).header, zlib.compress(b" " * (recordings.MAX_LINE_BYTES + recordings.CHUNK), 1))
     assert "larger than a test may be" in post(visitor, "/api/runs/import/", with_recording(GOOD, bomb)).json()["error"]
@@ -161,6 +166,7 @@ def test_a_programs_text_is_stored_without_nul_characters(visitor, imported):
     assert "not JSON: a\ufffd{b}." in visitor.get(f"/api/runs/{run.pk}/verdicts/").json()["verdicts"][0]["said"]
 
 
+@pytest.mark.proof
 def test_the_recording_is_private_counts_for_the_quota_and_expires_with_its_run(visitor, imported, client_of, person, settings):
     run = imported(visitor)
     assert service.stored_bytes(who_of(visitor)) == run.trace_bytes + len(STORED)
@@ -172,6 +178,7 @@ def test_the_recording_is_private_counts_for_the_quota_and_expires_with_its_run(
     assert delete_expired() == 1 and not StoredRecording.objects.exists()
 
 
+@pytest.mark.proof
 def test_an_identical_import_outlives_the_run_whose_trace_it_shares(visitor, imported):
     first = imported(visitor)
     second = post(visitor, "/api/runs/import/", GOOD).json()["id"]

@@ -68,7 +68,6 @@ def unannounced(monkeypatch):
     monkeypatch.setattr(worker, "announce", lambda *_what: None)
 
 
-@pytest.mark.quick_rows("nginx.conf")
 @pytest.mark.parametrize("name", FILES)
 def test_a_configuration_becomes_a_scenario_without_its_secrets(visitor, name):
     found = visitor.post(LOG_PREVIEW, {"file": file(FILES[name], name)}).json()
@@ -80,7 +79,6 @@ def test_a_configuration_becomes_a_scenario_without_its_secrets(visitor, name):
     assert SECRET not in database() + json.dumps(scenario) and "10.0.0." not in database()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("url", [LOG, "/api/recordings/architecture/"])
 @pytest.mark.parametrize("name", FILES)
 def test_the_other_endpoints_name_the_right_one(visitor, url, name):
@@ -107,7 +105,6 @@ def test_a_secret_reaches_no_table_file_log_or_task(
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("pattern", ["{folder}/servers.conf", "{folder}/*.conf", "servers.conf"])
 def test_include_reads_nothing_from_disk(visitor, tmp_path, monkeypatch, pattern):
     (tmp_path / "servers.conf").write_text("server 10.9.9.9:80 weight=77;\n")
@@ -118,7 +115,6 @@ def test_include_reads_nothing_from_disk(visitor, tmp_path, monkeypatch, pattern
     assert "nginx -T" in " ".join(scenario["warnings"])
 
 
-@pytest.mark.proof
 def test_one_of_several_upstreams_is_chosen(visitor):
     preview = visitor.post(PREVIEW, {"file": file(TWO_UPSTREAMS)}).json()
     assert preview == {"upstreams": ["shop", "search"], "upstream": None, "report": None}
@@ -131,7 +127,6 @@ def test_one_of_several_upstreams_is_chosen(visitor):
     assert (config["strategy"]["name"], sum(group["count"] for group in config["servers"])) == ("weighted_least_connections", 2)
 
 
-@pytest.mark.proof
 def test_a_scenario_keeps_its_traffic_actions_and_capacities(visitor, scenario_of, client_of):
     crash = {"at_ns": 10**9, "kind": "crash", "target": "server-1", "params": {}}
     arrivals = {"law": "poisson", "rate_per_s": 33.0}
@@ -145,7 +140,6 @@ def test_a_scenario_keeps_its_traffic_actions_and_capacities(visitor, scenario_o
     assert visitor.post(CONFIG, {"file": file(NGINX), "scenario": other.key}).json()["field"] == "scenario"
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("url", [CONFIG, PREVIEW])
 def test_access_rules_and_upload_limits_apply(visitor, url, monkeypatch, settings):
     assert visitor.post(url, {"file": file(b"\x00\xff" * 500)}).json()["field"] == "file"

@@ -14,7 +14,7 @@ from tests.web.proxy_files import ENVOY, HAPROXY, NGINX
 from tests.web.test_experiments import steps  # noqa: F401  an autouse fixture
 from tests.web.test_proxy_config import CONFIG, created, experiment, file, with_log
 
-pytestmark = [pytest.mark.django_db, pytest.mark.proof]
+pytestmark = pytest.mark.django_db
 
 WEIGHTED = NGINX.replace("10.0.0.1:80;", "10.0.0.1:80 weight=2;").replace("keepalive 16;", "server 10.0.0.9:80 backup;")
 CURRENT, LEAST, RANDOM, IDEAL = (
@@ -45,6 +45,7 @@ def test_the_defaults_are_the_current_strategy_and_those_of_the_product(visitor,
     assert of_a_run["values"][0] == lanes[0] and 2 <= len(of_a_run["values"]) <= 5
 
 
+@pytest.mark.proof
 def test_the_headline_compares_with_the_current_strategy_at_the_scenarios_load(visitor):
     grid = sweep(visitor, [RANDOM, CURRENT, LEAST], loads(14, 28))
     assert grid["answer"]["sentence"].startswith(
@@ -54,6 +55,7 @@ def test_the_headline_compares_with_the_current_strategy_at_the_scenarios_load(v
     assert [[value.get("current", False) for value in axis["values"]] for axis in grid["axes"]] == [[False, True, False], [False, True]]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("axes", "start"),
     [
@@ -67,6 +69,7 @@ def test_the_headline_claims_only_what_was_tested(visitor, axes, start):
     assert sweep(visitor, [CURRENT, RANDOM], *axes)["answer"]["sentence"].startswith(start)
 
 
+@pytest.mark.proof
 def test_a_sizing_gives_totals_and_puts_exact_lines_first(visitor):
     body = {
         "document": imported(visitor, WEIGHTED),
@@ -100,6 +103,7 @@ def test_a_suggested_lane_title_is_shortened_to_fit_a_comparison(visitor):
     assert len(comparison_lanes.proposed(document, {})[0]["title"]) == comparison_lanes.TITLE_AT_MOST
 
 
+@pytest.mark.proof
 def test_the_report_of_a_log_has_percentages_and_each_warning_once(visitor):
     key = with_log(visitor)["scenario"]
     grid, html = experiment(visitor, {"scenario": key, "seeds": 3, "axes": [{"path": "strategy", "values": [CURRENT, LEAST]}]})

@@ -13,7 +13,7 @@ from tests.scenarios.questions import shop, single, storm
 from tests.web.conftest import DOCUMENT
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
 
-pytestmark = [pytest.mark.django_db, pytest.mark.proof]
+pytestmark = pytest.mark.django_db
 
 
 def asked(client, document: dict, question: str, **more) -> dict:
@@ -48,6 +48,7 @@ def test_the_web_process_simulates_nothing(visitor, monkeypatch):
     assert visitor.get(question["url"]).status_code == 200
 
 
+@pytest.mark.proof
 def test_each_case_of_an_answer_opens_the_run_that_it_measured(visitor):
     url, question = answered(visitor, shop(), "size", component="db")
     for number, case in enumerate(question["answer"]["cases"][1:], 1):
@@ -57,12 +58,14 @@ def test_each_case_of_an_answer_opens_the_run_that_it_measured(visitor):
     assert changed["config"]["parts"][-1]["cores"] == 6 and changed["actions"][0]["at_ns"] == 10 * 10**9
 
 
+@pytest.mark.proof
 def test_an_answer_with_guesses_has_a_range(visitor):
     _url, question = answered(visitor, single(70, options={"guessed": ["cores"]}), "slower", component="api")
     assert question["answer"]["sentence"] == "If api is 2× slower, the system is overloaded: a queue grows without bound."
     assert question["answer"]["guesses"].startswith("The answer depends on guessed values: the cores of api. With 4× the cores: p99 ")
 
 
+@pytest.mark.proof
 def test_a_cell_of_a_map_opens_a_run_that_shows_the_same(visitor, small_map):
     url, question = answered(visitor, storm(), "recovery")
     found = question["map"]

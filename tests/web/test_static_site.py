@@ -15,8 +15,6 @@ from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
 from simulator.web.course.site import DRAFT, Site
 
-pytestmark = pytest.mark.proof
-
 CONCEPT, SCENARIO = "leader-election", "paxos-one-proposer"
 
 
@@ -28,6 +26,7 @@ def files(folder):
     return {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
 
 
+@pytest.mark.proof
 def test_every_link_is_relative_and_leads_to_a_file_of_the_full_export(tmp_path):
     export(tmp_path)
     left_out = {*(f"concept-{key}.html" for key in content.concept_keys()), *(f"scenario-{key}.html" for key in builtin())}
@@ -43,6 +42,7 @@ def test_every_link_is_relative_and_leads_to_a_file_of_the_full_export(tmp_path)
                 assert address.path in left_out or (page.parent / address.path).is_file(), (page, address)
 
 
+@pytest.mark.proof
 def test_exporting_again_gives_the_same_files_and_keeps_the_users_own(tmp_path):
     export(tmp_path)
     first = files(tmp_path)
@@ -54,6 +54,7 @@ def test_exporting_again_gives_the_same_files_and_keeps_the_users_own(tmp_path):
     assert files(tmp_path) == first | {"CNAME": b"course.example.org"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("failure", "message"),
     [(KeyboardInterrupt(), "was interrupted"), (OSError(errno.ENOSPC, "No space left"), r"Cannot export to /.+: No space left\.")],
@@ -70,6 +71,7 @@ def test_a_failed_export_keeps_the_earlier_one(tmp_path, monkeypatch, failure, m
     assert files(tmp_path) == first
 
 
+@pytest.mark.proof
 def test_a_scenario_leads_back_to_the_concept_that_opened_it(tmp_path):
     scenario = library.page(CONCEPT).scenarios[0]
     Site(tmp_path).write([CONCEPT], [scenario], lambda done, total: None)
@@ -83,6 +85,7 @@ def test_a_scenario_leads_back_to_the_concept_that_opened_it(tmp_path):
         assert offers[""]["concept"] is None
 
 
+@pytest.mark.proof
 def test_the_server_page_links_to_the_given_server_and_source(tmp_path):
     export(tmp_path, server="https://lab.example.org/?a=1&b=2", source="https://example.org/distviz.zip")
     text = (tmp_path / "zh-hans" / "server.html").read_text(encoding="utf-8")

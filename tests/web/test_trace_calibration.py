@@ -14,7 +14,7 @@ from tests.importers.traces.written import numbered, otlp
 from tests.web.test_architectures import upload
 from tests.web.test_experiments import post
 
-pytestmark = [pytest.mark.django_db, pytest.mark.proof]
+pytestmark = pytest.mark.django_db
 
 FEW = "Too few traces to measure p99"
 NOTE = "This rests on guessed values: the cores of orders; the load from clients."
@@ -35,11 +35,13 @@ def test_the_route_takes_cores_and_a_sampling_rate(visitor, imported):
     assert (refused.status_code, refused.json()["field"]) == (400, "cores") and "orders, shop" in refused.json()["error"]
 
 
+@pytest.mark.proof
 def test_the_calibration_does_not_affect_the_run(imported):
     document = imported["document"] | {"duration_s": 2}
     assert simulate(parse(document)) == simulate(parse(document | {"calibration": None}))
 
 
+@pytest.mark.proof
 def test_simulate_prints_it(imported, tmp_path):
     def output(document, *flags):
         (tmp_path / "shop.json").write_text(json.dumps(document | {"duration_s": 2}))
@@ -52,6 +54,7 @@ def test_simulate_prints_it(imported, tmp_path):
     assert json.loads(output(edited(imported["document"], "orders", cores=1), "--json"))["calibration"]["changed"] is True
 
 
+@pytest.mark.proof
 def test_a_run_has_it_and_its_verdicts_are_translated_with_their_note(visitor, imported):
     document = edited(imported["document"], "orders", speed=0.01) | {"duration_s": 5}
     made = post(visitor, "/api/runs/", {"document": document}).json()

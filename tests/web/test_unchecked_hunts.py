@@ -9,10 +9,11 @@ from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import who_of
 from tests.web.test_hunts import finish, steps  # noqa: F401 (an autouse fixture)
 
-pytestmark = [pytest.mark.proof, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 COMMIT = {"format": "distviz-scenario/1", "system": "two_phase_commit", "duration_s": 1}
 
 
+@pytest.mark.proof
 def test_unchecked_seeds_are_shown_and_are_no_pass(visitor):
     def shown():
         return visitor.get(f"/api/hunts/{hunt.pk}/").json()["unchecked"], visitor.get(f"/hunts/{hunt.pk}/").content.decode()

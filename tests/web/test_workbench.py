@@ -5,7 +5,7 @@ import pytest
 from simulator.runs.models import Run
 from tests.systems.architecture.test_names import NAMES, scenario
 
-pytestmark = [pytest.mark.proof, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 WORKBENCH = "systems/architecture/workbench"
 
@@ -20,6 +20,7 @@ def patch(client, run: str, body: dict):
     return client.patch(f"/api/runs/{run}/layout/", body, content_type="application/json")
 
 
+@pytest.mark.proof
 def test_the_home_page_leads_to_an_empty_workbench(visitor):
     assert 'href="/draw/"' in visitor.get("/").text
     page = visitor.get("/draw/")

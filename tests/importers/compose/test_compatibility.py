@@ -9,8 +9,6 @@ from simulator.importers.traces.attributes import READ, parse_attributes
 from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported
 
-pytestmark = pytest.mark.proof
-
 REST = "  db: {image: postgres}\n  cache: {image: redis}\n"
 
 

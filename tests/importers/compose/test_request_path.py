@@ -5,7 +5,7 @@ import pytest
 from tests.importers.compose.diagrams import Imported, calls
 from tests.importers.logs.reading import shared
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 DB = "db: {image: postgres}"
 SHOP = "shop: {image: shop, ports: ['80:80'], depends_on: [db]}"
@@ -188,6 +188,7 @@ DEMANDING = {
 }
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     "case", [*DEMANDING, "hotel-reservation.yml", "opentelemetry-demo-shop.yaml", "social-network.yml", "voting-app.yml"]
 )

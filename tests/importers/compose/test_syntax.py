@@ -4,8 +4,6 @@ import pytest
 
 from tests.importers.importing import outcome
 
-pytestmark = pytest.mark.proof
-
 
 @pytest.mark.parametrize("head", ["services:\n  a:\n", "apiVersion: v1\nkind:\n"], ids=["compose", "kubernetes"])
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import pytest
 from tests.importers.compose.diagrams import calls
 from tests.importers.kubernetes.written import cluster, manifest, service, workload
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 APPS = [make(name) for name in ("web", "next") for make in (workload, service)]
 

@@ -11,11 +11,12 @@ from simulator.systems.architecture.kernel.enums import Phase
 from tests.importers.kubernetes.written import cluster, manifest, workload
 from tests.systems.architecture.observed import observed
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 WORK_S = 0.005
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("cpu_request", "limit", "cores", "percent", "rate"),
     [

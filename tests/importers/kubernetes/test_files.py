@@ -14,8 +14,6 @@ from tests.importers.importing import imported, outcome
 from tests.importers.kubernetes.written import SHOP, manifest, workload
 from tests.importers.traces.mutated import mutated
 
-pytestmark = pytest.mark.proof
-
 TEXT = yaml.safe_dump_all(SHOP)
 FILES = {f"k8s/{at}.yaml": yaml.safe_dump(made) for at, made in enumerate(SHOP)} | {
     "README.md": "#",
@@ -115,6 +113,7 @@ def test_an_archive_of_a_project_is_read_as_docker_compose_reads_its_folder():
     assert [(part["name"], part.get("instances")) for part in document["config"]["parts"]] == [("clients", None), ("web", 4)]
 
 
+@pytest.mark.proof
 def test_an_unexpected_value_is_ignored_or_rejected():
     target = {"scaleTargetRef": {"name": "web"}, "maxReplicas": 4, "behavior": {"scaleUp": {"policies": [{"type": "Pods", "value": 2}]}}}
     route = {

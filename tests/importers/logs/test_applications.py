@@ -21,7 +21,6 @@ def left_out(found):
     return sum(warning.values["count"] for warning in found.reading.warnings if "left out" in warning)
 
 
-@pytest.mark.quick_rows("Fastify", "Kong")
 @pytest.mark.parametrize("name", SHAPES)
 def test_requests_are_read_as_they_were_written(name):
     shape, requests = SHAPES[name], asked(7)
@@ -53,7 +52,6 @@ def test_mapping_chunks_and_line_ends_do_not_change_the_result(name, monkeypatch
         assert (again.endpoints, again.reading.warnings) == (found.endpoints, found.reading.warnings)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "name",
     [
@@ -93,7 +91,6 @@ def test_jmeter_sub_results_replace_their_parent(count):
     assert (len(found.start_ns), left_out(found), sorted(found.endpoints)) == (2 * count, count, ["home-0", "home-1"])
 
 
-@pytest.mark.proof
 def test_repeated_request_ids_without_a_distinguishing_column_are_reported():
     found = read(
         "".join(js(time=iso(r.end), request_id=f"r{n // 2}", status=200, duration_ms=r.took) + "\n" for n, r in enumerate(asked(1)))
@@ -101,7 +98,6 @@ def test_repeated_request_ids_without_a_distinguishing_column_are_reported():
     assert any("30 of the first 60 requests repeat" in warning for warning in found.reading.warnings)
 
 
-@pytest.mark.proof
 def test_an_occasional_request_without_a_duration_is_kept_and_reported():
     found = read(
         "".join(
@@ -112,20 +108,17 @@ def test_an_occasional_request_without_a_duration_is_kept_and_reported():
     assert len(found.start_ns) == 60 and "Requests without a duration: 3." in found.reading.warnings
 
 
-@pytest.mark.proof
 def test_a_header_in_a_gzip_member_of_its_own():
     header, rows = KINDS["CSV"].text(asked(1)).encode().split(b"\n", 1)
     assert len(read(gzip.compress(header + b"\n") + gzip.compress(rows)).start_ns) == 60
 
 
-@pytest.mark.proof
 def test_alb_timeouts_arrive_when_they_were_created():
     timeout = Asked(asked(1)[0].start - 1000, 60_000, 504, "GET", "/slow")
     found = read(KINDS["AWS ALB"].text(asked(1)) + alb(timeout).replace("0.000 60.000 0.000 504 504", "-1 -1 -1 504 -") + "\n")
     assert (found.offset_ns, found.duration_ns[0], found.upstream_ns[0]) == (timeout.start * MS, 60_000 * MS, 60_000 * MS)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("variable", "written"), [("%{end:msec}t", str), ("%{end:%Y-%m-%dT%H:%M:%S}t.%{end:msec_frac}t", lambda ms: iso(ms)[:-1])]
 )
@@ -134,7 +127,6 @@ def test_apache_end_timestamps_are_ends(variable, written):
     assert ((found.start_ns + found.offset_ns) // MS).tolist() == [request.start for request in asked(1)]
 
 
-@pytest.mark.proof
 def test_envoy_header_names_are_case_insensitive():
     pattern = (
         '[%START_TIME%] "%REQ(:method)% %REQ(x-envoy-original-path?:path)% %PROTOCOL%" %RESPONSE_CODE% %RESPONSE_FLAGS% '
@@ -144,7 +136,6 @@ def test_envoy_header_names_are_case_insensitive():
     assert "GET /checkout" in found.endpoints and (found.duration_ns - found.upstream_ns == MS).all()
 
 
-@pytest.mark.proof
 def test_dated_lines_without_requests_are_refused_for_that_reason_or_doubted():
     alike = read("".join(f"{iso(request.start)} INFO job done\n" for request in asked(1)))
     assert any("every line counts as a request" in warning for warning in alike.reading.warnings)
@@ -152,7 +143,6 @@ def test_dated_lines_without_requests_are_refused_for_that_reason_or_doubted():
         read("".join(f"{at(r.start, '%b %d %H:%M:%S')} host cron[7]: {'again ' * (n % 7)}done\n" for n, r in enumerate(asked(1))))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("conditions", "kept"),
     [
@@ -166,7 +156,6 @@ def test_conditions_select_rows(conditions, kept):
     assert len(found.start_ns) == sum(map(kept, asked(1))) == 60 - left_out(found)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("condition", "message"), [("host=a", "file's columns"), ("status", "must be"), ("status=9", "none of")])
 def test_a_wrong_condition_is_named(condition, message):
     with pytest.raises(Mistake, match=message) as error:

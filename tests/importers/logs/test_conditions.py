@@ -13,8 +13,6 @@ from tests.importers.logs.reading import read
 from tests.importers.logs.test_servers import text_of
 from tests.importers.logs.written import asked, combined, haproxy, s
 
-pytestmark = pytest.mark.proof
-
 COLUMNS = ["t", "$request", "$upstream_addr", "code", "cluster"]
 FIELDS = {"format": "csv", "time": "t", "path": "$request", "server": "$upstream_addr", "status": "code"}
 

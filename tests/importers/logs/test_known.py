@@ -31,7 +31,6 @@ def test_arrivals_are_start_times_in_every_format(kind):
     assert bool(found.reading.tick_ns) == (kind.tick_ms > 1)
 
 
-@pytest.mark.proof
 def test_duration_unit_is_detected(kind):
     found = read(kind.text(asked(3)))
     if kind.unit_ms is None:
@@ -42,7 +41,6 @@ def test_duration_unit_is_detected(kind):
         assert (found.upstream_ns <= found.duration_ns).all()
 
 
-@pytest.mark.proof
 def test_statuses_and_endpoints_match_the_requests(kind):
     found, requests = read(kind.text(asked(4))), asked(4)
     if found.status is not None:
@@ -53,7 +51,6 @@ def test_statuses_and_endpoints_match_the_requests(kind):
         assert len(np.unique(found.key)) == len({request.path for request in requests})
 
 
-@pytest.mark.proof
 def test_detected_mapping_reproduces_the_import(kind):
     found = read(kind.text(asked(5)))
     again = read(kind.text(asked(5)), found.reading.mapping)

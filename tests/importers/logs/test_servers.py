@@ -37,7 +37,6 @@ def text_of(write, count=60):
     return "".join(write(request, number) + "\n" for number, request in enumerate(asked(1, count)))
 
 
-@pytest.mark.quick_rows("NGINX")
 @pytest.mark.parametrize("name", WRITERS)
 def test_each_request_keeps_its_server_and_line(name):
     found, first = read(text_of(WRITERS[name])), 2 if name == "CSV" else 1
@@ -46,7 +45,6 @@ def test_each_request_keeps_its_server_and_line(name):
     assert sorted(rows) == [(first + number, number % 3, request.took) for number, request in enumerate(asked(1))]
 
 
-@pytest.mark.proof
 def test_nginx_retries_and_requests_without_a_server():
     logged = ["10.0.0.10:80", "10.0.0.10:80, 10.0.0.2:80", "pool", "-", "10.0.0.2:80, pool", "10.0.0.2:80 : unix:/run/app.sock"]
     found = read(text_of(lambda r, n: f'{combined(r.end, r)} rt={s(r.took)} ua="{logged[n % 6]}"'))
@@ -56,7 +54,6 @@ def test_nginx_retries_and_requests_without_a_server():
     assert ((found.logged_ns + found.offset_ns)[np.argsort(found.line)] // MS).tolist() == [r.end // 1000 * 1000 for r in asked(1)]
 
 
-@pytest.mark.proof
 def test_haproxy_retries_and_queueing():
     queues, retries = ["app/b 0/0/", "app/a 0/7/", "app/<NOSRV> 0/-1/", "app/b 0/0/"], ["0", "+1", "0", "3"]
     found = read(text_of(lambda r, n: haproxy(r).replace("app/app1 0/0/", queues[n % 4]).replace("0 0/0 {", f"{retries[n % 4]} 0/0 {{")))
@@ -66,13 +63,11 @@ def test_haproxy_retries_and_queueing():
     assert (found.queued_ns[order].tolist(), found.logged_ns) == ([0, 7 * MS, -1, 0], None)
 
 
-@pytest.mark.proof
 def test_a_log_without_servers_has_no_further_columns():
     found = read(KINDS["NGINX with both times"].text(asked(1)))
     assert all(column is None for column in (found.server, found.attempts, found.line, found.queued_ns, found.hashed))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("write", "condition"),
     [
@@ -89,7 +84,6 @@ def test_mixed_backends_are_reported_and_can_be_selected(write, condition):
     assert len(selected.start_ns) == 15 and not any("backends" in warning for warning in selected.reading.warnings)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("separate", [False, True])
 def test_backends_are_inferred_from_the_servers_of_each_endpoint(separate):
     found = read(text_of(lambda r, n: WRITERS["NGINX"](r, n).replace("10.1.", "10.2." if separate and r.path == "/" else "10.1."), 400))
@@ -121,14 +115,12 @@ def test_hashes_follow_the_proxies(name, text, family, value):
     assert hashes(name, ["", text, "-", text])[1::2].tolist() == [family << 32 | value] * 2
 
 
-@pytest.mark.proof
 def test_a_hash_needs_its_column():
     with pytest.raises(Mistake) as error:
         read("t\n1\n2\n", {"format": "csv", "time": "t", "hash": "nginx_ip_hash"})
     assert error.value.field == "mapping.client"
 
 
-@pytest.mark.proof
 def test_hashes_predict_the_servers_that_nginx_chose():
     text = gzip.decompress(shared("real/data/a8-nginx-hash/access.log.gz")).decode()
     found = read(text, read(text).reading.mapping | {"hash": "nginx_uri"})

@@ -9,8 +9,6 @@ from tests.importers.logs.applications import js
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import BEGIN_MS, clf, iso
 
-pytestmark = pytest.mark.proof
-
 FORMS = {
     "seconds": lambda ms: round(ms / 1000, 6),
     "milliseconds": round,

@@ -113,7 +113,6 @@ def check_with_program(product, text, folder):
     assert result.returncode == 0, result.stderr
 
 
-@pytest.mark.quick_rows("nginx-6", "haproxy-1")
 @pytest.mark.parametrize(("name", "wish"), CASES)
 def test_edited_file_gives_the_wanted_options(name, wish):
     wanted = wanted_by(applied(FILES[name], CLIENTS), wish)
@@ -139,7 +138,6 @@ def test_real_program_accepts_the_lines(name, wish, has_file, tmp_path):
     check_with_program(wanted.proxy.product, edited(FILES[name], edits), tmp_path)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", FILES)
 def test_lanes_are_the_products_own_strategies(name):
     document = applied(FILES[name])
@@ -149,7 +147,6 @@ def test_lanes_are_the_products_own_strategies(name):
         assert position == 0 or lane["title"] == "round robin" or lane["title"] in changes.edits[0].add
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("name", "wish", "note"),
     [

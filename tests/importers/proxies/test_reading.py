@@ -85,7 +85,6 @@ def test_sample_gives_its_options_and_keeps_no_secret(product):
     assert not re.search(r"hunter2|198\.51", json.dumps([document.document(), proxies.report_of(document, str)]))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -217,7 +216,6 @@ def test_current_setup_names_the_active_servers_as_the_log_does():
     assert read(POOL % "hash $request_uri consistent;").current().hash == "nginx_uri"
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("product", SAMPLES)
 @pytest.mark.parametrize(
     "save",
@@ -233,7 +231,6 @@ def test_encodings_and_line_ends_do_not_matter(product, save):
     assert applied(save(SAMPLES[product])).document() == applied(SAMPLES[product]).document()
 
 
-@pytest.mark.proof
 def test_envoy_json_in_camel_case_equals_yaml():
     text = json.dumps(yaml.safe_load(SAMPLES["envoy"]), indent="\t")
     camel = re.sub(r'"\w+":', lambda key: re.sub(r"_(\w)", lambda letter: letter[1].upper(), key[0]), text)
@@ -278,7 +275,6 @@ def test_scenario_keeps_its_traffic_and_loses_its_balancer():
     assert "2 servers and the scenario 3" in " ".join(proxies.warnings_of(document))
 
 
-@pytest.mark.proof
 def test_cookies_matter_only_if_clients_return():
     text = "backend pool\nmode http\nbalance leastconn\ncookie hunter2 insert\nserver a 192.0.2.1:80 cookie a\n"
     assert option(applied(text), "strategy.name") == "haproxy_leastconn"

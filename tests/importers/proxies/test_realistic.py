@@ -8,8 +8,6 @@ from simulator.importers import proxies
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import applied, option, read
 
-pytestmark = pytest.mark.proof
-
 POOL = "upstream pool { server 192.0.2.1:80; server 192.0.2.2:80; }\n"
 SOCKETS = "location /ws { proxy_pass http://pool; proxy_read_timeout 1h; }\n"
 PASS = "{ proxy_pass http://pool; proxy_read_timeout 5s; }"

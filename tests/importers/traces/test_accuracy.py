@@ -13,8 +13,6 @@ from tests.importers.traces.accuracy import accuracy, halves
 from tests.importers.traces.test_samples import SAMPLES
 from tests.importers.traces.written import Piece, graph, numbered, otlp, read
 
-pytestmark = pytest.mark.proof
-
 
 def call(service, start, length, *children, name="get"):
     return Piece(service, name, start, start + length, "server", children=list(children))
@@ -79,6 +77,7 @@ def requests(shape, count=400, rate_per_s=20, seed=3):
     ]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     "shape",
     [
@@ -98,6 +97,7 @@ def test_p50_and_p99_are_reproduced(shape):
     assert (found.p50, found.p99) == pytest.approx((0, 0), abs=0.1) and found.verdict == "good"
 
 
+@pytest.mark.proof
 def test_requests_that_the_import_has_not_seen_are_predicted():
     assert accuracy(*halves(read(otlp(numbered(*requests(slow_together, 3000)))).spans)).is_within
 
@@ -115,6 +115,7 @@ def test_an_endpoint_is_measured_by_its_root_requests_only():
     assert entry == {"name": "orders GET", "requests": 20, "measured": {"p50_ms": 2}, "simulated": {"p50_ms": 2}}
 
 
+@pytest.mark.proof
 def test_a_structure_that_the_diagram_cannot_express_is_reported():
     def sometimes_parallel(at, draw):
         is_parallel = draw(1000) > 1200
@@ -139,6 +140,7 @@ def test_the_verdict_follows_the_largest_error(simulated, rare, verdict):
     assert TraceCalibration(diagram="", requests=200 + rare, entries=entries).judged()[0] == verdict
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("budget", "samples", "is_linked"), [(3000, 21, True), (20, 11, False)])
 def test_fewer_samples_are_kept_if_the_traces_are_large(monkeypatch, budget, samples, is_linked):
     monkeypatch.setattr(replay, "MAX_VALUES", budget)

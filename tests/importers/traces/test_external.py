@@ -11,7 +11,6 @@ from tests.importers.traces.test_guesses import edited
 from tests.importers.traces.test_scenario import numbers, parts
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
 
-pytestmark = pytest.mark.proof
 PATH = "/services/T0AAA/B0BBB/opensesame"
 URL = f"https://hooks.example.com{PATH}"
 

@@ -8,7 +8,6 @@ from simulator.importers.traces.gaps import gaps_between
 from tests.importers.traces.test_guesses import rate
 from tests.importers.traces.written import Piece, graph
 
-pytestmark = pytest.mark.proof
 HOUR, DAY = 3600, 86_400
 
 

@@ -15,8 +15,6 @@ from tests.importers.traces.test_accuracy import call, requests, root
 from tests.importers.traces.test_scenario import numbers, parts
 from tests.importers.traces.written import Piece, graph, jaeger, numbered, otlp, read, zipkin
 
-pytestmark = pytest.mark.proof
-
 
 def steady(median_us=14_000, rate_per_s=148, count=400):
     """Requests that overlap without slowing each other down."""
@@ -55,6 +53,7 @@ def test_self_time_that_the_given_cores_cannot_account_for_is_waiting():
     assert summary["latency_ms"]["mean"] == pytest.approx(found.endpoints["shop", "GET /"].latency_ns.mean() / 1e6, rel=0.1)
 
 
+@pytest.mark.proof
 def test_a_verdict_names_the_guesses_that_it_rests_on():
     document = scenario_of_traces(graph(*steady()), "shop") | {"objective": {"percentile": 0.99, "below_ms": 500}}
     note = "This rests on guessed values: the cores of orders; the load from clients."
@@ -168,6 +167,7 @@ def test_an_archive_with_a_file_for_each_trace_equals_one_export(pack, name):
     assert document == scenario_of_file(BytesIO(export.encode()), "shop.json")[0] and "traces/cut.json" in remark
 
 
+@pytest.mark.proof
 def test_the_limits_apply_to_all_files_of_an_archive_together():
     with pytest.raises(Mistake, match="more than 100,000 spans"):
         scenario_of_file(zipped({f"{number}.json": json.dumps([{"traceId": "1"}] * 60_000) for number in range(2)}), "shop.zip")

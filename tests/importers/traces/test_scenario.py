@@ -192,7 +192,6 @@ def test_a_service_that_is_called_back_is_one_component():
     assert summary["operations"]["fail"] == 0 and summary["latency_ms"]["max"] == pytest.approx(1)
 
 
-@pytest.mark.proof
 def test_a_recursive_call_becomes_a_delay_that_is_explained():
     document = scenario_of_traces(
         graph(

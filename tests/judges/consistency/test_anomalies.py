@@ -22,14 +22,12 @@ def test_a_right_register_has_none():
         assert not any(anomalies(history(seed, repeat=seed % 3 == 0, keys=("x", "y"))).values()), seed
 
 
-@pytest.mark.proof
 def test_a_store_with_stale_reads_loses_nothing_and_repeats_nothing():
     found = counted(Stale)
     assert found["stale"] > 2 * SEEDS
     assert found["lost"] + found["duplicated"] <= SEEDS / 100, "the last reads of all four clients are stale at once: 0.3 ** 4"
 
 
-@pytest.mark.proof
 def test_a_store_that_forgets_writes_repeats_nothing():
     found = counted(Loses)
     assert found["lost"] > SEEDS / 8 and found["duplicated"] == 0

@@ -82,7 +82,6 @@ def seen(history):
     ]
 
 
-@pytest.mark.quick_rows("jepsen.log", "another console")
 @pytest.mark.parametrize("name", FORMATS)
 @TRIED
 @given(seed=st.integers(0, 10**6), kind=st.sampled_from(KINDS))
@@ -109,7 +108,6 @@ VALUES = st.recursive(
 )
 
 
-@pytest.mark.proof
 @TRIED
 @given(value=VALUES)
 def test_values_round_trip_in_edn_and_json(value):

@@ -50,7 +50,6 @@ def test_repeated_values_cause_no_false_positives(values, tried):
         assert "no" not in [verdict.verdict for verdict in judged.verdicts] and not judged.anomalies, seed
 
 
-@pytest.mark.quick_rows("G1b", "duplicate-elements", "incompatible-order", "thin-air-read", "future-read")
 @pytest.mark.parametrize("name", TWINS)
 def test_planted_bug_reports_expected_anomaly(name):
     found = []

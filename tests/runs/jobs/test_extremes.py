@@ -10,7 +10,7 @@ from tests import extremes
 from tests.runs.jobs.watching import FINAL, WEB_MB, Peaks, ended, impatient, response, small_run_finishes
 from tests.stack import Stack, Visitor, forget_peak, wait_until
 
-pytestmark = [pytest.mark.stack, pytest.mark.proof]
+pytestmark = pytest.mark.stack
 
 PIECES = 4
 DRAWN = 6
@@ -65,6 +65,7 @@ def stop(visitor, label, path, seconds):
     assert response(visitor.get, path.removeprefix("/api"))[0] == 200, label
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("piece", range(PIECES))
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
 def test_each_option_at_its_bounds(bounded, system, piece):
@@ -74,6 +75,7 @@ def test_each_option_at_its_bounds(bounded, system, piece):
             stop(visitor, label, path, GLANCE_S)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
 def test_many_extreme_options_do_not_starve_other_users(bounded, system):
     visitor = Visitor(bounded)
@@ -91,6 +93,7 @@ def test_many_extreme_options_do_not_starve_other_users(bounded, system):
     assert small_run_finishes(Visitor(bounded))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
 def test_longest_admitted_run_finishes_or_hits_limit(small, system):
     visitor = Visitor(small)

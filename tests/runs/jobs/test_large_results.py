@@ -6,7 +6,7 @@ from tests.extremes import diagrams
 from tests.runs.jobs.watching import FINAL, WEB_MB, cpu_s, small_run_finishes
 from tests.stack import Visitor, children, forget_peak, peak_mb, wait_until
 
-pytestmark = [pytest.mark.stack, pytest.mark.proof]
+pytestmark = pytest.mark.stack
 
 POOL = {
     "format": "distviz-scenario/1",
@@ -38,6 +38,7 @@ EXPERIMENTS = {
 FILES = ("results.csv", "results.json", "results.parquet", "replications.csv", "replications.parquet", "report.html", "cells/0/")
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", EXPERIMENTS)
 def test_web_server_memory_is_bounded_for_large_experiments(stack, name):
     visitor, web = Visitor(stack), stack.pids()["web"]
@@ -50,6 +51,7 @@ def test_web_server_memory_is_bounded_for_large_experiments(stack, name):
     assert peak_mb(web) < WEB_MB and small_run_finishes(Visitor(stack))
 
 
+@pytest.mark.proof
 def test_the_form_of_a_large_diagram_is_prepared_in_a_job(stack):
     visitor, web = Visitor(stack), stack.pids()["web"]
     config = diagrams.chain(99, lambda following: [diagrams.call(following, share=0.01)] * 12)

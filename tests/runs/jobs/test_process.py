@@ -142,7 +142,6 @@ def test_single_flight_recomputes_if_first_client_disconnects(monkeypatch):
         assert web_jobs.shared(web_jobs.SingleFlight(1), "key", int) == "result"
 
 
-@pytest.mark.proof
 def test_memory_is_read_from_ps_where_there_is_no_proc(monkeypatch, tmp_path):
     from_proc = limits.usage(os.getpid()).resident
     monkeypatch.setattr(limits, "PROC", tmp_path / "none")

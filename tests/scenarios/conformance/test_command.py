@@ -12,8 +12,6 @@ from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, at_top, ch
 from tests.terminal import processes
 from tests.terminal.screens import ESCAPE, Terminal, flat, piped
 
-pytestmark = pytest.mark.proof
-
 RANDOM = changed(at_top("import random") | on_write("random.random()"))
 RANDOM_LINE = RANDOM.splitlines().index("        random.random()") + 1
 UNFENCED = changed({"m.token < self.highest and": "False and"})
@@ -31,6 +29,7 @@ def check(own, *words, out=None) -> tuple[int, str]:
     return 0, out.getvalue()
 
 
+@pytest.mark.proof
 def test_the_skeleton_and_the_manuals_example_pass_without_a_warning(own):
     printed = piped("new-system", "my-protocol", "--systems", own.path)
     assert "check-system my-protocol --systems" in printed
@@ -40,6 +39,7 @@ def test_the_skeleton_and_the_manuals_example_pass_without_a_warning(own):
     assert "skipped" not in text
 
 
+@pytest.mark.proof
 def test_the_generated_strategy_passes(own):
     assert "check-system my-strategy --systems" in piped("new-strategy", "my-strategy", "--systems", own.path)
     assert check(own, "my-strategy", "--strict")[0] == 0
@@ -71,6 +71,7 @@ def test_json_has_the_file_the_line_and_the_seed(own):
     assert (finding["file"], finding["source"], finding["seed"]) == (str(own.path / "lease_lock.py"), "{}[src]", 1)
 
 
+@pytest.mark.proof
 def test_the_suggested_hunt_finds_the_same_violation(own):
     own.save("lease_lock.py", UNFENCED)
     code, text = check(own, "--seeds", "20")
@@ -80,6 +81,7 @@ def test_the_suggested_hunt_finds_the_same_violation(own):
     assert code == 1 and f"seed {first['seed']}," in finding and first["template"].format(**first["values"]) in finding
 
 
+@pytest.mark.proof
 def test_the_suggested_hunt_raises_the_same_exception(own):
     own.save("lease_lock.py", changed(on_write("assert m is not getattr(self, '_m', None), 'duplicate'", "self._m = m")))
     command = next(line for line in check(own, "--seeds", "1")[1].splitlines() if "reproduce: " in line)
@@ -87,11 +89,13 @@ def test_the_suggested_hunt_raises_the_same_exception(own):
         piped(*shlex.split(command.partition("reproduce: distviz ")[2]))
 
 
+@pytest.mark.proof
 def test_only_strict_fails_on_a_warning(own):
     own.save("lease_lock.py", changed({'("Gray and Cheriton 1989",)': "()"}))
     assert [check(own, "--seeds", "2", *more)[0] for more in ([], ["--strict"])] == [0, 1]
 
 
+@pytest.mark.proof
 def test_files_that_do_not_load_fail_and_keys_select_among_them(own):
     own.save("lease_lock.py", RANDOM)
     own.save("broken.py", "def (")
@@ -120,6 +124,7 @@ def test_unusable_input_exits_with_2(own, files, words, sentence):
     assert code == 2 and sentence in text
 
 
+@pytest.mark.proof
 def test_the_process_needs_no_django_setup_and_no_pytest(tmp_path):
     (tmp_path / "lease_lock.py").write_text(RANDOM + "print('imported')\n", encoding="utf-8")
     result = processes.run("check-system", "--systems", tmp_path, "--json", python=["-X", "importtime"])

@@ -10,8 +10,6 @@ from simulator.scenarios.conformance import check_system
 from simulator.scenarios.mistake import Mistake
 from tests.scenarios.conformance.lease_lock import CORRECT, MARK, changed, on_write
 
-pytestmark = pytest.mark.proof
-
 CELL = "<cell-1>"
 OTHER_CODE = "import time\nSTARTED = time.time()\n\ndef elapsed():\n    return time.time() - STARTED\n"
 
@@ -28,6 +26,7 @@ def define():
     exchange(["lease_lock"], {})
 
 
+@pytest.mark.proof
 def test_other_code_in_the_cell_is_ignored_and_the_system_runs_in_other_processes(define):
     define(CORRECT + OTHER_CODE)
     report = check_system("lease_lock", only=["purity", "isolation", "declarations", "runs", "hash-order", "documentation"])

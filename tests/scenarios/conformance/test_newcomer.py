@@ -21,8 +21,6 @@ from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED,
 from tests.terminal.screens import as_json, piped
 from tests.test_package import wheel  # noqa: F401  a fixture
 
-pytestmark = pytest.mark.proof
-
 COMMANDS = {"simulate": ["simulate"], "hunt": ["hunt", "--seeds", "12", "--set", "faulty=no_fencing"]}
 both_commands = pytest.mark.parametrize("command", COMMANDS)
 MISUSE = {
@@ -55,6 +53,7 @@ def warning(own, command: str) -> str:
     return text
 
 
+@pytest.mark.proof
 @both_commands
 @pytest.mark.parametrize("name", MISUSE)
 def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
@@ -63,6 +62,7 @@ def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
     assert sentence in refusal(own, command)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("checks", [{}, UNCHECKED], ids=["checked", "unchecked"])
 def test_every_reserved_name_is_reported_by_every_command(own, checks):
     for name in (name for name in RESERVED if not checks or name not in SETTINGS):
@@ -78,12 +78,14 @@ def test_a_misspelt_planted_bug_does_not_make_a_hunt_report_nothing(own):
     assert "lacks('no_fence') names no planted bug. Did you mean 'no_fencing'?" in warning(own, "hunt")
 
 
+@pytest.mark.proof
 @both_commands
 def test_mutation_in_place_gets_one_sentence(own, command):
     own.save("lease_lock.py", changed(in_begin("self.log = {}") | on_write("self.log[src] = 1")))
     assert warning(own, command) == "Storage.log was mutated in place: assign a new value to the field instead."
 
 
+@pytest.mark.proof
 @both_commands
 def test_a_stale_scenario_is_reported_as_refused_with_the_line_of_its_field(own, command):
     actions = [{"at_ns": 1, "kind": "crash", "target": target} for target in ("client-0", "server-0")]
@@ -123,6 +125,7 @@ def test_the_line_of_a_json_field(field, line):
     assert line_of_field(text, field) == line
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("has_file", [False, True])
 def test_the_systems_name_is_a_key_in_both_spellings(own, has_file):
     own.save("lease_lock.py", CORRECT)
@@ -134,6 +137,7 @@ def test_the_systems_name_is_a_key_in_both_spellings(own, has_file):
         assert as_json("hunt", key, "--seeds", "1", "--systems", own.path)["done"] == 1
 
 
+@pytest.mark.proof
 def test_the_skeleton_and_the_example_let_why_reach_the_missing_rule(own):
     piped("new-system", "my-protocol", "--systems", own.path)
     own.save("token_ring.py", example("add-a-system.md"))
@@ -143,6 +147,7 @@ def test_the_skeleton_and_the_example_let_why_reach_the_missing_rule(own):
         assert playing._simulation.cluster.slips
 
 
+@pytest.mark.proof
 def test_mypy_reports_misspellings_against_the_installed_package(wheel, tmp_path):  # noqa: F811
     environment, project = tmp_path / "environment", tmp_path / "project"
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", environment], check=True)

@@ -23,8 +23,6 @@ from tests.scenarios.conformance.lease_lock import (
     on_write,
 )
 
-pytestmark = pytest.mark.proof
-
 FAILURE, WARNING = "failure", "warning"
 INVARIANT, COVERAGE = 'watch=("highest",))', 'watch=("token",))'
 ON_WRITE = "def on_write(self, m: Write, src: str) -> None:"
@@ -197,12 +195,14 @@ def test_every_check_has_a_planted_mistake():
     assert set(MISTAKES) == {check.name for check in CHECKS}
 
 
+@pytest.mark.proof
 def test_the_correct_version_has_no_finding(own):
     report = checked(own, CORRECT)
     assert [check.status for check in report.checks] == ["passed"] * len(CHECKS), repr(report)
     assert report.ok and report.verdict == "lease_lock passed."
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("check", "severity", "words", "changes"), ROWS)
 def test_a_mistake_is_found_at_its_line(own, check, severity, words, changes):
     source = changed(changes)
@@ -211,12 +211,14 @@ def test_a_mistake_is_found_at_its_line(own, check, severity, words, changes):
     assert report.ok == (severity == WARNING)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", HARMLESS)
 def test_harmless_code_has_no_finding(own, name):
     report = checked(own, changed(HARMLESS[name]), "purity", "isolation", "declarations", "runs")
     assert report.findings == []
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("words", "changes"),
     [
@@ -240,12 +242,14 @@ def test_an_endless_loop_is_reported_and_later_runs_are_skipped(own, monkeypatch
     assert len(report.failures) == 1 and report.checks[-2].detail.startswith("fix ")
 
 
+@pytest.mark.proof
 def test_a_message_storm_within_one_slice_is_stopped(own, monkeypatch):
     monkeypatch.setattr(watchdog, "LIMIT_S", 0.5)
     (finding,) = checked(own, changed(ECHO), "runs").failures
     assert "message storm" in finding.advice
 
 
+@pytest.mark.proof
 def test_a_loop_that_catches_exceptions_is_stopped_outside_the_main_thread(own, monkeypatch):
     monkeypatch.setattr(watchdog, "LIMIT_S", 0.5)
     own.save("lease_lock.py", changed(on_write("while True:", "    try: sum(range(100))", "    except Exception: pass")))
@@ -262,6 +266,7 @@ def test_a_helper_module_is_checked_too(own):
     assert finding.location[:2] == (str(own.path / "_jitter.py"), 4)
 
 
+@pytest.mark.proof
 def test_a_scenario_that_shows_a_limit_is_a_warning_and_is_not_hunted(own):
     actions = [{"at_ns": 10**9, "kind": kind, "target": node} for node in ("lock-0", "storage-0") for kind in ("crash", "restart_wiped")]
     own.save("lease_lock.py", CORRECT)
@@ -274,6 +279,7 @@ def test_a_scenario_that_shows_a_limit_is_a_warning_and_is_not_hunted(own):
     assert not any("lost-disks" in finding.context for finding in report.checks[1].findings)
 
 
+@pytest.mark.proof
 def test_the_checks_leave_the_system_as_it_was(own):
     own.save("lease_lock.py", CORRECT)
     before = simulate(folder.scenarios()["lease-lock"])["digest"]

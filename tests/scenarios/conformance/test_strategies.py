@@ -10,8 +10,6 @@ from simulator.scenarios.conformance.strategies import check_picks, check_texts
 from tests.own_folder import example
 from tests.scenarios.conformance.lease_lock import MARK, changed
 
-pytestmark = pytest.mark.proof
-
 NAME = "shortest_expected_delay"
 DECORATOR = {'ip_vs_sed",\n': f'ip_vs_sed",  {MARK}\n'}
 MISTAKES = {
@@ -34,11 +32,13 @@ MISTAKES = {
 }
 
 
+@pytest.mark.proof
 def test_the_manuals_example_has_no_finding(own):
     own.save(f"{NAME}.py", example("add-a-strategy.md"))
     assert [check.status for check in check_strategy(NAME).checks] == ["passed"] * 4
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_a_mistake_is_found_at_its_line(own, monkeypatch, mistake):
     monkeypatch.setattr(watchdog, "LIMIT_S", 0.5)
@@ -50,6 +50,7 @@ def test_a_mistake_is_found_at_its_line(own, monkeypatch, mistake):
     assert finding.location.text.endswith(MARK)
 
 
+@pytest.mark.proof
 def test_the_built_in_strategies_have_no_finding():
     """Other tests compile them."""
     for strategy in strategies().values():

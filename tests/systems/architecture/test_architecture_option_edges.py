@@ -239,7 +239,6 @@ PROTECTIONS = {
 }
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("case", PROTECTIONS)
 def test_a_protection_changes_the_outcome_of_its_fault(case):
     simulate, protected, unprotected, expected = PROTECTIONS[case]
@@ -256,7 +255,6 @@ PRESET_OUTCOMES = {
 }
 
 
-@pytest.mark.quick_rows("aws_lambda")
 @pytest.mark.parametrize("preset", PRESETS, ids=lambda preset: preset.key)
 def test_preset_under_spike_hanging_call_and_idle_time(preset):
     """Google's 100 environments start five batches of calls within the 10 s that a call may be queued."""

@@ -16,7 +16,7 @@ from simulator.systems.architecture.policies import Autoscaling
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.observed import observed
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 KUBERNETES = {  # pkg/controller/podautoscaler, TestReplicaCalc<name>: (current, target, measured pods, unready, missing, expected)
     "ScaleUp": (3, 0.3, [0.3, 0.5, 0.7], 0, 0, 5),
@@ -87,6 +87,7 @@ def web(rate_per_s, time=None, instances=2, cores=1, **autoscaling):
     }
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("cores", "request_cores"), [(1, None), (2, None), (2, 0.5)])
 def test_instances_equal_a_recount_from_the_calls(cores, request_cores):
     """A call's work is the last 20 ms before its response. New instances are measured at the next sync, so the plain formula applies."""
@@ -105,6 +106,7 @@ def test_instances_equal_a_recount_from_the_calls(cores, request_cores):
     assert seen.summary["operations"]["fail"] == 0, "removed instances drain"
 
 
+@pytest.mark.proof
 def test_a_new_instance_gets_no_call_until_it_has_started():
     seen = observed(web(90, startup_s=22), 60)
     first = min(call.sent_ns for call in seen.calls if call.instance == "web-2") / S
@@ -112,6 +114,7 @@ def test_a_new_instance_gets_no_call_until_it_has_started():
     assert seen.metrics["web_peak_instances"] == 4, "starting instances count as idle, so the same load does not add them again"
 
 
+@pytest.mark.proof
 def test_cost_and_utilisation_count_only_instances_that_exist():
     seen = observed(web(90, startup_s=20), 100, warm_up_s=10)
     component, ready_s = seen.summary["parts"][1], 2 * 100 + 2 * 65
@@ -129,6 +132,7 @@ def test_an_experiment_counts_existing_instances_and_skips_faults_of_absent_ones
     assert scalars["utilisation"] == pytest.approx(scalars["ok"] * 0.02 / (2 * 90 + 2 * 65), rel=0.005)
 
 
+@pytest.mark.proof
 def test_live_utilisation_is_that_of_the_ready_instances():
     figures = observed(web(130, startup_s=100), 40).tables["figures"]
     assert figures["utilisation"].reshape(-1, 2)[-1, 1] > 0.99
@@ -136,6 +140,7 @@ def test_live_utilisation_is_that_of_the_ready_instances():
     assert figures["utilisation"].reshape(-1, 2)[100:, 1].mean() == pytest.approx(0.5, abs=0.05)
 
 
+@pytest.mark.proof
 def test_overload_is_diagnosed_while_more_instances_are_starting():
     summary = go(built(web(130, startup_s=100)), 60).summary()
     assert not summary["stable"] and summary["stability"].startswith("web is saturated")
@@ -148,6 +153,7 @@ def test_instances_that_are_off_are_no_fault():
     assert {node["state"] for node in run.keyframe()["nodes"]} == {"up", "off"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(3))
 def test_nemesis_leaves_absent_instances_alone_and_the_service_recovers(seed):
     config = web(60, at_rate(40), startup_s=3, sync_s=2, metric_window_s=2, stabilisation_s=4, max_instances=8) | {"nemesis": ROUGH}

@@ -6,7 +6,7 @@ from simulator.systems.architecture.kernel.databases import VERSION_STRIDE
 from tests.systems.architecture.diagrams import answered, built, clients, constant, go
 from tests.systems.architecture.test_routes import is_binomial
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def shop(cache=None, step=None, db=None, users=None, writes=0):

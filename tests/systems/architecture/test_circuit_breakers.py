@@ -11,7 +11,7 @@ from simulator.systems.architecture.kernel.enums import BreakerState
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.observed import observed
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 TIMEOUT_MS = 60
 FAULTS = (
     (5, "slower", "api-0", {"factor": 8}),
@@ -50,6 +50,7 @@ class Reference:
                 self.enter(at_ns, "closed")
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(12))
 def test_every_attempt_and_sample_agrees_with_a_replay(seed):
     rng = random.Random(seed)
@@ -97,6 +98,7 @@ def test_every_attempt_and_sample_agrees_with_a_replay(seed):
     assert len(short) == seen.metrics["short_circuits"] and all(call.done_ns == call.sent_ns and not call.instance for call in short)
 
 
+@pytest.mark.proof
 def test_defaults_open_after_100_calls_and_try_10_a_minute_later():
     config = {"parts": [clients(50), service("api", errors=1.0)], "links": [link("clients", "api", circuit_breaker={})]}
     run = built(config, seconds=100)
@@ -127,6 +129,7 @@ def test_a_cache_behind_an_open_breaker_is_bypassed():
     assert 10 <= summary["operations"]["fail"] <= 13 and summary["operations"]["ok"] > 900
 
 
+@pytest.mark.proof
 def test_other_diagrams_have_no_columns_or_metrics_for_these_features():
     seen = observed({"parts": [clients(5), service("api")]}, 1)
     assert not {"phase", "breaker"} & seen.tables["levels"].keys() and list(seen.metrics) == ["retries"]

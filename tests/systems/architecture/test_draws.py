@@ -34,7 +34,6 @@ def layers(attempts, last, **each_link):
     return {"parts": [clients(200), *[service(name, None, after) for name, after in pairwise(names[1:])], last], "links": links}
 
 
-@pytest.mark.quick_rows("(2, 2)-0.3")
 @pytest.mark.parametrize(("attempts", "errors"), [((2, 2), 0.3), ((1, 4), 0.3), ((3, 2), 0.6), ((2, 2, 2), 0.7), ((2, 1, 3), 0.5)], ids=str)
 def test_a_request_fails_if_all_attempts_of_all_layers_do(attempts, errors):
     assert_fails_with(errors ** np.prod(attempts), layers(attempts, service("api", errors=errors)))

@@ -6,8 +6,6 @@ from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare
 
-pytestmark = pytest.mark.proof
-
 
 def times(*samples, mean_ms=None):
     return {"law": "empirical", "mean_ms": mean_ms or sum(samples) / len(samples), "samples": " ".join(map(str, samples))}

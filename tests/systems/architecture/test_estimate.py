@@ -49,7 +49,6 @@ def test_calls_per_request(case):
     assert calls_of_a_request(config) == pytest.approx(calls, rel=0.01)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("parts", "calls"),
     [
@@ -102,7 +101,6 @@ def test_a_queue_loop_that_grows_runs_at_the_capacity_of_its_queue():
     assert calls_of_a_request(loop(2)) * REQUESTS > REQUESTS / 0.0001
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", [key for key, doc in builtin().items() if doc.system == "architecture" and not doc.recordings()])
 def test_built_in_diagrams_have_about_the_estimated_events(key):
     """Storms that follow a fault are not estimated, so the lower bound is wide."""

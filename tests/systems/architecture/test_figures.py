@@ -10,8 +10,6 @@ from simulator.systems.architecture.sliding_window import SlidingWindow
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, service
 from tests.systems.architecture.figure_recount import Recount, builtin, p99_ms
 
-pytestmark = pytest.mark.proof
-
 
 def row_of(figures: dict, row: int) -> dict[str, np.ndarray]:
     """One row of the table, with the columns that were left out."""
@@ -23,6 +21,7 @@ def row_of(figures: dict, row: int) -> dict[str, np.ndarray]:
     return Row({name: column.reshape(len(figures["t_ns"]), -1)[row].astype(float) for name, column in figures.items()})
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("key", "seconds"), [("retry-storm", 20), ("half-open", 30), ("hotel-search", 3), ("stolen-passwords", 14)])
 def test_figures_match_a_recount_of_the_calls(key, seconds):
     document = builtin(key, seconds)
@@ -43,6 +42,7 @@ def test_figures_match_a_recount_of_the_calls(key, seconds):
             assert found == pytest.approx(recount.latency(name, until_ns - span_ns, until_ns)), (name, until_ns)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("length", [3, 20, 45, 400])
 def test_sliding_p99_equals_that_of_each_window_sorted(length):
     random, window, seen = np.random.default_rng(length), SlidingWindow(length, 3), []
@@ -57,6 +57,7 @@ def test_sliding_p99_equals_that_of_each_window_sorted(length):
         np.testing.assert_allclose(found / 1e6, np.array([[p99_ms(values) for values in row] for row in inside], float))
 
 
+@pytest.mark.proof
 def test_latency_parts_and_utilisation_match_queueing_theory():
     """M/M/1 at 60 % with a mean of 10 ms queues for 15 ms. The caller adds 1 ms of work on plenty of cores."""
     config = {
@@ -70,6 +71,7 @@ def test_latency_parts_and_utilisation_match_queueing_theory():
     assert row["mean_ms"][1] - row["queue_ms"][1] - row["link_wait_ms"][1] == pytest.approx(1, rel=0.01)
 
 
+@pytest.mark.proof
 def test_a_segment_is_the_same_whether_or_not_earlier_ones_were_built():
     document = parse(builtin("stolen-passwords", 12))
     (*_earlier, before, whole), (alone,) = (list(play.prepare(document).segments(first)) for first in (0, 59))
@@ -79,6 +81,7 @@ def test_a_segment_is_the_same_whether_or_not_earlier_ones_were_built():
         np.testing.assert_array_equal(start[name], end[name], name)
 
 
+@pytest.mark.proof
 def test_cost_of_a_function_so_far_equals_that_of_the_summary():
     document = builtin("cold-starts", 30)
     document["config"]["parts"][1]["provisioned"] = 5

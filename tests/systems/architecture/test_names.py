@@ -5,7 +5,7 @@ import pytest
 from simulator.systems.architecture.names import valid_name
 from tests.systems.architecture.diagrams import ROUGH, built, clients, constant, go, service
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 NAMES = ["订单服务", "Orders DB", "cart-service", "api.v2", "=1+1", "<b>", "{0} 100%", "a-0", ">\"'\\", "ж" * 40]
 
@@ -46,6 +46,7 @@ def test_taken_name_gets_a_number():
     assert valid_name("db", {"db", "db 2"}) == "db 3" and valid_name("x" * 50, {"x" * 40}) == "x" * 38 + " 2"
 
 
+@pytest.mark.proof
 def test_nemesis_injects_and_repairs_every_fault():
     config = scenario()["config"] | {"nemesis": ROUGH | {"rate_per_s": 20, "mean_duration_ms": 50}}
     run = go(built(config, seconds=8), 8)

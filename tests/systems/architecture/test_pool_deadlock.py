@@ -5,7 +5,7 @@ import pytest
 from tests.systems.architecture.diagrams import built, clients, constant, go, link
 from tests.systems.architecture.differential import exact_differences
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def endpoint(name, ms, *callee, do="pause", **more):
@@ -45,6 +45,7 @@ def cause(summary):
     return summary["bottleneck"], summary["bottleneck_details"]["resource"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("threads", [1, 2, 5, 8])
 @pytest.mark.parametrize("spare", [-3, -1, 0, 1, 2])
 def test_burst_deadlocks_exactly_if_it_takes_every_thread(threads, spare):
@@ -80,6 +81,7 @@ def test_restart_clears_the_deadlock():
     assert summary["operations"]["ok"] > before + 450 and summary["operations"]["open"] < 8 and cause(summary)[1] != "deadlock"
 
 
+@pytest.mark.proof
 def test_pool_that_only_waits_for_a_deadlock_is_not_named():
     config = callback([clients(100)], 1)
     config["parts"].insert(1, component("front", endpoint("get", 1, "a", "get"), threads=4))
@@ -100,11 +102,13 @@ def test_two_pools_deadlock_each_other():
     assert cause(go(built({"parts": parts}), 1.5).summary()) in (("a", "deadlock"), ("b", "deadlock"))
 
 
+@pytest.mark.proof
 def test_slow_callback_is_blamed_on_its_own_component():
     config = callback([clients(50, patience_ms=200)], None, back=endpoint("back", 500))
     assert cause(go(built(config, seconds=10), 10).summary()) == ("a", "slow")
 
 
+@pytest.mark.proof
 def test_saturated_cores_behind_a_callback_are_named():
     config = callback([clients(100)], None, back=endpoint("back", 15, do="work"))
     assert cause(go(built(config, seconds=10), 10).summary()) == ("a", "cores")

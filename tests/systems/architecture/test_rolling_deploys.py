@@ -12,7 +12,7 @@ from simulator.systems.architecture.policies import Rollout
 from tests.systems.architecture.diagrams import built, clients, constant, go, link, service, shop
 from tests.systems.architecture.observed import observed
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 DEPLOY = (2, "deploy", "web-0")
 ONE_BY_ONE = {"max_surge": 1, "max_unavailable": 0}
 
@@ -27,6 +27,7 @@ def web(instances, rate_per_s=100, ms=10, **rollout):
     }
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("instances", "options", "surge", "unavailable"),
     [
@@ -66,6 +67,7 @@ def test_calls_that_outlast_the_grace_period_fail(grace_s):
     assert abs(summary["operations"]["fail"] - expected) <= 4 * sqrt(expected / 4)
 
 
+@pytest.mark.proof
 def test_layer_4_connections_move_when_their_instance_shuts_down():
     config = web(3)
     config["parts"][:1] = [clients(100, people=20), {"kind": "balancer", "target": "web", "connection_s": 1000}]
@@ -74,6 +76,7 @@ def test_layer_4_connections_move_when_their_instance_shuts_down():
     assert seen.summary["operations"]["fail"] == 0 and seen.summary["parts"][2]["instances"] == 3
 
 
+@pytest.mark.proof
 def test_a_second_deploy_replaces_a_slow_version_before_that_is_complete():
     seen = observed(web(4, **ONE_BY_ONE), 40, (2, "deploy", "web-0", {"factor": 3}), (9, "deploy", "web-0"))
     times = [(call.sent_ns / S, round((call.left_ns - call.began_ns) / 1e6)) for call in seen.calls if call.endpoint == "web.get"]
@@ -81,12 +84,14 @@ def test_a_second_deploy_replaces_a_slow_version_before_that_is_complete():
     assert seen.metrics["web_deploy_s"] == 12
 
 
+@pytest.mark.proof
 def test_a_slowdown_applies_to_an_instance_that_starts_later_and_multiplies_that_of_its_version():
     seen = observed(web(1), 10, (1, "slower", "web-1", {"factor": 2}), (2, "deploy", "web-0", {"factor": 3}))
     times = {(call.instance, round((call.left_ns - call.began_ns) / 1e6)) for call in seen.calls if call.endpoint == "web.get"}
     assert times == {("web-0", 10), ("web-1", 60)}
 
 
+@pytest.mark.proof
 def test_a_crashed_instance_is_replaced_first_and_is_then_no_fault():
     seen = observed(web(4, **ONE_BY_ONE), 30, (1, "crash", "web-1"), DEPLOY)
     assert next(row["node"] for row in seen.tables["health"] if row["state"] == "off") == "web-1"
@@ -101,6 +106,7 @@ def test_no_instance_starts_in_a_failed_zone():
     assert not run.cluster.failed_zones
 
 
+@pytest.mark.proof
 def test_sagas_of_a_killed_instance_are_finished_by_another():
     """With a surge of all instances, no old name is reused, which would also restart its sagas."""
     config = shop()

@@ -6,7 +6,7 @@ import pytest
 
 from tests.systems.architecture.diagrams import answered, at_rate, built, clients, constant, go, link, service
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def proxy(kind, *routes, **more):

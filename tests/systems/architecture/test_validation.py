@@ -64,7 +64,6 @@ ERRORS = [
 ]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("parts", "path", "sentence"), ERRORS)
 def test_error_points_at_its_component(parts, path, sentence):
     with pytest.raises(Mistake) as wrong:
@@ -72,7 +71,6 @@ def test_error_points_at_its_component(parts, path, sentence):
     assert wrong.value.field == f"config.parts.{path}" and sentence in wrong.value.sentence
 
 
-@pytest.mark.proof
 def test_error_points_at_its_link():
     with pytest.raises(Mistake, match="link from “clients” to “gone”") as wrong:
         read(STORE, links=[{"source": "clients", "target": "store"}, {"source": "clients", "target": "gone"}])
@@ -90,7 +88,6 @@ def test_diagram_with_exponentially_many_paths_is_parsed():
     assert read(*[calling(name, *layers[depth + 1]) for depth in range(49) for name in layers[depth]])
 
 
-@pytest.mark.proof
 def test_routes_with_exponentially_many_paths_run():
     layers = [[f"left {depth}", f"right {depth}"] for depth in range(40)] + [["store"]]
     balancers = [routed(*[{"target": target} for target in layers[depth + 1]], name=name) for depth in range(40) for name in layers[depth]]
@@ -98,14 +95,12 @@ def test_routes_with_exponentially_many_paths_run():
     assert run.summary()["operations"]["ok"] > 5 and ARCHITECTURE.estimate(run.config, 10**9, {}) > 100 * 40
 
 
-@pytest.mark.proof
 def test_routes_to_too_many_endpoints_are_rejected():
     services = [{"kind": "service", "name": f"s{n}", "endpoints": [{"name": f"{n}/{e}"} for e in range(50)]} for n in range(21)]
     with pytest.raises(Mistake, match="Give the routes of “front” paths"):
         read(routed(*[{"target": service["name"]} for service in services]), *services)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("with_clients", [True, False])
 def test_unconnected_components_run(with_clients):
     idle = [{"kind": kind} for kind in ("service", "balancer", "gateway", "cache", "queue", "function")]

@@ -120,7 +120,6 @@ def test_a_lease_holds_within_its_drift_bound_and_not_beyond(ppm, violates):
     assert result("raft", 1.5, *sorted(actions, key=lambda row: row[0]), violates=violates, **config)["ok"] > 10
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "config",
     [
@@ -168,7 +167,6 @@ def test_paxos_chooses_one_value_with_extreme_options(config):
     assert (found["values"], found["open"]) == (1, 0)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "config",
     [
@@ -265,7 +263,6 @@ def test_a_vote_timeout_around_one_round_trip(timeout_ms, outcome):
     assert (found["committed"], found["aborted"]) == (found["ok"], found["fail"]) == outcome
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "option", ["vote_timeout_ms", "doubt_timeout_ms", "idle_timeout_ms", "resend_ms", "lock_timeout_ms", "work_timeout_ms"]
 )
@@ -293,7 +290,6 @@ def test_lock_order_avoids_deadlocks_and_a_timeout_breaks_them(config, stuck):
 NO_REPAIR = {"name": "dynamo", "sloppy": False, "handoff_ms": None, "read_repair": False, "anti_entropy_s": None}
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     ("repair", "counter"),
     [
@@ -329,7 +325,6 @@ def test_a_sloppy_quorum_stays_available_when_two_owners_are_down(sloppy, refuse
     assert bool(found["refused"]) == refused
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("r", "w", "stale"), [(1, 1, True), (1, 2, True), (2, 2, False), (1, 3, False), (3, 1, False)])
 @pytest.mark.parametrize("conflicts", ["lww", "siblings", "counter"])
 def test_reads_are_stale_exactly_where_quorums_do_not_overlap(conflicts, r, w, stale):
@@ -369,7 +364,6 @@ def test_only_asynchronous_replication_loses_acknowledged_writes_in_a_failover(a
     assert run.metrics["lost"] == len(lost) and (len(lost) > 1) == (acknowledge == "async")
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("design", ["primary_backup", "chain"])
 @pytest.mark.parametrize("edge", [{}, {"lease_ms": 999.999}, {"heartbeat_ms": 700}], ids=str)
 def test_lease_prevents_split_brain_with_extreme_options(design, edge):

@@ -67,7 +67,6 @@ def test_qos_0_is_not_queued_for_offline_client_by_default(queue_qos_0, at_least
     assert at_least <= summary(config, 30, AWAY)["at_cloud"] <= at_most
 
 
-@pytest.mark.proof
 def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
     config = laid(WATCHED, {"readings": {"every_s": 0.01}, "mqtt": {"keep_alive_s": 60}})
     nodes = played(config, 15, [(1, "pause", "cloud-0")])
@@ -235,7 +234,6 @@ def connections(count, actions):
     ]
 
 
-@pytest.mark.quick_rows("54-cut-device-0->site-0")
 @pytest.mark.parametrize(
     "fault",
     [

@@ -11,8 +11,6 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.systems.edge.running import numbers
 
-pytestmark = pytest.mark.proof
-
 
 @cache
 def lane(key: str, number: int | None = None) -> dict:
@@ -33,6 +31,7 @@ def test_all_readings_reach_cloud_and_dead_device_will_is_published():
     assert (found["wills"], round(found["a_will_is_published"], 1), found["nodes"]["cloud-0"].offline) == (1, 56.2, 0)
 
 
+@pytest.mark.proof
 def test_one_hour_uplink_outage():
     small, large, newest = (lane("uplink-hour", number) for number in range(3))
     assert (round(small["full_s"]), small["spool_most"], small["dropped"], round(small["drained_s"])) == (523, 262, 1544, 174)
@@ -40,6 +39,7 @@ def test_one_hour_uplink_outage():
     assert newest["age_s"] < small["age_s"] < large["age_s"]
 
 
+@pytest.mark.proof
 def test_only_initial_jitter_ends_reconnect_storm():
     assert [lane("everybody-reconnects", number)["connected"] for number in range(3)] == [200, 200, 1000]
     assert round(lane("everybody-reconnects", 0)["all_are_connected"]) == 60
@@ -50,6 +50,7 @@ def test_qos_2_duplicates_only_after_session_loss():
     assert (round(lane("qos-2-forgot", 0)["a_reading_comes_twice"], 1), lane("qos-2-forgot", 0)["breaches"]) == (40.8, [])
 
 
+@pytest.mark.proof
 def test_short_averages_are_fresher_than_raw_data_on_slow_uplink():
     raw, short, long = (lane("raw-or-means", number) for number in range(3))
     assert (round(raw["a_message_is_dropped"]), round(short["uplink_b_s"], -2), round(short["age_s"])) == (130, 800, 4)
@@ -70,12 +71,14 @@ def test_skewed_clock_wins_lww_and_version_vectors_keep_both():
     assert kept == [[18], [24, 18]]
 
 
+@pytest.mark.proof
 def test_staged_rollout_spares_most_devices():
     waves, at_once = (lane("update-in-waves", number) for number in range(2))
     assert (waves["ever_broken"], waves["updated"], waves["an_update_is_halted"], waves["an_update_is_done"]) == (5, 200, 60, 290)
     assert (at_once["ever_broken"], at_once["an_update_is_done"]) == (115, 170)
 
 
+@pytest.mark.proof
 def test_ten_thousand_meters_lose_nothing_unless_the_site_crashes():
     found = lane("ten-thousand")
     assert (found["connected"], found["made"], found["arrived"]) == (10_000, 20_000, 20_000)

@@ -109,7 +109,6 @@ def test_bad_update_breaks_only_first_wave_and_is_rolled_back(first_share, broke
     assert nodes["cloud-0"].rollout.phase == "halted" and firmwares(nodes) == [1] * 100 and nodes["device-0"].broken == 0
 
 
-@pytest.mark.proof
 def test_rollout_waits_for_partitioned_site_and_survives_cloud_crash():
     actions = [*outage(0.5, 40), (1, "roll_out", "cloud-0"), (20, "crash", "cloud-0"), (22, "restart", "cloud-0")]
     assert played(FLEET, 39, actions[:1] + actions[2:])["cloud-0"].rollout.wave == 1
@@ -121,7 +120,6 @@ def test_rollout_waits_for_partitioned_site_and_survives_cloud_crash():
 WORKING = laid(QUICK, {"readings": {"at_most": 0}, "tasks": {"every_s": 6, "mcycles": 5000, "give_up_s": 2}})
 
 
-@pytest.mark.proof
 def test_measured_placement_falls_back_to_edge_unlike_rule_based():
     by_rule, measured = (
         summary(laid(WORKING, {"tasks": {"place": place}}), 600, [(100, "crash", "region-0")]) for place in ("rule", "measured")
@@ -152,7 +150,6 @@ def test_action_before_node_start_takes_effect(writer):
 # Reported state and rejected actions
 
 
-@pytest.mark.proof
 def test_region_reports_age_quantiles_for_batch_and_exact_age_for_device():
     nodes = played({"devices": {"count": 200, "nodes": 2}, "readings": {"every_s": 80}}, 200)
     ages_s = [(200 * S - at_ns) / S for at_ns in nodes["region-0"].heard["device-0"]]

@@ -74,7 +74,6 @@ def test_decay_is_the_exponential_function():
     assert np.abs(arithmetic.decay(x) - np.exp(-x)).max() < 3e-12
 
 
-@pytest.mark.proof
 def test_normal_samples_have_expected_moments():
     drawn = arithmetic.normals(chance.stream(1, "test"), 20_000)
     assert [drawn.mean(), drawn.var(), (drawn**4).mean() / 3] == pytest.approx([0, 1, 1], abs=0.05)

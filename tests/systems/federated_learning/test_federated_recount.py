@@ -85,7 +85,6 @@ def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
         check(seed)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("name", "bug"), [("nan", 0.0), ("traffic", lambda world: measures.server_of(world).tally.sent_bytes)])
 def test_the_recount_catches_a_planted_bug(monkeypatch, name, bug):
     monkeypatch.setattr(measures, name, bug)

@@ -58,7 +58,6 @@ def test_time_and_energy_sum_training_and_radio_costs():
     assert found["energy_j"] == pytest.approx(1347 * 2 * 0.002 * 3 + 3 * (0.1 + 0.4) * 0.5)
 
 
-@pytest.mark.proof
 def test_straggler_updates_past_deadline_are_dropped():
     world = played(SMALL | {"devices": {"stragglers": 1, "straggler_factor": 3}})
     found, rows = world.nodes["server-0"], [row for client in world.of("client")[:4] for row in client._rows]
@@ -66,7 +65,6 @@ def test_straggler_updates_past_deadline_are_dropped():
     assert found.tally.missed == 6 and found.stale >= 4
 
 
-@pytest.mark.proof
 def test_dropped_out_client_rejoins_later_rounds():
     found = server(SMALL | {"clients": 20, "rounds": 10, "devices": {"dropout": 0.3}})
     assert np.mean([score.answers for score in found.curve[1:]]) == pytest.approx(14, abs=1.5) and not found.stale
@@ -177,7 +175,6 @@ def test_attack_action_poisons_updates_and_saves_prior_model(how):
     assert found.curve[:3] == honest.curve[:3] and found.accuracy < honest.accuracy - harm
 
 
-@pytest.mark.proof
 def test_attack_can_be_cancelled_before_it_starts():
     config = SMALL | {"attack": {"attackers": 1, "from_round": 3}}
     assert server(config, actions=[(1, "attack", "client-0", {"how": "none"})]).weights == server(SMALL).weights != server(config).weights

@@ -315,7 +315,6 @@ def test_drain_timeout_fails_only_unfinished_requests(limit_ms, failed):
     ],
     ids=str,
 )
-@pytest.mark.proof
 def test_a_tie_between_timers_ends_a_request_once(more, outcome, after_ms, attempts):
     run = simulated(ONE | more, 1.9)
     rows, summary = requests(run), run.summary()

@@ -61,14 +61,12 @@ def test_kernel_and_oracle_agree_on_connections_and_on_how_clients_find_balancer
     assert over > 100 * len(tried)
 
 
-@pytest.mark.quick_rows("deterministic-deterministic", "deterministic-erlang", "deterministic-hyperexponential")
 @pytest.mark.parametrize("service", SERVICES, ids=lambda law: law["law"])
 @pytest.mark.parametrize("arrivals", ARRIVALS[:3], ids=lambda law: law["law"])
 def test_kernel_and_oracle_agree_on_every_law(arrivals, service):
     assert compare({"arrivals": arrivals, "service": service}, 3, [], S) > 100
 
 
-@pytest.mark.quick_rows("constant-uniform", "uniform-none")
 @pytest.mark.parametrize("server_delay", DELAYS, ids=lambda law: law["law"])
 @pytest.mark.parametrize("client_delay", DELAYS, ids=lambda law: law["law"])
 def test_kernel_and_oracle_agree_on_every_delay(client_delay, server_delay):

@@ -12,8 +12,6 @@ from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.layout import OK, OVERFLOW, REFUSED
 from tests.systems.load_balancer.twins import balancer, do, live, requests
 
-pytestmark = pytest.mark.proof
-
 PRESET = {preset.key: preset.config for preset in PRESETS}
 STEADY = {
     "arrivals": {"law": "deterministic", "rate_per_s": 50},
@@ -53,6 +51,7 @@ def busy(count, rate_per_s):
     }
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("strategy", ["smooth_weighted_round_robin", "haproxy_leastconn", "first"])
 def test_the_shared_queue_equals_one_server_with_as_many_slots(strategy):
     queued = simulate("haproxy", busy(5, 450) | {"strategy": {"name": strategy}}, 5)
@@ -60,6 +59,7 @@ def test_the_shared_queue_equals_one_server_with_as_many_slots(strategy):
     assert len(queued) > 2000 and [row["done"] for row in queued] == [row["done"] for row in central]
 
 
+@pytest.mark.proof
 def test_without_a_queue_full_servers_lose_requests_as_erlang_b_says():
     attempts = simulate("nginx", busy(4, 300), 100)
     blocked = 3**4 / factorial(4) / sum(3**n / factorial(n) for n in range(5))

@@ -7,8 +7,6 @@ from tests.scenarios.experiments import grid
 from tests.systems.load_balancer.twins import balancer, do
 from tests.systems.truth import scenario
 
-pytestmark = pytest.mark.proof
-
 PRIMARY = [{"count": 2, "slots": 2}]
 STANDBY = [{"count": 1, "slots": 8, "backup": True}, {"count": 1, "slots": 8, "disabled": True}]
 

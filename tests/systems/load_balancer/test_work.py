@@ -200,7 +200,6 @@ def test_a_class_with_a_group_is_served_by_that_group_alone():
     assert {row["server"] for row in rows if row["kind"] == 1} == {0, 1, 2, 3, 4}
 
 
-@pytest.mark.proof
 def test_an_attack_adds_its_requests_and_changes_nobody_elses():
     calm = {"arrivals": {"law": "poisson", "rate_per_s": 300}, "service": {"law": "deterministic", "mean_ms": 0.01}}
     attack = {"name": "flood", "start_s": 1, "length_s": 2, "rate_per_s": 2000, "sources": 7}

@@ -39,7 +39,6 @@ def test_word_count():
     assert run.metrics["pairs"] == 272 and run.metrics["local"] > 0.9
 
 
-@pytest.mark.proof
 def test_slow_disk():
     run, t = moment("slow-disk", 2)
     maps = running(run, t, "m")
@@ -79,7 +78,6 @@ def test_lost_output():
     assert {attempt[:2] for attempt in running(replay("mapreduce-lost-output", 1), run.end_ns, "r")} == {"r2"}
 
 
-@pytest.mark.proof
 def test_crashing_record():
     for beat, attempts in ((1, 1), (2, 2), (3, 4)):
         run, t = moment("crashing-record", beat)
@@ -98,7 +96,6 @@ def test_mean_combiner():
     assert run.violated(t) == {"output_as_in_sequence"} and run.metrics["value"] == 6
 
 
-@pytest.mark.proof
 def test_two_attempts():
     run, t = moment("two-attempts", 1)
     assert len(running(run, t, "r")) == 4 and running(run, t, "r")["r1.0"]["worker"] == "worker-1"

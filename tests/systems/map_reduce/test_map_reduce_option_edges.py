@@ -63,7 +63,6 @@ def test_repeated_fetch_failures_from_one_reducer(counts, reports, reexecuted):
     assert rules.is_unfetchable(job, ["r0.0"] * reports) == reexecuted
 
 
-@pytest.mark.proof
 def test_hadoop_rule_reexecutes_map_while_other_reducers_shuffle():
     config, cut = NO_BACKUPS | {"splits": 60}, ((6, "cut", "worker-2->worker-0"),)
     unset, hadoop = (summary(config | {"failures": {"answer_s": 4, **rule}}, 70, cut) for rule in ({}, {"fetching_counts": "reports"}))
@@ -80,7 +79,6 @@ def test_the_first_progress_report(backups, failures, first_s):
 
 
 @pytest.mark.parametrize("heartbeats", ["single", "aggregated"])
-@pytest.mark.proof
 def test_workers_expire_only_if_timeout_is_below_heartbeat_interval(heartbeats):
     tie, shorter = (summary({"failures": {"heartbeat_s": 2, "lost_worker_s": limit, "heartbeats": heartbeats}}, 30) for limit in (2, 1.9))
     assert tie["lost"] == 0 and round(tie["job_s"]) == 24
@@ -93,7 +91,6 @@ def test_transfer_longer_than_read_timeout_succeeds():
 
 
 @pytest.mark.parametrize("config", [{"network": {"delay": {"law": "constant", "delay_ms": 3000}}}, {"failures": {"heartbeat_s": 0.001}}])
-@pytest.mark.proof
 def test_a_round_trip_of_several_heartbeat_intervals_loses_no_attempt(config):
     found = summary({"splits": 2, "reducers": 1, "workers": 2, "split_mb": 1, **config}, 90)
     assert found["lost"] == 0 and found["job_s"] is not None
@@ -115,7 +112,6 @@ def test_a_round_trip_of_several_heartbeat_intervals_loses_no_attempt(config):
     ],
     ids=str,
 )
-@pytest.mark.proof
 def test_extremes_give_the_same_word_count(config):
     found = summary(config, 200)
     assert (found["value"], found["pairs"], found["breaches"], found["operations"]["ok"]) == (11, 272, [], 1)

@@ -10,7 +10,6 @@ from simulator.scenarios.play import prepare, simulate
 from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.systems.map_reduce.running import S, document, summary
 
-pytestmark = pytest.mark.proof
 LINES = GETTYSBURG.splitlines()
 
 

@@ -70,7 +70,6 @@ def test_the_leader_proposes_again_what_may_have_been_chosen():
     assert "a_proposal_is_adopted" in run.reached and not run.breaches
 
 
-@pytest.mark.proof
 def test_two_servers_that_believe_to_lead_do_no_harm():
     """Lamport: "If multiple servers think they are leaders, then they can all propose values ... could prevent any value from being chosen.
     However, safety is preserved"."""

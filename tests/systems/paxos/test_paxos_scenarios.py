@@ -11,8 +11,6 @@ from simulator.scenarios.library import builtin
 from tests.quick import outcome
 from tests.systems.paxos.trying import searched
 
-pytestmark = pytest.mark.proof
-
 
 @cache
 def told(key: str, lane: int | None = None, seed: int | None = None) -> dict:
@@ -75,6 +73,7 @@ def test_flexible_quorums():
     assert told("paxos-flexible", lane=1)["metrics"]["values"] == 0
 
 
+@pytest.mark.proof
 def test_the_bug():
     assert set(told("paxos-bug", seed=70)["broken"]) == {"agreement", "promise_kept"}
     assert 20 <= len(searched(builtin()["paxos-bug"], range(1, 201))[0]) <= 30, "some seeds trigger it, and most do not"

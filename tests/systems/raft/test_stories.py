@@ -34,7 +34,6 @@ def notes(key: str) -> list[tuple]:
     return [(row["at_ns"] / 1e9, row["node"], row["template"]) for segment in prepare(DOCUMENTS[key]).segments() for row in segment.tables["notes"]]
 
 
-@pytest.mark.quick_rows("figure-8-broken", "lease-and-clock")
 @pytest.mark.parametrize("key", DOCUMENTS)
 def test_promises_are_broken_where_a_rule_or_a_clock_is_and_nowhere_else(key):
     summary = outcome(DOCUMENTS[key])
@@ -42,12 +41,10 @@ def test_promises_are_broken_where_a_rule_or_a_clock_is_and_nowhere_else(key):
     assert summary["operations"]["ok"] > 2
 
 
-@pytest.mark.proof
 def test_split_votes_are_rare_where_timeouts_are_spread():
     assert metrics(lane("split-vote", "Timeouts of 150 to 156 ms"))["contested"] > 10 > metrics(lane("split-vote", "Timeouts of 150 to 300 ms"))["contested"] + 8
 
 
-@pytest.mark.proof
 def test_the_isolated_leader_stays_one_and_is_repaired():
     said = notes("isolated-leader")
     assert any(2.1 < at < 2.5 and template.startswith("becomes leader") for at, _node, template in said)
@@ -67,7 +64,6 @@ def test_figure_8_loses_nothing_with_the_rule():
     assert lane("figure-8", "Without the commit rule")["breaches"]
 
 
-@pytest.mark.proof
 def test_membership_changes_end_with_a_new_leader():
     said = [(node, template) for at, node, template in notes("membership") if at > 7]
     assert ("server-0", "is no longer in the configuration and steps down") in said
@@ -79,13 +75,11 @@ def test_a_lagging_follower_gets_a_snapshot():
     assert any(6 < at < 6.5 and node == "server-4" and template.startswith("installs") for at, node, template in notes("lagging-follower"))
 
 
-@pytest.mark.proof
 def test_pre_vote_spares_an_election():
     assert metrics(lane("one-way", "No pre-vote"))["leaders"] == 2
     assert metrics(lane("one-way", "Pre-vote"))["leaders"] == 1
 
 
-@pytest.mark.proof
 def test_no_leader_is_deposed_through_a_bridge():
     assert [round(at) for at, _node, template in notes("bridge") if template.startswith("becomes leader")] == [0, 4]
 

@@ -80,7 +80,6 @@ def test_adding_replicas_raises_effective_min_isr():
     assert (found["acknowledged"], found["refused"]) == (10, 7)
 
 
-@pytest.mark.proof
 def test_reassignment_can_be_reverted_and_is_not_under_replicated():
     topics = {"partitions": 1, "replication_factor": 2, "placement": "0,1"}
     config = {"topics": topics, "brokers": {"count": 4}, "producers": CALM}

@@ -41,7 +41,6 @@ def test_aborted_records_are_rewritten_and_read_once():
     assert len(read(everything)) > len(set(read(everything))), "who reads all records sees some twice"
 
 
-@pytest.mark.proof
 def test_late_write_blocks_consumers_unless_rejected():
     scenario = builtin()["log-late-write"]
     lags = {}

@@ -80,7 +80,6 @@ def test_elision_is_exact_under_faults(setup, tried):
         assert differences(scenario(SETUPS[setup], 5), seed)[0] == [], seed
 
 
-@pytest.mark.quick_rows("session below heartbeat")
 @pytest.mark.parametrize(
     "more",
     [

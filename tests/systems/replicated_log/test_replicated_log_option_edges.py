@@ -154,7 +154,6 @@ def test_a_consumer_that_is_served_unreplicated_records_violates_an_invariant(mo
     assert "reads_below_high_watermark" in played(config, 2, actions).breaches
 
 
-@pytest.mark.proof
 def test_a_followers_high_watermark_does_not_excuse_a_read_beyond_the_leaders(monkeypatch):
     """Here followers take every record for committed, so one of them has a high watermark above what the consumer reads."""
     config = {"topics": {**SAFE, "partitions": 1}, "producers": every(200), "consumers": {"commit_s": 0}}

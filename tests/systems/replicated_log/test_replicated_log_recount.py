@@ -56,7 +56,6 @@ def checked(document, seed=None, groups=1):
     return recount
 
 
-@pytest.mark.quick_rows("dead consumer", "slow consumer with long polls")
 @pytest.mark.parametrize("case", GROWING)
 def test_growing_lag_is_reported_without_drain_time(case):
     more, actions = GROWING[case]
@@ -73,7 +72,6 @@ def test_lag_grows_behind_an_open_transaction():
     assert figures["lag"] > 60 and figures["lag_gone_in"] is None and figures["lag_worked_off"] is None and figures["filtered"] > 0
 
 
-@pytest.mark.proof
 def test_offline_partition_lag_persists():
     more = changed(SLOW, {"topics": {"partitions": 1}, "consumers": {"records_a_poll": 1, "protocol": "none"}})
     recount = checked(

@@ -1,14 +1,10 @@
 """Brokers that act on outdated metadata. Each case is the minimal fault schedule of a hunt that once found a violation."""
 
-import pytest
-
 from simulator.scenarios.document import with_config
 from simulator.scenarios.hunts.minimization import rewritten
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.systems.planted_bugs import setups
-
-pytestmark = pytest.mark.proof
 
 
 def violations(document, seed, faults):

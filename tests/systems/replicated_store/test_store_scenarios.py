@@ -12,8 +12,6 @@ from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin
 from tests.quick import played
 
-pytestmark = pytest.mark.proof
-
 KEYS = [key for key, document in builtin().items() if document.system == "replicated_store"]
 CUT_S, HEALED_S, PERIOD_S = 10, 70, 2
 
@@ -96,12 +94,14 @@ def test_a_failover_without_waiting_loses_what_was_acknowledged_and_waiting_cost
     assert mean == sorted(mean)
 
 
+@pytest.mark.proof
 def test_without_a_fence_both_sides_read_what_the_other_has_overwritten():
     found = lived("store-split-brain")
     stale = [row for row in found.rows if row["id"] in anomalies(found.history)["stale"]]
     assert len(stale) > 10 and {row["client"] for row in stale} == {"client-0", "client-1", "client-2"}
 
 
+@pytest.mark.proof
 def test_slower_writes_are_stale_longer_and_quorums_that_meet_never():
     ssd, disk, both = (anomalies(lived("store-pbs", lane).history)["stale"] for lane in ("R = W = 1, LNKD-SSD", "R = W = 1, LNKD-DISK", "R = W = 2, LNKD-DISK"))
     assert 0 < len(ssd) < len(disk) / 10 and both == []

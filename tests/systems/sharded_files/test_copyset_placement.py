@@ -65,7 +65,6 @@ def test_three_nodes_that_are_lost_at_once_take_blocks_with_them_less_often():
     assert often["copysets"] == 0 and often["random"] >= 2
 
 
-@pytest.mark.proof
 def test_repairs_make_few_new_copysets():
     """A node is gone: its blocks go to one new node for each pair that is left, not to all of them."""
     groups = {}

@@ -244,7 +244,6 @@ def test_a_deleted_file_is_kept_under_a_hidden_name_and_collected_after_three_da
     assert metrics(bench.run)["collected"] == 3
 
 
-@pytest.mark.proof
 def test_chunks_that_are_furthest_from_their_goal_are_cloned_first():
     """Two chunkservers with all replicas of nothing in common but one: their chunks have one or two replicas left."""
     config = quiet(racks=3, nodes=3, clones_at_most=1) | {"files": 40}

@@ -85,7 +85,6 @@ def test_it_is_the_same_whatever_breaks(standby):
         assert reckoned[3] < single[3]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("stale_s", [0.016, 0.01], ids=["timeout = interval", "timeout < interval"])
 def test_it_is_the_same_when_nodes_are_stale_between_heartbeats(stale_s):
     for seed in range(11, 13):
@@ -93,7 +92,6 @@ def test_it_is_the_same_when_nodes_are_stale_between_heartbeats(stale_s):
         assert single[:3] == reckoned[:3], seed
 
 
-@pytest.mark.quick_rows("skipped heartbeats do not count")
 @pytest.mark.parametrize(("module", "name", "planted"), [
     (name_node, "last_heard_ns", lambda _cluster, _id, known_ns: known_ns), (quiet, "put_in_flight", lambda *_args: None),
 ], ids=["skipped heartbeats do not count", "none is in flight"])

@@ -124,7 +124,6 @@ def lost_rack(config: dict, until_s: float = 1500, **more):
     return play({"files": 60, "size": {"law": "constant", "mb": 128}, **config}, until_s, [(10, "lose_rack", "", {"rack": 1}), *more.get("actions", ())])
 
 
-@pytest.mark.proof
 def test_a_lost_rack_is_brought_back_by_the_others_and_trimmed_when_it_returns():
     made, tables = lost_rack({}, actions=[(1000, "restore_rack", "", {"rack": 1})])
     counts = Counter(len(holders(made, block)) for block in name(made).space.blocks)
@@ -134,7 +133,6 @@ def test_a_lost_rack_is_brought_back_by_the_others_and_trimmed_when_it_returns()
     assert all(len({rack_of(nth, made.config) for nth in block.places}) >= 2 for block in name(made).space.blocks.values())
 
 
-@pytest.mark.proof
 def test_blocks_with_one_replica_left_come_first():
     """Two of three racks are lost: those of which one replica is left are brought back before those with two."""
     made, _tables = play({"files": 60, "size": {"law": "constant", "mb": 128}, "nodes_per_rack": 4}, 641, [(10, "lose_rack", "", {"rack": 1})])
@@ -143,7 +141,6 @@ def test_blocks_with_one_replica_left_come_first():
     assert len(queues[2]) > 0 and lefts and (min(lefts) == 1 or len(queues[0]) == 0)
 
 
-@pytest.mark.proof
 def test_repairs_are_throttled():
     """No node sends more than four copies at a time, and no look at the repairs begins more than twice the live nodes."""
     made, tables = lost_rack({"files": 400, "capacity_gb": 100}, 660)
@@ -187,7 +184,6 @@ def test_a_node_that_is_to_stay_after_all_keeps_what_it_has():
     assert name(made).liveness == {} and Counter(len(holders(made, block)) for block in name(made).space.blocks) == {3: 60}
 
 
-@pytest.mark.proof
 def test_the_balancer_brings_all_nodes_near_the_mean_and_keeps_the_rack_rule():
     made, tables = play({"files": 100, "size": {"law": "constant", "mb": 128}, "capacity_gb": 10}, 400, [
         (5, "add_data_node", "", {}), (6, "add_data_node", "", {}), (20, "balance", "", {})])
@@ -240,7 +236,6 @@ def test_blocks_that_lack_replicas_from_the_beginning_are_seen_and_brought_back(
     assert all(len(holders(made, block)) == 2 for block in name(made).space.blocks)
 
 
-@pytest.mark.proof
 def test_the_summary_tells_of_a_safe_mode_that_cannot_end():
     few = {"racks": 2, "nodes_per_rack": 1, "files": 10, "size": {"law": "constant", "mb": 100}, "design": {"name": "hdfs", "replication": 1}}
     crashes = [(5, "crash", "data_node-0", {}), (10, "crash", "name_node-0", {}), (11, "restart", "name_node-0", {})]

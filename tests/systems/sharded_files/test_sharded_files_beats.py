@@ -66,7 +66,6 @@ def test_safe_mode():
     assert not run.at(t, "name_node-0", "safe_mode") and run.at(t, "name_node-0", "blocks") == 68
 
 
-@pytest.mark.proof
 def test_fencing():
     assert active(*moment("hdfs-fencing", 2)) == ["name_node-0", "name_node-1"]
     run, t = moment("hdfs-fencing", 3)
@@ -74,7 +73,6 @@ def test_fencing():
     assert active(*moment("hdfs-fencing", 4)) == active(*moment("hdfs-fencing", 5)) == ["name_node-0"]
 
 
-@pytest.mark.proof
 def test_missing_fence():
     assert active(*moment("hdfs-missing-fence", 1)) == ["name_node-0", "name_node-1"]
     run = replay("hdfs-missing-fence")
@@ -92,7 +90,6 @@ def test_pipeline():
     assert run.at(t, "data_node-0", "corrupt") == [0] and run.at(t, "client-0", "turns") == 1
 
 
-@pytest.mark.proof
 def test_balancer():
     run, t = moment("hdfs-balancer", 1)
     new = run.of("data_node")[-3:]
@@ -126,7 +123,6 @@ def test_thousand_nodes():
     assert len(declared(run, t, "dead")) == 10 and run.at(t, "name_node-0", "replicating") > 0 and run.metrics["healthy_s"] < 60
 
 
-@pytest.mark.proof
 def test_record_append():
     def records(t_ns):
         return sorted(

@@ -28,7 +28,6 @@ def replicas(run, role: str) -> list[int]:
     ],
     ids=["hdfs", "gfs", "hashed"],
 )
-@pytest.mark.proof
 def test_crashed_node_blocks_are_re_replicated(design, role, dead_s, off, wanted):
     crash = (5, "crash", f"{role}-1")
     assert replicas(run_of(design, dead_s, crash), role)[0] == wanted - 1
@@ -73,7 +72,6 @@ def test_safe_mode_refuses_changes_after_a_restart(design, refused):
     ],
     ids=str,
 )
-@pytest.mark.proof
 def test_timeout_equal_to_interval_marks_no_node_dead(design):
     run = run_of(design, 30, think_ms=1000, **CONSTANT)
     assert "dead" not in run.cluster.nodes[HEADS[design["name"]]].liveness.values() and not breaches(run)

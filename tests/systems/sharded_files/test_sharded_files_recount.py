@@ -48,7 +48,6 @@ def test_counters_under_the_nemesis(design):
     ],
     ids=list(COUNTERS),
 )
-@pytest.mark.proof
 def test_totals_survive_restart(design, fault, key, restarted):
     restarts = [(at_s, kind, node) for at_s, kind in ((15, "crash"), (15.1, "restart")) for node in restarted]
     run = Replay(document(DESIGNS[design], 16, (*fault, *restarts), clients=0))
@@ -98,7 +97,6 @@ def test_block_counts_are_unknown_until_recounted(design, head, node):
     assert {count for count in counts.values() if not isnan(count)} == {12} == {counts[16]}
 
 
-@pytest.mark.proof
 def test_unfinished_repair_has_no_duration_and_crashed_namenode_has_no_counts():
     healed, again = ((1, "crash", "data_node-0"),), tuple((10, "crash", f"data_node-{nth}") for nth in (1, 2, 3))
     assert Replay(document(DESIGNS["hdfs"], 10, healed, clients=0)).metrics["healthy_s"] > 0
@@ -106,7 +104,6 @@ def test_unfinished_repair_has_no_duration_and_crashed_namenode_has_no_counts():
     assert [metrics[key] for key in ("healthy_s", "lost", "under_replicated")] == [None] * 3
 
 
-@pytest.mark.proof
 def test_gfs_gauge_counts_clones_in_progress():
     run = Replay(document(DESIGNS["gfs"] | {"clone_mb_s": 7}, 12, ((1, "crash", "chunkserver-0"),), clients=0))
     pairs = [(sample["replicating"], len(run.at(sample["t_ns"], "master-0", "clones"))) for sample in run.samples if sample["t_ns"] > S]

@@ -7,8 +7,6 @@ from simulator.engine.simulation import plan
 from simulator.scenarios.library import builtin
 from tests.systems.sharded_files.running import FACTS, breaches, built, metrics
 
-pytestmark = pytest.mark.proof
-
 
 class Story:
     """A built-in scenario on its way, with something else in its Config."""

@@ -10,8 +10,6 @@ from simulator.scenarios.play import prepare
 from tests.quick import outcome
 from tests.systems.two_phase_commit.single import Told
 
-pytestmark = pytest.mark.proof
-
 
 @cache
 def told(key: str, lane: int | None = None, seed: int | None = None) -> dict:
@@ -40,6 +38,7 @@ def test_the_four_points(point, committed, doubt_s):
     assert found["longest_doubt_ms"] / 1000 == pytest.approx(doubt_s, abs=0.1)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("point", "notes"), [
     ("before-prepare", ["no Prepare arrived"]), ("all-voted-yes", ["no record of"]),
     ("decision-logged", ["is recovered from the log"]), ("some-told", ["reports the outcome of"])])
@@ -50,6 +49,7 @@ def test_how_each_crash_ends(point, notes):
         assert any(note in row["template"] and row["values"].get("txn") == "a7" for row in rows["notes"])
 
 
+@pytest.mark.proof
 def test_who_is_in_doubt_since_when_and_which_transactions_wait():
     """Fields of the participants, for the page to show."""
     changes = Told(builtin()["commit-crash-all-voted-yes"]).rows["changes"]
@@ -79,6 +79,7 @@ def test_the_other_protocols_do_not_wait_for_the_coordinator():
     assert paxos["longest_doubt_ms"] == pytest.approx(700, abs=50)
 
 
+@pytest.mark.proof
 def test_throughput_collapses():
     samples = [segment.tables["samples"] for segment in prepare(builtin()["commit-throughput-collapses"]).segments()]
     rows = [(at / 1e9, ok, waits) for one in samples for at, ok, waits in zip(one["t_ns"], one["ok"], one["waiting"], strict=True)]
@@ -88,6 +89,7 @@ def test_throughput_collapses():
     assert sum(ok for at, ok, _waits in rows if 12 < at <= 14) > 70
 
 
+@pytest.mark.proof
 def test_three_protocols():
     two, three, paxos = (told("commit-three-protocols", lane) for lane in range(3))
     assert [(round(one["messages"]), round(one["forced"])) for one in (two, three, paxos)] == [(12, 7), (18, 8), (24, 9)]
@@ -108,12 +110,14 @@ def test_heuristic_damage():
     assert "heuristic" in breach["template"] and breach["values"]["by_hand"] == "participant-1"
 
 
+@pytest.mark.proof
 def test_deadlocks():
     ordered, timeout = told("commit-deadlocks", 0), told("commit-deadlocks", 1)
     assert (timeout["operations"]["fail"], timeout["operations"]["ok"]) == (56, 115)
     assert (ordered["operations"]["fail"], ordered["operations"]["ok"]) == (0, 434)
 
 
+@pytest.mark.proof
 def test_presumptions():
     found = [told("commit-presumptions", lane) for lane in range(3)]
     assert [one["messages"] for one in found] == pytest.approx([10.1, 10.1, 8.2], abs=0.05)
@@ -121,6 +125,7 @@ def test_presumptions():
     assert found[2]["decide_ms"] - found[1]["decide_ms"] == pytest.approx(2.6, abs=0.4)
 
 
+@pytest.mark.proof
 def test_the_bug():
     assert told("commit-bug-to-find")["broken"].keys() == {"atomicity", "clients_hear_the_truth"}
     assert told("commit-bug-to-find", seed=1)["broken"] == {}

@@ -127,7 +127,6 @@ def test_unchanged_group_keeps_assignment(name):
         assert {member: set(share) for member, share in after.items()} == {member: set(share) for member, share in before.items()}
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("rule", [sticky, uniform])
 def test_sticky_assignment_minimizes_revocations(rule):
     """Lower bound: a member with more than an even share must revoke the surplus, except that one member per larger share keeps one extra

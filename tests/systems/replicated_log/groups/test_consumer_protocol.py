@@ -196,7 +196,6 @@ def test_partition_never_has_two_owners_under_random_churn():
     assert not any(wander(seed) for seed in range(60))
 
 
-@pytest.mark.proof
 def test_skipping_revocation_ack_gives_partition_two_owners():
     assert sum(wander(seed, too_early=lambda: True) for seed in range(20)) > 10
 
