@@ -9,6 +9,7 @@ from tests import builtin
 from tests.tools import doc_tables
 
 
+@pytest.mark.proof
 def test_generated_tables_are_up_to_date():
     pages = {path.name: path.read_text(encoding="utf-8") for path in doc_tables.pages()}
     assert [name for name, page in pages.items() if doc_tables.generated(page) != page] == [], "run make docs"

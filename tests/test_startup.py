@@ -90,7 +90,7 @@ def test_a_custom_protocol_loads_no_built_in_system(tmp_path):
     assert "digest: " in output and not systems_in(modules) and not modules & {*SERVER_ONLY, "numpy"}
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("check-system", "maelstrom")
 @pytest.mark.parametrize("name", commands.STANDALONE)
 def test_help_needs_no_settings(name):
     output, modules = command(name, "--help")

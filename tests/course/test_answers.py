@@ -35,7 +35,9 @@ def _value_labels(concept):
     return set(re.findall(r"(?a)\b([A-F])(\d{2,})\b", library.page(concept).question.model_dump_json()))
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows(
+    "logical-clock", "vector-clock", "read-repair", "eventual-consistency", "session-guarantees", "sequential-consistency"
+)
 @pytest.mark.parametrize("concept", [concept for concept in _by_scenario() if _value_labels(concept)])
 def test_value_labels_name_the_client_that_wrote_the_value(concept):
     question = library.page(concept).question

@@ -59,6 +59,7 @@ def test_every_process_computes_the_same_run():
     assert found == [digest(), digest()]
 
 
+@pytest.mark.proof
 def test_a_hunt_that_keeps_nothing_sees_the_same_promises_broken():
     for seed in range(3):
         runs = [start(seed, SHORT, keep, **ROUGH) for keep in (True, False)]

@@ -172,6 +172,7 @@ def test_sender_and_receivers_do_not_share_a_dict_in_a_message():
     assert run.tables()["bodies"] == [[{"n": 1}]] * 4
 
 
+@pytest.mark.proof
 def test_the_checks_do_not_change_a_run():
     def digest(checked):
         options = toys.Config.model_validate({"chats": 200, "nemesis": {"rate_per_s": 50.0, "mean_duration_ms": 20.0}})

@@ -51,6 +51,7 @@ def test_engine_api_misuse_has_no_error_location():
     assert place_of(failed.value) == ""
 
 
+@pytest.mark.proof
 def test_started_property_is_checked_only_after_all_nodes_start():
     asked = []
 

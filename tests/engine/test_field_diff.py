@@ -3,6 +3,8 @@
 import json
 from random import Random
 
+import pytest
+
 from simulator.engine.field_diff import edit, edited, to_json
 from simulator.engine.log import Log
 from simulator.engine.plain import plain
@@ -39,6 +41,7 @@ def changed_dict(random: Random, before: dict) -> dict:
     )
 
 
+@pytest.mark.proof
 def test_applying_diff_reproduces_new_value():
     random = Random(1)
     values = {changed_tuple: (), changed_dict: {}}
@@ -48,6 +51,7 @@ def test_applying_diff_reproduces_new_value():
             assert carried(before, values[change]) == plain(values[change]), (before, values[change])
 
 
+@pytest.mark.proof
 def test_log_is_immutable_and_diffs_like_a_tuple():
     random = Random(2)
     for _ in range(STEPS // 60):

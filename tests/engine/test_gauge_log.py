@@ -87,7 +87,7 @@ def test_window_over_budget_is_flagged_and_keeps_samples(monkeypatch):
     assert run.summary()["digest"] == plain.summary()["digest"]
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("paxos-duel", "raft-figure-8", "mapreduce-lost-output")
 @pytest.mark.parametrize(
     "key",
     [

@@ -32,7 +32,7 @@ def scheduled(rows, seed, cut=LONG, **config):
     return run
 
 
-@pytest.mark.quick_rows("partition")
+@pytest.mark.proof
 @pytest.mark.parametrize("kind", list(PALETTE))
 def test_each_fault_is_done_and_mended_before_the_given_share_of_the_run(kind):
     fault = PALETTE[kind]
@@ -68,6 +68,7 @@ def test_the_same_seed_breaks_the_same_things_and_another_does_not():
     assert first != other
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(4))
 def test_its_actions_scheduled_give_the_same_run_without_it(seed):
     cut = Plan(10 * S, 10 * S, 10 * S)
@@ -131,6 +132,7 @@ def test_a_node_that_somebody_else_restarted_or_removed_is_left_alone():
     assert not [row for row in run.tables()["actions"] if row.get("refused")]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(2))
 def test_a_node_that_crashes_at_a_point_is_restarted_however_late_it_comes_there(seed):
     """Also where it was down or paused when the crash at the point was to be mended."""

@@ -179,6 +179,7 @@ def test_draft_with_a_cycle_and_partial_positions_is_drawn_without_a_run(page, s
     assert found["hits"] == [{"component": "b"}, {"arrow": ["Web 前端", "b"]}, None]
 
 
+@pytest.mark.proof
 def test_arrows_have_order_routes_and_cache_misses(page, site):
     routes = [{"target": "a", "weight": 3}, {"target": "b", "weight": 1}, {"target": "b", "path": "/b"}]
     parts = [

@@ -70,6 +70,7 @@ def test_the_cursor_line_stands_at_its_time_in_every_chart(charts):
         assert head["x"] + 1 - over["x"] == pytest.approx(over["width"] / 4, abs=1.5)
 
 
+@pytest.mark.proof
 def test_tables_stand_in_for_the_pictures(charts):
     page = charts("?lanes=2")
     page.get_by_role("button", name="Show as tables").click()
@@ -80,6 +81,7 @@ def test_tables_stand_in_for_the_pictures(charts):
     expect(table.locator("tr[aria-current=time]")).to_contain_text("12.00 s")
 
 
+@pytest.mark.proof
 def test_lanes_share_a_chart_and_choose_their_line(charts):
     page = charts("?lanes=4")
     expect(legend(page, 1).locator("li")).to_have_count(5)
@@ -89,6 +91,7 @@ def test_lanes_share_a_chart_and_choose_their_line(charts):
     assert len(dashes) == 4, "lanes are told apart by colour alone"
 
 
+@pytest.mark.proof
 def test_a_growing_run_keeps_its_plots(charts):
     page = charts("?live&lanes=2")
     page.evaluate("document.querySelector('.u-over').dataset.kept = 'yes'")
@@ -115,6 +118,7 @@ def test_the_results_name_every_number(charts):
     expect(results.get_by_role("link", name="requests (CSV)")).to_have_attribute("href", "/api/runs/00000000-0000-0000-0000-000000000000/requests.csv")
 
 
+@pytest.mark.proof
 def test_servers_sort_by_any_column(charts):
     page = charts()
     table = page.get_by_role("region", name="By server")
@@ -151,7 +155,7 @@ def test_the_table_of_differences_is_exported(charts, tmp_path: Path):
     assert float(rows["utilisation"][1]) == 0.7223
 
 
-@pytest.mark.quick_rows("390")
+@pytest.mark.proof
 @pytest.mark.parametrize("width", [390, 900, 2560])
 def test_nothing_is_wider_than_the_page(charts, width):
     page = charts("?lanes=4", width=width)

@@ -42,6 +42,7 @@ def ask(page, site):
     return run
 
 
+@pytest.mark.proof
 def test_percentiles_are_pooled_over_a_bucket_not_averaged(ask):
     got = ask("""(() => {
         const series = new Series(plan);

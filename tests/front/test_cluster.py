@@ -119,7 +119,7 @@ def under_way(t_ns):
     return sorted(row["id"] for row in ACTORS.messages if round(row["sent_ns"]) <= t_ns < round(row["arrive_ns"]))
 
 
-@pytest.mark.quick_rows("0.31", "2.7")
+@pytest.mark.proof_rows("1.0", "1.51")
 @pytest.mark.parametrize("t_s", [0.31, 0.998, 1.0, 1.51, 2.7])
 def test_what_is_under_way_is_exactly_that(trace, t_s):
     told = trace.evaluate("(t) => { const { messages, in_flight } = clusterFrame(store, t); return [messages.map(({ id }) => id).sort((a, b) => a - b), in_flight] }", t_s * S)
@@ -138,6 +138,7 @@ def test_a_message_is_where_its_share_of_the_way_says(trace):
         assert look == (3 if progress < share - 1e-6 else 0)
 
 
+@pytest.mark.proof
 def test_what_was_fast_is_slowed_down_and_every_other_one_is_every_other_one(trace):
     told = trace.evaluate("""() => [1, 2, 4].map((every) => { const out = flying(store, 2.02e9, 2e8, messageBuffer(), every);
       return [...out.id.slice(0, out.count)].map((id, at) => [id, out.look[at]]) })""")
@@ -148,6 +149,7 @@ def test_what_was_fast_is_slowed_down_and_every_other_one_is_every_other_one(tra
     assert {look for _, look in told[0]} >= {0, 1}
 
 
+@pytest.mark.proof
 def test_a_message_is_found_with_what_became_of_it(trace):
     row = next(row for row in ACTORS.messages if row["sent_ns"] < S < row["arrive_ns"] and row["fate"] == 1)
     told = trace.evaluate("([id, t]) => findMessage(store, id, t)", [row["id"], 0.99 * S])
@@ -156,6 +158,7 @@ def test_a_message_is_found_with_what_became_of_it(trace):
     assert trace.evaluate("() => findMessage(store, 1e9, 1e9)") is None
 
 
+@pytest.mark.proof
 def test_faults_are_bands_and_the_log_says_each_once(trace):
     bands = trace.evaluate("() => faultBands(store).map(({ kind, id, from_ns, until_ns }) => [kind, id, from_ns / 1e9, until_ns / 1e9])")
     assert bands == [["down", "acceptor-1", 0.6, 1.4], ["cut", "", 1.2, 1.9]]
@@ -165,6 +168,7 @@ def test_faults_are_bands_and_the_log_says_each_once(trace):
     assert trace.evaluate("() => breaches(store).map(({ property }) => property)") == ["one_value"]
 
 
+@pytest.mark.proof
 def test_steps_lead_through_every_moment_and_back(trace):
     there = trace.evaluate("() => { const out = []; for (let t = 0.9e9; (t = stepFrom(store, t, 1)) !== null && t < 1.1e9;) out.push(t); return out }")
     back = trace.evaluate("() => { const out = []; for (let t = 1.1e9; (t = stepFrom(store, t, -1)) !== null && t > 0.9e9;) out.push(t); return out }")
@@ -172,6 +176,7 @@ def test_steps_lead_through_every_moment_and_back(trace):
     assert {round(row["sent_ns"]) for row in ACTORS.messages if 0.9 * S < row["sent_ns"] < 1.1 * S} <= set(there)
 
 
+@pytest.mark.proof
 def test_series_add_up_to_the_counts(trace):
     told = trace.evaluate("""() => { const series = new ClusterSeries(store, store.system); for (const one of store.segments()) series.add(one);
       const wide = series.columns(10); return [wide.t.length, wide.sent.reduce((a, b) => a + b) * 0.5, wide.lost.reduce((a, b) => a + b) * 0.5] }""")
@@ -198,6 +203,7 @@ def test_lost_blocks_are_not_counted_as_lost_messages(page, site, is_older):
     assert [charted, marked] == ([None, 0] if is_older else pytest.approx([undelivered / 10, undelivered]))
 
 
+@pytest.mark.proof
 def test_messages_far_from_the_cursor_are_dropped_and_come_back(trace):
     told = trace.evaluate("""async () => {
       const small = await fresh(null, { requests_cap: 1.2 * Math.max(...[0, 1, 2].map((number) => store.entries.get(number).bytes)) });
@@ -210,6 +216,7 @@ def test_messages_far_from_the_cursor_are_dropped_and_come_back(trace):
     assert told[2] == len(under_way(2.5 * S))
 
 
+@pytest.mark.proof
 def test_who_talks_with_whom(trace):
     assert trace.evaluate("() => { const talk = new Talk(store); talk.update(); return [talk.has('client', 'proposer'), talk.has('acceptor', 'proposer'), talk.has('client', 'acceptor')] }") == [True, True, False]
 
@@ -230,7 +237,7 @@ PICTURE = """async ([width, height]) => {
 }"""
 
 
-@pytest.mark.quick_rows("size0")
+@pytest.mark.proof
 @pytest.mark.parametrize("size", [[1040, 560], [390, 420], [500, 240]])
 def test_every_node_has_a_place_of_its_own_and_is_found_there(trace, size):
     trace.evaluate(PICTURE, size)
@@ -242,6 +249,7 @@ def test_every_node_has_a_place_of_its_own_and_is_found_there(trace, size):
             assert a["x"] + a["width"] <= b["x"] or b["x"] + b["width"] <= a["x"] or a["y"] + a["height"] <= b["y"] or b["y"] + b["height"] <= a["y"]
 
 
+@pytest.mark.proof
 def test_messages_and_links_are_found_where_they_are_drawn(trace):
     trace.evaluate(PICTURE, [1040, 560])
     told = trace.evaluate("""() => {
@@ -256,6 +264,7 @@ def test_messages_and_links_are_found_where_they_are_drawn(trace):
     assert "message" in at_link or at_link["link"] in (f"{link['src']}->{link['dst']}", f"{link['dst']}->{link['src']}")
 
 
+@pytest.mark.proof
 def test_a_line_across_links_cuts_them_and_a_lasso_holds_its_nodes(trace):
     trace.evaluate(PICTURE, [1040, 560])
     box = trace.evaluate("() => picture.boxOf('acceptor-0', shown)")
@@ -267,6 +276,7 @@ def test_a_line_across_links_cuts_them_and_a_lasso_holds_its_nodes(trace):
     assert trace.evaluate("() => picture.linksCrossed(1, 1, 2, 2)") == []
 
 
+@pytest.mark.proof
 def test_drawing_the_same_moment_twice_gives_the_same_picture(trace):
     trace.evaluate(PICTURE, [700, 500])
     told = trace.evaluate("""() => { const look = () => picture.canvases.map((canvas) => canvas.toDataURL()).join();

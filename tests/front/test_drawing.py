@@ -55,6 +55,7 @@ def clear(page):
     expect(page.locator("[data-part]")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     page, posted = sheet()
     clear(page)
@@ -78,6 +79,7 @@ def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     assert config["links"] == []
 
 
+@pytest.mark.proof
 def test_keyboard_connect_delete_undo_and_redo(sheet):
     page, _posted = sheet("architecture-three-layers")
     names = page.locator("[data-part]").evaluate_all("(all) => all.map((one) => one.dataset.part)")

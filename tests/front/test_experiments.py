@@ -164,6 +164,7 @@ def test_the_question_of_a_sizing_is_a_sentence(shown):
     assert sent["sizing"] == {"servers": "servers.0.count", "low": 2, "high": 40, "percentile": 0.999, "below_ms": 250, "failure_share": 0.001, "lost": 1}
 
 
+@pytest.mark.proof
 def test_the_tabs_turn_with_the_arrow_keys(shown):
     page, _asked = form(shown, query="?kind=sizing")
     page.get_by_role("tab", name="Sizing").press("ArrowLeft")
@@ -206,6 +207,7 @@ def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
     expect(chart).to_have_attribute("aria-valuetext", "1,100/s; Power of two unstable; Random unstable; Round robin unstable; Least connections unstable")
 
 
+@pytest.mark.proof
 def test_the_sentence_is_about_what_the_chart_shows(shown):
     page, _asked = result(shown, made.grid())
     page.get_by_label("Metric").select_option("mean latency")
@@ -215,6 +217,7 @@ def test_the_sentence_is_about_what_the_chart_shows(shown):
     expect(page.locator(".experiment-legend").get_by_role("row", name=re.compile("^Power of two 8"))).to_contain_text("below 400/s")
 
 
+@pytest.mark.proof
 def test_a_sizing_begins_with_few_strategies_and_says_how_long_it_may_take(shown):
     few = [{"path": "strategy", "values": [{"name": "random"}, {"name": "round_robin"}]}]
     every = [{"path": "strategy", "values": [{"name": name} for name in ("random", "round_robin", "power_of_two", "least_connections")]}]
@@ -242,6 +245,7 @@ def test_a_chart_of_twenty_strategies_highlights_five_and_any_other_on_request(s
     expect(chart).to_contain_text("6 of 20 lines are highlighted")
 
 
+@pytest.mark.proof
 def test_an_unstable_cell_never_gets_a_latency(shown):
     page, _asked = result(shown, made.grid())
     expect(page.get_by_role("button", name="Random, 1,000/s: unstable")).to_have_text("✕")
@@ -275,6 +279,7 @@ def test_only_values_that_were_compared_with_all_others_are_offered_as_the_base(
     expect(pairs.get_by_role("row", name="Least connections")).to_contain_text(" ms")
 
 
+@pytest.mark.proof
 def test_a_line_is_taken_out_of_the_picture_and_a_point_opens_its_cell(shown):
     page, _asked = result(shown, made.grid())
     lines = page.locator(".experiment-line")
@@ -323,6 +328,7 @@ def test_partial_answers_come_in_and_only_what_is_new_is_asked_for(shown):
     assert [path for _method, path, _body in asked if "since" in path][:2] == [f"{URL}?since=44", f"{URL}?since=45"]
 
 
+@pytest.mark.proof
 def test_it_can_be_cancelled_and_what_was_found_stays(shown):
     states = [made.grid(4)]
 
@@ -338,6 +344,7 @@ def test_it_can_be_cancelled_and_what_was_found_stays(shown):
     expect(page.get_by_role("grid", name="All configurations").get_by_role("button", name="Random, 500/s")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_sizing_says_its_answer_and_every_number_that_was_tried(shown):
     page, _asked = result(shown, made.sizing())
     expect(page.locator(".experiment-size-answer")).to_have_text(["9 servers", "15 servers", "none", "8 servers"])

@@ -60,6 +60,7 @@ def test_each_lane_shows_its_status(play):
     expect(page.get_by_role("region", name="Peak EWMA")).to_contain_text("p99 510 ms")
 
 
+@pytest.mark.proof
 def test_reduced_motion_shows_a_still_frame(page, play):
     page.emulate_media(reduced_motion="reduce")
     play()
@@ -67,6 +68,7 @@ def test_reduced_motion_shows_a_still_frame(page, play):
     assert page.evaluate(FRAMES, 5) == 0 and page.evaluate("window.player.at.value") == 27_000_000_000
 
 
+@pytest.mark.proof
 def test_server_is_selectable_by_mouse_or_keyboard_in_any_lane(play):
     page = play()
     page.get_by_role("button", name="Pause").click()
@@ -127,6 +129,7 @@ def test_system_and_bug_filters_apply_and_appear_in_url(page, lines):
     assert lines("?q=duel") == ["The duel"] and lines("?system=paxos") == ["The duel"]
 
 
+@pytest.mark.proof
 def test_anchor_links_focus_search_and_reveal_filtered_out_system(page, lines):
     assert lines("?system=paxos&q=duel") == ["The duel"]
     page.get_by_role("link", name="Find").click()

@@ -40,6 +40,7 @@ def stands_at(page, at_s):
     expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", f"{at_s:.3f}")
 
 
+@pytest.mark.proof
 def test_starting_a_lesson_shows_code_and_shares_the_run(page, lead):
     fake = lead()
     dialog = page.get_by_role("dialog", name="Follow me")
@@ -77,6 +78,7 @@ def test_sharing_private_recording_needs_confirmation(page, lead, yes):
     page.troubles.clear()  # the expected 409 before confirmation
 
 
+@pytest.mark.proof
 def test_ending_lesson_offers_to_make_runs_and_branches_private(page, lead):
     fake = lead()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()

@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from playwright.sync_api import expect
 
 from simulator.runs.histories.verdicts import judge_text
@@ -9,6 +10,7 @@ from simulator.web.histories.api import told
 from tests.judges.delivery import kafka
 
 
+@pytest.mark.proof
 def test_unseen_records_are_counted_beside_a_violation(page, site):
     log = kafka.Kafka(0)
     log.entries.clear()

@@ -125,6 +125,7 @@ def test_comparison_queue_length_is_consistent_during_playback(page, site):
     assert stage.places("queue of server-3") >= {"heap", "list", "spoken table"}
 
 
+@pytest.mark.proof
 def test_gauges_match_node_state_between_samples_at_actions_and_in_charts(page, site):
     stage = Stage(page, site, FakeCluster(PARTITIONED_STORE))
     draw = random.Random(1)

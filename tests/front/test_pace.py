@@ -45,7 +45,7 @@ MEASURE = """async (run) => {
 }"""
 
 
-@pytest.mark.quick_rows("raft-figure-8-broken")
+@pytest.mark.proof
 @pytest.mark.parametrize("key", sorted(library.builtin(), key=lambda key: (key != "raft-figure-8-broken", key)))
 def test_scenario_plays_in_about_a_minute_with_early_first_event(page, site, key):
     document = parse(library.builtin()[key].document())

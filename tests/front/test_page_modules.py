@@ -99,6 +99,7 @@ def test_every_system_has_one_folder():
     assert sorted([*listed, "maelstrom"]) == SYSTEMS
 
 
+@pytest.mark.proof_rows("architecture-False")
 @pytest.mark.parametrize(("key", "editable"), [*((key, False) for key in SYSTEMS), ("architecture", True)])
 def test_stage_loads_no_other_system_and_stays_in_budget(key, editable):
     assert {system_of(file, OWN) for file in stage_files(key, dynamic=True, editable=editable)} == {None, key}
@@ -121,6 +122,7 @@ def test_traffic_modules_are_in_the_load_balancer_folder():
     assert {system_of(file, OWN) for file in modules(OWN) if file.stem.endswith("_traffic")} == {"load_balancer"}
 
 
+@pytest.mark.proof
 def test_no_shared_module_imports_from_a_system():
     """The only exception: main.js starts the traffic kernel's stage, which is the load balancer's."""
     shared = [file for file in modules(OWN) if system_of(file, OWN) is None]
@@ -171,6 +173,7 @@ def scenario_of(system: str) -> dict:
     return next(scenario.document() for scenario in library.builtin().values() if scenario.system == system)
 
 
+@pytest.mark.proof
 def test_hovering_run_button_prefetches_stage(page, site):
     asked = []
     page.on("request", lambda request: asked.append(request.url))

@@ -81,6 +81,7 @@ def test_a_point_is_added_moved_and_removed_and_each_can_be_undone(curve):
     assert sent(page, asked)["points"] == POINTS
 
 
+@pytest.mark.proof
 def test_the_keyboard_does_all_that_the_mouse_does(curve):
     page, _asked = curve
     page.get_by_role("slider", name="Point 1").focus()
@@ -137,6 +138,7 @@ def test_the_browser_expects_as_many_requests_as_the_server(page, site, arrivals
     assert got == pytest.approx([expected_until(*curve, end_s * S) for end_s in ends], rel=1e-9)
 
 
+@pytest.mark.proof
 def test_the_offered_load_is_that_of_the_mean_rate_and_the_capacity_is_a_line(curve):
     page, _asked = curve
     expect(page.get_by_text("About 19,000 requests in 60 s: 317/s on average, 900/s at peak. The servers can handle 1,000/s.")).to_be_visible()

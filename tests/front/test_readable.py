@@ -28,7 +28,7 @@ BRIEF = """async ([value, name, room]) => {
 OPEN = {"b11": {"state": "working", "since_ns": 5}, "b12": {"state": "preparing", "since_ns": 7}}
 
 
-@pytest.mark.quick_rows("racks-desk", "racks-phone", "protocol-desk", "protocol-phone")
+@pytest.mark.proof
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=["desk", "phone"])
 @pytest.mark.parametrize("stage", STAGES)
 def test_canvas_text_meets_minimum_font_size(page, site, stage, size):

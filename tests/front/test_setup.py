@@ -51,7 +51,7 @@ def test_the_browser_fills_in_the_same_defaults_as_the_server(page, site):
         assert got == [Config.model_validate(given).model_dump(mode="json"), []]
 
 
-@pytest.mark.quick_rows("arrivals.rate_per_s-0")
+@pytest.mark.proof
 @pytest.mark.parametrize(("path", "value"), [
     ("arrivals.rate_per_s", 0), ("arrivals.rate_per_s", "fast"), ("servers.0.count", 1.5), ("servers.0.count", 1001),
     ("servers", []), ("timeout_ms", -1), ("detection_ms", 3_600_001), ("strategy.choices", 0)])
@@ -91,6 +91,7 @@ def test_an_endpoint_of_the_log_can_be_a_class_of_requests(shown):
         "name": "", "endpoint": "POST /orders", "share": 1, "demand": 1, "priority": 3, "group": None}
 
 
+@pytest.mark.proof
 def test_options_that_a_scenario_leaves_as_they_are_stay_folded(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     assert page.evaluate("""async ([schema, given]) => {
@@ -148,6 +149,7 @@ def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
     assert asked == []
 
 
+@pytest.mark.proof
 def test_a_refusal_of_the_server_stands_at_its_field_until_that_is_changed(shown):
     sentence = "The total number of servers is limited to 1,000."
     page, _asked = form(shown, {"/api/runs/": (400, {"error": sentence, "field": "config.servers"})})
@@ -249,6 +251,7 @@ def test_a_log_is_looked_at_mapped_and_imported(shown):
     assert b'"demand":"size","demand_factor":0.02' in asked[-1][2] and b"My log" in asked[-1][2]
 
 
+@pytest.mark.proof
 def test_a_file_that_is_too_large_is_refused_before_it_is_sent(shown):
     page, asked = shown("recordings", pages.data(upload_bytes_at_most=10, formats=[]))
     page.get_by_label("Choose a file").set_input_files({"name": "log.csv", "mimeType": "text/csv", "buffer": b"when,size\n1,44\n"})
@@ -269,6 +272,7 @@ def test_a_scenario_of_ones_own_is_kept_as_changed(shown):
     assert asked == [("PATCH", "/api/scenarios/one-slow/", {"document": pages.document(seed=7)})]
 
 
+@pytest.mark.proof
 def test_a_branch_stands_below_its_parent_and_an_unfinished_run_is_followed_to_its_end(shown):
     row = """<tr data-row="run" data-id="{id}" data-parent="{parent}"><th><a href="/runs/{id}/">{id}</a></th>
         <td><span data-state>{state}</span><button data-cancel hidden>Cancel</button><progress data-progress max="10" value="2"></progress></td>

@@ -31,6 +31,7 @@ def form(page, site):
     return show
 
 
+@pytest.mark.proof
 def test_bugs_are_numbered_until_one_asks_what_they_are(form):
     page, _ = form("paxos-bug")
     bug = page.get_by_role("combobox", name="Planted bug")
@@ -81,6 +82,7 @@ def test_actions_take_links_points_and_groups(form):
     assert not page.get_by_label("Action type, action 1").is_visible()
 
 
+@pytest.mark.proof
 def test_nothing_is_offered_that_the_system_refuses(form):
     page, _ = form("raft-figure-8")
     page.get_by_role("button", name="Add an action").click()

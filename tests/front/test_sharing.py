@@ -33,6 +33,7 @@ def asked(page, site, stage):
     return changes
 
 
+@pytest.mark.proof
 def test_share_copies_timestamped_link_and_can_be_undone(page, site, stage, asked):
     page.get_by_role("button", name="Share this", exact=True).click()
     expect(page.get_by_text("Anyone with the link can now view this run. A link to this moment has been copied.")).to_be_visible()
@@ -43,6 +44,7 @@ def test_share_copies_timestamped_link_and_can_be_undone(page, site, stage, aske
     assert asked == [(url, {"visibility": "unlisted"}), (url, {"visibility": "private"})]
 
 
+@pytest.mark.proof
 def test_share_and_copy_shortcuts(page, asked):
     page.keyboard.press("y")
     expect(page.get_by_text("Currently only you can open it.")).to_be_visible()
@@ -52,6 +54,7 @@ def test_share_and_copy_shortcuts(page, asked):
     assert len(asked) == 1
 
 
+@pytest.mark.proof
 def test_share_dialog_has_embed_code(page, site, stage, asked):
     page.get_by_role("button", name="More ways to share").click()
     code = page.get_by_role("textbox", name="Embed code").input_value()
@@ -84,6 +87,7 @@ def test_loopback_server_offers_html_export(page, site, stage, sure):
     page.troubles.clear()  # the server's error responses are expected
 
 
+@pytest.mark.proof
 def test_read_only_stage_disables_actions(page, site, stage):
     stage.open(page, site, t_ns=1_500_000_000, read_only=True, original="/runs/elsewhere/")
     canvas = page.get_by_role("application").first

@@ -68,6 +68,7 @@ def test_whatever_is_chosen_elsewhere_is_shown(view, selection):
     assert (canvas(page).screenshot() == before) == ("message" in selection)  # there is no such message
 
 
+@pytest.mark.proof
 def test_the_menu_opens_for_what_is_pointed_at(view):
     page = view("spacetime")
     row = lonely(0.45e9, 5)
@@ -77,6 +78,7 @@ def test_the_menu_opens_for_what_is_pointed_at(view):
     assert page.evaluate("desk.menu.value.target") == {}
 
 
+@pytest.mark.proof
 def test_the_wheel_moves_and_zooms_about_the_pointer(view):
     page = view("spacetime")
     reach = "async () => { const { view } = (await import('/static/distviz/spacetime/state.js')).stateOf(desk); return [view.timeAt(0), view.timeAt(300), view.px_per_u]; }"
@@ -129,6 +131,7 @@ def test_a_hidden_process_takes_its_messages_along(view):
     expect(page.get_by_role("button", name="proposer-1, Proposer")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_the_search_leads_from_match_to_match(view):
     page = view("spacetime", t_ns=0)
     field = page.get_by_role("searchbox", name="Find messages by type, process or field")
@@ -162,6 +165,7 @@ def test_the_paper_follows_the_cursor_until_it_is_pulled_away(view):
     page.evaluate("() => { clearInterval(ticking); desk.pause(); }")
 
 
+@pytest.mark.proof
 def test_the_whole_run_and_time_to_the_right(view):
     page = view("spacetime")
     page.get_by_role("button", name="Whole run").click()
@@ -206,6 +210,7 @@ def test_the_history_lists_and_draws_every_operation(view):
     assert page.locator(".history-rows tbody tr").nth(current).get_attribute("aria-current") == "true"
 
 
+@pytest.mark.proof
 def test_a_row_and_a_bar_choose_the_operation(view):
     page = view("history", t_ns=0)
     operation = sorted(ACTORS.operations, key=lambda one: one["invoked_ns"])[4]

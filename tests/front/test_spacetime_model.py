@@ -74,6 +74,7 @@ def test_segments_that_come_in_any_order_give_the_same(model):
     assert same
 
 
+@pytest.mark.proof
 def test_timers_that_went_off_are_told_once(model):
     told = model.evaluate("() => { const found = []; model.eachTimer(0, 4e9, (part, row) => { found.push(part.index.timers.id[row]); }); return found; }")
     fired = [row["id"] for row in ACTORS.timers if row["fate"] == 1 and row["due_ns"] <= ACTORS.end]
@@ -81,6 +82,7 @@ def test_timers_that_went_off_are_told_once(model):
     assert len(set(told)) == len(told)
 
 
+@pytest.mark.proof
 def test_faults_and_operations(model):
     bands, network, operations = model.evaluate("() => [model.bands, model.network, model.operations]")
     assert [(band["node"], band["kind"], band["from_ns"], band["until_ns"]) for band in bands] == [(ACTORS.index["acceptor-1"], "down", 1.2e9, 2e9)]
@@ -90,6 +92,7 @@ def test_faults_and_operations(model):
         [one["outcome"] for one in sorted(ACTORS.operations, key=lambda one: (one["invoked_ns"], one["id"])) if one["completed_ns"] and one["completed_ns"] <= ACTORS.end]
 
 
+@pytest.mark.proof
 def test_causes_lead_back_and_effects_on(model):
     by_id = {row["id"]: row for row in [*ACTORS.messages, *ACTORS.timers]}
     reply = next(row for row in ACTORS.messages if row["kind"] == 5 and row["sent_ns"] > 0.5e9)
@@ -106,6 +109,7 @@ def test_causes_lead_back_and_effects_on(model):
     assert all(by_id[number]["cause"] in effects | {request} for number in effects)
 
 
+@pytest.mark.proof
 def test_idle_time_is_skipped_and_time_stays_in_order(model):
     told = model.evaluate("""() => {
       const shown = new Shown({ kinds: new Set([6]), timers: false });
@@ -122,6 +126,7 @@ def test_idle_time_is_skipped_and_time_stays_in_order(model):
         assert gap["until_ns"] - gap["from_ns"] >= 3 * told["grain"] > gap["to"]
 
 
+@pytest.mark.proof
 def test_quiet_stretches_hold_messages_but_no_change(model):
     gaps = model.evaluate("() => warpOf(model, new Shown(), { idle: true, quiet: true }).gaps.filter(({ kind }) => kind === 'quiet')")
     assert gaps
@@ -130,11 +135,13 @@ def test_quiet_stretches_hold_messages_but_no_change(model):
     assert any(gap["from_ns"] < row["sent_ns"] < gap["until_ns"] for gap in gaps for row in ACTORS.messages)
 
 
+@pytest.mark.proof
 def test_gaps_never_overlap(model):
     gaps = model.evaluate("() => warpOf(model, new Shown(), { idle: true, quiet: true }).gaps")
     assert all(one["until_ns"] <= other["from_ns"] for one, other in zip(gaps, gaps[1:], strict=False))
 
 
+@pytest.mark.proof
 def test_densities_count_every_message(model):
     sent, received, failed = model.evaluate("""() => {
       const density = new Density(model, new Shown(), new Warp(), 1e7);
@@ -155,6 +162,7 @@ def svg(model, **options):
     return text, xml.dom.minidom.parseString(text)
 
 
+@pytest.mark.proof
 def test_the_file_is_svg_with_title_names_and_arrows(model):
     text, document = svg(model, from_ns=0.4e9, until_ns=0.5e9)
     assert document.documentElement.getAttribute("xmlns") == "http://www.w3.org/2000/svg"

@@ -60,6 +60,7 @@ def test_it_plays_pauses_steps_and_seeks_by_key(stage):
     expect(now(page)).to_have_text("0.000 s")
 
 
+@pytest.mark.proof
 def test_brackets_change_the_speed(stage):
     page, _ = stage()
     speed = page.get_by_role("combobox", name="Speed")
@@ -93,6 +94,7 @@ def test_reduced_motion_starts_still(stage, page):
     expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_click_selects_and_the_inspector_tells(stage):
     page, _ = stage()
     page.mouse.click(*box_of(page, "server-2"))
@@ -137,6 +139,7 @@ def test_double_click_branches_without_a_jump_and_undo_leads_back(stage, page):
     expect(page.locator(".branch-chip")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_branch_that_takes_long_can_be_given_up(stage):
     page, fake = stage()
     fake.late = True
@@ -197,6 +200,7 @@ def test_a_branch_keeps_the_segments_of_its_past(stage):
     assert watched[0]["have"] == 3
 
 
+@pytest.mark.proof
 def test_the_menu_greys_with_the_reason_and_takes_numbers(stage):
     page, fake = stage()
     page.mouse.click(*box_of(page, "server-4"), button="right")
@@ -288,6 +292,7 @@ def test_the_socket_comes_back_and_says_what_it_holds(stage):
     assert [message["have"] for message in fake.asked_for(2, do="watch")] == [-1, 5]
 
 
+@pytest.mark.proof
 def test_without_sockets_it_asks_over_rest(stage):
     fake = FakeStage([("", PLAIN)])
     fake.deaf = True
@@ -302,6 +307,7 @@ def test_without_sockets_it_asks_over_rest(stage):
     expect(now(page)).to_have_text("6.000 s")
 
 
+@pytest.mark.proof
 def test_lanes_share_cursor_selection_and_actions(stage):
     fake = FakeStage([("Random", PLAIN), ("Power of two", PLAIN | {"strategy": "power_of_two"})])
     page, fake = stage(fake)

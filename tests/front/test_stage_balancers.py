@@ -69,6 +69,7 @@ def test_a_double_click_crashes_a_balancer_and_restarts_one_that_is_down(stage):
     assert [(act["kind"], act["target"]) for act in fake.acts(2)] == [("crash", "balancer-0"), ("restart", "balancer-0")]
 
 
+@pytest.mark.proof
 def test_scrubbing_past_a_crash_shows_it_and_back_shows_the_balancer_up_again(stage):
     page, _fake = stage(t_ns=2_300_000_000)
     for _ in range(5):

@@ -44,6 +44,7 @@ def test_branch_shows_impact_of_its_action(shown):
     expect(inspector.get_by_text("Time to recovery: 700 ms.")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_impact_is_also_shown_for_the_target_node(shown):
     crash = {"at_ns": S, "kind": "crash", "target": "server-2", "params": {}}
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE, journal=[crash])

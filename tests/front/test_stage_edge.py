@@ -109,6 +109,7 @@ def box(page, node):
     return page.evaluate("(node) => window.seen.picture.boxOf(node, window.seen.shown)", node)
 
 
+@pytest.mark.proof
 def test_freshness_thresholds_follow_reading_and_summary_intervals(ask):
     def bounds(summary_s):
         config = {"readings": {"every_s": 10}, "sites": {"summary_s": summary_s}}
@@ -118,6 +119,7 @@ def test_freshness_thresholds_follow_reading_and_summary_intervals(ask):
     assert bounds(60)[0] == 90
 
 
+@pytest.mark.proof
 def test_batched_device_takes_age_grade_of_nearest_sample(ask):
     def grades(heard_s, devices, at_s):
         return ask("systems/edge/ages.js", "gradesOf", [second * S for second in heard_s], devices, at_s * S, BOUNDS)
@@ -128,6 +130,7 @@ def test_batched_device_takes_age_grade_of_nearest_sample(ask):
     assert grades([0], 1, 100) == [0, 0, 1, 0, 0], "it is overdue"
 
 
+@pytest.mark.proof
 def test_batch_dots_match_broken_and_disconnected_counts(ask):
     runs = ask("systems/edge/devices.js", "runsOf", [90, 0, 0, 10, 0], {"connected": 80, "broken": 4, "installing": 6, "updated": 30})
     dots = [(run["grade"], run["hollow"], run["update"]) for run in runs for _ in range(run["count"])]
@@ -136,6 +139,7 @@ def test_batch_dots_match_broken_and_disconnected_counts(ask):
     assert [grade for grade, *_ in dots] == [3] * 10 + [0] * 90
 
 
+@pytest.mark.proof_rows("2")
 @pytest.mark.parametrize("ratio", [2, 1])
 def test_each_device_is_a_dot_and_stale_ones_are_square(page, ask, ratio):
     runs = [{"count": 37, "grade": 3}, {"count": 58, "grade": 0}]
@@ -144,6 +148,7 @@ def test_each_device_is_a_dot_and_stale_ones_are_square(page, ask, ratio):
     assert [alpha > 200 for *_, alpha in corners] == [True] * 37 + [False] * 63, "a square reaches into its corners, a disc does not"
 
 
+@pytest.mark.proof
 def test_layout_has_no_overlaps_up_to_ten_thousand_devices(page, ask):
     fleets = [(1, 1, 1), (3, 20, 1), (1, 60, 17), (20, 3, 167), (50, 4, 50), (2, 100, 500)]
     for fleet, (width, height) in itertools.product(fleets, (DESK, PHONE, SMALL_LANE)):
@@ -201,7 +206,7 @@ def test_status_line_canvas_and_live_region_track_outage(page, stage, at_s, said
     assert all(any(re.fullmatch(pattern, text) for text in found) for pattern in shown), found
 
 
-@pytest.mark.quick_rows("line")
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("document", "at_s", "said", "shown"),
     [
@@ -271,6 +276,7 @@ def test_phone_layout_has_legend_and_legible_text(page, stage):
     assert min(page.evaluate("() => [...window.drawn.values()]")) >= LEAST_PX - 0.05
 
 
+@pytest.mark.proof
 def test_lanes_are_compared_by_readings_not_operations(page, stage):
     stage(OUTAGE, 19, lanes=[("Small", {}), ("Large", {"sites": {"count": 2}})])
     expect(page.locator(".verdict-strip")).to_contain_text("0 in “Large”.")

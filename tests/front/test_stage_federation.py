@@ -91,6 +91,7 @@ def blank(page, site):
     return page
 
 
+@pytest.mark.proof
 def test_layout_has_no_overlaps_at_any_size(blank):
     for clients in (1, 5, 20, 200):
         for width, height in ((850, 560), (1500, 760), (366, 580), (366, 340), (480, 200), (760, 150)):
@@ -203,6 +204,7 @@ def test_mouse_selects_crashes_and_partitions_client(page, site):
     expect(page.locator(".cut-chip")).to_contain_text("client-0")
 
 
+@pytest.mark.proof
 def test_every_client_fault_appears_in_node_table_and_on_card(page, site):
     page.add_init_script(f"({MEASURE})()")
     ills = [{"at_ns": 1, "kind": "crash", "target": "client-5"}, {"at_ns": 1, "kind": "pause", "target": "client-6"}]

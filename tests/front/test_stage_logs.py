@@ -113,6 +113,7 @@ PAINTED = """async ([states, system]) => {
 }"""
 
 
+@pytest.mark.proof
 def test_incremental_redraw_matches_full_redraw(page, ask):
     ask("layouts/logs.js", "logArea", 3, 900, 700)
     long = [1] * 60

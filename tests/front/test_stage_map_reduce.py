@@ -68,6 +68,7 @@ def test_concurrent_attempts_of_a_worker_get_separate_lines(blank):
     assert told["span"] == 45_000_000_000
 
 
+@pytest.mark.proof
 def test_deep_link_shows_task_bars_before_and_after_resize(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("mapreduce-slow-disk").open(page, site, t_ns=30_300_000_000)
@@ -77,6 +78,7 @@ def test_deep_link_shows_task_bars_before_and_after_resize(page, site):
         assert page.evaluate(BLUE_SHARE) > 0.03, "24 finished maps"
 
 
+@pytest.mark.proof
 def test_headline_shows_job_progress_and_stragglers(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("mapreduce-slow-disk").open(page, site, t_ns=35_000_000_000)

@@ -69,11 +69,13 @@ def test_fully_expired_log_keeps_its_end_offset(ask):
     assert (partition["end"], partition["lag"]) == (3, 0)
 
 
+@pytest.mark.proof
 def test_the_headline_shows_the_gauges_and_leaves_out_unknown_ones(ask):
     rows = ask(ENTRY, "headline", {"nodes": nodes(), "gauges": {"offline": None, "under_replicated": 1, "committed_lag": 5, "lag": 2}})
     assert {row["key"]: row["value"] for row in rows} == {"under_replicated": "1", "committed_lag": "5"}
 
 
+@pytest.mark.proof
 def test_headline_counts_offline_partitions(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("log-last-replica").open(page, site, t_ns=7_000_000_000)

@@ -39,6 +39,7 @@ def test_a_node_is_told_with_memory_disk_and_since_when(stage):
     expect(page.locator(".transport-now")).to_have_text("0.100 s")
 
 
+@pytest.mark.proof
 def test_double_click_crashes_and_restarts_a_node(stage):
     page, fake = stage()
     place = point_on(page, "acceptor-2")

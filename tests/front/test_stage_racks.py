@@ -80,6 +80,7 @@ def test_a_block_is_selected_on_the_picture_and_told_with_all_who_hold_it(stage)
     expect(heading(page)).to_have_text(f"Block {block}")
 
 
+@pytest.mark.proof
 def test_a_corrupt_block_is_told_and_does_not_count(stage):
     page, fake = stage(2, corrupt=(3,))
     node = next(fake.files.nodes[row["node"]][0] for row in fake.files.changes if row["field"] == "corrupt" and row["value"] == [3])
@@ -98,6 +99,7 @@ def test_a_lost_rack_is_first_not_noticed_then_stale_then_dead(stage):
         expect(page.get_by_role("row", name=re.compile(f"^considered {word}$"))).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_cabinet_is_selected_and_its_menu_loses_the_rack(stage):
     page, fake = stage(2)
     x, y, width = slot_of(page, fake.files, "data_node-4")
@@ -114,12 +116,14 @@ def test_a_cabinet_is_selected_and_its_menu_loses_the_rack(stage):
     assert acts == [{"kind": "lose_rack", "target": "", "params": {"rack": 2}}]
 
 
+@pytest.mark.proof
 def test_blocks_that_moved_since_a_join_are_counted(stage):
     page, fake = stage(16, lost=None, joins=6)
     count, share = headline(page)["moved"].split(" ", 1)
     assert share.startswith("(") and int(count) == sum(row["kind"] == 4 for row in fake.files.messages) > 0
 
 
+@pytest.mark.proof_rows("100-10-cell")
 @pytest.mark.parametrize(("racks", "each", "level"), [(4, 2, "blocks"), (10, 10, "bar"), (100, 10, "cell")])
 def test_the_more_nodes_the_less_of_each_is_drawn(page, site, racks, each, level):
     page.goto(f"{site}/tests/front/charts/blank.html")

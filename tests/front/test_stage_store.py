@@ -58,6 +58,7 @@ def test_siblings_and_counters_are_told_by_their_values(told):
     assert standings(found, "n") == ["differs", "differs"]
 
 
+@pytest.mark.proof
 def test_the_headline_names_the_keys_that_differ(page, site):
     document = {"format": "distviz-scenario/1", "system": "replicated_store", "title": "Network partition", "duration_s": 2, "seed": 4,
                 "config": {"replication": {"name": "dynamo", "w": 1, "r": 1, "sloppy": False, "read_repair": False, "anti_entropy_s": None}, "replicas": 3},

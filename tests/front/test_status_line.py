@@ -37,7 +37,7 @@ def audit(page, run: Recorded) -> Counter:
     return checked
 
 
-@pytest.mark.quick_rows("hung database", "dead letters", "livelock")
+@pytest.mark.proof
 @pytest.mark.parametrize("name", CASES)
 def test_status_names_worst_condition_and_its_cause(page, site, name):
     document, at_s, tone, pattern = CASES[name]
@@ -56,7 +56,7 @@ def test_status_matches_trace_of_built_in_scenario(page, site, key):
     audit(page, run)
 
 
-@pytest.mark.quick_rows("livelock")
+@pytest.mark.proof
 @pytest.mark.parametrize("name", ["livelock", "no quorum", "store without replicas"])
 def test_custom_system_outage_is_detected_from_operations(page, site, name):
     run = recorded(CASES[name][0])
@@ -96,7 +96,7 @@ def older(run: Recorded) -> Recorded:
     return Recorded(run.run, [zlib.compress(msgpack.packb(segment)) for segment in segments])
 
 
-@pytest.mark.quick_rows("dead letters")
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("name", "said"),
     [
@@ -114,6 +114,7 @@ def test_status_is_correct_for_older_engine_run(page, site, name, said):
     assert said in line["words"] and line["tone"] == tone, line
 
 
+@pytest.mark.proof
 def test_missing_segments_are_not_reported_as_an_outage(page, site):
     run = recorded(scenario("raft", 4, {"servers": 3}))
     arrived = [b"" if 10 <= number < len(run.payloads) - 1 else payload for number, payload in enumerate(run.payloads)]
@@ -130,6 +131,7 @@ def test_comparison_shows_worst_lane_first(page, site):
     assert re.fullmatch(r"Healthy in “A”\. Successful operations so far: \d+ in “A”, \d+ in “B”\.", after["more"])
 
 
+@pytest.mark.proof
 def test_outage_shows_in_status_live_region_and_results_with_restart_button(page, site):
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0", "server-1")))
     fake.open(page, site, t_ns=3 * S)
@@ -144,6 +146,7 @@ def test_outage_shows_in_status_live_region_and_results_with_restart_button(page
     assert {"kind": "restart", "target": "server-0"}.items() <= fake.acts()[0].items()
 
 
+@pytest.mark.proof
 def test_no_verdict_until_earlier_segments_are_loaded(page, site):
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0", "server-1")))
     send, late = fake.send, []

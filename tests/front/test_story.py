@@ -64,6 +64,7 @@ def test_story_plays_beat_by_beat_and_ends_with_an_action(page, stage):
     expect(panel.get_by_role("button", name="Crash server-2")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_next_during_playback_skips_to_the_beat(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")
@@ -104,6 +105,7 @@ def test_beats_are_marks_on_the_scrubber(page, stage):
     expect(page.locator(".transport-now")).to_have_text("1.000 s")
 
 
+@pytest.mark.proof
 def test_last_beat_with_earlier_action_hides_invalidated_beats(page, stage):
     fake = stage(CRASH | {"action": CRASH["action"] | {"at_ns": S // 2 + S // 4}}, t_ns=2 * S)
     page.get_by_role("button", name="Crash server-2").click()

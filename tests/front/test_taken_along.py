@@ -68,6 +68,7 @@ def texts(root: xml.Element) -> list[str]:
     return [element.text for element in root.iter(f"{SVG}text") if element.get("aria-hidden") != "true"]
 
 
+@pytest.mark.proof
 def test_svg_export_keeps_text_as_text_elements(stage):
     page = stage(FakeStage(LANES))
     root = saved_svg(page)
@@ -87,6 +88,7 @@ def test_the_svg_of_a_protocol_names_its_nodes(stage, key):
     assert all(node in named or node.rpartition("-")[2] in named for node in nodes)
 
 
+@pytest.mark.proof
 def test_space_time_tab_exports_its_diagram(stage):
     page = stage(FakeCluster(RAFT))
     page.get_by_role("tab", name="Space-time").click()
@@ -94,6 +96,7 @@ def test_space_time_tab_exports_its_diagram(stage):
     assert "Space-time diagram" in saved_svg(page).findtext(f"{SVG}desc")
 
 
+@pytest.mark.proof
 def test_gif_export_has_requested_length_and_distinct_frames(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "clip (GIF)")

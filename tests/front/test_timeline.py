@@ -50,6 +50,7 @@ def length(part):
     return part["until_ns"] - part["from_ns"]
 
 
+@pytest.mark.proof
 def test_zoom_stays_within_run_and_keeps_its_anchor(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     ask = lambda *given: page.evaluate(ASK, list(given))  # noqa: E731
@@ -92,6 +93,7 @@ def test_the_curve_is_drawn_for_each_lane(stage):
     assert slow > even
 
 
+@pytest.mark.proof
 def test_keys_zoom_and_reset_and_markers_follow(stage):
     page = stage()
     marks = page.locator(".story-mark")
@@ -141,6 +143,7 @@ def test_cursor_stays_in_view_when_zoomed(stage):
     expect(page.get_by_role("button", name="Whole run")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_pinch_zooms_without_moving_the_cursor(stage):
     page = stage(390, 844)
     box = track(page).bounding_box()
@@ -190,6 +193,7 @@ def test_flags_cover_neither_the_playhead_nor_the_track(page, site):
     assert not page.evaluate("([x, y]) => document.elementFromPoint(x, y).matches('.timeline-flag')", point)
 
 
+@pytest.mark.proof
 def test_help_lists_zoom_keys(stage):
     page = stage()
     page.keyboard.press("?")

@@ -131,6 +131,7 @@ def test_densities_add_up_to_the_counts(trace):
     assert sums[1] == pytest.approx(sum(1 for row in TRAFFIC.rows if row[9] > 1 and row[1] + row[7] <= 4))
 
 
+@pytest.mark.proof
 def test_memory_is_bounded_and_what_was_dropped_comes_back(trace):
     result = trace.evaluate("""async () => {
       const small = fresh({ requests_cap: 1 });
@@ -147,10 +148,12 @@ def test_memory_is_bounded_and_what_was_dropped_comes_back(trace):
     assert result == [4, None, True, True, False]
 
 
+@pytest.mark.proof
 def test_a_branch_shares_the_past_in_memory(trace):
     assert trace.evaluate("() => { const branch = store.fork(2); return [branch.contiguous, branch.segment(1) === store.segment(1), branch.has(2), store.contiguous] }") == [1, True, False, 3]
 
 
+@pytest.mark.proof
 def test_gaps_bound_what_can_be_played(trace):
     held = trace.evaluate("""async () => { const one = fresh(); for (const number of [0, 1, 3]) await one.put(number, payloads[number]);
       return [one.contiguous, one.heldUntil(0.5e9), one.heldUntil(2.5e9), one.heldUntil(3e9), one.ranges()] }""")
@@ -165,6 +168,7 @@ def test_the_clock_plays_waits_and_ends(trace):
     assert told == [0, 2e9, [3e9, True, True], [10e9, False], 0]
 
 
+@pytest.mark.proof
 def test_steps_land_on_samples(trace):
     told = trace.evaluate("""() => { const clock = new Clock(10e9); clock.seek(1.23e9); const out = [];
       clock.step(1, 5e7); out.push(clock.t_ns); clock.step(1, 5e7); out.push(clock.t_ns); clock.step(-1, 5e7); out.push(clock.t_ns);
@@ -172,6 +176,7 @@ def test_steps_land_on_samples(trace):
     assert told == [1.25e9, 1.3e9, 1.25e9, 0]
 
 
+@pytest.mark.proof_rows("8-1", "3600-20")
 @pytest.mark.parametrize(("seconds", "speed"), [(8, 1), (60, 1), (300, 2), (3600, 20), (86400, 100)])
 def test_a_run_of_any_length_can_be_watched(trace, seconds, speed):
     assert trace.evaluate("(s) => defaultSpeed(s * 1e9)", seconds) == speed

@@ -38,6 +38,7 @@ def test_overload_shows_on_every_tab_and_offers_comparison(page, site):
     assert asked == [{"scenario": "one-slow-server", "seed": 1, "lanes": lanes}]
 
 
+@pytest.mark.proof
 def test_invariant_violation_shows_once_it_occurs_and_links_to_cause(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     fake = FakeCluster("raft-figure-8-broken", why={"event": 1, "at_ns": 0, "node": None, "slice": []})

@@ -26,6 +26,7 @@ def planted_bug(data):
         raise KeyError("planted")
 
 
+@pytest.mark.proof
 def test_coverage_leads_to_a_bug_that_needs_five_mutations(tmp_path, capsys):
     target = SimpleNamespace(SEEDS=[b"."], TOKENS=[f"<{letter}>".encode() for letter in "abcde"], read=planted_bug)
     campaign = Campaign(target, tmp_path, 1, (__file__,))
@@ -47,6 +48,7 @@ def test_infinite_loop_is_a_finding(tmp_path):
     assert list(campaign.findings) == ["TooSlow at test_driver.py:endless"] and campaign.executions == 2
 
 
+@pytest.mark.proof_rows("traces")
 @pytest.mark.parametrize(("target", "filename"), [(compose, "compose.yaml"), (traces, "traces.json")], ids=["compose", "traces"])
 def test_the_seeds_are_valid_files(target, filename):
     for seed in target.SEEDS:

@@ -142,7 +142,7 @@ GROWING = {
 }
 
 
-@pytest.mark.quick_rows("shared ids")
+@pytest.mark.proof
 @pytest.mark.parametrize("shape", GROWING)
 def test_four_times_the_spans_take_at_most_five_times_the_steps(shape):
     count, spans = GROWING[shape]
@@ -151,7 +151,7 @@ def test_four_times_the_spans_take_at_most_five_times_the_steps(shape):
     assert steps_of(lambda: outcome(large, "t.json")) < 5 * steps_of(lambda: outcome(small, "t.json"))
 
 
-@pytest.mark.quick_rows("extends")
+@pytest.mark.proof
 @pytest.mark.parametrize(
     "body",
     [
@@ -252,6 +252,7 @@ def test_traces_past_a_limit_are_refused_with_that_limit(case):
         imported(json.dumps(spans()), "t.json")
 
 
+@pytest.mark.proof
 def test_equal_network_times_give_a_constant_delay():
     for network in range(1, 20):
         spans = [

@@ -58,6 +58,7 @@ def check(examples, *strategies):
     return lambda function: chosen(given(*strategies)(function))()
 
 
+@pytest.mark.proof
 @EXAMPLES
 def test_any_compose_document_is_imported_or_refused(examples):
     @check(examples, SERVICES, st.dictionaries(NAMES, ODD_FIELDS, max_size=3))
@@ -66,6 +67,7 @@ def test_any_compose_document_is_imported_or_refused(examples):
         assert isinstance(result, str) or result[0]["system"] == "architecture"
 
 
+@pytest.mark.proof
 @EXAMPLES
 def test_aliases_merge_keys_json_and_gzip_do_not_change_a_compose_file(examples):
     @check(examples, SERVICES, FIELDS["environment"])
@@ -79,6 +81,7 @@ def test_aliases_merge_keys_json_and_gzip_do_not_change_a_compose_file(examples)
             assert outcome(spelling, "compose.yaml") == outcome(text, "compose.yaml")
 
 
+@pytest.mark.proof
 @EXAMPLES
 def test_any_set_of_spans_is_imported_or_refused(examples):
     @check(examples, st.lists(st.tuples(PIECES, st.none() | st.integers(0, 11)), min_size=1, max_size=12), st.sampled_from(FORMATS))
@@ -90,6 +93,7 @@ def test_any_set_of_spans_is_imported_or_refused(examples):
         assert isinstance(result, str) or result[0]["system"] == "architecture"
 
 
+@pytest.mark.proof
 @EXAMPLES
 def test_format_order_and_gzip_do_not_change_traces(examples):
     @check(examples, st.lists(requests(named_apart=False), min_size=1, max_size=2), st.integers(0, 1000))
@@ -101,6 +105,7 @@ def test_format_order_and_gzip_do_not_change_traces(examples):
             assert imported(spelling, "traces.json") == wanted
 
 
+@pytest.mark.quick_rows("compose-5")
 @EXAMPLES
 @pytest.mark.parametrize(("target", "filename"), [(compose, "compose.yaml"), (traces, "traces.json")], ids=["compose", "traces"])
 def test_mutated_files_are_imported_or_refused(examples, target, filename):

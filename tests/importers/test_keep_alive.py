@@ -40,6 +40,7 @@ def test_environment_serves_one_function_until_keep_alive_expires():
     assert idle["fixed_10"] == pytest.approx(24 * 5 + 10 + 8 * 10, rel=0.02)
 
 
+@pytest.mark.proof
 def test_histogram_policy_prewarms_periodic_calls():
     """One call every 30 minutes: once five idle times are known, the environment is prewarmed shortly before the next call."""
     calls = [("report", 30 * n) for n in range(100)]
@@ -68,6 +69,7 @@ def test_other_logs_use_load_balancer():
     assert logs.replay(read)["system"] == "load_balancer"
 
 
+@pytest.mark.proof
 def test_command_compares_policies_on_azure_trace():
     if not AZURE.exists():
         pytest.skip(f"the real trace {AZURE.name} is not on this machine")

@@ -34,6 +34,7 @@ def test_no_service_law_raises_a_false_alarm(law, rho, part):
     assert share <= 0.007
 
 
+@pytest.mark.proof_rows("1.05-20000-1.0-all")
 @in_part
 @pytest.mark.parametrize(("rho", "span", "at_least"), [
     (1.05, 6_000, 0.75), (1.05, 12_000, 0.95), (1.05, 20_000, 1.0), (1.1, 6_000, 1.0), (1.3, 2_000, 1.0), (2.0, 300, 1.0),
@@ -44,6 +45,7 @@ def test_a_queue_beyond_its_capacity_is_called_unstable(rho, span, at_least, par
     assert codes <= {"served", "overload"}
 
 
+@pytest.mark.proof_rows("6000-random-all")
 @in_part
 @pytest.mark.parametrize("strategy", ["random", "round_robin"])
 @pytest.mark.parametrize("span", [600, 6000])
@@ -128,6 +130,7 @@ def test_a_wrong_shape_is_refused():
         judge(np.arange(10), np.zeros((9, 2)), 1.0)
 
 
+@pytest.mark.proof
 def test_a_judge_without_one_of_its_conditions_would_fail_here(monkeypatch):
     """Broken twins: with a condition taken away, the false alarms that it prevents appear."""
     def wave(seed):

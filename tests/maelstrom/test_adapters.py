@@ -82,7 +82,7 @@ def test_early_messages_and_timers_wait_for_init(start):
     ]
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("go", "rust")
 def test_a_periodic_timer_repeats_until_it_is_cancelled(start):
     probe = ready(start)
     again, tick = ("distviz", {"type": "set_timer", "timer": 1, "after_ms": 20}), ("n0", {"type": "tick"})
@@ -91,7 +91,7 @@ def test_a_periodic_timer_repeats_until_it_is_cancelled(start):
     assert states == [{"role": "probe", "ticks": 1}, {"ticks": 2}]
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("python")
 def test_only_unknown_requests_get_error_10(start):
     probe = ready(start)
     [(dest, body)] = probe.step("c1", {"type": "unknown", "msg_id": 4})
@@ -101,7 +101,7 @@ def test_only_unknown_requests_get_error_10(start):
     probe.finish()
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("go-reply", "go-error", "go-timeout")
 @pytest.mark.parametrize(
     ("reply", "expected"),
     [
@@ -123,7 +123,7 @@ def test_an_rpc_ends_exactly_once(start, reply, expected):
     assert probe.step("lin-kv", {"type": "read_ok", "value": 4} | matched) == probe.fire(timer["timer"]) == []
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("rust")
 def test_clock_randomness_and_message_ids_come_from_the_host(start):
     def sample(seed):
         probe = ready(start, seed)
@@ -135,7 +135,7 @@ def test_clock_randomness_and_message_ids_come_from_the_host(start):
     assert first == same and first[0] != other[0] and first[1] != other[1]
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("go")
 def test_real_time_uses_real_timers_and_no_extension(start):
     probe = start(None)
     probe.write("c0", probe.init_body())

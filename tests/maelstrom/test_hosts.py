@@ -60,7 +60,7 @@ def test_reported_state_becomes_fields_and_other_lines_become_notes(tmp_path):
     assert notes[0].endswith(" init") and not any("@state" in line for line in notes)
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("True")
 @pytest.mark.parametrize("deterministic", [False, True])
 def test_kill_starts_a_new_process_with_init_and_topology(tmp_path, deterministic):
     actions = [Action(50 * MS, "crash", "n1"), Action(100 * MS, "restart", "n1")]

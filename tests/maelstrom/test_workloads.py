@@ -67,7 +67,7 @@ ODD = [
 ]
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("1-txn-list-append", "1-txn-rw-register", "7-txn-list-append", "7-txn-rw-register")
 @pytest.mark.parametrize("name", WORKLOADS)
 @pytest.mark.parametrize("clients", [1, 7])
 def test_a_correct_cluster_is_valid_despite_timeouts(name, clients):
@@ -113,7 +113,7 @@ def mutated(value, rng):
     return value
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("kafka", "txn-list-append", "txn-rw-register")
 @pytest.mark.parametrize("name", WORKLOADS)
 def test_any_reply_leads_to_a_verdict_of_bounded_size(name):
     for seed in range(40):

@@ -44,7 +44,7 @@ def test_chance_of_loss_is_that_of_the_formula(copysets, expected):
     assert chance_of_loss(NODES, R, FAILED, copysets) == pytest.approx(expected, abs=5e-6)
 
 
-@pytest.mark.quick_rows("10000-100000-0.015")
+@pytest.mark.proof_rows("33-600000-0.07")
 @pytest.mark.parametrize(("copysets", "times", "within"), [(33, 600_000, 0.07), (1000, 300_000, 0.03), (10_000, 100_000, 0.015)])
 def test_losses_are_as_rare_as_computed_and_as_large_on_average_whatever_the_number_of_copysets(copysets, times, within):
     """33 copysets are one permutation. The expectation is C(5,3) / C(100,3) of the blocks, each with 90,000 blocks spread over the copysets."""

@@ -20,6 +20,7 @@ def place_by_score(nodes, key=7):
     return [rendezvous(key, item, nodes, [1.0] * len(nodes)) for item in KEYS]
 
 
+@pytest.mark.proof_rows("place_by_score")
 @pytest.mark.parametrize("place", [place_on_ring, place_by_score])
 def test_no_key_moves_between_nodes_that_did_not_change(place):
     few, many = place([0, 1, 2, 3, 5, 8]), place([0, 1, 2, 3, 4, 5, 8])
@@ -27,6 +28,7 @@ def test_no_key_moves_between_nodes_that_did_not_change(place):
     assert 0.05 < sum(before != after for before, after in zip(few, many, strict=True)) / len(KEYS) < 0.25
 
 
+@pytest.mark.proof_rows("1000-0.0316")
 @pytest.mark.parametrize(("points", "expected"), [(1, 0.998), (10, 0.315), (100, 0.0997), (1000, 0.0316)])
 def test_more_points_make_shares_more_even(points, expected):
     """Relative standard deviation of the shares of 200 nodes, over several rings."""
@@ -47,6 +49,7 @@ def test_points_follow_the_weights_and_the_bounds_of_the_ring():
     assert points_of([], 160, 1024, 2**23) == []
 
 
+@pytest.mark.proof
 def test_rendezvous_goes_by_the_weights():
     counts = np.bincount([rendezvous(1, item, [0, 1, 2], [1.0, 2.0, 5.0]) for item in range(20_000)]) / 20_000
     assert counts == pytest.approx([0.125, 0.25, 0.625], abs=0.015)
@@ -93,6 +96,7 @@ ITEMS = 3000
 POLICIES = {"modulo": modulo, "ring": lambda *of: on_ring(*of, 200), "rendezvous": by_score, "jump": by_jumps}
 
 
+@pytest.mark.proof_rows("jump-3")
 @pytest.mark.parametrize("replicas", [1, 3])
 @pytest.mark.parametrize("policy", POLICIES)
 def test_every_item_has_so_many_different_nodes_and_shares_are_nearly_even(policy, replicas):
@@ -103,6 +107,7 @@ def test_every_item_has_so_many_different_nodes_and_shares_are_nearly_even(polic
     assert [len(nodes) for nodes in POLICIES[policy](range(2), 5, 3)] == [2] * 5, "with fewer nodes than replicas each has one"
 
 
+@pytest.mark.proof_rows("rendezvous-10-0.09090909090909091")
 @pytest.mark.parametrize(("policy", "nodes", "expected"), [
     ("modulo", 3, 3 / 4), ("modulo", 10, 10 / 11), ("ring", 3, 1 / 4), ("ring", 10, 1 / 11), ("rendezvous", 3, 1 / 4), ("rendezvous", 10, 1 / 11),
     ("jump", 3, 1 / 4), ("jump", 10, 1 / 11)])

@@ -86,7 +86,7 @@ class ShuffledWorkers:
         return key, self.running.pop(key)
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("7")
 @pytest.mark.parametrize("most", [0, 2, 7])
 def test_parallel_shrinking_equals_sequential_shrinking_whichever_attempt_finishes_first(most, monkeypatch):
     monkeypatch.setattr(minimization, "TRIES_AT_MOST", 40)

@@ -121,6 +121,7 @@ def passes(program: str) -> None:
             process.kill()
 
 
+@pytest.mark.proof
 @needs_linux
 def test_forked_workers_run_together_keep_the_order_and_end():
     passes("""
@@ -134,6 +135,7 @@ assert not psutil.Process().children() and "loky" not in sys.modules
 """)
 
 
+@pytest.mark.proof
 @needs_linux
 def test_a_forked_workers_error_is_raised_in_its_turn_and_its_death_is_survived():
     passes("""
@@ -151,6 +153,7 @@ assert ["continues on one core" in str(warning.message) for warning in caught] =
 """)
 
 
+@pytest.mark.proof
 @needs_linux
 def test_nothing_is_forked_without_permission_or_beside_a_thread():
     passes("""
@@ -162,6 +165,7 @@ with allow_forking():
 """)
 
 
+@pytest.mark.proof
 @needs_linux
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL], ids=lambda number: number.name)
 def test_busy_forked_workers_end_with_the_caller(number):

@@ -21,7 +21,7 @@ def command_json(*arguments: str):
     return json.loads(output.getvalue())
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("multi_paxos", "paxos", "raft")
 @pytest.mark.parametrize("system", sorted(registered()))
 def test_every_table_of_every_system_converts(system):
     run = distviz.simulate(system, {"duration_s": 1})

@@ -135,7 +135,7 @@ def test_frame_holds_exactly_the_page():
     assert "allow-same-origin" not in tags[-1][1]["sandbox"]
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("MAX_INLINE_BYTES-100000-MB, and the limit is 0.1 MB.")
 @pytest.mark.parametrize(
     ("limit", "value", "message"),
     [

@@ -16,6 +16,7 @@ def hand_ins(server, owner: str) -> list[dict]:
     return server.client(owner).get(f"/api/assignments/{server.release.kept['assignment']}/").json()["hand_ins"]
 
 
+@pytest.mark.proof_rows("shared-6212eb7e")
 @copies(since="fccde2f")
 def test_teacher_sees_all_submissions_and_student_only_their_own(server):
     stored = server.release.rows("SELECT * FROM runs_handin ORDER BY created")
@@ -36,6 +37,7 @@ def test_stored_runs_get_the_same_verdict_again(server):
         assert (verdict["met"], verdict["faults"]) == (hand_in["met"], hand_in["faults"])
 
 
+@pytest.mark.proof
 @copies(since="fccde2f", quick=["fccde2f"])
 def test_stored_assignment_accepts_new_submission(server):
     kept, student = server.release.kept, server.client("student")
@@ -45,6 +47,7 @@ def test_stored_assignment_accepts_new_submission(server):
     assert len(hand_ins(server, "teacher")) == len(server.release.rows("SELECT id FROM runs_handin")) + 1
 
 
+@pytest.mark.proof_rows("shared-6212eb7e")
 @copies(since="fccde2f")
 def test_a_challenge_is_exported_and_read_unchanged(server):
     for before in server.release.documents("challenge").values():

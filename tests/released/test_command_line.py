@@ -29,6 +29,7 @@ def test_first_release_options_still_exist():
     assert [(name, word) for name, flags in before.items() for word, words in flags.items() if now[name].get(word) != words] == []
 
 
+@pytest.mark.proof_rows("shared-6212eb7e")
 @copies(since="fccde2f")
 def test_released_commands_and_options_still_exist(release):
     texts = {file.stem: file.read_text(encoding="utf-8") for file in (release.folder / "help").glob("*.txt")}
@@ -53,6 +54,9 @@ def exit_code(*words: str) -> int:
     return 0
 
 
+@pytest.mark.proof_rows(
+    "history.edn-sequential-0-shared-6212eb7e", "history.edn-linearizable-1-shared-6212eb7e", "compose.yaml-linearizable-2-shared-6212eb7e"
+)
 @copies(since="fccde2f")
 @pytest.mark.parametrize(
     ("file", "model", "expected"),

@@ -43,6 +43,7 @@ def segments(key: str, window_ns: int):
     return list(record(run, document.deeds(), cut)), run.keyframe(), run.trace.digest()
 
 
+@pytest.mark.proof_rows("add")
 @pytest.mark.parametrize("name", CASES)
 def test_results_are_those_of_the_releases(loaded, name):
     case, key = CASES[name], loaded(name)

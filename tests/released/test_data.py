@@ -93,6 +93,7 @@ def test_every_object_is_listed_for_its_owner(server):
                 listed, offset = listed | {row.get("id") or row["key"] for row in page}, offset + 100
 
 
+@pytest.mark.quick_rows("dea996b", "6212eb7e")
 @copies()
 def test_every_run_keeps_its_digest(server):
     assert {name: server.finished(run["id"])["digest"] for name, run in server.release.runs.items()} == {
@@ -128,6 +129,7 @@ def check_segments(server, owner: str, id: str, run: dict) -> None:
         assert zlib.decompress(download(client, f"{listed[number]['url']}?v=2")) == zlib.decompress(stored[number]), (id, number)
 
 
+@pytest.mark.proof
 @copies(quick=["fccde2f"])
 def test_segments_are_served_as_they_were_stored(server):
     """Checks the first and last segment of every run. For a branch, the first is its parent's and the last is its own."""
@@ -136,6 +138,7 @@ def test_segments_are_served_as_they_were_stored(server):
             check_segments(server, owner, id, run)
 
 
+@pytest.mark.proof
 @copies(since="fccde2f", quick=["fccde2f"], large=False)
 @pytest.mark.parametrize("names", [pytest.param(["raft"], id="raft"), pytest.param(WITH_LOGS, id="others", marks=pytest.mark.proof)])
 def test_segments_are_converted_to_version_1_as_the_release_did(server, names):
@@ -158,6 +161,7 @@ def check_operations(server, known: dict[str, dict], wanted=lambda address: True
     assert len(statuses) > 30
 
 
+@pytest.mark.proof
 @copies(since="fccde2f", quick=["fccde2f"], large=False)
 def test_get_endpoints_respond_for_one_object_of_each_kind(server):
     """The next test and test_exports.py cover the slow operations."""
@@ -184,6 +188,7 @@ def addresses_of(known: dict[str, list[str]]) -> list[str]:
     return [PAGES[collection].format(id) for collection, ids in known.items() for id in ids]
 
 
+@pytest.mark.proof
 @copies(since="fccde2f", quick=["fccde2f"], large=False)
 def test_detail_page_loads_for_each_object_kind(server):
     for owner in server.release.owners():

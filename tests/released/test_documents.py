@@ -39,6 +39,7 @@ def test_every_run_export_is_unchanged(server):
         check_export(server, name)
 
 
+@pytest.mark.proof_rows("shared-dea996b", "shared-fccde2f", "shared-6212eb7e")
 @copies()
 def test_the_scenario_of_every_exported_run_is_read_unchanged(release):
     """Only the targets of actions may change: the former names of nodes, such as `data_node` in GFS, are translated."""
@@ -68,6 +69,7 @@ def unshared(server):
     return server
 
 
+@pytest.mark.proof
 @copies(quick=["dea996b"], large=False)
 def test_imported_run_with_recording_keeps_digest_or_reports_both(unshared):
     check_import(unshared, "recording")
@@ -79,6 +81,7 @@ def test_every_imported_run_keeps_digest_or_reports_both(unshared):
         check_import(unshared, name)
 
 
+@pytest.mark.proof_rows("6212eb7e", "shared-dea996b", "shared-6212eb7e")
 @copies()
 def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
     for name in server.release.documents("scenario"):
@@ -111,6 +114,7 @@ def test_released_uploads_yield_same_requests_and_components(server):
     assert (read["rows"], read["refused_total"]) == (stored["rows"], stored["refused_total"])
 
 
+@pytest.mark.proof_rows("shared-dea996b", "shared-6212eb7e")
 @copies()
 def test_every_experiment_gives_the_same_results(server):
     if not any(server.release.folder.glob("*.experiment.json")):

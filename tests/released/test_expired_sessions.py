@@ -50,6 +50,7 @@ def test_single_user_owns_data_without_cookie(server, settings, work):
         assert row["id"] not in client.get("/api/runs/?limit=200").content.decode().replace("-", "")
 
 
+@pytest.mark.quick_rows("6212eb7e-deleted")
 @copies(quick=["6212eb7e"])
 def test_shared_installation_requires_original_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = False

@@ -8,6 +8,8 @@ from io import BytesIO
 from unittest.mock import patch
 from urllib.parse import urlsplit
 
+import pytest
+
 from tests.released.asking import download, upload
 from tests.released.compare import csv_columns, differences, table_differences
 from tests.released.conftest import copies
@@ -51,6 +53,7 @@ def export_differences(name: str, before: bytes, now: bytes, values: bool) -> li
     return [] if before == now else ["entries"]
 
 
+@pytest.mark.proof
 @copies(since="fccde2f", quick=["fccde2f"])
 def test_every_export_has_the_columns_and_rows_of_the_release(server):
     """Notebooks, verdicts and results are tested below, runs of extensions in test_extensions.py. An HTML file needs no server."""
@@ -67,6 +70,7 @@ def test_every_export_has_the_columns_and_rows_of_the_release(server):
     assert len(found) >= 20
 
 
+@pytest.mark.proof_rows("shared-fccde2f", "shared-6212eb7e")
 @copies(since="fccde2f")
 def test_released_notebooks_load_their_experiments(server):
     def urlopen(request) -> BytesIO:
@@ -80,6 +84,7 @@ def test_released_notebooks_load_their_experiments(server):
             assert len(loaded[variable]) == len(csv_columns((exports / f"{name}.{table}.csv").read_bytes())["cell"]) > 0
 
 
+@pytest.mark.proof_rows("shared-6212eb7e")
 @copies(since="fccde2f")
 def test_an_uploaded_history_gets_the_same_verdicts(server):
     now = upload(server.client(), "/api/judge/", "history.edn", (server.release.folder / "inputs" / "history.edn").read_bytes())

@@ -49,6 +49,7 @@ def runs_of_extensions(release) -> list[str]:
     return names
 
 
+@pytest.mark.proof
 @copies(since="fccde2f", quick=["fccde2f"])
 @pytest.mark.parametrize(
     "chosen", [pytest.param(slice(1), id="protocol"), pytest.param(slice(1, None), id="others", marks=pytest.mark.proof)]

@@ -2,6 +2,8 @@
 
 from unittest.mock import patch
 
+import pytest
+
 from distviz.celery import app
 from simulator.engine import ENGINE_VERSION
 from simulator.runs.models import Run
@@ -23,6 +25,7 @@ def last_action(journal: list[dict]) -> dict:
     return {"at_ns": action.pop("at_ns"), "action": action}
 
 
+@pytest.mark.proof
 @copies(quick=["fccde2f"])
 def test_recreating_branch_leaves_parent_unchanged(server):
     """With the same engine, the branch has the same digest and shares the stored prefix. With another, it reports the older engine
@@ -64,6 +67,7 @@ def check_completed(server, id: str) -> None:
     assert list(run.segments.order_by("number").values_list("number", flat=True)) == list(range(run.segment_count))
 
 
+@pytest.mark.quick_rows("dea996b")
 @copies(large=False)
 def test_the_reconciler_completes_queued_and_half_done_runs(server):
     with patch.object(task_queue, "waiting", return_value=0):  # the queue in Redis was lost

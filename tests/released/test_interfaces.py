@@ -48,6 +48,7 @@ def openapi() -> dict:
     return json.loads(json.dumps(document(), default=str))
 
 
+@pytest.mark.proof_rows("shared-6212eb7e")
 @copies()
 def test_rest_routes_and_fields_still_exist(release, openapi):
     assert lost(release.document("openapi"), openapi) == []

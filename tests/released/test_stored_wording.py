@@ -40,6 +40,7 @@ def own_texts(release) -> str:
     return "".join(file.read_text(encoding="utf-8") for file in (release.folder / "extensions").glob("*.py"))
 
 
+@pytest.mark.proof_rows("6212eb7e", "shared-6212eb7e")
 @copies(quick=[])
 def test_stored_results_are_translated(release):
     cells = [cell for table, columns in COLUMNS.items() for row in release.rows(f"SELECT {columns} FROM {table}") for cell in row.values()]

@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from simulator.scenarios.document import parse
 from tests.released import clipboard
 from tests.released.asking import post
@@ -13,6 +15,7 @@ def exported(server, id: str) -> dict:
     return server.client().get(f"/api/runs/{id}/document.json").json()
 
 
+@pytest.mark.proof
 @copies(since="6212eb7e")
 def test_positions_are_kept_and_can_be_changed(server):
     kept, run = server.release.kept, server.release.runs["workbench"]

@@ -64,6 +64,7 @@ def test_roles_have_budgets_that_grow(who, member, staff):
         assert sizes == sorted(sizes) and len(set(sizes)) == 3
 
 
+@pytest.mark.proof
 def test_built_in_scenarios_are_everybodys_and_stay(db, staff, other):
     service.load_builtin()
     for scenario in Scenario.objects.all():

@@ -45,6 +45,7 @@ def test_action_effect_is_skipped_if_branch_is_too_large_to_rerun(who, monkeypat
     assert service.run_json(branch, who)["change"] is None
 
 
+@pytest.mark.proof
 def test_action_effect_is_skipped_after_deadline(who):
     branch = service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who)
     played = SimpleNamespace(events=1000)

@@ -140,6 +140,7 @@ def test_action_validation_counts_nodes_once():
     assert len(casts) == 1
 
 
+@pytest.mark.proof
 def test_instantly_rejected_closed_loop_clients_report_stalled_time():
     config = {"arrivals": {"law": "closed", "clients": 2, "think_ms": 0}, "servers": [{"count": 1, "queue_limit": 0}]}
     with pytest.raises(Mistake, match="Simulated time stalled at 0 s"):

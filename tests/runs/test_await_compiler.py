@@ -25,6 +25,7 @@ def again(monkeypatch):
     return found
 
 
+@pytest.mark.proof
 def test_run_is_requeued_and_reports_compile_progress(db, who, again, monkeypatch):
     run = service.create_run(DOCUMENT, who)
     assert service.run_json(run, who)["compiled"] is None

@@ -52,6 +52,7 @@ def lose(connection: Connection) -> None:
     connection.close()
 
 
+@pytest.mark.proof
 def test_unacked_task_survives_redis_restart(valkey, settings):
     connection, (message,) = busy(settings.REDIS_URL)
     valkey.kill_group()
@@ -82,6 +83,7 @@ def test_enqueue_tries_unresponsive_redis_only_once(publishing, run, monkeypatch
     assert len(tried) == 1
 
 
+@pytest.mark.proof
 def test_visibility_timeout_exceeds_task_time_limit():
     code = "from distviz import settings as s; print(s.CELERY_TASK_TIME_LIMIT, s.CELERY_BROKER_TRANSPORT_OPTIONS['visibility_timeout'])"
     set_to = os.environ | {"DISTVIZ_TASK_S": "5000"}
@@ -121,6 +123,7 @@ def impostor(tmp_path):
         server.shutdown(socket.SHUT_RDWR)
 
 
+@pytest.mark.proof
 def test_nothing_is_sent_to_redis_with_untrusted_certificate(impostor):
     port, certificate, heard = impostor
     url = f"rediss://:secret@127.0.0.1:{port}/0"

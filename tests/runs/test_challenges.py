@@ -68,6 +68,7 @@ def test_attempts_count_modified_runs_not_checks(challenge, who, other):
     assert service.solved(who) == {"commit-in-doubt"}
 
 
+@pytest.mark.proof
 def test_branch_inherits_assignment(challenge, assignment, who):
     begun = service.start_attempt(challenge, who, None, assignment)
     branch = service.branch(service.branch(begun, S, FAILS, who), 2 * S, SOLVES, who)
@@ -84,6 +85,7 @@ def test_server_checks_submission_and_rejects_unfinished_run(challenge, assignme
     assert not missed.met and not missed.late and [finding["met"] for finding in missed.findings] == [False, True]
 
 
+@pytest.mark.proof
 def test_run_is_submitted_once_under_one_name(challenge, assignment, who, other):
     run = played(challenge, who)
     first = service.submit(assignment, challenge, run, who, " Ada  Lovelace ")
@@ -135,6 +137,7 @@ def test_teacher_sees_only_submitted_runs(challenge, assignment, who, other, mem
         service.students(assignment, who)
 
 
+@pytest.mark.proof
 def test_submitted_run_does_not_expire_but_owner_can_delete_it(challenge, assignment, who, other, settings):
     settings.DISTVIZ_KEEP_DAYS = 30
     run = played(challenge, who)
@@ -170,6 +173,7 @@ def test_challenge_created_from_run_needs_valid_solution(challenge, who):
         service.delete_challenge(challenge, who)
 
 
+@pytest.mark.proof
 def test_options_changed_by_run_become_challenge_options(who):
     document = repository.challenges()["slow-server"].played.document()
     scenario = service.save_scenario(document, who)

@@ -172,6 +172,7 @@ def test_web_run_fails_with_same_error(own, who, mistake):
     assert re.search(said, service.run_json(run, who)["error"])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("pattern", RISKY)
 def test_hunt_finds_the_same_with_a_risky_pattern_and_warns_once(own, pattern):
     source, said = RISKY[pattern]
@@ -187,6 +188,7 @@ def violations(own, source, faulty, seeds, strategy="auto"):
     return search.search(search.hunted(parse(SCENARIO | {"config": config})), range(1, seeds + 1))["violations"]
 
 
+@pytest.mark.proof
 def test_hunt_finds_missing_fencing_regardless_of_field_name(own):
     assert violations(own, FIXED, "no_fencing", 12) == violations(own, FIXED.replace("self.state", "self.doing"), "no_fencing", 12) > 0
 

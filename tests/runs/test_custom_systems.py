@@ -37,6 +37,7 @@ def test_documented_protocol_runs_unchanged(own):
     assert play.simulate(document)["reached"]["full_round"]
 
 
+@pytest.mark.proof
 def test_documented_strategy_is_registered_until_file_is_removed(own):
     own.save("shortest_expected_delay.py", STRATEGY)
     chosen = DOCUMENT | {"duration_s": 0.5, "config": DOCUMENT["config"] | {"strategy": {"name": "shortest_expected_delay"}}}
@@ -46,6 +47,7 @@ def test_documented_strategy_is_registered_until_file_is_removed(own):
         parse(chosen)
 
 
+@pytest.mark.proof
 def test_strategy_keeps_a_name_that_a_later_release_gave_to_a_built_in_one(own):
     built_in = strategies()["nginx_hash"]
     chosen = DOCUMENT | {"config": DOCUMENT["config"] | {"strategy": {"name": "nginx_hash"}}}
@@ -57,11 +59,13 @@ def test_strategy_keeps_a_name_that_a_later_release_gave_to_a_built_in_one(own):
     assert strategies()["nginx_hash"] is built_in and type(parse(chosen).options.strategy) is built_in.config
 
 
+@pytest.mark.proof
 def test_strategy_cannot_take_a_name_that_was_always_built_in(own):
     own.save("maglev.py", STRATEGY.replace("shortest_expected_delay", "maglev"))
     assert "must be the only one of the name maglev" in own.said()[0]
 
 
+@pytest.mark.proof
 def test_next_run_uses_saved_file(own):
     before = play.simulate(parse(SCENARIO))["digest"]
     own.save("token_ring.py", RING.replace("quantity(5,", "quantity(3,"))
@@ -136,6 +140,7 @@ def test_invalid_scenario_is_reported_with_line_number(own):
     assert own.said() == ['ring-of-one.json, line 5: config.nodes must be an integer from 2 to 50. Source line: "nodes": 1}}']
 
 
+@pytest.mark.proof
 @pytest.mark.django_db
 def test_handler_error_fails_run_with_line_number(own, who):
     own.save("token_ring.py", RING.replace("(self.index + 1) % len(ring)", "self.index + 1"))
@@ -148,6 +153,7 @@ def test_handler_error_fails_run_with_line_number(own, who):
     assert said.endswith("Source line: self.send(ring[self.index + 1], Token())")
 
 
+@pytest.mark.proof
 @pytest.mark.django_db
 def test_infinite_loop_in_handler_is_stopped(own, who, monkeypatch):
     monkeypatch.setattr(leased_work.limits.computing.__wrapped__, "__defaults__", (0.2,))
@@ -158,6 +164,7 @@ def test_infinite_loop_in_handler_is_stopped(own, who, monkeypatch):
     assert "Check for an infinite loop. Raised in on_work_timeout on member-0" in service.run_json(run, who)["error"]
 
 
+@pytest.mark.proof
 @pytest.mark.django_db
 def test_unfinished_run_restarts_after_code_change(own, who):
     run = service.create_run(SCENARIO, who)
@@ -176,6 +183,7 @@ def stopped():
     raise WorkCancelled
 
 
+@pytest.mark.proof
 @pytest.mark.django_db
 def test_results_are_not_reused_after_code_change(own, who):
     first = service.create_run(SCENARIO, who)
@@ -189,6 +197,7 @@ def test_results_are_not_reused_after_code_change(own, who):
     assert service.run_json(Run.objects.get(pk=first.pk), who)["outdated"]
 
 
+@pytest.mark.proof
 def test_custom_code_does_not_change_builtin_trace_keys(own, who, db):
     run = service.create_run(DOCUMENT, who)
     before = trace_key(run)

@@ -19,6 +19,7 @@ def inflated(recorded: dict) -> dict:
     return recorded | {"lanes": lanes}
 
 
+@pytest.mark.proof
 def test_recorded_demo_matches_current_engine():
     kept = playback.unpack(FILE.read_bytes())
     assert inflated(kept) == inflated(demonstration.recorded() | {"format": playback.FORMAT}), "run `manage.py record-demonstration`"

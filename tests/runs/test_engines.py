@@ -63,6 +63,7 @@ def test_branch_of_old_engine_run_is_recomputed_and_flagged(quick, run, who):
     assert again.first_segment == 60 and service.run_json(again, who)["older"] is None
 
 
+@pytest.mark.proof
 def test_unfinished_old_engine_run_is_fully_recomputed(quick, run, who):
     begun = stored(run, 60)
     sharing = stored(service.branch(begun, 4 * S, CRASH, who), 70, 40)
@@ -110,6 +111,7 @@ def test_old_engine_document_is_recomputed_and_compared(exported, who):
     assert service.run_json(executed(service.import_document(document | {"digest": None}, who)), who)["older"]["same"] is None
 
 
+@pytest.mark.proof
 def test_stored_old_engine_run_can_be_recomputed(exported, who):
     run, _document = exported
     again = executed(service.compute_anew(run, who))
@@ -118,7 +120,7 @@ def test_stored_old_engine_run_can_be_recomputed(exported, who):
     assert service.compute_anew(again, who).older is None
 
 
-@pytest.mark.quick_rows("summary2")
+@pytest.mark.proof
 @pytest.mark.parametrize(
     "summary",
     [
@@ -165,6 +167,7 @@ def worked(queue: list, step) -> None:
         step(*queue.pop(0))
 
 
+@pytest.mark.proof
 def test_hunt_started_by_old_engine_is_restarted(who, steps, monkeypatch, django_capture_on_commit_callbacks):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)
     with django_capture_on_commit_callbacks(execute=True):

@@ -71,6 +71,7 @@ def test_a_run_ends_with_every_segment_a_digest_and_a_summary(run, announced):
     assert [what[1] for what in announced] == [*range(1, 101), 100] and announced[-1][2] == "done"
 
 
+@pytest.mark.proof
 def test_a_payload_is_read_as_it_was_packed(run):
     execute_run(run)
     whole = codec.unpack(service.segment_payload(run, 3))
@@ -112,6 +113,7 @@ def test_two_tasks_at_once_store_the_same(run, who, monkeypatch):
     assert payloads(run) == payloads(twin)
 
 
+@pytest.mark.proof
 def test_another_task_leaves_alone_what_somebody_is_at_work_on(run, monkeypatch):
     with monkeypatch.context() as patch, pytest.raises(Killed):
         after(patch, 10, kill)

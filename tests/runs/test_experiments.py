@@ -104,6 +104,7 @@ def test_the_answer_is_the_serial_one_byte_for_byte(start, work, serial):
     assert experiment.requests == sum(cell["facts"]["requests"] for cell in serial)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(3))
 def test_the_order_of_the_steps_does_not_matter(start, work, serial, seed):
     experiment = start()
@@ -111,6 +112,7 @@ def test_the_order_of_the_steps_does_not_matter(start, work, serial, seed):
     assert stored(experiment) == serial
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("kills", [(2,), (1, 5, 9), (7, 8, 12, 13, 20)])
 def test_a_worker_that_is_killed_costs_time_not_truth(start, work, serial, monkeypatch, kills):
     record, calls = replication.record, []
@@ -126,6 +128,7 @@ def test_a_worker_that_is_killed_costs_time_not_truth(start, work, serial, monke
     assert experiment.state == "done" and stored(experiment) == serial
 
 
+@pytest.mark.proof
 def test_a_worker_that_dies_in_a_pilot(start, work, serial, monkeypatch):
     pilot, calls = replication.pilot, []
 
@@ -171,6 +174,7 @@ def test_pilots_that_nobody_needs_are_not_played(start, work, who):
     assert experiment.total == 6 * 4 and {cell.warm_ns for cell in experiment.cells.all()} == {10**9}
 
 
+@pytest.mark.proof
 def test_a_scenario_with_actions_takes_its_own_warm_up(start, work):
     crash = {**DOCUMENT, "warm_up_s": 0.5, "actions": [{"at_ns": 10**9, "kind": "crash", "target": "server-1"}]}
     experiment = finished(start(crash), work)
@@ -193,6 +197,7 @@ def test_partial_answers_grow_cell_by_cell(start, who, experiment_steps):
     assert first_answer[2] == 2, "two seeds of each cell come first"
 
 
+@pytest.mark.proof
 def test_only_what_changed_is_sent_again(start, who, experiment_steps):
     experiment = start()
     for _step in range(12):
@@ -248,6 +253,7 @@ def test_a_chunk_that_takes_too_long_leaves_its_rest_to_others(start, work, monk
     assert (rest.number, rest.count, rest.attempts) == (chunk.number + 1, chunk.count - 1, 1)
 
 
+@pytest.mark.proof
 def test_the_table_was_counted_right(start, work):
     experiment = finished(start(), work)
     for stage, slots in ((0, 6), (1, 24)):
@@ -283,6 +289,7 @@ def test_steps_of_an_older_generation_stop(start, experiment_steps):
     assert Experiment.objects.get(pk=experiment.pk).done == 0 and len(experiment_steps) == len(old)
 
 
+@pytest.mark.proof
 def test_cancel_stops_it_and_keeps_what_was_measured(start, who, experiment_steps, announced, work):
     experiment = start()
     for _step in range(10):
@@ -307,6 +314,7 @@ def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(start, who, monk
         beat()
 
 
+@pytest.mark.proof
 def test_progress_is_announced(start, announced, work):
     experiment = finished(start(), work)
     counts = [count for key, count, _state in announced if key == experiment.pk]
@@ -363,6 +371,7 @@ def test_a_cell_becomes_a_run_at_its_worst_moment(start, who, work):
     assert whole["sent"] >= record["sent"], "the same traffic, the beginning counted too"
 
 
+@pytest.mark.proof
 def test_a_cell_can_be_looked_at_whole(start, work):
     experiment = finished(start(), work)
     said = service.cell_json(experiment.cells.select_related("experiment").get(number=0))

@@ -83,6 +83,7 @@ def test_a_hunt_says_what_one_search_says(hunt, who, work):
     assert sum(chunk.count for chunk in hunt.chunks.all()) == SEEDS
 
 
+@pytest.mark.proof
 def test_every_seed_is_searched_once_and_chunks_grow(hunt, work, monkeypatch):
     monkeypatch.setattr(leased_work, "STEP_S", 60)  # so that they grow however busy the machine is
     work()
@@ -109,6 +110,7 @@ def test_the_worst_seed_and_the_minimal_schedule_become_runs(hunt, who, queued, 
     assert small.document["actions"] == [{**action, "params": action["params"]} for action in hunt.shrinking["actions"]]
 
 
+@pytest.mark.proof
 def test_nothing_found_is_an_answer_too(who, start, queued, work):
     hunt = start(seeds=30)
     work()
@@ -118,6 +120,7 @@ def test_nothing_found_is_an_answer_too(who, start, queued, work):
     assert said["reached"]["a_value_is_chosen"] > 0
 
 
+@pytest.mark.proof
 def test_a_task_killed_in_the_midst_of_a_chunk_costs_time_not_seeds(hunt, steps, monkeypatch, work):
     search, calls = hunting.search, []
 
@@ -239,6 +242,7 @@ def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(hunt, who, monke
         beat()
 
 
+@pytest.mark.proof
 def test_progress_is_announced(hunt, announced, work):
     work()
     counts = [count for hunt_id, count, _state in announced if hunt_id == hunt.pk]
@@ -290,6 +294,7 @@ def test_who_may_do_what_is_as_with_runs(hunt, who, other, member):
     assert not Hunt.objects.exists() and not HuntChunk.objects.exists()
 
 
+@pytest.mark.proof
 def test_a_visibility_holds_for_the_runs_it_made(hunt, who, work):
     work()
     hunt.refresh_from_db()
@@ -336,6 +341,7 @@ def test_files_are_no_registers_and_no_model_is_asked_about_them(who, start, wor
         call_command("hunt", str(file), "--seeds", "5", "--model", "linearizable")
 
 
+@pytest.mark.proof
 def test_the_command_hunts_for_histories_too(tmp_path, capsys):
     file = tmp_path / "stale.json"
     file.write_text(json.dumps(STALE))
@@ -353,6 +359,7 @@ def test_a_scenario_that_goes_takes_no_hunt_along(who, hunt):
     assert made.scenario is None
 
 
+@pytest.mark.proof
 def test_the_command_hunts_without_any_service(tmp_path, capsys):
     path = tmp_path / "scenario.json"
     path.write_text(json.dumps(PROTOCOL))

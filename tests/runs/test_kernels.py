@@ -56,7 +56,7 @@ def test_replications_are_interpreted_with_the_same_result(cold, document):
         assert repr(record(document, 1, 0, {})) == repr(expected)
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("words1-architecture-account-limit")
 @pytest.mark.parametrize("document", ["architecture-account-limit"], indirect=True)
 @pytest.mark.parametrize("words", [("hunt", "--seeds", "1"), ("experiment", "--seeds", "3", "--vary", "parts.0.arrivals.rate_per_s=50,90")])
 def test_commands_report_that_they_compile(cold, document, words, tmp_path, monkeypatch, capsys):

@@ -30,6 +30,7 @@ def prepare_all() -> list[int]:
     return places
 
 
+@pytest.mark.proof
 def test_precomputed_run_opens_instantly_for_all_users(who, member, queued):
     assert prepare_all() == [0, 1, 2, None] and not queued
     made = [service.create_run(document, person) for document in DOCUMENTS for person in (who, member)]
@@ -38,6 +39,7 @@ def test_precomputed_run_opens_instantly_for_all_users(who, member, queued):
     assert set(access.mine(who, Run.objects.all())) | set(access.visible(member, Run.objects.all())) == set(made)
 
 
+@pytest.mark.proof
 def test_nothing_is_prepared_twice(who, queued):
     service.create_run(DOCUMENTS[0], who)
     work(queued)
@@ -59,6 +61,7 @@ def test_preparation_yields_to_user_requests(who, other, queued, waiting, monkey
     assert_whole(*followers)
 
 
+@pytest.mark.proof
 def test_new_version_prepares_again_and_keeps_runs_in_use(who, monkeypatch):
     prepare_all()
     used = service.create_run(DOCUMENTS[0], who)

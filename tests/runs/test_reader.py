@@ -7,6 +7,8 @@ from types import SimpleNamespace
 import redis
 from asgiref.sync import async_to_sync
 
+import pytest
+
 from distviz.house import wait_for_port
 from simulator.runs import announce as module
 from simulator.runs.announce import announce
@@ -40,6 +42,7 @@ def test_who_subscribes_looks_into_the_database_first_and_then_hears(valkey):
     story()
 
 
+@pytest.mark.proof
 def test_who_does_not_read_holds_one_entry_a_run(valkey):
     @async_to_sync
     async def story():
@@ -72,6 +75,7 @@ def test_one_connection_serves_all_and_ends_with_the_last(valkey):
     story()
 
 
+@pytest.mark.proof
 def test_everybody_looks_again_after_redis_was_away(valkey):
     @async_to_sync
     async def story():
@@ -89,6 +93,7 @@ def test_everybody_looks_again_after_redis_was_away(valkey):
     story()
 
 
+@pytest.mark.proof
 def test_the_stream_stays_short(valkey, monkeypatch):
     monkeypatch.setattr(module, "KEPT", 100)
     for segments in range(2_000):

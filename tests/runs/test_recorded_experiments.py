@@ -32,6 +32,7 @@ def computed(recording: Recording, who: Who, steps: list, **changes: object) -> 
     return made
 
 
+@pytest.mark.proof
 def test_each_seed_resamples_a_day_that_a_run_replays(recording, who, experiment_steps):
     experiment = computed(recording, who, experiment_steps)
     cell = experiment.cells.get()
@@ -54,6 +55,7 @@ def test_recording_is_replayed_exactly_without_resampling(recording, who, experi
     assert any("do not apply to other periods" in assumption for assumption in service.experiment_json(experiment, who)["assumptions"])
 
 
+@pytest.mark.proof
 def test_a_run_replays_exactly(recording, who):
     run = service.create_run(service.described(recording)["document"], who)
     run_worker.execute(run.pk, "task")

@@ -75,6 +75,7 @@ def count_starts(var) -> int:
         child.process.wait(30)
 
 
+@pytest.mark.proof
 def test_the_broker_keeps_its_data_and_starts_despite_the_file_of_another_server(tmp_path):
     assert [count_starts(tmp_path), count_starts(tmp_path)] == [1, 2]
     (tmp_path / "valkey" / "written-by").write_text("Redis 99.0\n")

@@ -84,6 +84,7 @@ def test_segment_without_edits_is_encoded_as_version_1():
     )
 
 
+@pytest.mark.proof
 def test_oversized_version_1_conversion_is_rejected(monkeypatch):
     payload = next(payload for payload in computed(library.builtin()["raft-membership"].document()).payloads if codec.version(payload) == 2)
     monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)

@@ -72,6 +72,7 @@ def assert_whole(*runs: Run) -> None:
         assert payloads(run) == computed(run) and run.state == "done" and run.summary["digest"] == run.digest
 
 
+@pytest.mark.proof
 def test_identical_run_reuses_stored_trace(run, other, queued):
     work(queued)
     again = service.create_run(DOCUMENT | {"title": "Under another title", "text": "And with a text"}, other)
@@ -116,6 +117,7 @@ def test_duplicate_follows_running_run_live(run, other, queued, announced, monke
     assert Segment.objects.count() == WHOLE
 
 
+@pytest.mark.proof
 def test_queued_duplicates_are_computed_once(run, other, queued, monkeypatch):
     twin = service.create_run(DOCUMENT, other)
     assert queued == [run.pk, twin.pk]
@@ -173,6 +175,7 @@ def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, ord
     assert not Loan.objects.exists()
 
 
+@pytest.mark.proof
 def test_account_deletion_keeps_shared_traces(member, other, queued):
     runs = [service.create_run(DOCUMENT, member) for _ in range(3)]
     work(queued)
@@ -183,6 +186,7 @@ def test_account_deletion_keeps_shared_traces(member, other, queued):
     assert_whole(shown)
 
 
+@pytest.mark.proof
 def test_shared_trace_does_not_bypass_smaller_budget(staff, who, other, queued, monkeypatch):
     monkeypatch.setitem(
         BUDGETS,
@@ -243,6 +247,7 @@ def test_with_private_traces_only_own_public_and_precomputed_runs_are_reused(run
     assert service.create_run(DOCUMENT, staff).state == "done"
 
 
+@pytest.mark.proof
 def test_with_private_traces_a_stranger_does_not_follow_a_run_that_is_being_computed(run, other, queued, monkeypatch, settings):
     settings.DISTVIZ_PRIVATE_TRACES = True
     second = service.create_run(DOCUMENT, other)
@@ -253,6 +258,7 @@ def test_with_private_traces_a_stranger_does_not_follow_a_run_that_is_being_comp
     assert Segment.objects.count() == 2 * WHOLE
 
 
+@pytest.mark.proof
 def test_identical_branch_is_not_recomputed(run, who, other, queued):
     work(queued)
     run.refresh_from_db()

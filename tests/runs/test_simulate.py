@@ -53,7 +53,7 @@ def test_another_seed(simulate, scenario):
     assert simulate(scenario, "--seed", "8", "--json")["digest"] == play.simulate(parse(DOCUMENT), 8)["digest"]
 
 
-@pytest.mark.quick_rows("pairs2-config2", "pairs3-config3")
+@pytest.mark.proof
 @pytest.mark.parametrize(("pairs", "config"), [
     (["arrivals.rate_per_s=50"], {"arrivals": {"law": "poisson", "rate_per_s": 50}}),
     (["strategy.name=random"], {"strategy": {"name": "random"}}),

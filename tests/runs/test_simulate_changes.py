@@ -55,7 +55,7 @@ def simulate(arguments: str) -> str:
     return output.getvalue()
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("+2-6-lines0")
 @pytest.mark.parametrize(
     ("servers", "active", "lines"),
     [

@@ -29,16 +29,19 @@ def page(stack) -> int:
         return 0
 
 
+@pytest.mark.proof
 def test_the_first_page_answers_when_the_address_is_told(own):
     assert page(own) == 200
 
 
+@pytest.mark.proof
 def test_the_administrators_password_is_told_once(own):
     assert sum("with the password" in line for line in [*own.past, *own.lines]) == 1
     assert not any("with the password" in path.read_text(errors="replace")
                    for path in own.var.rglob("*") if path.is_file() and path.suffix in (".log", ".json", ""))
 
 
+@pytest.mark.proof
 def test_secrets_are_readable_by_their_owner_alone(own):
     assert (own.var / "secret_key").stat().st_mode & 0o077 == 0
 

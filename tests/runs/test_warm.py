@@ -15,6 +15,7 @@ from simulator.systems.load_balancer import series
 from simulator.systems.load_balancer.kernel import compilation
 
 
+@pytest.mark.proof
 def test_worker_starts_without_compiling(tmp_path, settings, monkeypatch):
     settings.VAR = tmp_path
     monkeypatch.setattr(compiled, "elsewhere", [False])
@@ -86,6 +87,7 @@ def test_per_endpoint_replay_warms_up_a_lean_kernel(monkeypatch):
     assert [dict(rules).get("kinds", "counted") for rules in asked] == ["counted"] and asked[0]
 
 
+@pytest.mark.proof
 def test_experiment_measurement_kernel_is_precompiled(monkeypatch):
     asked = []
     monkeypatch.setattr(compiled, "quickly", [False])

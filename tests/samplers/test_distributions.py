@@ -206,6 +206,7 @@ ROWS = [
 ]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("count", [pytest.param(6000, id="few"), pytest.param(400_000, id="many", marks=pytest.mark.proof)])
 @pytest.mark.parametrize("row", ROWS, ids=[row.name for row in ROWS])
 def test_a_sampler_follows_its_closed_form(row, count):

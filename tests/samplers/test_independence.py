@@ -28,6 +28,7 @@ def test_the_check_catches_shared_shifted_and_uncorrelated_but_dependent_draws()
         assert fit.dependence(a, dependent)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("count", COUNTS)
 def test_links_nodes_and_seeds_of_a_protocol_draw_independently(count):
     streams, network = {}, Network(shifted_exponential(0, MS))

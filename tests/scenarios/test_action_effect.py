@@ -36,6 +36,7 @@ def rows(document, journal) -> dict[str, tuple]:
     return {row["key"]: (row["before"], row["after"]) for row in compared(document.facts.measures, found["before"], found["after"])}
 
 
+@pytest.mark.proof
 def test_effect_equals_difference_between_full_runs():
     crash = Action(10 * S, "crash", "server-1", {})
     whole = parse(TRAFFIC.document() | {"warm_up_s": 0})
@@ -47,6 +48,7 @@ def test_effect_equals_difference_between_full_runs():
     assert found["latency_ms.p99"][1] > found["latency_ms.p99"][0]
 
 
+@pytest.mark.proof
 def test_only_the_time_after_the_action_counts():
     """Failures long before the action are not counted, with or without it."""
     storm = [Action(1 * S, "crash", "server-0", {}), Action(2 * S, "restart", "server-0", {})]
@@ -66,7 +68,7 @@ def test_effect_on_protocol_uses_protocol_metrics():
     assert found["silence_s"][1] > found["silence_s"][0]
 
 
-@pytest.mark.quick_rows("load_balancer", "map_reduce", "multi_paxos", "paxos", "sharded_files")
+@pytest.mark.proof_rows("architecture", "edge", "raft", "sharded_files")
 @pytest.mark.parametrize("key", sorted(systems()))
 def test_every_system_reports_its_measures(key):
     facts = registered()[key]

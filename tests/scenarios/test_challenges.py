@@ -152,7 +152,7 @@ def test_a_built_in_challenge_is_complete_in_both_languages(key):
     assert parse(json.dumps(challenge.document())) == challenge
 
 
-@pytest.mark.quick_rows("files-lost-block")
+@pytest.mark.proof
 @pytest.mark.parametrize("key", challenges())
 def test_builtin_challenge_passes_only_with_its_solution(key):
     challenge = challenges()[key]
@@ -168,6 +168,7 @@ def test_fixed_retry_never_ends_duel():
     assert not any(grade_attempt(challenge, Attempt(options={"retry_ms": wait})).met for wait in range(150, 321, 34))
 
 
+@pytest.mark.proof
 def test_failing_solution_or_trivial_goals_are_rejected():
     document = challenges()["commit-in-doubt"].document()
     with pytest.raises(Mistake, match="The solution does not pass the challenge: In doubt at the end: 0"):

@@ -310,6 +310,7 @@ def test_no_number_is_enough():
 # What they say
 
 
+@pytest.mark.proof
 def test_the_findings_and_their_sentence():
     base = scenario(config(8.0, [{"count": 10}]), 1_000)
     plan, found = grid(base, axes=[axis("strategy", *NAMES), axis("arrivals.rate_per_s", 6, 8, 12)], seeds=5)

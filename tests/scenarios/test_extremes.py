@@ -28,13 +28,14 @@ def test_all_built_in_systems_are_covered():
     assert set(SYSTEMS) == {document.system for document in builtin().values()}
 
 
+@pytest.mark.proof_rows("architecture")
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_every_bound_of_the_schema_is_listed(system):
     listed = {(*setting.option, setting.value) for setting in settings(system) if type(setting.value) in (int, float)}
     assert bounded_options(system) <= listed
 
 
-@pytest.mark.quick_rows("paxos", "raft", "federated_learning")
+@pytest.mark.quick_rows("multi_paxos", "paxos", "raft")
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_documents_are_valid_and_cover_every_option(system):
     documents = defaultdict(list)  # two lists of the same length share a label
@@ -47,7 +48,7 @@ def test_documents_are_valid_and_cover_every_option(system):
     assert len(exact) >= 0.95 * len(settings(system))
 
 
-@pytest.mark.quick_rows("raft", "map_reduce")
+@pytest.mark.proof_rows("architecture", "load_balancer", "map_reduce", "replicated_store")
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_random_documents_are_valid_and_deterministic(system):
     documents = [drawn(system, seed) for seed in range(4)]

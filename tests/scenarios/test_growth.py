@@ -37,7 +37,7 @@ def prepared(name: str):
     return play.prepare(parse({"format": "distviz-scenario/1", "system": name.split(",")[0], "duration_s": duration_s, "config": config}))
 
 
-@pytest.mark.quick_rows("sharded_files")
+@pytest.mark.quick_rows("raft", "replicated_store")
 @pytest.mark.parametrize("name", RUNS)
 def test_calls_per_event_do_not_grow_during_run(name):
     playing, calls = prepared(name), 0
@@ -58,6 +58,7 @@ def test_calls_per_event_do_not_grow_during_run(name):
     assert second <= MORE * first, f"{first:.0f} calls for an event, then {second:.0f}"
 
 
+@pytest.mark.proof_rows("raft, without snapshots", "multi_paxos", "two_phase_commit")
 @pytest.mark.parametrize("name", RUNS)
 def test_field_deltas_do_not_grow_and_match_next_keyframe(name):
     bytes_told, now = [], {}

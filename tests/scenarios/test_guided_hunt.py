@@ -73,7 +73,7 @@ def test_the_uniform_strategy_is_the_nemesis_of_a_plain_run():
     assert search(with_bug("paxos-duel", "ignores_accepted", UNIFORM), range(1, 21)) == search(plain, range(1, 21))
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("pairs0-None")
 @pytest.mark.parametrize(("pairs", "overrides"), [([], None), (["nemesis.strategy=uniform"], UNIFORM)])
 def test_the_command_is_guided_unless_told_otherwise(pairs, overrides):
     out = io.StringIO()
@@ -88,7 +88,12 @@ def test_chunks_of_seeds_are_independent():
     assert whole["violations"] and whole == merged(search(document, reversed(seeds[1::2])), search(document, seeds[::2]))
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows(
+    "mapreduce-word-count-takes_both_attempts",
+    "record-append-lease_is_not_waited_out",
+    "log-late-write-late_writes_taken",
+    "commit-crash-before-prepare-forgets_too_early",
+)
 @pytest.mark.parametrize(
     ("key", "bug"),
     [
@@ -162,7 +167,7 @@ def test_each_planted_bug_is_found(name):
     assert any(search(hunted(case.scenario(case.bug, seed)), [seed])["violations"] for seed in range(1, 401))
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("sequences_forgotten-759005")
 @pytest.mark.parametrize(
     ("setup", "seed"),
     [("late_writes_taken", 758003), ("late_writes_taken", 758009), ("late_writes_taken", 758014), ("sequences_forgotten", 759005)],
@@ -172,7 +177,7 @@ def test_a_deposed_partition_leader_raises_no_alarm(setup, seed):
     assert search(hunted(setups()[f"replicated_log-{setup}"].scenario("none", seed)), [seed])["properties"] == {}
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("federated-masked-sum", "federated-old-answer", "log-group-two-owners")
 @pytest.mark.parametrize("key", sorted({scenario_key(setup) for setup in setups().values()}))
 def test_a_correct_protocol_raises_no_alarm(key):
     assert search(with_bug(key, "none"), range(1, 4))["properties"] == {}

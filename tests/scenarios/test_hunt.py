@@ -49,7 +49,7 @@ def test_a_search_finds_what_each_run_says(document, alone):
     assert hunt.search(document, some)["violations"] == len(broken) and 0 < len(broken) < len(some)
 
 
-@pytest.mark.quick_rows("3", "4")
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(5))
 def test_tallies_are_merged_in_any_order_and_any_grouping(alone, tally, seed):
     chance = random.Random(seed)
@@ -61,6 +61,7 @@ def test_tallies_are_merged_in_any_order_and_any_grouping(alone, tally, seed):
     assert parts[0] == tally == hunt.merged(hunt.nothing(), tally)
 
 
+@pytest.mark.proof
 def test_the_worst_seed_is_the_one_that_breaks_a_promise_soonest(alone, tally):
     findings = [found["earliest"] for found in alone.values()]
     expected = min(itertools.chain(*findings), key=lambda found: (found["at_ns"], found["seed"]))
@@ -112,6 +113,7 @@ def shrunk(document, latest):
     return shrinking
 
 
+@pytest.mark.proof
 def test_the_nemesis_written_down_breaks_the_same_promise(document, latest):
     schedule = minimization.begin(document, *latest)["schedule"]
     broken = minimization.attempt(document, latest[0], schedule, latest[1])
@@ -145,6 +147,7 @@ def test_shrinking_can_stop_and_go_on_anywhere(document, latest, shrunk):
     assert shrinking == shrunk
 
 
+@pytest.mark.proof
 def test_tries_are_bounded(document, latest, monkeypatch):
     monkeypatch.setattr(minimization, "TRIES_AT_MOST", 5)
     shrinking = minimization.begin(document, *latest)

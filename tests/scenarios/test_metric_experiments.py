@@ -54,6 +54,7 @@ def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
 # One seed
 
 
+@pytest.mark.proof_rows("federated_learning")
 @pytest.mark.parametrize("key", STUDIED)
 def test_replication_metrics_match_run_with_same_seed(key):
     document = parse(JOB | {"system": key})
@@ -229,6 +230,7 @@ def test_null_lane_option_stays_null_on_axis():
     assert proposed_axes(document, options(document)) == [{"path": "sites.summary_s", "values": [None, 60]}]
 
 
+@pytest.mark.proof_rows("edge")
 @pytest.mark.parametrize("key", STUDIED)
 def test_default_grid_of_every_builtin_scenario_has_a_compared_axis(key):
     for document in (scenario for scenario in builtin().values() if scenario.system == key):

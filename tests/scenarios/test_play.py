@@ -34,15 +34,18 @@ def test_what_decides_a_run_decides_its_digest():
     assert len({plain, *others}) == 6
 
 
+@pytest.mark.proof
 def test_a_journal_is_the_same_as_scheduled_actions():
     action = Action(S, "crash", "server-1", {})
     assert digest(journal=[action]) == digest(actions=[CRASH])
 
 
+@pytest.mark.proof
 def test_the_seed_of_the_document_is_the_default():
     assert digest(seed=7) == simulate(parse(BASE | {"seed": 7}))["digest"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("first", [0, 1, 3, 1000])
 def test_the_digest_does_not_depend_on_what_is_watched(first):
     playing = prepare(parse(BASE), 1)
@@ -128,6 +131,7 @@ def test_a_recording_without_demands_cannot_give_them():
     assert failure.value.field == "config.service.law"
 
 
+@pytest.mark.proof
 def test_the_recording_s_digest_is_in_the_run_s():
     first, document = _recorded("t,d\n0,1\n1,2\n", demand="d")
     second, other = _recorded("t,d\n0,1\n1.000000001,2\n", demand="d")
@@ -145,6 +149,7 @@ def test_an_action_that_the_system_refuses_is_named_where_it_stands():
     assert failure.value.field.startswith("journal.1.")
 
 
+@pytest.mark.proof
 def test_what_a_click_has_made_meaningless_is_a_row_and_no_failure():
     scheduled = parse(BASE | {"actions": [CRASH | {"at_ns": S + 5}]})
     early = Action(S, "crash", "server-1")

@@ -94,6 +94,7 @@ def test_a_load_above_the_capacity_is_unstable_and_not_metastable(options):
     assert found["sentence"] == "At your load of 130 req/s, the system is overloaded even without a disturbance."
 
 
+@pytest.mark.proof
 def test_a_diagram_without_retries_gets_a_yes():
     found = verdict_of(single(70, {"timeout_ms": 500}))
     assert (found["word"], found["helps"]) == ("Yes.", False) and "No call is retried" in found["details"][-1]

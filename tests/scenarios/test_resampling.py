@@ -113,6 +113,7 @@ def test_the_peak_hour_has_the_most_requests():
     assert (taken(short, {"part": "peak_hour"}, 1, ALL).arrival_ns == short.arrival_ns).all()
 
 
+@pytest.mark.proof
 def test_recording_repeats_until_run_ends():
     made = recording([0, 4 * S, 8 * S])
     found = taken(made, {"repeated": True}, 1, 30 * S)
@@ -142,6 +143,7 @@ def test_any_transform_keeps_arrivals_sorted_and_demands_valid(times, how):
     assert len(found.demand_ns) == found.rows and set(found.demand_ns.tolist()) <= set(range(made.rows))
 
 
+@pytest.mark.proof
 def test_budgets_count_requests_to_send():
     made = recording(np.arange(0, 60 * S, S // 100), np.full(6000, MS))
     for how, count in (({"growth": 2.5}, 15_000), ({"repeated": True}, 12_000), ({"resampled": True}, 6000), ({"speed_up": 0.25}, 3000)):

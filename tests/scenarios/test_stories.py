@@ -43,7 +43,7 @@ def test_beat_title_and_text_are_short(key):
     assert [beat["title"] for beat in story(key) if len(beat["title"]) > 20] == []
 
 
-@pytest.mark.quick_rows("crash-with-two-choices", "bursts", "many-small-servers", "black-hole", "bounded-queues")
+@pytest.mark.proof_rows("edge-ten-thousand", "log-group-coordinator", "hdfs-thousand-nodes", "commit-throughput-collapses")
 @pytest.mark.parametrize("key", builtin())
 def test_last_beat_action_is_accepted_at_its_time(key):
     last = story(key)[-1]

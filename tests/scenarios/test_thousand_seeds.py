@@ -68,6 +68,7 @@ def test_a_hunt_finds_only_what_is_declared(system, seeds):
         check(scenarios_by_seed(system)[seed], seed, nemesis=True)
 
 
+@pytest.mark.proof_rows("architecture", "federated_learning", "map_reduce", "sharded_files")
 @pytest.mark.parametrize("system", PROTOCOLS)
 def test_a_short_hunt_finds_only_what_is_declared(system):
     """In the two smallest scenarios of each system."""

@@ -79,11 +79,11 @@ def _wanted(config: pytest.Config) -> list[str]:
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """Mark the static checks, and the proofs among a test's rows: `quick_rows("a", "b")` keeps these rows quick, as CHEAP_ROWS does."""
+    """Mark the static checks, and the proofs among the rows of a parametrised test."""
     if item.nodeid.partition("::")[0] in STATIC_CHECKS:
         item.add_marker(LINT)
-    mark = item.get_closest_marker("quick_rows")
-    if mark and _row(item) not in mark.args:
+    mark = _rows_mark(item)
+    if mark and (_row(item) in mark.args) == (mark.name == "proof_rows"):
         item.add_marker(PROOF)
     if item.nodeid in _cheap_rows(item.config.rootpath):
         item.own_markers[:] = [mark for mark in item.own_markers if mark.name != PROOF]
@@ -95,13 +95,17 @@ def _cheap_rows(root: Path) -> set[str]:
     return set(file.read_text(encoding="utf-8").splitlines()) if file.exists() else set()
 
 
+def _rows_mark(item: pytest.Item) -> pytest.Mark | None:
+    return item.get_closest_marker("quick_rows") or item.get_closest_marker("proof_rows")
+
+
 def _row(item: pytest.Item) -> str:
     return item.callspec.id.removeprefix("chromium-").removesuffix("-chromium")
 
 
 def missing_rows(items: list[pytest.Item]) -> list[str]:
-    """The names in `quick_rows` that match no row. Such a name would silently drop a row from `make test`."""
-    marked = [(item.nodeid.partition("[")[0], mark, _row(item)) for item in items if (mark := item.get_closest_marker("quick_rows"))]
+    """The names in `quick_rows` and `proof_rows` that match no row. Such a name would silently move a row to the other tier."""
+    marked = [(item.nodeid.partition("[")[0], mark, _row(item)) for item in items if (mark := _rows_mark(item))]
     named = {f"{function}[{name}]" for function, mark, _id in marked for name in mark.args}
     return sorted(named - {f"{function}[{row}]" for function, _mark, row in marked})
 

@@ -48,5 +48,5 @@ def test_the_static_checks_exist_and_make_lint_runs_them(pytestconfig):
     assert f"-m {LINT}" in (pytestconfig.rootpath / "Makefile").read_text(encoding="utf-8").partition("\nlint:")[2]
 
 
-def test_every_id_in_quick_rows_exists(pytestconfig):
+def test_every_id_in_a_marker_exists(pytestconfig):
     assert pytestconfig.stash[MISSING_ROWS] == []

@@ -24,6 +24,10 @@ import pytest
 @pytest.mark.parametrize("row", "abc")
 def test_rows(row): pass
 
+@pytest.mark.proof_rows("b")
+@pytest.mark.parametrize("row", "ab")
+def test_other_rows(row): pass
+
 @pytest.mark.proof
 @pytest.mark.parametrize("system", ["raft", "paxos"])
 @pytest.mark.parametrize("number", range(40))
@@ -37,7 +41,7 @@ def test_a_child_works(): subprocess.run([sys.executable, "-c", "import time\\nw
 @pytest.fixture
 def run(tmp_path):
     """run(*options) -> pytest's output in the small project."""
-    (tmp_path / "pytest.ini").write_text("[pytest]\ntestpaths = tests\nmarkers =\n  proof\n  lint\n  quick_rows\n")
+    (tmp_path / "pytest.ini").write_text("[pytest]\ntestpaths = tests\nmarkers =\n  proof\n  lint\n  quick_rows\n  proof_rows\n")
     (tmp_path / "tests").mkdir()
     (tmp_path / "tests/test_small.py").write_text(TESTS)
     table.write(tmp_path, {Group(PROOF, "tests/test_small.py::test_a_child_works", "project"): table.Cost(1, 100)})
@@ -62,6 +66,7 @@ def test_share_runs_its_cases_and_prints_rerun_commands(run):
     assert "\n.venv/bin/python -m pytest 'tests/test_small.py::test_seeds[7-raft]'\n" in output
 
 
+@pytest.mark.proof
 def test_a_change_runs_the_proofs_of_its_system_and_the_share(run, tmp_path):
     git(tmp_path, "init")
     commit(tmp_path, "first")
@@ -76,7 +81,7 @@ def test_a_change_runs_the_proofs_of_its_system_and_the_share(run, tmp_path):
 def test_without_git_the_proofs_fill_the_time_limit_and_the_rest_is_named(run, tmp_path):
     table.write(tmp_path, {Group(PROOF, "tests/test_small.py::test_seeds", "raft"): table.Cost(40, 40 * table.PROOF_BUDGET_S)})
     output = run("-m", "proof", "--changed-since=", "--numprocesses=2")
-    assert " 43 passed" in output and "every proof counts as affected" in output
+    assert " 44 passed" in output and "every proof counts as affected" in output
     assert "40 affected cases did not fit" in output and "\nmake proof ONLY=raft\n" in output
 
 
@@ -91,7 +96,7 @@ def test_a_subject_runs_all_of_its_proofs_and_nothing_else(run):
 @pytest.mark.proof
 def test_only_the_named_rows_are_quick(run, tmp_path):
     (tmp_path / table.CHEAP_ROWS).write_text("tests/test_small.py::test_seeds[3-paxos]\ntests/test_gone.py::test_gone\n")
-    assert ran(run("-m", "not proof")) == ["test_rows[b]", "test_seeds[3-paxos]"]
+    assert ran(run("-m", "not proof")) == ["test_rows[b]", "test_other_rows[a]", "test_seeds[3-paxos]"]
 
 
 @pytest.mark.proof
@@ -102,7 +107,8 @@ def test_recorded_costs_include_child_processes_and_skip_failures(run, tmp_path)
     assert "tests/test_small.py::test_rows[c]" in cheap and "tests/test_small.py::test_a_child_works" not in cheap
     costs = {(group.tier, group.test.rpartition("::")[2], group.subject): cost for group, cost in table.read(tmp_path).items()}
     assert {group: cost.cases for group, cost in costs.items()} == {
-        (QUICK, "tests/test_small.py", ""): 1,
+        (QUICK, "tests/test_small.py", ""): 2,
+        (PROOF, "test_other_rows", "project"): 1,
         (PROOF, "test_rows", "project"): 2,
         (PROOF, "test_seeds", "paxos"): 40,
         (PROOF, "test_a_child_works", "project"): 1,

@@ -50,6 +50,7 @@ def test_check_system_finds_nothing(key):
 # Determinism
 
 
+@pytest.mark.proof_rows("two_phase_commit")
 @every_system
 def test_the_same_seed_gives_the_same_run_and_another_does_not(key):
     first = digest(key, 1)
@@ -57,6 +58,7 @@ def test_the_same_seed_gives_the_same_run_and_another_does_not(key):
     assert digest(key, 2) != first
 
 
+@pytest.mark.proof_rows("two_phase_commit")
 @every_protocol
 def test_it_does_not_matter_how_a_run_is_sliced_whatever_breaks(key):
     stops = [n * S // 21 + 12_345 for n in range(20)]
@@ -89,7 +91,7 @@ def rough_for(key, config):
     return ROUGH | {"faults": ["crash", "pause", "cut", "delay_link", "lose"]}
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("paxos")
 @every_protocol
 def test_nothing_is_changed_in_place_and_all_of_it_is_json(key):
     """In the rough, over every Config that a built-in scenario uses. This sees fields; test_volatile_state.py checks slots."""

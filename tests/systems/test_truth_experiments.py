@@ -122,6 +122,7 @@ def test_the_slowest_of_many_parts(parts, servers, duration_s):
     assert share == pytest.approx(truth, abs=3 * (truth * (1 - truth) / tail.count) ** 0.5 + 0.002 * truth)
 
 
+@pytest.mark.proof
 def test_closed_clients_wait_for_what_they_do_not_think():
     """R = N / X - Z."""
     closed = {"law": "closed", "clients": 20, "think": "constant", "think_ms": 10_000.0}

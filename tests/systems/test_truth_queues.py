@@ -168,6 +168,7 @@ def test_the_order_of_the_strategies():
         assert mean_interval(worse - better).low > 0.0
 
 
+@pytest.mark.proof_rows("peak_ewma")
 @pytest.mark.parametrize(("strategy", "stable"), [
     ("random", False), pytest.param("round_robin", False, marks=pytest.mark.proof), (TWO_DIFFERENT, True),
     pytest.param("peak_ewma", True, marks=pytest.mark.proof), pytest.param(JSQ, True, marks=pytest.mark.proof),
@@ -184,7 +185,7 @@ def test_one_slow_server_of_ten_at_60_percent(strategy, stable):
 # Bookkeeping
 
 
-@pytest.mark.quick_rows("peak_ewma")
+@pytest.mark.quick_rows("round_robin", "peak_ewma")
 @pytest.mark.parametrize("strategy", ["random", "round_robin", "least_connections", "power_of_two", "peak_ewma"])
 def test_littles_law_by_area(strategy):
     """A window that starts and ends empty, with every mishap in it: L = lambda W up to rounding."""

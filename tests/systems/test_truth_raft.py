@@ -20,7 +20,7 @@ def agrees(undisputed: int, seeds: int, theory: float) -> bool:
     return abs(undisputed / seeds - theory) < 3.5 * sqrt(theory * (1 - theory) / seeds)
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("seeds 1-400")
 @pytest.mark.parametrize("chosen", seeds(80, 400))
 def test_four_timers_through_simulate(chosen):
     """(4, 15 ms, 150 ms) .6561: five servers, of which one is down. In 301 ms no timer can go off twice."""

@@ -20,7 +20,7 @@ def test_the_order_of_mean_times():
         assert mean_interval(means[worse] - means[better]).low > 0.0, (better, worse)
 
 
-@pytest.mark.quick_rows("rendezvous-True")
+@pytest.mark.proof_rows("source_hash-True", "weighted_least_connections-True", "least_request-True", "prequal-True", "bounded_ring_hash-True", "rendezvous-True")
 @pytest.mark.parametrize(("strategy", "stable"), [
     ("random", False), ("round_robin", False), ("source_hash", True), ("smooth_weighted_round_robin", True), ("power_of_two", True),
     ("peak_ewma", True), ("least_connections", True), ("weighted_least_connections", True), ("least_request", True),
@@ -34,6 +34,7 @@ def test_a_server_that_is_known_to_be_five_times_slower(strategy, stable):
         assert summary["stable"] is stable, summary["stability"]
 
 
+@pytest.mark.proof_rows("least_response_time-True", "join_idle_queue-True", "client_side_weighted_round_robin-True")
 @pytest.mark.parametrize(("strategy", "stable"), [
     ("smooth_weighted_round_robin", False), ("rendezvous", False), ("power_of_two", True), ("least_connections", True),
     ("peak_ewma", True), ("least_response_time", True), ("prequal", True), ("join_idle_queue", True), ("client_side_weighted_round_robin", True),

@@ -54,7 +54,7 @@ def survivors(key, config) -> set[str]:
     return set()
 
 
-@pytest.mark.quick_rows("sharded_files")
+@pytest.mark.proof_rows("edge")
 @pytest.mark.parametrize("key", [key for key, facts in ACTORS.items() if any(map(own_slots, roles(facts)))])
 def test_no_undeclared_slot_survives_a_crash(key):
     for config in configs(key):

@@ -29,12 +29,13 @@ EXPLAINED = [
 ]
 
 
-@pytest.mark.quick_rows(
-    "edge-vectors_are_summed",
-    "paxos-accepts_below_promise",
-    "paxos-quorum_is_not_a_majority",
-    "replicated_store-lets_go_before_the_decision",
-    "replicated_store-reads_before_the_decision",
+@pytest.mark.proof_rows(
+    "raft-lease_is_too_long",
+    "raft-changes_two_servers_at_once",
+    "replicated_log-acknowledges_before_the_isr",
+    "replicated_log-isr_used_before_it_is_stored",
+    "replicated_log-sequences_forgotten",
+    "replicated_log-commits_before_the_work",
 )
 @pytest.mark.parametrize(("system", "setup"), EXPLAINED)
 def test_causal_chain_contains_event_where_bug_took_effect(system, setup):
@@ -78,6 +79,7 @@ def test_figure_8_violation_is_explained_by_write_replication_and_commit():
     assert [step for step in told if step in steps] == steps
 
 
+@pytest.mark.proof
 def test_duplicate_payment_is_explained_by_its_call_chain():
     asked = builtin()["architecture-bug-to-find"]
     story = prepare(asked).story(lambda story: bool(story.breaches))

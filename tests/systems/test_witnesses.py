@@ -31,6 +31,9 @@ def test_stored_witnesses_match_setups():
     assert [name for name, witness in stored().items() if witness["seed"] not in setups()[name].seeds] == []
 
 
+@pytest.mark.proof_rows(
+    "architecture-fresh_timeouts", "replicated_log-acknowledges_before_the_isr", "replicated_log-isr_used_before_it_is_stored"
+)
 @every_witness
 def test_the_witness_violates_its_invariant_only_with_the_bug(system, setup):
     """The run without the bug stops at the same simulated time as the run with it."""

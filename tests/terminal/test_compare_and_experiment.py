@@ -39,7 +39,7 @@ def test_each_lane_is_the_run_that_simulate_gives():
     assert max(len(line) for line in shown(*words, columns=60).splitlines() if "distviz " not in line) <= 60
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("words3-alone3")
 @pytest.mark.parametrize(
     ("words", "alone"),
     [

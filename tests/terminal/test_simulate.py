@@ -49,7 +49,7 @@ def test_the_examples_cover_every_system():
     assert {next(BUILTIN.glob(f"*/{key}.json")).parent for key in SCENARIOS} == {path for path in BUILTIN.iterdir() if path.is_dir()}
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("edge-everyday", "mapreduce-word-count", "paxos-bug", "commit-one-transaction")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_figures_match_the_json_and_fit_a_narrow_terminal(key):
     summary, text = as_json("simulate", key), shown("simulate", key)
@@ -137,7 +137,7 @@ def test_other_encodings_get_replacements(tmp_path, encoding):
     assert text.encode(encoding) and "+ No invariant violated" in text and ("p99 <= 1 ?" in text or "p99 ≤ 1 ?" in text)
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("words1")
 @pytest.mark.parametrize("words", [("paxos-duel",), ("one-slow-server", "--preset", "nginx"), ("paxos-duel", "--json")])
 def test_a_pipe_gets_the_output_of_the_base_command(words):
     released = StringIO()

@@ -23,7 +23,7 @@ from tests.suite.cases import name_of
 ROOT = Path(__file__).resolve().parents[2]
 FOLDER = ROOT / "var" / "executed"
 PRODUCT = (f"{ROOT}/simulator/", f"{ROOT}/distviz/")
-MODULE = re.compile(r"http://[^/]+/(static/distviz/[\w/]+\.js)")
+MODULE = re.compile(r"http://[^/]+/static/(?:\w+/)?(distviz/[\w/]+\.js)")
 
 Executed = dict[str, tuple[float, dict[str, array]]]
 """For each test that passed: its duration, and its lines by file."""
@@ -57,7 +57,7 @@ class Recorder:
     def pytest_runtest_makereport(self, item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
         report = yield
         if report.when == "call" and item.get_closest_marker("browser"):
-            self.sessions = [session for session in self.sessions if self._take(session)]
+            self.sessions = [session for session in self.sessions if self._take(session, "sandbox_database" in item.fixturenames)]
         if report.when == "call" and report.passed:
             self.tests[name_of(item.nodeid)] = report.duration, {file: array("H", lines) for file, lines in list(self.lines.items())}
         return report
@@ -82,18 +82,17 @@ class Recorder:
 
         return opened
 
-    def _take(self, session: CDPSession) -> bool:
+    def _take(self, session: CDPSession, sandboxed: bool) -> bool:
         with suppress(Error):  # the page is closed
             for script in session.send("Profiler.takePreciseCoverage")["result"]:
-                if (match := MODULE.match(script["url"])) and (ROOT / match[1]).is_file():
-                    self.lines[match[1]].update(_lines_of(match[1], script["functions"]))
+                if (match := MODULE.match(script["url"])) and (ROOT / "static" / match[1]).is_file():
+                    self.lines[f"static/{match[1]}"].update(_lines_of(_line_starts(match[1], sandboxed), script["functions"]))
             return True
         return False
 
 
-def _lines_of(file: str, functions: list[dict]) -> Iterator[int]:
+def _lines_of(starts: list[int], functions: list[dict]) -> Iterator[int]:
     """The lines whose first character ran. The innermost range decides."""
-    starts = _line_starts(file)
     ran = bytearray(starts[-1] + 1)
     for span in sorted((span for function in functions for span in function["ranges"]), key=lambda span: span["startOffset"]):
         start, end = span["startOffset"], min(span["endOffset"], len(ran))
@@ -102,9 +101,12 @@ def _lines_of(file: str, functions: list[dict]) -> Iterator[int]:
 
 
 @cache
-def _line_starts(file: str) -> list[int]:
+def _line_starts(name: str, sandboxed: bool) -> list[int]:
+    from tests.front.sandbox.visitor import static_file  # needs Django to be set up
+
+    source = static_file(name).body if sandboxed else (ROOT / "static" / name).read_bytes()  # the sandbox rewrites some lines
     starts, offset = [], 0
-    for line in (ROOT / file).read_text(encoding="utf-8").split("\n"):
+    for line in source.decode().split("\n"):
         starts.append(offset + len(line) - len(line.lstrip()))
         offset += len(line.encode("utf-16-le")) // 2 + 1  # V8 counts UTF-16 units
     return starts

@@ -58,6 +58,7 @@ def addresses(kind: str, thing) -> list[str]:
     return [page, f"/api/{rest}/{key}/", *more.get(kind, [])]
 
 
+@pytest.mark.proof
 def test_who_sees_what_on_pages_and_rest(mode, people, things):
     for (role, (client, _user)), (visibility, kinds) in product(people.items(), things.items()):
         for kind, thing in kinds.items():
@@ -66,6 +67,7 @@ def test_who_sees_what_on_pages_and_rest(mode, people, things):
                 assert client.get(url).status_code == wanted, (role, url, visibility)
 
 
+@pytest.mark.quick_rows("open-owner", "deployed-visitor")
 @pytest.mark.parametrize("role", list(SEES))
 @over_the_socket
 def test_who_sees_what_over_the_socket(mode, people, things, role):
@@ -101,6 +103,7 @@ CHANGES = [
 ]
 
 
+@pytest.mark.proof
 def test_other_people_change_nothing(mode, people, things):
     for role, (kind, method, tail, body), visibility in product(("other", "visitor"), CHANGES, VISIBILITIES):
         client, _user = people[role]
@@ -119,6 +122,7 @@ MAKING = [
 ]
 
 
+@pytest.mark.proof
 def test_who_may_make_something(mode, people, things):
     public = things["public"]
     for role, (url, body) in product(("other", "visitor"), MAKING):
@@ -132,6 +136,7 @@ def test_who_may_make_something(mode, people, things):
         Run.objects.update(state=State.DONE)  # only so many runs may be unfinished at a time
 
 
+@pytest.mark.proof_rows("open")
 @over_the_socket
 def test_who_may_branch_over_the_socket(mode, people, things):
     for role in ("other", "visitor"):

@@ -20,6 +20,7 @@ def scenario(boss):
     return service.save_scenario(DOCUMENT, Who(boss.user))
 
 
+@pytest.mark.proof
 def test_every_list_and_every_thing_can_be_looked_at(boss, scenario, run_of, recording_of):
     who = Who(boss.user)
     run, recording = run_of(who, 1, State.DONE), recording_of(who)
@@ -45,6 +46,7 @@ def test_the_lists_say_what_is_promised_and_whether_it_was_kept(boss, run_of):
     assert 'icon-yes.svg' in text and 'icon-no.svg' in text
 
 
+@pytest.mark.proof
 def test_a_wrong_document_names_the_field(boss, scenario):
     url = f"/admin/runs/scenario/{scenario.pk}/change/"
     for document, said in (({**DOCUMENT, "config": {"servers": [{"count": 0}]}}, "count"), ({**DOCUMENT, "more": 1}, "more")):

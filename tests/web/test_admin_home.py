@@ -60,6 +60,7 @@ def test_deleted_or_private_featured_scenario_is_replaced(boss, visitor, scenari
     assert shown(visitor) == ["calm", USUAL[4], *USUAL[:4]]
 
 
+@pytest.mark.proof
 def test_short_featured_list_is_padded_with_defaults(boss, visitor):
     choose(boss, choice("calm"))
     assert shown(visitor) == ["calm", *USUAL[:5]]

@@ -25,6 +25,7 @@ def stored(key="mine"):
     return {name: value for name, value in found.items() if name != "keep_beats"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("key", "option"), [("raft-isolated-leader", {"servers": 7}), ("one-slow-server", {})])
 def test_document_survives_every_admin_operation(boss, key, option):
     original = builtin()[key].document()
@@ -55,6 +56,7 @@ def test_reordered_actions_count_as_the_same_setup(boss):
     assert stored()["beats"] == original["beats"]
 
 
+@pytest.mark.proof
 def test_out_of_range_beat_is_an_error_and_stays_in_the_form(boss):
     original = builtin()["raft-isolated-leader"].document()
     last = original["beats"][-1]

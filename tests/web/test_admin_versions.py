@@ -54,6 +54,7 @@ def test_read_only_access_cannot_revert(boss, person, client_of, scenario_of):
     assert boss.post(f"/admin/runs/scenario/{builtin.pk}/history/", {"version": "1"}).status_code == 403
 
 
+@pytest.mark.proof
 def test_copied_scenario_records_its_origin(boss):
     load_builtin()
     url = "/admin/runs/scenario/add/?from=calm"

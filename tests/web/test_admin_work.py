@@ -22,6 +22,7 @@ def act(client, noun: str, name: str, *things, **more):
     return client.post(f"/admin/runs/{noun}/", {"action": name, "_selected_action": [item.pk for item in things]} | more, follow=True)
 
 
+@pytest.mark.proof
 def test_run_search_matches_owner_title_and_scenario(boss, person, scenario_of):
     ada = Who(person("ada"))
     scenario = scenario_of(ada, title="Nine lives")
@@ -32,6 +33,7 @@ def test_run_search_matches_owner_title_and_scenario(boss, person, scenario_of):
         assert str(run.pk) in page and str(other.pk) not in page, words
 
 
+@pytest.mark.proof
 def test_stop_action_cancels_active_jobs(boss, person):
     ada = Who(person("ada"))
     run, hunt = service.create_run(DOCUMENT, ada), service.create_hunt(PROTOCOL, ada, 10)
@@ -42,6 +44,7 @@ def test_stop_action_cancels_active_jobs(boss, person):
     assert set(Run.objects.values_list("state", flat=True)) == {State.CANCELLED} and Hunt.objects.get().state == State.CANCELLED
 
 
+@pytest.mark.proof
 def test_active_jobs_can_be_deleted(boss, person):
     ada = Who(person("ada"))
     run, hunt = service.create_run(DOCUMENT, ada), service.create_hunt(PROTOCOL, ada, 10)
@@ -60,6 +63,7 @@ def test_deleting_run_keeps_its_branches(boss, person, run_of):
     assert Run.objects.get() == branch
 
 
+@pytest.mark.proof
 def test_deleting_account_deletes_only_its_own_objects(boss, person, run_of, recording_of):
     ada, bob = Who(person("ada")), Who(person("bob"))
     run = run_of(ada, 1, State.DONE, visibility="public")

@@ -17,6 +17,7 @@ def sent(client, url, body=None, method="post"):
     return getattr(client, method)(url, json.dumps(body), content_type="application/json")
 
 
+@pytest.mark.proof
 def test_the_index_names_all_nouns(visitor):
     for noun, url in visitor.get("/api/").json().items():
         assert url.endswith(f"/api/{noun}/")

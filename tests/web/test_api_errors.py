@@ -29,6 +29,7 @@ def post(client, url, body, media="application/json"):
     return client.post(url, body if isinstance(body, bytes) else json.dumps(body), content_type=media)
 
 
+@pytest.mark.proof_rows("-/api/scenarios/")
 @pytest.mark.parametrize("url", POSTS)
 @pytest.mark.parametrize("body", [
     b"", b"null", b"[]", b"3", b'"x"', b"true", b"{", b"nonsense", b'{"document": NaN}', b'{"document": 1e999}', b"\xff\xfe",
@@ -138,6 +139,7 @@ def test_more_runs_at_a_time_than_the_budget(visitor, run_of):
     refused(post(visitor, "/api/runs/", {"document": DOCUMENT}), 429)
 
 
+@pytest.mark.proof
 def test_asking_too_often(visitor, settings):
     settings.DISTVIZ_THROTTLES = {"read-visitor": (3, 60), "write-visitor": (1, 60)}
     from django.core.cache import cache

@@ -33,6 +33,7 @@ def upload(client, content, name, url=ARCHITECTURE, **more):
     return client.post(url, {"file": file, **more})
 
 
+@pytest.mark.proof_rows('{"data": [{"traceID"-orders.json')
 @pytest.mark.parametrize(
     ("content", "name"),
     [

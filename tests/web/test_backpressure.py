@@ -58,7 +58,7 @@ def talk(port: int, path: str, head: str, chunks=()) -> tuple[int, bytes]:
             return answer.status, answer.read()
 
 
-@pytest.mark.quick_rows("uvicorn-True")
+@pytest.mark.proof_rows("plain daphne-False", "uvicorn-False")
 @pytest.mark.parametrize("chunked", [False, True])
 def test_full_body_is_received(server, chunked):
     pieces = [bytes(size) for size in (1, 70_000, 400_000)]
@@ -112,7 +112,7 @@ def test_aborted_response_closes_only_its_connection(server):
         assert other.getresponse().read() == b"3"
 
 
-@pytest.mark.quick_rows("uvicorn")
+@pytest.mark.proof
 def test_slow_reader_applies_backpressure(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as slow:
         slow.request("GET", "/flood")

@@ -25,6 +25,7 @@ def addresses(*files) -> set[str]:
     return {static(file.relative_to(ROOT).as_posix()) for file in loaded(*files)}
 
 
+@pytest.mark.proof_rows("/", "/scenarios/{}/")
 @pytest.mark.parametrize(
     "path",
     [
@@ -48,12 +49,12 @@ def test_page_preloads_its_modules(visitor, scenario_of, path):
     assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name], *thumbnail, *editor)
 
 
+@pytest.mark.quick_rows("architecture-editor-/compare/new/?scenario={}-parts1")
 @pytest.mark.parametrize(
     ("path", "parts"),
     [("/scenarios/{}/", ["thumbnail", "editor"]), ("/compare/new/?scenario={}", ["editor"]), ("/experiments/new/?scenario={}", ["editor"])],
 )
 @pytest.mark.parametrize(("system", "available"), [("architecture", "editor"), ("edge", "thumbnail")])
-@pytest.mark.proof
 def test_form_references_only_its_systems_assets(visitor, scenario_of, path, parts, system, available):
     document = next(scenario for scenario in builtin().values() if scenario.system == system).document()
     page = visitor.get(path.format(scenario_of(who_of(visitor), **document).key)).content.decode()
@@ -62,6 +63,7 @@ def test_form_references_only_its_systems_assets(visitor, scenario_of, path, par
     assert set(re.findall(r"distviz/systems/(\w+)/", page)) <= {system}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("scenario", "page", "own"),
     [

@@ -72,6 +72,7 @@ def test_challenge_starts_with_form_options(visitor):
     assert refused.status_code == 400 and "must be a number from 1 to 3" in refused.content.decode() and Run.objects.count() == 1
 
 
+@pytest.mark.proof
 def test_student_submission_appears_in_teachers_results(visitor, client_of):
     teacher = client_of()
     teacher.get("/challenges/")
@@ -98,6 +99,7 @@ def test_teacher_is_warned_about_localhost_link(visitor, host, told):
     assert f"http://{host}/assignments/" in page and ("This address only works on this machine." in page) == told
 
 
+@pytest.mark.proof
 def test_student_sees_only_own_submissions(visitor, client_of):
     teacher, other = client_of(), client_of()
     teacher.get("/challenges/"), other.get("/challenges/")
@@ -114,6 +116,7 @@ def test_student_sees_only_own_submissions(visitor, client_of):
     assert teacher.post(f"/assignments/{assignment.pk}/").status_code == 302 and not Assignment.objects.exists()
 
 
+@pytest.mark.proof
 def test_answer_must_be_an_offered_key(visitor):
     offered = visitor.get("/api/challenges/commit-bug/").json()["answers"]
     assert {"forgets_too_early", "presumes_wrongly"} < {choice["key"] for choice in offered}
@@ -121,6 +124,7 @@ def test_answer_must_be_an_offered_key(visitor):
     assert refused.status_code == 400 and refused.json()["field"] == "answer"
 
 
+@pytest.mark.proof
 def test_deployed_mode_needs_sign_in_to_start_but_not_to_view(client_of, person, settings):
     settings.DISTVIZ_OPEN = False
     stranger, member = client_of(), client_of(person("ada", first_name="Ada", last_name="Lovelace"))
@@ -133,6 +137,7 @@ def test_deployed_mode_needs_sign_in_to_start_but_not_to_view(client_of, person,
     assert made.json()["name"] == "Ada Lovelace"
 
 
+@pytest.mark.proof
 def test_challenge_exports_and_import_needs_passing_solution(visitor, boss):
     assert visitor.get("/api/challenges/commit-in-doubt/document.json").status_code == 403, "it holds the solution"
     document = json.loads(boss.get("/api/challenges/commit-in-doubt/document.json").content)
@@ -146,6 +151,7 @@ def test_challenge_exports_and_import_needs_passing_solution(visitor, boss):
         assert visitor.post("/challenges/new/", {"file": SimpleUploadedFile("c.json", content)}).status_code == 400
 
 
+@pytest.mark.proof
 def test_challenge_is_authored_with_a_form(visitor):
     run = solved(visitor)
     draft = visitor.get(f"/challenges/new/?run={run}").context["draft"]

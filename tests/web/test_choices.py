@@ -34,6 +34,7 @@ def offered(client, url: str) -> list[str]:
     return re.findall(rf'href="{url}\?scenario=([^"&]+)"', client.get(url).content.decode())
 
 
+@pytest.mark.proof_rows("/compare/new/")
 @pytest.mark.parametrize("url", ABLE)
 def test_every_eligible_scenario_is_offered(visitor, scenario_of, url):
     load_builtin()

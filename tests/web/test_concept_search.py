@@ -102,6 +102,7 @@ def test_a_term_finds_its_scenario_first(visitor, language):
     assert set(found["Kafka"][: len(kafka)]) == set(kafka)
 
 
+@pytest.mark.proof
 @pytest.mark.django_db
 def test_a_saved_scenario_is_found_by_its_tags_and_only_by_its_owner(visitor, client_of, person, scenario_of):
     mine = scenario_of(who_of(visitor), concepts=["sharding", "week <3>"])
@@ -127,6 +128,7 @@ def test_a_term_names_one_concept():
             assert owners.setdefault(re.sub(r"\W", "", term.lower()), key) == key, term
 
 
+@pytest.mark.proof
 def test_a_definition_quotes_options_by_their_labels():
     labels = {entry.msgid: entry.msgstr for file in ROOT.glob("simulator/web/locale/zh_Hans/*/*.po") for entry in polib.pofile(str(file))}
     for key, concept in concepts().items():

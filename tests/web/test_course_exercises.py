@@ -90,6 +90,7 @@ def test_a_class_completes_the_chapter_without_a_challenge(person, client_of):
     assert (row[f"{CHAPTER}_right"], row["challenges"], row["solved"]) == ("11", "0", "0")
 
 
+@pytest.mark.proof
 def test_a_stored_course_stays_as_it_is_until_its_teacher_adds_the_chapter(boss, visitor):
     course = course_of("Stored", is_default=True, security=["authentication"])
     answer(visitor, "authentication", content.page("authentication").question["answer"])

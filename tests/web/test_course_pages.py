@@ -100,7 +100,7 @@ def test_unknown_concepts_and_lanes_are_not_found(client, path):
     assert client.get(path).status_code == 404
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("1")
 @pytest.mark.parametrize("lanes", [0, 1, 2])
 def test_the_full_stage_opens_the_live_pictures_setup_at_the_question(client, lanes):
     load_builtin()

@@ -41,7 +41,9 @@ def test_warning_is_in_the_summary_in_the_language_of_the_reader(visitor, run_of
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", ["bytes_stored", "huge_int_stored", "infinity_stored", "nested", "dataclass_message", "cluster_counter", "role_changes"])
+@pytest.mark.parametrize(
+    "name", ["bytes_stored", "huge_int_stored", "infinity_stored", "nested", "dataclass_message", "cluster_counter", "role_changes"]
+)
 def test_every_view_and_a_branch_work(visitor, run_of, name):
     url = f"/api/runs/{run_of(name)['id']}/"
     for view in (*VIEWS, *MORE_VIEWS):

@@ -36,6 +36,7 @@ def reader(own):
     return client
 
 
+@pytest.mark.proof
 def test_home_page_lists_custom_systems(reader, own):
     text = reader.get("/").content.decode()
     assert "Custom systems" in text and str(own.path) in text and ">Token ring</button>" in text
@@ -63,11 +64,13 @@ def test_syntax_error_is_shown_with_its_line_until_fixed(reader, own):
     assert "token_ring.py, line" not in reader.get("/").content.decode()
 
 
+@pytest.mark.proof
 def test_error_is_shown_in_chinese(reader, own):
     (own.path / "token_ring.py").write_text("while\n")
     assert "token_ring.py 第 1 行" in reader.get("/", headers={"accept-language": "zh-hans"}).content.decode()
 
 
+@pytest.mark.proof
 def test_exception_in_custom_code_is_reported_with_its_line(reader, own):
     picky = RING.replace("return {f", "if config.nodes == 7:\n        raise KeyError(config.nodes)\n    return {f")
     (own.path / "token_ring.py").write_text(picky)
@@ -101,6 +104,7 @@ def test_removing_a_file_removes_only_its_scenarios(reader, own):
     assert before - set(Scenario.objects.values_list("key", flat=True)) == {"token-ring"}
 
 
+@pytest.mark.proof
 def test_deployed_mode_ignores_folder(tmp_path):
     environment = os.environ | {"DISTVIZ_OPEN": "0", "DISTVIZ_SYSTEMS": str(tmp_path), "SECRET_KEY": "x" * 50}
     command = [sys.executable, "-c", "from distviz import settings; print(repr(settings.DISTVIZ_SYSTEMS))"]

@@ -76,7 +76,7 @@ def test_any_indent_and_encoding_is_parsed(read, indent, encoding):
     assert read(json.dumps(document, indent=indent, ensure_ascii=False).encode(encoding)) == document
 
 
-@pytest.mark.quick_rows("few")
+@pytest.mark.proof
 @pytest.mark.parametrize("examples", [pytest.param(100, id="few"), pytest.param(3000, id="many")])
 def test_a_column_is_accepted_exactly_if_it_is_json(read, examples):
     @settings(max_examples=examples, derandomize=True, deadline=None, database=None)

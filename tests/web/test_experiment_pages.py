@@ -56,6 +56,7 @@ def test_every_page_of_an_experiment_answers_without_a_script(visitor, done, sce
         assert not re.search(r"<script(?![^>]*(src=|application/json))|<style|\sstyle=|\son[a-z]+=[\"']", text), url
 
 
+@pytest.mark.proof
 def test_the_first_paint_holds_the_sentence_and_every_cell(visitor, done):
     said = visitor.get(f"/api/experiments/{done.pk}/").json()
     text = visitor.get(f"/experiments/{done.pk}/").content.decode()
@@ -71,6 +72,7 @@ def test_a_page_of_an_experiment_that_goes_on_reloads_without_a_script(visitor):
     assert '<noscript><meta http-equiv="refresh"' in text and "once every configuration has run with two seeds" in text
 
 
+@pytest.mark.proof
 def test_a_sizing_says_its_answers_without_a_script(visitor):
     experiment = finish(service.create_experiment(DOCUMENT, who_of(visitor), SIZING))
     text = visitor.get(f"/experiments/{experiment.pk}/").content.decode()
@@ -78,6 +80,7 @@ def test_a_sizing_says_its_answers_without_a_script(visitor):
     assert all(size["said"] in text for size in sizes) and "Sizing: up to 5 seeds" in text
 
 
+@pytest.mark.proof
 def test_the_form_gets_a_proposal_and_what_was_asked_before(visitor, done, scenario_of, recording_of):
     key = scenario_of(who_of(visitor)).key
     given = data_in(visitor.get(f"/experiments/new/?scenario={key}").content.decode())
@@ -100,6 +103,7 @@ def test_an_experiment_of_a_run_begins_with_what_ran(visitor, scenario_of, clien
     assert client_of(person()).get(f"/experiments/new/?run={run.pk}").status_code == 404
 
 
+@pytest.mark.proof
 def test_my_runs_and_the_list_hold_ones_own_experiments_only(visitor, done, client_of, person):
     for url in ("/runs/", "/experiments/"):
         assert f"/experiments/{done.pk}/" in visitor.get(url).content.decode()

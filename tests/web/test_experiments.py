@@ -83,6 +83,7 @@ def sized(visitor, scenario):
 # Asking
 
 
+@pytest.mark.proof
 def test_an_experiment_is_started_looked_at_and_cancelled(visitor, scenario):
     made = post(visitor, "/api/experiments/", {"scenario": "four", **WANTED})
     said = made.json()
@@ -100,6 +101,7 @@ def test_an_experiment_is_started_looked_at_and_cancelled(visitor, scenario):
     assert visitor.delete(url).status_code == 204 and visitor.get(url).status_code == 404
 
 
+@pytest.mark.proof
 def test_what_came_out(visitor, done):
     said = visitor.get(done).json()
     assert (said["state"], said["phase"], said["done"], said["total"], len(said["cells"])) == ("done", None, 24, 24, 6)
@@ -113,6 +115,7 @@ def test_what_came_out(visitor, done):
     assert visitor.get(f"{done}?since={said['stamp']}").json()["cells"] == []
 
 
+@pytest.mark.proof
 def test_what_came_out_of_a_sizing(visitor, sized):
     said = visitor.get(sized).json()
     sizes = said["answer"]["sizes"]
@@ -121,6 +124,7 @@ def test_what_came_out_of_a_sizing(visitor, sized):
     assert {probe["cell"] for size in sizes for probe in size["probes"]} == {cell["number"] for cell in said["cells"]}
 
 
+@pytest.mark.proof
 def test_in_chinese(visitor, done):
     said = visitor.get(done, HTTP_ACCEPT_LANGUAGE="zh-hans").json()
     texts = [said["answer"]["sentence"], *said["assumptions"], said["axes"][0]["values"][1]["label"], said["axes"][0]["title"]]
@@ -145,10 +149,12 @@ def test_a_slip_is_one_sentence_that_names_the_field(visitor, scenario, body, fi
     assert set(answer.json()) == {"error", "field"} and answer.json()["error"].endswith(".")
 
 
+@pytest.mark.proof
 def test_a_stamp_that_is_none(visitor, done):
     assert visitor.get(f"{done}?since=x").json()["field"] == "since"
 
 
+@pytest.mark.proof
 def test_others_see_what_they_may(visitor, done):
     stranger = Client()
     assert stranger.get(done).status_code == 404 and stranger.get(f"{done}results.csv").status_code == 404
@@ -168,6 +174,7 @@ def test_a_form_learns_where_to_begin(visitor, scenario):
 # One cell
 
 
+@pytest.mark.proof
 def test_a_cell_is_looked_at_and_run(visitor, done):
     cell = visitor.get(f"{done}cells/1/").json()
     assert cell["config"]["arrivals"]["rate_per_s"] == 200 and len(cell["replications"]) == 3
@@ -189,6 +196,7 @@ def rows_of(answer) -> list[dict]:
     return list(csv.DictReader(io.StringIO(answer.content.decode())))
 
 
+@pytest.mark.proof
 def test_the_tables_hold_every_number(visitor, done):
     said = visitor.get(done).json()
     rows = rows_of(visitor.get(f"{done}results.csv"))
@@ -227,6 +235,7 @@ def test_everything_as_json_makes_the_same_again(visitor, done):
     assert strip == [{name: value for name, value in cell.items() if name != "stamp"} for cell in said["cells"]]
 
 
+@pytest.mark.proof
 def test_parquet_holds_what_csv_holds(visitor, done):
     for table in ("results", "replications"):
         rows, columns = rows_of(visitor.get(f"{done}{table}.csv")), columns_of(visitor.get(f"{done}{table}.parquet").content)

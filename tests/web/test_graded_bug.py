@@ -112,6 +112,7 @@ def test_websocket_hides_bug(visitor):
     assert asyncio.run(_watched(visitor, run))["run"]["config"]["faulty"] == "hidden"
 
 
+@pytest.mark.proof
 def test_run_without_violation_confirms_no_guess(visitor):
     run = service.start_attempt(stored(), who_of(visitor))
     worker.execute(run.pk, "here")

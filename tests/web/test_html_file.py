@@ -102,6 +102,7 @@ def test_every_action_of_a_run_is_explained(visitor, played):
     assert events and {str(event) for event in events} <= set(content_of(page)["languages"]["en"]["explanations"][0])
 
 
+@pytest.mark.proof
 def test_bundled_module_imports_resolve(visitor, played):
     modules = content_of(file_of(visitor, played(builtin()["paxos-one-proposer"].document())))["modules"]
     asked = {name for text in modules.values() for name in re.findall(r'^(?:import|export)\b[^"\n]*from "([^"]+)";', text, re.MULTILINE)}
@@ -144,6 +145,7 @@ def test_long_run_is_downsampled_and_reports_stride(visitor, played, monkeypatch
         assert told["kept"] == len(messages["id"]) == len(segment["tables"]["bodies"]) <= told["seen"]
 
 
+@pytest.mark.proof
 def test_oversized_run_is_rejected_with_a_message(visitor, played, monkeypatch):
     monkeypatch.setattr(bundle, "LONGEST", 1000)
     monkeypatch.setattr(html_file, "MAX_BLOCKS", 1000)

@@ -86,6 +86,7 @@ def test_a_hunt_is_started_looked_at_and_cancelled(visitor, protocol):
     assert visitor.delete(url).status_code == 204 and visitor.get(url).status_code == 404
 
 
+@pytest.mark.proof
 def test_what_was_found_leads_to_runs_at_the_moment(visitor, found):
     said = visitor.get(f"/api/hunts/{found.pk}/").json()
     assert said["state"] == "done" and said["violations"] > 0 and said["worst"]["seed"] in range(1, SEEDS + 1)
@@ -109,6 +110,7 @@ def test_a_slip_is_one_sentence_with_its_field(visitor, protocol, body, field):
     assert answer.json()["error"].strip()
 
 
+@pytest.mark.proof
 def test_who_may_see_a_hunt_is_as_with_runs(visitor, found, client_of, person):
     stranger = client_of(person())
     assert stranger.get(f"/api/hunts/{found.pk}/").status_code == 404 and stranger.get(f"/hunts/{found.pk}/").status_code == 404
@@ -123,6 +125,7 @@ def test_who_may_see_a_hunt_is_as_with_runs(visitor, found, client_of, person):
 # Pages
 
 
+@pytest.mark.proof
 def test_every_page_of_a_hunt_answers_without_a_script(visitor, protocol, found):
     for url in ("/hunts/", "/hunts/new/", "/hunts/new/?scenario=duel", f"/hunts/new/?hunt={found.pk}", f"/hunts/{found.pk}/"):
         answer = visitor.get(url)
@@ -236,6 +239,7 @@ def test_every_message_is_exported_once(visitor, done):
     assert [int(row["id"]) for row in table] == [row["id"] for row in rows] and json.loads(table[0]["values"]) == rows[0]["values"]
 
 
+@pytest.mark.proof
 def test_other_tools_open_the_run(visitor, done):
     log = b"".join(visitor.get(f"/api/runs/{done.pk}/shiviz.log")).decode()
     assert re.match(r"(?P<event>.*)\n(?P<host>\S*) (?P<clock>\{.*\})", log)
@@ -266,6 +270,7 @@ def test_series_and_document_are_exported_of_protocols_too(visitor, done):
     assert Run.objects.get(pk=again.json()["id"]).digest == done.digest
 
 
+@pytest.mark.proof
 def test_why_explains_an_event_in_at_most_twenty_sentences(visitor, done):
     rows = json.loads(b"".join(visitor.get(f"/api/runs/{done.pk}/messages.json")))
     event = [row["id"] for row in rows if row["fate"] == "delivered"][-1]
@@ -277,12 +282,14 @@ def test_why_explains_an_event_in_at_most_twenty_sentences(visitor, done):
     assert all(row["sentence"] for row in said["slice"])
 
 
+@pytest.mark.proof_rows("999999-404")
 @pytest.mark.parametrize(("event", "status"), [("", 400), ("x", 400), ("-1", 400), ("1e3", 400), ("9" * 20, 400), ("999999", 404)])
 def test_an_event_that_is_none(visitor, done, event, status):
     answer = visitor.get(f"/api/runs/{done.pk}/why/", {"event": event})
     assert answer.status_code == status and answer.json()["field"] == "event" and "event" in answer.json()["error"]
 
 
+@pytest.mark.proof
 def test_a_breach_is_explained_as_such(visitor, found):
     run = found.shrunk_run
     run_worker.execute(run.pk, "task")

@@ -125,6 +125,7 @@ STORE = {"format": "distviz-scenario/1", "system": "replicated_store", "title": 
     "network": {"write": {"law": "exponential", "mean_ms": 20}}}}
 
 
+@pytest.mark.proof
 def test_what_was_wrong_for_clients_is_flagged_when_a_run_is_done_and_how_stale_it_was_beside_theory(visitor):
     run = service.create_run(STORE, who_of(visitor))
     run_worker.execute(run.pk, "task")

@@ -219,6 +219,7 @@ def test_follower_limit_is_enforced(visitor, client_of, monkeypatch):
         assert (await followed(second, lesson))["is"] == "lesson"
 
 
+@pytest.mark.proof
 def test_a_class_of_forty_reads_each_change_once(visitor, client_of, monkeypatch):
     looks = []
     original = storage.find
@@ -273,6 +274,7 @@ def test_valid_code_redirects_and_wrong_code_shows_form(visitor, client_of):
     assert client.get("/follow/").status_code == 200
 
 
+@pytest.mark.proof
 def test_lesson_works_across_web_servers(visitor, client_of):
     async def elsewhere(lesson, key):
         """What the teacher says through another server process: one with an event loop of its own, which shares no memory."""

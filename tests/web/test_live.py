@@ -43,6 +43,7 @@ def run(visitor):
     return finished(visitor, visitor.post("/api/runs/", {"document": DOCUMENT}))
 
 
+@pytest.mark.proof
 def test_exported_requests_are_all_there_and_agree_with_the_summary(visitor, run):
     rows = list(csv.DictReader(io.StringIO(visitor.get(f"/api/runs/{run['id']}/requests.csv").decode())))
     objects = visitor.json(f"/api/runs/{run['id']}/requests.json")
@@ -56,6 +57,7 @@ def test_exported_requests_are_all_there_and_agree_with_the_summary(visitor, run
     assert caught.value.code == 404
 
 
+@pytest.mark.proof
 def test_exported_series_cover_the_whole_run(visitor, run):
     rows = visitor.json(f"/api/runs/{run['id']}/series.json")
     assert rows[-1]["at_ns"] == run["duration_ns"] and sum(row["sent"] for row in rows) == run["summary"]["sent"]
@@ -99,12 +101,14 @@ def received(port: int, visitor: Visitor, run: dict) -> list[int]:
     return asyncio.run(watch())
 
 
+@pytest.mark.proof
 def test_a_socket_gets_every_segment_of_a_run_as_it_is_computed(stack, visitor):
     run = visitor.post("/api/runs/", {"document": {**DOCUMENT, "seed": 4}})
     numbers = received(stack.port, visitor, run)
     assert numbers == list(range(len(numbers)))
 
 
+@pytest.mark.proof
 def test_a_stranger_s_socket_is_turned_away(stack, run):
     async def refused():
         client = Client(stack.port, run["id"], origin="http://evil.example")
@@ -141,6 +145,7 @@ def test_no_answer_leaves_a_connection_to_the_database_behind(stack, run):
     wait_until(lambda: not connections(), 60, "the end of all connections")
 
 
+@pytest.mark.proof
 def test_an_upload_of_two_gigabytes_is_refused_at_once_and_costs_nothing(stack, visitor):
     web = stack.pids()["web"]
     before = resident_mb(web)

@@ -70,6 +70,7 @@ def test_responses_match_schema(visitor, begun):
         finish(key)
 
 
+@pytest.mark.proof
 def test_cell_opens_as_run_at_invariant_violation(visitor, done):
     cell = visitor.get(f"{done}cells/2/").json()
     made = post(visitor, f"{done}cells/2/run/", {}).json()
@@ -80,6 +81,7 @@ def test_cell_opens_as_run_at_invariant_violation(visitor, done):
     assert "?t=" not in post(visitor, f"{done}cells/0/run/", {"seed": 2}).json()["url"]
 
 
+@pytest.mark.proof
 def test_table_columns_are_the_same_before_and_after_completion(visitor, begun):
     def columns() -> list[list[str]]:
         return [list(columns_of(visitor.get(f"{begun}{name}.parquet").content)) for name in ("results", "replications")]
@@ -102,6 +104,7 @@ def test_resubmitted_export_reproduces_results(visitor, done):
     assert rows_of(visitor, f"/api/experiments/{again}/results.csv") == rows_of(visitor, f"{done}results.csv")
 
 
+@pytest.mark.proof
 def test_report_and_page_show_metrics_without_load_terms(visitor, begun):
     assert "Not finished yet" in visitor.get(f"{begun}report.html").content.decode()
     finish(Experiment.objects.get().pk)

@@ -67,7 +67,7 @@ def with_header_key(extra: dict) -> dict:
     return GOOD | {"recordings": {KEY: RECORDING | {"data": data}}}
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("bin")
 @pytest.mark.parametrize("name", ["bin", "command", "arguments"])
 def test_no_part_of_a_run_document_or_request_takes_a_program(name, visitor):
     extra = {name: "./node"}

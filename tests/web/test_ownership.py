@@ -64,6 +64,7 @@ def test_every_local_client_is_the_same_owner_without_a_session(settings):
     assert all(browser().patch(f"/api/runs/{id}/", {"kept": True}, "application/json").status_code == 200 for id in runs)
 
 
+@pytest.mark.proof
 def test_an_idempotency_key_is_the_same_in_every_local_client():
     body, key = {"document": DOCUMENT, "axes": [{"path": "arrivals.rate_per_s", "values": [10]}], "seeds": 3}, {"Idempotency-Key": "once"}
     first, second = (browser().post("/api/experiments/", body, "application/json", headers=key).json() for _time in range(2))
@@ -126,6 +127,7 @@ def test_visitors_through_a_proxy_and_the_local_user_do_not_see_each_other():
     assert listed(browser("local", via="proxy")) == set()
 
 
+@pytest.mark.proof
 def test_toggling_mode_neither_loses_nor_leaks_work(settings, person):
     owner, guest, administrator = browser(), browser(), browser()
     before = start(owner)
@@ -205,6 +207,7 @@ class TestShared:
         assert listed(client) == set()
         assert OLD_KEY not in stranger.get("/runs/").cookies["sessionid"].value
 
+    @pytest.mark.proof
     def test_an_administrator_transfers_orphaned_work(self, person, recording_of):
         client = browser()
         lost, new = old_run(), start(client)

@@ -107,6 +107,7 @@ def test_a_question_is_an_experiment_for_lists_limits_and_access(visitor, client
     assert visitor.delete(f"/api/experiments/{second['id']}/").status_code == 204
 
 
+@pytest.mark.proof
 def test_a_question_stops_at_its_budget_of_events(visitor):
     key = asked(visitor, storm(), "recovery")["id"]
     Experiment.objects.update(budget_events=1000)

@@ -92,6 +92,7 @@ def test_no_route_leaks_private_names(owner, client_of, replaying):
     assert LOG in owner.get(f"/api/runs/{run.pk}/document.json").content.decode()
 
 
+@pytest.mark.proof
 def test_branch_of_shared_run_is_redacted(owner, visitor, replaying):
     run, _comparison = replaying
     service.set_visibility(run, "unlisted", owner.who, confirmed=True)
@@ -122,6 +123,7 @@ def test_owners_html_export_is_redacted(owner, replaying):
     assert secrets_in(answer["Content-Disposition"].replace("-", " ")) == []
 
 
+@pytest.mark.proof
 def test_shared_recording_name_is_not_redacted(owner, client_of, replaying):
     run, _comparison = replaying
     service.set_visibility(run, "unlisted", owner.who, confirmed=True)
@@ -129,6 +131,7 @@ def test_shared_recording_name_is_not_redacted(owner, client_of, replaying):
     assert LOG in client_of().get(f"/runs/{run.pk}/").content.decode()
 
 
+@pytest.mark.proof
 @pytest.mark.django_db(transaction=True)
 def test_websocket_messages_are_redacted(owner, client_of, replaying):
     run, _comparison = replaying

@@ -43,6 +43,7 @@ def is_as_released(payload: bytes) -> bool:
     return whole["v"] == 1 and all("value" in row for row in tables["changes"]) and not any("edits" in row for row in tables["disk"])
 
 
+@pytest.mark.proof
 def test_rest_defaults_to_version_1(visitor, run):
     for number, payload in enumerate(stored(run)):
         address = f"/api/runs/{run.pk}/segments/{number}/"
@@ -54,6 +55,7 @@ def test_rest_defaults_to_version_1(visitor, run):
         assert answer.status_code == 400 and answer.json()["field"] == "v"
 
 
+@pytest.mark.proof
 def test_each_socket_gets_its_requested_version(visitor, run, monkeypatch):
     reads, written = [], []
     read, write = service.segment_payload, service.written_out

@@ -85,6 +85,7 @@ def test_without_any_announcement_the_database_is_looked_up(visitor, run_of, mon
     story(visitor, tell)
 
 
+@pytest.mark.proof
 def test_progress_is_told_now_and_then_a_new_state_at_once(visitor, run_of):
     run = run_of(who_of(visitor), 0, State.RUNNING)
 

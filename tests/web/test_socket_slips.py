@@ -74,6 +74,7 @@ def test_sentences_are_in_the_language_of_the_page(visitor):
     assert story(visitor, tell)["error"] == wanted
 
 
+@pytest.mark.proof
 def test_at_most_eight_runs_are_watched(visitor, run_of):
     who = who_of(visitor)
     runs = [run_of(who, 0, State.DONE) for _ in range(9)]

@@ -68,6 +68,7 @@ def test_a_run_has_it_and_its_verdicts_are_translated_with_their_note(visitor, i
     assert not post(visitor, "/api/runs/", {"scenario": imported["key"]}).json()["calibration"]["changed"]
 
 
+@pytest.mark.proof
 def test_an_experiment_and_its_report_have_it(visitor, imported):
     axes = [{"path": "parts.2.cores", "values": [2, 4]}]
     made = post(visitor, "/api/experiments/", {"scenario": imported["key"], "axes": axes, "seeds": 2, "duration_s": 2}).json()

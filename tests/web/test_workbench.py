@@ -28,6 +28,7 @@ def test_the_home_page_leads_to_an_empty_workbench(visitor):
     assert not Run.objects.exists()
 
 
+@pytest.mark.proof
 def test_those_who_may_not_create_runs_sign_in_or_only_watch(person, client_of, settings):
     settings.DISTVIZ_OPEN = False
     owner, stranger = client_of(person()), client_of()

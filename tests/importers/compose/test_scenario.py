@@ -32,6 +32,7 @@ def numbers(document, seconds=5):
     return playing.summary()
 
 
+@pytest.mark.proof_rows("opentelemetry-demo-shop.yaml")
 @pytest.mark.parametrize("name", ["hotel-reservation.yml", "opentelemetry-demo-shop.yaml", "social-network.yml", "voting-app.yml"])
 def test_each_sample_becomes_a_scenario_that_runs(name):
     document = scenario(shared(f"samples/compose/{name}"), name)

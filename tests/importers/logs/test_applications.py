@@ -80,7 +80,7 @@ def test_reported_files_hold_sixty_requests(name):
     assert found.start_ns[-1] / 1e9 == pytest.approx(12.4, abs=1 if found.reading.tick_ns else 0.1)
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("9000")
 @pytest.mark.parametrize("count", [60, 9000])
 def test_jmeter_sub_results_replace_their_parent(count):
     rows = []

@@ -71,6 +71,7 @@ def test_a_stored_scenario_stops_at_its_duration_and_reports_the_unfinished_requ
     )
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("servers", [1, 6])
 def test_the_graceful_stop_changes_no_rate_no_utilisation_and_no_stability_verdict(servers):
     stopped, finished = (play.simulate(replay(servers, graceful_stop_s=limit), inputs=INPUTS) for limit in (None, 3600))

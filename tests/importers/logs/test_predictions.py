@@ -50,6 +50,7 @@ def test_impossible_setup_is_refused(current, field):
     assert refused.value.field == field
 
 
+@pytest.mark.proof
 @proof
 @pytest.mark.parametrize("write", [nginx_log, haproxy_log])
 @pytest.mark.parametrize(
@@ -83,6 +84,7 @@ def test_speeds_and_weights_are_found():
     assert (fast.count, slow.count) == (2, 3) and (fast.speed, fast.weight) == pytest.approx((2, 2), rel=0.08)
 
 
+@pytest.mark.quick_rows("12")
 @proof
 @pytest.mark.parametrize("servers", [6, 12, 30])
 def test_round_robin_is_recognised_despite_equal_timestamps(servers):
@@ -98,6 +100,7 @@ def test_workers_are_estimated_without_server_names(strategy):
     assert work_ratio(requests, recording) == pytest.approx(1, abs=0.1)
 
 
+@pytest.mark.proof
 @proof
 def test_wrong_number_of_workers_is_not_trusted():
     _requests, recording = logged(Setup(5, 3), haproxy_log, current=CurrentSetup(workers=1))

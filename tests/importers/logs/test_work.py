@@ -32,6 +32,7 @@ def test_service_time_is_fitted_from_server_count(strategy, servers, load):
     assert found.calibration.replay_mean == pytest.approx(truth.duration.mean(), rel=0.05)
 
 
+@pytest.mark.proof
 def test_service_time_estimate_without_server_count():
     truth = played("power_of_two", 15, 0.66, seed=3, count=12_000)
     found = work_of(truth.log())
@@ -39,6 +40,7 @@ def test_service_time_estimate_without_server_count():
     assert off(found, truth) == pytest.approx(1, abs=0.1) and truth.duration.mean() > 1.4 * truth.work.mean()
 
 
+@pytest.mark.proof
 def test_lightly_loaded_log_uses_response_times():
     truth = played("least_connections", 40, 0.3, seed=1)
     found = work_of(truth.log())
@@ -66,6 +68,7 @@ def test_queueing_is_removed_from_upstream_time_without_server_count():
     assert off(work_of(truth.log(upstream_ns=truth.duration)), truth) == pytest.approx(1, abs=0.15)
 
 
+@pytest.mark.proof
 def test_server_count_removes_queueing_from_upstream_time():
     truth = played("power_of_two", 15, 0.8, seed=6)
     log = truth.log(upstream_ns=truth.duration)

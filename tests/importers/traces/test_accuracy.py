@@ -77,7 +77,9 @@ def requests(shape, count=400, rate_per_s=20, seed=3):
     ]
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows(
+    "miss_then_database", "same_endpoint_from_two_places", "server_outlasts_its_client", "skewed_server_behind_a_slow_network"
+)
 @pytest.mark.parametrize(
     "shape",
     [

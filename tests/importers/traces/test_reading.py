@@ -140,7 +140,7 @@ def test_file_over_limits_is_rejected():
     assert refused.value.status == 413
 
 
-@pytest.mark.quick_rows("zipkin", "zipkin_shared")
+@pytest.mark.proof_rows("jaeger", "zipkin_1")
 @pytest.mark.parametrize("write", FORMATS)
 def test_unexpected_value_is_ignored_or_rejected(write):
     read_at_all = 0

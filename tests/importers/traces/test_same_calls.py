@@ -9,6 +9,7 @@ from tests.importers.traces.generated import requests
 from tests.importers.traces.written import FORMATS, graph, jaeger, numbered, played_ns, read, told, zipkin
 
 
+@pytest.mark.proof
 @settings(max_examples=15, deadline=None, derandomize=True, database=None)
 @given(st.lists(requests(named_apart=False), min_size=1, max_size=4))
 def test_every_tool_gives_the_same_graph(roots):

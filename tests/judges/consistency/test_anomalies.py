@@ -39,6 +39,7 @@ def test_a_store_that_repeats_writes_is_caught():
     assert found["duplicated"] > SEEDS / 10 and found["lost"] < found["duplicated"] / 3
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("last_wins", [True, False])
 def test_copies_that_lag_behind_have_stale_reads_and_hardly_anything_else(last_wins):
     found = [anomalies(replicated(seed, last_wins=last_wins)) for seed in range(60)]

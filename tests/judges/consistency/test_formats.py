@@ -82,6 +82,7 @@ def seen(history):
     ]
 
 
+@pytest.mark.proof_rows("history.edn")
 @pytest.mark.parametrize("name", FORMATS)
 @TRIED
 @given(seed=st.integers(0, 10**6), kind=st.sampled_from(KINDS))
@@ -108,6 +109,7 @@ VALUES = st.recursive(
 )
 
 
+@pytest.mark.proof
 @TRIED
 @given(value=VALUES)
 def test_values_round_trip_in_edn_and_json(value):
@@ -200,6 +202,7 @@ def test_shared_cases_get_expected_verdicts(name):
     assert judge(found.history)[0].verdict == CASE_VERDICTS[name]
 
 
+@pytest.mark.proof_rows("kv-c50-ok")
 @pytest.mark.skipif(not PUBLIC.exists(), reason="the public histories of the shared folder are not here")
 @pytest.mark.parametrize("file", sorted(PUBLIC.glob("porcupine/*.txt")), ids=lambda file: file.stem)
 def test_porcupine_kv_histories_get_expected_verdicts(file):

@@ -41,6 +41,7 @@ def test_a_broken_register_is_caught(broken):
     assert sum(len(one.conflict) for one in refused) / len(refused) < 6
 
 
+@pytest.mark.proof
 def test_a_sequential_store_is_told_from_a_linearizable_one():
     found = [all_of(sequential(seed)) for seed in range(FEW)]
     assert all(one["sequential"] == "yes" for one in found)
@@ -134,6 +135,7 @@ def test_a_judge_stops_at_its_bound_and_says_so():
     assert "50" in found[0].template.format(**found[0].values)
 
 
+@pytest.mark.proof
 @pytest.mark.skipif(not REAL.exists(), reason="the real histories of ../shared are not here")
 def test_every_real_history_is_judged_right():
     found = read(REAL.read_text())

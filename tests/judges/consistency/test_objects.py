@@ -35,6 +35,9 @@ def test_verdict_matches_brute_force_oracle(kind, tried):
         assert verdict(made).verdict == YES[explained(made)], seed
 
 
+@pytest.mark.proof_rows(
+    "Queue-seeds 0-1499", "QueueThatRepeats-seeds 0-1499", "OvertakingSeenEmpty-seeds 0-1499", "OvertakingValues-seeds 0-1499"
+)
 @tried
 @pytest.mark.parametrize("kind", [objects.Queue, objects.QueueThatRepeats, objects.OvertakingSeenEmpty, objects.OvertakingValues])
 def test_unordered_queue_verdict_matches_oracle(kind, tried):
@@ -44,6 +47,7 @@ def test_unordered_queue_verdict_matches_oracle(kind, tried):
         assert found.verdict == YES[explained(made)] or (found.verdict == "unknown" and "unknown which element" in found.template), seed
 
 
+@pytest.mark.proof
 @tried
 @pytest.mark.parametrize("kind", [*RIGHT, *BROKEN])
 def test_conflicts_and_witnesses_are_valid(kind, tried):

@@ -112,7 +112,7 @@ def _open(one, end):
     return replace(one, ends=None) if one.ends is not None and one.ends > end else one
 
 
-@pytest.mark.quick_rows("monotonic_writes-60 seeds", "writes_follow_reads-60 seeds")
+@pytest.mark.proof_rows("sequential-seeds 0-499", "causal-seeds 0-499", "read_your_writes-seeds 0-499", "monotonic_reads-seeds 0-499", "monotonic_writes-seeds 0-499", "writes_follow_reads-seeds 0-499")
 @tried
 @pytest.mark.parametrize("model", ["sequential", "causal", *GUARANTEES])
 def test_a_conflict_of_the_weaker_models_is_one_by_itself(model, tried):

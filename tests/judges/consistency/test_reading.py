@@ -110,6 +110,7 @@ def test_null_is_a_value_that_was_read():
     assert found.expected == "no" and judge(found.history)[0].verdict == "no"
 
 
+@pytest.mark.proof
 def test_nothing_that_is_sent_brings_the_reader_down():
     """Every beginning of a text, and every text with a letter left out, is read or gets its sentence."""
     for text in (EDN, '{"events": [[0, "inv", "cas", [1, 2]], [0, "ok", "cas", null]]}', json.dumps(rows_of(history(1, count=4)))):

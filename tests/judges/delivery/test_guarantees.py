@@ -72,8 +72,14 @@ def test_verdict_is_unknown_without_consumer():
     assert {verdict.verdict for verdict in judge(logs.of_rows(log.rows))} == {"unknown"}
 
 
-@pytest.mark.quick_rows(
-    "ReadsAgain-<lambda>2", "LeavesOut-<lambda>2", "Overtakes-<lambda>1", "Overtakes-<lambda>2", "KeepsRefused-<lambda>2"
+@pytest.mark.proof_rows(
+    "Log-<lambda>0",
+    "Loses-<lambda>0",
+    "Repeats-<lambda>0",
+    "ReadsAgain-<lambda>0",
+    "LeavesOut-<lambda>0",
+    "Overtakes-<lambda>0",
+    "KeepsRefused-<lambda>0",
 )
 @pytest.mark.parametrize(
     "write",

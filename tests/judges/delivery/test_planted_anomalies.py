@@ -41,6 +41,7 @@ def violated(history):
     return {verdict.model: verdict.more["anomaly"] for verdict in found if verdict.verdict != "yes"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(60, 1500, first=0))
 def test_correct_log_passes_and_unseen_records_are_counted(tried):
     logs = [kafka.Kafka(seed) for seed in tried]

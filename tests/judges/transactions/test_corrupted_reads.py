@@ -32,6 +32,7 @@ def corrupt(entries, draw, lists):
     step[2] = read
 
 
+@pytest.mark.quick_rows("registers-150 seeds")
 @pytest.mark.parametrize("tried", seeds(150, 5000, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_corrupted_read_verdict_matches_oracle_and_explanation_holds(lists, tried):

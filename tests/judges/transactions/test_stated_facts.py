@@ -181,6 +181,7 @@ def check(entries):
     return [anomaly.title or anomaly.name for anomaly in anomalies]
 
 
+@pytest.mark.quick_rows("registers-25 seeds")
 @pytest.mark.parametrize("tried", seeds(25, 600, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_explanation_facts_match_raw_history(lists, tried):

@@ -39,6 +39,7 @@ def client():
     web_jobs.places.close()
 
 
+@pytest.mark.proof
 def test_request_jobs_share_process_until_memory_limit(client, settings):
     settings.DISTVIZ_MEMORY_MB = 300
     first = web_jobs.call(os.getpid)

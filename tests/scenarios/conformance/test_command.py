@@ -45,6 +45,7 @@ def test_the_generated_strategy_passes(own):
     assert check(own, "my-strategy", "--strict")[0] == 0
 
 
+@pytest.mark.proof
 def test_a_pipe_gets_the_verdict_then_a_line_for_each_finding(own):
     own.save("lease_lock.py", RANDOM)
     code, text = check(own)
@@ -62,6 +63,7 @@ def test_a_terminal_gets_the_verdict_the_source_line_and_a_table(own):
     assert "random.random()" in lines and "✓ isolation: Nodes do not reach into each other" in flat("\n".join(lines))
 
 
+@pytest.mark.proof
 def test_json_has_the_file_the_line_and_the_seed(own):
     own.save("lease_lock.py", changed(on_write("print(src)", "{}[src]")))
     code, text = check(own, "--json")

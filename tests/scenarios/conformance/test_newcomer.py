@@ -53,7 +53,6 @@ def warning(own, command: str) -> str:
     return text
 
 
-@pytest.mark.proof
 @both_commands
 @pytest.mark.parametrize("name", MISUSE)
 def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
@@ -73,6 +72,7 @@ def test_every_reserved_name_is_reported_by_every_command(own, checks):
             assert f"Storage.{name} is reserved by the engine" in text
 
 
+@pytest.mark.proof
 def test_a_misspelt_planted_bug_does_not_make_a_hunt_report_nothing(own):
     own.save("lease_lock.py", changed({'lacks("no_fencing")': 'lacks("no_fence")'}))
     assert "lacks('no_fence') names no planted bug. Did you mean 'no_fencing'?" in warning(own, "hunt")

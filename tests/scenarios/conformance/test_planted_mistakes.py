@@ -211,7 +211,7 @@ def test_a_mistake_is_found_at_its_line(own, check, severity, words, changes):
     assert report.ok == (severity == WARNING)
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("helper named like a handler")
 @pytest.mark.parametrize("name", HARMLESS)
 def test_harmless_code_has_no_finding(own, name):
     report = checked(own, changed(HARMLESS[name]), "purity", "isolation", "declarations", "runs")

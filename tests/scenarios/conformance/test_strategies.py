@@ -38,7 +38,7 @@ def test_the_manuals_example_has_no_finding(own):
     assert [check.status for check in check_strategy(NAME).checks] == ["passed"] * 4
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("loop", "python", "title")
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_a_mistake_is_found_at_its_line(own, monkeypatch, mistake):
     monkeypatch.setattr(watchdog, "LIMIT_S", 0.5)

@@ -89,6 +89,7 @@ def regret(seed):
     return max(gain for name, gain in gains.items() if name != found["bottleneck"]) - gains[found["bottleneck"]]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(3, 150, pieces=5))
 def test_doubling_the_bottleneck_helps_most(some):
     regrets = {seed: found for seed in some if (found := regret(seed)) is not None}

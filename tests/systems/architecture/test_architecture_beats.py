@@ -132,7 +132,7 @@ COMPARISONS = {
 }
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("out-or-up", "autoscaling")
 @pytest.mark.parametrize("key", COMPARISONS)
 def test_comparison_shows_the_described_effect(key):
     assert COMPARISONS[key](*lanes(key))

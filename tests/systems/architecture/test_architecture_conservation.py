@@ -126,6 +126,7 @@ def resumed(rows, queue, deliveries):
     return sum(0 < (responses.get(row["request"]) or 0) < (row["left_ns"] or 0) for row in deliveries)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(1, 12))
 @pytest.mark.parametrize("name", DIAGRAMS)
 def test_summary_matches_calls_under_faults(name, some):
@@ -140,6 +141,7 @@ def test_summary_matches_calls_under_faults(name, some):
         assert queued.tolist() == samples["waiting"].tolist()
 
 
+@pytest.mark.proof
 def test_sampled_queue_lengths_and_utilisation_match_the_calls():
     """A call waits for a thread of app from its arrival until it begins. db is busy while it has any call, because it has one core."""
     store = {"kind": "store", "name": "db", "cores": 1, "read": at_rate(90)}

@@ -51,7 +51,7 @@ def layers(count, tries, errors):
     return {"parts": [clients(50), *parts], "links": chain(names, tries=tries, backoff_ms=1)}
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("1-3-0.5-1.75")
 @pytest.mark.parametrize(("count", "tries", "errors", "calls"), [(1, 3, 0.5, 1.75), (1, 5, 0.2, 1.2496), (3, 3, 1.0, 27), (4, 3, 1.0, 81)])
 def test_retries_multiply_from_layer_to_layer(count, tries, errors, calls):
     run = go(built(layers(count, tries, errors), seconds=120), 120)
@@ -126,6 +126,7 @@ def test_requeued_message_gets_a_fresh_random_draw():
     assert answered(run, "consumer") / answered(run, "clients") == pytest.approx(2, rel=0.05)
 
 
+@pytest.mark.proof
 def test_zone_failure_stops_all_its_instances():
     config = {
         "parts": [clients(50), service("app", constant(1), "store", instances=3, cores=4), {"kind": "store", "instances": 3}],
@@ -156,6 +157,7 @@ def test_crashed_cache_is_bypassed_unless_bypass_is_disabled(passed_over, failed
     assert run.summary()["operations"]["fail"] == pytest.approx(failed, rel=0.1)
 
 
+@pytest.mark.proof
 def test_closed_loop_clients_obey_the_interactive_response_time_law():
     """The interactive response time law: throughput = clients / (think time + latency)."""
     clients_ = {"kind": "clients", "arrivals": {"law": "closed", "clients": 20, "think_ms": 100}}
@@ -166,6 +168,7 @@ def test_closed_loop_clients_obey_the_interactive_response_time_law():
         run.apply(Action(run.now_ns, "rate", "", {"factor": 2.0}))
 
 
+@pytest.mark.proof
 def test_rate_curve_is_followed_and_scaled():
     arrivals = {"law": "curve", "shape": "linear", "points": [[0, 100], [10, 300], [20, 0]]}
     run = built({"parts": [{"kind": "clients", "arrivals": arrivals}, service("app", constant(0.1))], "links": []}, seconds=20)
@@ -174,6 +177,7 @@ def test_rate_curve_is_followed_and_scaled():
     assert [*counts, run.summary()["operations"]["ok"]] == pytest.approx([750, 2000, 5000], rel=0.07)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("hit_share", "stable"), [(0.67, False), (0.71, True)])
 def test_service_is_unstable_below_hit_ratio_of_eleven_sixteenths(hit_share, stable):
     assert go(built(behind_a_cache(800, (2000, 250, 300), hit_share), seconds=300, keep=False), 300).summary()["stable"] == stable

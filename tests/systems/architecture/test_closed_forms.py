@@ -208,7 +208,7 @@ FAMILIES = (
 )
 
 
-@pytest.mark.quick_rows("layered_retries-1", "deadline-1")
+@pytest.mark.proof
 @pytest.mark.parametrize(("family", "seed"), [(family, seed) for family in FAMILIES for seed in range(1, 5)])
 def test_a_diagram_agrees_with_its_closed_form(family, seed):
     config, expected = family(random.Random(f"{family.__name__} {seed}"))

@@ -14,6 +14,7 @@ from tests.systems.architecture.simpy_model import Model
 pytestmark = pytest.mark.xdist_group("architecture")
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(12, 200, pieces=4))
 def test_deterministic_diagram_matches_simpy_exactly(some):
     assert {seed: found for seed in some if (found := exact_differences(diagram(seed, exact=True)))} == {}

@@ -72,6 +72,7 @@ def test_repeated_calls_in_two_layers_fail_independently():
     assert_fails_with(1 - 0.9**9, {"parts": parts})
 
 
+@pytest.mark.proof
 def test_groups_of_clients_draw_independently():
     groups = [{"kind": "clients", "name": name, "arrivals": {"law": "deterministic", "rate_per_s": 100}} for name in ("a", "b", "c")]
     found = calls({"parts": [*groups, service("app", at_rate(1000), errors=0.5, cores=100)]}, 20)
@@ -82,6 +83,7 @@ def test_groups_of_clients_draw_independently():
         assert np.abs(correlations[np.triu_indices(3, 1)]).max() < 4 / sqrt(1900)
 
 
+@pytest.mark.proof
 def test_client_groups_do_not_share_user_identities():
     """One group only writes and the other only reads, so read-your-writes cannot be violated."""
     groups = [
@@ -92,6 +94,7 @@ def test_client_groups_do_not_share_user_identities():
     assert go(built({"parts": [*groups, store]}, seconds=5), 5).summary()["breaches"] == []
 
 
+@pytest.mark.proof
 def test_sticky_cookie_is_per_user_and_group():
     groups = [clients(50, name=name, people=1) for name in ("a", "b")]
     balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "sticky_cookie", "first": "round_robin"}}
@@ -99,6 +102,7 @@ def test_sticky_cookie_is_per_user_and_group():
     assert sorted(run.state.nodes["responses"][-2:]) == sorted(run.state.outcomes[:, Outcome.OK])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("options", "low", "high"), [({}, 0.0, 1.0), ({"grpc_jitter": True}, 0.8, 1.2)], ids=["full", "grpc"])
 def test_backoff_jitter_is_uniform_in_its_range(options, low, high):
     """Back-offs of 100, 200 and, at the limit, 300 ms."""

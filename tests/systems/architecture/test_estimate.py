@@ -109,7 +109,7 @@ def test_built_in_diagrams_have_about_the_estimated_events(key):
     assert 0.1 < expected_work(builtin()[key], builtin()[key].deeds(), {}) / playing.events < 2.5
 
 
-@pytest.mark.quick_rows("replayed")
+@pytest.mark.proof
 @pytest.mark.parametrize("threat", ["replayed", "stolen", "forged"])
 def test_threat_with_zero_delay_runs(threat):
     config = every_kind()

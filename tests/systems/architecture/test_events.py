@@ -39,12 +39,14 @@ def attempts(run):
     ]
 
 
+@pytest.mark.proof
 def test_failed_event_is_retried_after_1_and_2_minutes_then_dead_lettered():
     run = go(built(events(1, 1.0, "deterministic"), seconds=400), 400, (1.5, "rate", "", {"factor": 0.0}))  # after the first request
     assert attempts(run) == [1, 61, 181] and dead(run) == 1
     assert next(node["fields"]["dead_letters"] for node in run.keyframe()["nodes"] if node["id"] == "queue-0") == 1
 
 
+@pytest.mark.proof
 def test_dead_letter_rate_is_error_rate_cubed():
     run = go(built(events(20, 0.5), seconds=2000, keep=False), 2000, (1500, "rate", "", {"factor": 0.0}))
     assert dead(run) / run.summary()["operations"]["ok"] == pytest.approx(1 / 8, rel=0.05)

@@ -59,6 +59,7 @@ def largest_load(rate, cores, after, share=0.01):
     return low
 
 
+@pytest.mark.proof
 def test_highest_load_meeting_the_slo_matches_theory():
     theory = largest_load(100, 3, 0.06)
     tried = [round(share * theory, 3) for share in (0.8, 0.95, 1.05, 1.2)]
@@ -132,13 +133,7 @@ def test_record_has_instance_cost_and_latency_per_request_type():
     assert found["extras"]["app.slow_p99_ms"] == pytest.approx(30, rel=0.01)
 
 
-@pytest.mark.quick_rows(
-    "architecture-cache-flushed",
-    "architecture-retry-storm",
-    "architecture-cold-starts",
-    "architecture-stolen-tokens",
-    "architecture-lying-replica",
-)
+@pytest.mark.proof_rows("architecture-shop-checkout", "architecture-hotel-search", "architecture-social-post", "architecture-bug-to-find")
 @pytest.mark.parametrize("key", [key for key, document in builtin().items() if document.system == "architecture"])
 def test_every_architecture_can_be_replicated_and_its_options_varied(key):
     whole = builtin()[key]

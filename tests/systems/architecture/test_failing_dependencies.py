@@ -133,6 +133,7 @@ def test_every_failed_request_and_dead_letter_has_one_origin(some):
     assert any(failed) and [sum(row["count"] for row in found["failure_origins"]) for found in runs] == failed
 
 
+@pytest.mark.proof
 def test_backlog_after_pause_is_not_diagnosed_as_slow_component():
     config = {"parts": [clients(80), service("app", at_rate(100))], "links": [link("clients", "app", timeout_ms=500, tries=3)]}
     run = go(built(config, seconds=20), 16.5, (10, "pause", "app-0"), (16, "resume", "app-0"))
@@ -167,6 +168,7 @@ def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
     }
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(4, 200))
 def test_overload_timeouts_are_not_diagnosed_as_slow_component(some):
     found = {seed: summary(with_timeouts(diagram(seed), random.Random(-seed)), seconds=20) for seed in some}

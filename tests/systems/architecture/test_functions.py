@@ -30,7 +30,7 @@ def test_cold_start_rate_matches_simfaas_and_theory():
     assert found["idle"] == pytest.approx(5.91, rel=0.03)
 
 
-@pytest.mark.quick_rows("1-5-latest-0.1518")
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("rate_per_s", "keep_alive_s", "first", "cold"),
     [(1, 5, "youngest", 0.1436), (1, 5, "latest", 0.1518), (2, 3, "youngest", 0.1446), (2, 3, "latest", 0.1575)],
@@ -40,6 +40,7 @@ def test_environment_reuse_order_determines_cold_start_rate(rate_per_s, keep_ali
     assert metrics(go(built(config, seconds=200_000, keep=False), 200_000))["cold"] == pytest.approx(cold, rel=0.02)
 
 
+@pytest.mark.proof_rows("3000-1000-19020")
 @pytest.mark.parametrize(("rate_per_s", "work_ms", "refused"), [(2000, 2000, 21_015), (1000, 1000, 0), (3000, 1000, 19_020)])
 def test_load_step_is_throttled_until_environments_scale_up(rate_per_s, work_ms, refused):
     config = function(rate_per_s, "deterministic", steps=[{"do": "work", "time": constant(work_ms)}], start=constant(0.0001), limit=10_000)

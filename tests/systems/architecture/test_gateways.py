@@ -24,6 +24,7 @@ def refused_share(run):
     return users["failed"] / (users["ok"] + users["failed"])
 
 
+@pytest.mark.proof_rows("1024-100-0.8375")
 @pytest.mark.parametrize(("table", "bad_per_s", "refused"), [(1024, 100, 0.8375), (256, 20, 0.7970), (1024, 20, 0.1906)])
 def test_syn_flood_rejection_rate_matches_erlang_b(table, bad_per_s, refused):
     config = attacked(5, bad_per_s, 63, connections=table, work=constant(0.001))
@@ -39,11 +40,13 @@ def test_seven_attempts_get_most_requests_through_a_syn_flood():
     assert 1 - refused_share(go(built(config, seconds=20_000, keep=False, warm_up_s=400), 20_000)) == pytest.approx(0.711, rel=0.02)
 
 
+@pytest.mark.proof
 def test_slowloris_exhausts_connections():
     config = attacked(20, 10, 60, connections=512, work=constant(0.001))
     assert refused_share(go(built(config, seconds=4000, keep=False, warm_up_s=400), 4000)) == pytest.approx(0.1579, rel=0.03)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("limit", "served"),
     [
@@ -101,6 +104,7 @@ def test_without_a_burst_every_second_request_is_refused_at_twice_the_rate():
     assert refused_share(guarded((20, steady), NOBODY, service("site"), 20, rate_per_s=10)) == pytest.approx(0.5, abs=0.005)
 
 
+@pytest.mark.proof
 def test_per_account_rate_limit_stops_guessing_but_locks_out_the_owner():
     run = guarded((1, {"people": 10, "things": 10, "skew": 0}), (200, {"things": 1}), service("site"), 1000, account_rate_per_s=1, burst=3)
     assert run.summary()["requests"][1]["ok"] == pytest.approx(1000, rel=0.02)

@@ -42,6 +42,7 @@ def writing(rate_per_s, **store):
     }
 
 
+@pytest.mark.proof_rows("2000-15")
 @pytest.mark.parametrize(("rate_per_s", "mean_ms"), [(1, 10), (2000, 15)])
 def test_write_waits_for_the_current_flush_and_its_own(rate_per_s, mean_ms):
     run = go(built(writing(rate_per_s, flush_ms=10), keep=False), 60)
@@ -60,11 +61,13 @@ def test_leadership_transfer_needs_a_replica():
         go(built(writing(1)), 2, (1, "hand_over", ""))
 
 
+@pytest.mark.proof
 def test_write_reaches_hundreds_of_replicas():
     run = go(built(writing(100, instances=300, lag=constant(1000)), seconds=4), 4, (2, "rate", "", {"factor": 0.0}))
     assert run.state.versions[1].any() and (run.state.versions[1:] == run.state.versions[1]).all()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("cut", [[], [(1.9, "cut", "app-0->clients-0")]])
 def test_tens_of_thousands_of_calls_can_expire_at_once(cut):
     config = {
@@ -84,6 +87,7 @@ def test_invariants_hold_and_no_stream_leaks_under_faults(tried):
         assert (run.cluster.telling.breaches, run.state.connections["streams"].any()) == ({}, False), seed
 
 
+@pytest.mark.proof
 def test_single_flight_waiters_fail_once_when_the_cache_crashes():
     parts = [clients(500, things=1), {"kind": "cache", "target": "origin", "shared": True}, service("origin", constant(200))]
     run = go(built({"parts": parts}, seconds=5), 5, (0.1, "crash", "cache-0"), (0.2, "restart", "cache-0"), (2, "rate", "", {"factor": 0}))
@@ -91,6 +95,7 @@ def test_single_flight_waiters_fail_once_when_the_cache_crashes():
     assert done(run, "cache") == done(run, "clients")
 
 
+@pytest.mark.proof
 def test_late_response_goes_to_the_calling_instance():
     parts = [clients(20, patience_ms=50), service("front", None, "back"), service("back", constant(300), cores=100)]
     messages = go(built({"parts": parts}, seconds=5), 5).tables()["messages"]

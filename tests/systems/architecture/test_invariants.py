@@ -67,6 +67,7 @@ def two_functions(more):
     }
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(6, 1000, pieces=5))
 def test_function_invariants_hold_under_faults(tried):
     kinds = [*(more for _broken, more in OF_FUNCTIONS.values()), {"aim_share": 0.6, "wait_s": 1, "keep_alive_s": 1}]

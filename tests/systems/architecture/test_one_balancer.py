@@ -62,6 +62,7 @@ def served_by(run, first):
     return found
 
 
+@pytest.mark.proof
 def test_every_delivered_call_is_completed_or_in_progress():
     """Under any faults. Requests of clients and deliveries of queues have no incoming message, so these components are excluded."""
     run, came = built(shop(nemesis=ROUGH), 3, 30), 0
@@ -77,6 +78,7 @@ def test_every_delivered_call_is_completed_or_in_progress():
     assert came[others].sum() > 3000
 
 
+@pytest.mark.proof
 def test_in_flight_equals_sent_minus_delivered():
     """At 100/s, a call and its response take 50 ms each: 10 messages are in flight."""
     config = {

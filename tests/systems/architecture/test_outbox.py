@@ -48,6 +48,7 @@ def metrics(run):
     return {row["key"]: row["value"] for row in run.summary()["metrics"]}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("way", "rows", "messages"), [("write_first", True, False), ("publish_first", False, True), ("outbox", False, False)]
 )
@@ -58,6 +59,7 @@ def test_crash_during_dual_write_loses_one_write_without_an_outbox(way, rows, me
     assert ("published" in run.cluster.telling.breaches) == (rows or messages)
 
 
+@pytest.mark.proof
 def test_an_outbox_waits_for_a_queue_that_is_down():
     run = go(built(orders("outbox"), seconds=20), 20, (2, "crash", "events-0"), (4, "restart", "events-0"), (6, "rate", "", {"factor": 0}))
     assert run.summary()["operations"]["fail"] == 0
@@ -65,6 +67,7 @@ def test_an_outbox_waits_for_a_queue_that_is_down():
     assert metrics(run)["unpublished"] == 0
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("remembers", "broken"), [(True, []), (False, ["once"])])
 def test_relay_crash_sends_duplicates_and_needs_idempotent_consumer(remembers, broken):
     """The database crashes after the queue has accepted a message and before the message is marked as sent."""

@@ -44,7 +44,7 @@ def test_faults_have_the_same_effect(machine_code, drawing):
     assert plain == compiled
 
 
-@pytest.mark.quick_rows("ring_hash1")
+@pytest.mark.proof
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: strategy["name"])
 def test_strategies_match_when_interpreted(machine_code, strategy):
     parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy}, service("app", at_rate(20), instances=4)]

@@ -19,6 +19,7 @@ def test_threefold_overload_is_detected_at_one_request_per_second(seconds, besid
     assert (found["served"], found["bottleneck"]) == (False, "report")
 
 
+@pytest.mark.proof
 def test_a_small_overload_is_unstable_and_a_small_load_below_capacity_is_served():
     def verdicts(rate_per_s, key):
         config = in_a_row(clients(rate_per_s), REPORT)

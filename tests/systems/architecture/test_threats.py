@@ -32,6 +32,7 @@ def on(**more):
     return {"source": "orders", "target": "payment", "share": 0.1, **more}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("remembers", "memory_s", "twice"), [(False, None, True), (True, None, False), (True, 5, False), (True, 1, True)])
 def test_replayed_payment_is_charged_twice_without_a_live_idempotency_key(remembers, memory_s, twice):
     run = go(built(paying({"replayed": on(after_s=2)}, remembers, memory_s=memory_s), seconds=60), 60)
@@ -54,6 +55,7 @@ def test_mac_rejects_forgery_and_tampering_at_a_cost_per_message(kind, defence):
     assert found[True]["ms"] > found[False]["ms"] + 1.9
 
 
+@pytest.mark.proof
 def test_an_event_queue_may_deliver_to_a_database_with_quorum_reads():
     parts = [clients(10), {"kind": "queue", "target": "store", "events": True}, {"kind": "store", "instances": 3}]
     run = go(built({"parts": parts, "threats": {"lying": {"store": "store", "count": 1, "asked": 3, "equal": 2}}}, seconds=2), 2)
@@ -76,7 +78,7 @@ def test_f_plus_1_of_2f_plus_1_quorum_masks_f_byzantine_replicas(liars, asked, e
     assert metrics(run)["lying"] / ok == pytest.approx(false, abs=0.01)
 
 
-@pytest.mark.quick_rows("20-16.666666666666668")
+@pytest.mark.proof
 @pytest.mark.parametrize(("revoked_s", "exposed_s"), [(None, 30), (20, 20 - 20 * 20 / 120), (0, 0)])
 def test_stolen_token_is_valid_until_refreshed_or_revoked(revoked_s, exposed_s):
     """A lifetime of 60 s: half of it is left on average, unless the token is revoked before."""
@@ -126,6 +128,7 @@ def breaches(faulty, seed):
     return list(go(built(shop(faulty, threats=DEFENDED, nemesis=ROUGH), seed, 20, keep=False), 20).cluster.telling.breaches)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(5, 1000, pieces=5))
 def test_defences_hold_under_faults(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
@@ -150,6 +153,7 @@ def behind_a_gateway(faulty):
 OF_GATEWAYS = {"takes_any_cookie": "nothing_false", "one_limit_for_all": "fair_limits", "refuses_after_work": "cheap_refusals"}
 
 
+@pytest.mark.proof_rows("one_limit_for_all-broken2", "refuses_after_work-broken3")
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), *((bug, [invariant]) for bug, invariant in OF_GATEWAYS.items())])
 def test_gateway_violates_invariants_only_with_planted_bugs(twin, broken):
     assert list(go(built(behind_a_gateway(twin), seconds=30), 30).cluster.telling.breaches) == broken

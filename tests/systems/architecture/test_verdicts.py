@@ -14,6 +14,7 @@ from tests.systems.architecture.overloads import CALL_DB as CALL_DB
 pytestmark = pytest.mark.xdist_group("architecture")
 
 
+@pytest.mark.proof_rows("throttled events", "delayed at a rate limit", "single flight that times out", "single flight that never ends")
 @pytest.mark.parametrize("case", OVERLOADS)
 def test_an_overload_names_its_cause_and_its_queue(case):
     config, component, resource, queued_at, words = OVERLOADS[case]
@@ -88,6 +89,7 @@ def test_recently_hung_requests_count_as_a_growing_queue():
     assert (found["stable"], found["bottleneck"]) == (False, "db")
 
 
+@pytest.mark.proof
 def test_hung_requests_at_instance_without_new_traffic_are_not_a_growing_queue():
     balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "least_connections"}}
     found = summary(in_a_row(clients(300), balancer, service("app", constant(100), instances=2, cores=64)), (50, "pause", "app-0"))
@@ -161,6 +163,7 @@ UNDONE = {
 }
 
 
+@pytest.mark.proof_rows("events that will be retried in a minute")
 @pytest.mark.parametrize("case", UNDONE)
 def test_unprocessed_messages_fail_the_verdict(case):
     config, actions, words = UNDONE[case]

@@ -24,7 +24,7 @@ def test_every_beat_but_the_last_has_a_claim():
     assert [key for system, key in ROWS if wanted[key] - len(CLAIMS[system][key]) not in (0, 1)] == []
 
 
-@pytest.mark.quick_rows("multi-paxos-leader-crash", "paxos-duel", "raft-figure-8", "store-cut-available", "commit-one-transaction")
+@pytest.mark.proof_rows("commit-throughput-collapses", "commit-three-protocols")
 @pytest.mark.parametrize(("system", "key"), ROWS, ids=[key for _system, key in ROWS])
 def test_beat_claim_holds_at_its_time(system, key):
     assert false_beats(builtin()[key], CLAIMS[system][key]) == []

@@ -231,6 +231,7 @@ def test_paxos_commit_tolerates_as_many_acceptor_crashes_as_configured(faults, l
     assert (found["committed"], found["undecided"]) == (committed, 1 - committed)
 
 
+@pytest.mark.proof
 def test_partitioned_paxos_commit_leader_returns_other_leaders_outcome():
     """Meanwhile so many other transactions end that an acceptor that had forgotten this one would not recognise it."""
     cuts = [(0, "cut", f"acceptor-{number}->coordinator-0") for number in range(3)]
@@ -263,6 +264,7 @@ def test_a_vote_timeout_around_one_round_trip(timeout_ms, outcome):
     assert (found["committed"], found["aborted"]) == (found["ok"], found["fail"]) == outcome
 
 
+@pytest.mark.proof_rows("paxos_commit-vote_timeout_ms")
 @pytest.mark.parametrize(
     "option", ["vote_timeout_ms", "doubt_timeout_ms", "idle_timeout_ms", "resend_ms", "lock_timeout_ms", "work_timeout_ms"]
 )

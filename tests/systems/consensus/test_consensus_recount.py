@@ -33,6 +33,7 @@ def periods(run, members) -> tuple[list[float], dict]:
     return ended, since
 
 
+@pytest.mark.proof
 @each_seed
 @pytest.mark.parametrize("name", setups())
 def test_latency_and_throughput(name, seeds):
@@ -45,6 +46,7 @@ def test_latency_and_throughput(name, seeds):
         assert run.summary["writes"]["forced"] == sum(row["forced"] for row in run.writes)
 
 
+@pytest.mark.proof_rows("seeds 2-6")
 @each_seed
 def test_raft(seeds):
     for seed in seeds:
@@ -76,6 +78,7 @@ def test_raft(seeds):
             )
 
 
+@pytest.mark.proof_rows("seeds 2-6")
 @each_seed
 def test_paxos(seeds):
     for seed in seeds:
@@ -99,6 +102,7 @@ def test_paxos(seeds):
             )
 
 
+@pytest.mark.proof_rows("seeds 2-6")
 @each_seed
 def test_multi_paxos(seeds):
     for seed in seeds:
@@ -133,6 +137,7 @@ def waiting(nodes) -> list[tuple]:
     return [(node["id"], txn) for node in having(nodes, "participant", *RUNNING) for txn in node["waiting"]]
 
 
+@pytest.mark.proof_rows("paxos-commit-seeds 2-6", "three-phase-seeds 2-6")
 @each_seed
 @pytest.mark.parametrize("name", setups("two_phase_commit"))
 def test_atomic_commit(name, seeds):
@@ -184,6 +189,7 @@ def divergent(run, nodes) -> int | None:
     return count
 
 
+@pytest.mark.proof
 @each_seed
 @pytest.mark.parametrize("name", setups("replicated_store"))
 def test_replicated_store(name, seeds):

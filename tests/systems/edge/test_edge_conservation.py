@@ -67,6 +67,7 @@ def check_seed(seed):
     return found
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(4, 200, pieces=2))
 def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
     runs = [check_seed(seed) for seed in some]
@@ -74,7 +75,7 @@ def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
     assert len(seen) == len(DROP_CAUSES) + 1 if len(some) > 50 else len(seen) >= 3
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("raw-or-means", "update-in-waves")
 @pytest.mark.parametrize(
     "key", ["everyday", "bug-to-find", "qos-2-forgot", "roaming", "raw-or-means", "where-tasks-run", "update-in-waves"]
 )

@@ -88,6 +88,7 @@ def hunted(seed):
     )
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(8, 300))
 def test_skipped_pings_give_the_same_history_under_a_nemesis(some):
     found = {seed: differences(hunted(seed)) for seed in some}

@@ -67,6 +67,7 @@ def test_qos_0_is_not_queued_for_offline_client_by_default(queue_qos_0, at_least
     assert at_least <= summary(config, 30, AWAY)["at_cloud"] <= at_most
 
 
+@pytest.mark.proof
 def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
     config = laid(WATCHED, {"readings": {"every_s": 0.01}, "mqtt": {"keep_alive_s": 60}})
     nodes = played(config, 15, [(1, "pause", "cloud-0")])
@@ -142,6 +143,7 @@ def test_full_spool_follows_drop_policy_and_send_order(spool, serials):
     assert [message["payload"]["serial"] for message in forwarded({"sites": {"spool": spool}})] == list(serials)
 
 
+@pytest.mark.proof
 def test_a_spool_that_drops_the_lowest_priority_keeps_every_alarm():
     alarms = [
         sum(message["urgent"] for message in forwarded({"readings": {"alarm_share": 0.2}, "sites": {"spool": spool}}))
@@ -234,6 +236,7 @@ def connections(count, actions):
     ]
 
 
+@pytest.mark.proof_rows("54-crash-device-0", "54-crash-site-0")
 @pytest.mark.parametrize(
     "fault",
     [

@@ -120,6 +120,7 @@ def check_gauges(read):
     assert read.samples[-1]["dropped"] == read.summary["dropped"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(2, 20))
 def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
     for seed in some:

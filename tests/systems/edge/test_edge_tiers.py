@@ -100,6 +100,7 @@ def test_rollout_proceeds_wave_by_wave(until_s, updated):
     assert (found["updated"], found["wills"], found["an_update_is_done"] is not None) == (updated, 0, updated == 100)
 
 
+@pytest.mark.proof_rows("True-1-100")
 @pytest.mark.parametrize(("first_share", "broken"), [(0.05, 5), (1, 100)])
 @pytest.mark.parametrize("wills", [True, False])
 def test_bad_update_breaks_only_first_wave_and_is_rolled_back(first_share, broken, wills):

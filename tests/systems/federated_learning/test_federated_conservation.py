@@ -37,6 +37,7 @@ def check(scenario):
     return found
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(4, 120))
 def test_outcomes_always_sum_to_selections_under_faults(some):
     runs = [check(document(ROUGH | KINDS[seed % len(KINDS)], 6, seed=seed)) for seed in some]

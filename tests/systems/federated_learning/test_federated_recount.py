@@ -79,6 +79,7 @@ def check_sample(story, sample, done, noisy):
         assert sample["answers"] == rows[-1][2]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(2, 30))
 def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
     for seed in some:

@@ -111,13 +111,7 @@ def test_all_interpreted_traces_match_golden_digests(key):
     assert digest(key) == (digests.frozen()["digests"][key]["1"], True)
 
 
-@pytest.mark.quick_rows(
-    "power_of_two-2-True-1 seeds",
-    "source_hash-1 seeds",
-    "bounded_ring_hash-10-1-jump-1 seeds",
-    "sticky_cookie-least_connections-1 seeds",
-    "first-1 seeds",
-)
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(1, 20))
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_interpreted_kernel_matches_oracle_under_faults(strategy, tried):

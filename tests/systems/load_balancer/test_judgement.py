@@ -49,7 +49,7 @@ def test_counting_in_service_as_queued_is_caught(monkeypatch):
     assert any(not outcome(scenario(LONG, 60), seed)["stable"] for seed in range(1, 4))
 
 
-@pytest.mark.quick_rows("behind a proxy-3 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(3, 60))
 @pytest.mark.parametrize(
     "more",

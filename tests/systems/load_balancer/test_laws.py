@@ -72,6 +72,7 @@ SERVICES = {  # law -> (options, mean in ms, squared coefficient of variation)
 }
 
 
+@pytest.mark.proof_rows("exponential")
 @pytest.mark.parametrize("law", SERVICES)
 def test_service_laws_have_their_mean_and_variability(law):
     options, mean_ms, scv = SERVICES[law]
@@ -102,6 +103,7 @@ ARRIVALS = {  # law -> (options, rate per s, range of the squared coefficient of
 }
 
 
+@pytest.mark.proof_rows("bursty")
 @pytest.mark.parametrize("law", ARRIVALS)
 def test_arrival_laws_have_their_rate_and_burstiness(law):
     options, rate, (least, most) = ARRIVALS[law]
@@ -120,6 +122,7 @@ def test_evenly_spaced_arrivals_do_not_drift():
     assert [one["sent"] for one in requests(run)][:2999] == [round(k * S / 3) for k in range(1, 3000)]
 
 
+@pytest.mark.proof
 def test_arrivals_and_demands_depend_on_the_seed_and_k_alone():
     seen = []
     for strategy, servers in (("random", 10), ("least_connections", 17), ("peak_ewma", 30)):

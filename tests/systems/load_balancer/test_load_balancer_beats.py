@@ -147,7 +147,7 @@ def test_every_scenario_has_claims():
     assert set(CLAIMS) == {key for key, document in builtin().items() if document.system == "load_balancer"}
 
 
-@pytest.mark.quick_rows("black-hole", "bursts", "garbage-collection", "layer-4-and-layer-7", "outlier-ejection")
+@pytest.mark.proof_rows("autoscaler", "large-cluster")
 @pytest.mark.parametrize("key", CLAIMS)
 def test_beat_claims_hold_at_beat_time(key):
     for phrase, holds in CLAIMS[key].items():

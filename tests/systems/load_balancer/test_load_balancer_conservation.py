@@ -10,6 +10,7 @@ from tests.systems.load_balancer.faulty_runs import faulty_run
 SEEDS = seeds(8, 200, pieces=2)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", SEEDS)
 def test_each_request_is_exported_once_with_one_outcome(some):
     for seed in some:
@@ -47,6 +48,7 @@ def test_the_samples_add_up(some):
             assert sample["in_system"] == in_system and sample["queued"] == sum(sample["servers"]), (seed, sample)
 
 
+@pytest.mark.proof
 def test_the_random_setups_reach_every_outcome_of_a_request():
     seen = {row["outcome"] for seed in range(1, 101) for row in faulty_run(seed).requests}
     assert seen >= {

@@ -136,6 +136,7 @@ def test_a_preset_with_health_checks_stops_using_a_dead_server(key, interval_s, 
     assert [row for row in requests(run) if row["server"] == 0 and row["at_server"] > expected_ns] == []
 
 
+@pytest.mark.proof
 def test_haproxy_s_tcp_checks_find_a_dead_server_but_not_a_hung_one():
     crashed, hung = (simulated(preset("haproxy", 20), 20, (FAULT_NS, fault, "server-0")) for fault in ("crash", "pause"))
     [out_ns] = exclusions(crashed)
@@ -152,6 +153,7 @@ def test_haproxy_s_retries_hide_a_crash_only_with_redispatch():
     assert same > 0 == redispatch
 
 
+@pytest.mark.proof
 def test_nginx_hides_a_crash_and_tries_the_server_again_after_ten_seconds():
     run = simulated(preset("nginx"), 13, (FAULT_NS, "crash", "server-0"))
     first_ns, probe_ns = (row["at_server"] for row in requests(run) if row["server"] == 0 and row["at_server"] > FAULT_NS)
@@ -269,6 +271,7 @@ def test_slow_start_spares_a_server_that_has_just_restarted():
     assert share({}) == pytest.approx(200 / 5, abs=1) and share({"slow_start": {"window_ms": 30_000}}) == pytest.approx(200 / 41, abs=1)
 
 
+@pytest.mark.proof
 def test_the_autoscaler_ends_an_overload():
     options = OVERLOAD | {
         "arrivals": {"law": "poisson", "rate_per_s": 15},
@@ -297,6 +300,7 @@ def test_drain_timeout_fails_only_unfinished_requests(limit_ms, failed):
 # Ties: a timeout wins against a response or a further attempt at the same instant
 
 
+@pytest.mark.proof_rows("{'hedging': {'after_ms': 0}}-ok-100-2")
 @pytest.mark.parametrize(
     ("more", "outcome", "after_ms", "attempts"),
     [
@@ -324,6 +328,7 @@ def test_a_tie_between_timers_ends_a_request_once(more, outcome, after_ms, attem
     assert compare(ONE | more, 1, [], 1900 * MS) == attempts
 
 
+@pytest.mark.proof
 def test_equal_attempt_and_request_timeouts_count_as_one_error_of_the_server():
     options = ONE | {"servers": [{"count": 1}], "timeout_ms": 50, "outliers": {"on": True, "always_one": True}}
     for retrier in ("balancer", "client"):

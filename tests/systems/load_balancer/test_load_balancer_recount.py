@@ -39,6 +39,7 @@ def check_counts_and_latencies(reported, rows, stable, seed):
         assert latency[name] == pytest.approx(percentile(times, per_mille), rel=BUCKET), (seed, name)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", SEEDS)
 def test_summary_matches_exported_requests(some):
     for seed in some:

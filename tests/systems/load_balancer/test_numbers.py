@@ -79,6 +79,7 @@ def test_percentiles_and_mean_are_exact_where_the_mass_sits_in_points():
     assert latency["mean"] == pytest.approx((4 * 1000 + 8 * 999) / 1999, rel=1e-3)
 
 
+@pytest.mark.proof
 def test_percentiles_are_within_two_in_a_thousand_of_the_exact_ones():
     run = balancer({"arrivals": {"law": "poisson", "rate_per_s": 850}}, 20 * S)
     run.advance(20 * S)
@@ -94,6 +95,7 @@ def test_percentiles_are_within_two_in_a_thousand_of_the_exact_ones():
     assert histogram["counts"] == np.histogram(exact, histogram["edges_ms"])[0].tolist()
 
 
+@pytest.mark.proof
 def test_buckets_are_log_linear_and_merge_by_adding():
     values = np.random.default_rng(1).integers(0, 2**45, 2000)
     cells = [np.zeros((BUCKETS, 2), np.int64) for _ in range(2)]
@@ -183,6 +185,7 @@ def test_columns_have_the_types_of_the_wire():
         "server": "u2", "attempt": "u2", **dict.fromkeys(("outcome", "answer", "balancer", "kind"), "u1")}
 
 
+@pytest.mark.proof
 def test_memory_does_not_depend_on_the_number_of_requests_where_none_is_kept():
     run = balancer({"arrivals": {"law": "poisson", "rate_per_s": 8000}, "servers": [{"count": 100}]}, 120 * S, keep=False)
     run.advance(10 * S)

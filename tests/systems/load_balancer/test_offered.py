@@ -27,7 +27,7 @@ def said(options: dict, duration_s: float = SHORT_S) -> str | None:
     return found and found.sentence
 
 
-@pytest.mark.quick_rows("random-1 seeds", "power_of_two-1 seeds", "least_connections-1 seeds", "least_work_left-1 seeds")
+@pytest.mark.quick_rows("random-1 seeds", "power_of_two-1 seeds", "least_connections-1 seeds", "smooth_weighted_round_robin-1 seeds")
 @pytest.mark.parametrize("tried", seeds(1, 10))
 @pytest.mark.parametrize("strategy", ["random", "power_of_two", "least_connections", "least_work_left", "smooth_weighted_round_robin"])
 def test_five_percent_too_much_is_seen_in_every_short_run(strategy, tried):

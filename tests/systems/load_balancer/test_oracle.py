@@ -13,9 +13,7 @@ from tests.systems.load_balancer.twins import (
 )
 
 
-@pytest.mark.quick_rows(
-    "source_hash-1 seeds", "sticky_cookie-1 seeds", "sticky_cookie-random-1 seeds", "prequal-4-1.7-0.3-0.5-20-1 seeds",
-    "first-3-1 seeds")
+@pytest.mark.quick_rows("sticky_cookie-random-1 seeds")
 @pytest.mark.parametrize("tried", seeds(1, 20))
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_kernel_and_oracle_agree_whatever_happens(strategy, tried):
@@ -46,7 +44,7 @@ def test_kernel_and_oracle_agree_on_what_servers_know_that_share_behind_a_cache(
 POOLS = ({"connections": 1}, {"connections": 2, "pending": 3}, {"connections": 5, "pending": 0})
 
 
-@pytest.mark.quick_rows("1-dns-1 seeds", "1-in_turn-1 seeds", "2-3-dns-1 seeds", "2-3-anycast-1 seeds", "2-3-in_turn-1 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(1, 9, first=0))
 @pytest.mark.parametrize("placement", ["dns", "anycast", "in_turn"])
 @pytest.mark.parametrize("pool", POOLS, ids=lambda pool: "-".join(map(str, pool.values())))

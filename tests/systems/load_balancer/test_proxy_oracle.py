@@ -20,7 +20,7 @@ def test_kernel_and_oracle_agree_on_proxy_options(strategy):
     assert finished > 40
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("nginx_hash-hashed", "haproxy_hash-hashed")
 @pytest.mark.parametrize("column", ["asked", "hashed"])
 @pytest.mark.parametrize("strategy", ["nginx_hash", "haproxy_hash", "ring_hash"])
 def test_kernel_and_oracle_agree_on_recorded_sources(strategy, column):

@@ -51,7 +51,7 @@ def busy(count, rate_per_s):
     }
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows("smooth_weighted_round_robin")
 @pytest.mark.parametrize("strategy", ["smooth_weighted_round_robin", "haproxy_leastconn", "first"])
 def test_the_shared_queue_equals_one_server_with_as_many_slots(strategy):
     queued = simulate("haproxy", busy(5, 450) | {"strategy": {"name": strategy}}, 5)
@@ -101,11 +101,13 @@ def test_haproxy_retries_the_same_server_three_times_a_second_apart():
         assert rows[0]["outcome"] == REFUSED
 
 
+@pytest.mark.proof
 def test_a_waiting_retry_makes_a_dead_server_look_busy_to_leastconn():
     attempts = simulate("haproxy", {"strategy": {"name": "haproxy_leastconn"}}, 20, [(2.01, "crash", 1)])
     assert sum(rows[0]["outcome"] != OK for rows in by_request(attempts)) == 2  # one per three seconds until the checks notice
 
 
+@pytest.mark.proof
 def test_redispatch_moves_a_retry_at_once_unless_the_strategy_hashes():
     faults, redispatch = [(2.01, "crash", 1)], {"retries": {"target": "redispatch"}, "health": {"on": False}, "detection_ms": 3_600_000}
     moved = [rows for rows in by_request(simulate("haproxy", ROUND_ROBIN | redispatch, 8, faults)) if len(rows) > 1]
@@ -155,6 +157,7 @@ def test_nginx_never_suspends_its_only_server_and_tries_each_server_once():
     assert failed and all(sorted(row["server"] for row in rows) == list(range(9)) for rows in failed)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("product", "options", "used"), [("nginx", {}, {1, 2}), ("haproxy", {}, {1}), ("haproxy", {"first_backup_only": False}, {1, 2})]
 )
@@ -168,12 +171,14 @@ def test_backup_servers_get_requests_only_while_no_primary_server_does(product, 
     assert during == [{0}, used, {0}]
 
 
+@pytest.mark.proof_rows("haproxy-False")
 @pytest.mark.parametrize(("product", "backup_used"), [("nginx", True), ("haproxy", False)])
 def test_only_nginx_uses_a_backup_server_when_the_others_are_full(product, backup_used):
     attempts = simulate(product, busy(2, 150) | {"servers": [{"count": 2, "max_connections": 1}, {"count": 1, "backup": True}]}, 3)
     assert bool(sent_to(attempts, 2)) == backup_used and {row["outcome"] for row in attempts} == {OK}
 
 
+@pytest.mark.proof_rows("strategy1")
 @pytest.mark.parametrize(
     "strategy",
     [

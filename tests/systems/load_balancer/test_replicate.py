@@ -31,6 +31,7 @@ def built(changes: dict):
     return build(config(changes), 5, Plan(10 * S, 10 * S, 100 * MS), {}, {"warm_up_ns": 1050 * MS}, False)
 
 
+@pytest.mark.proof_rows("pool and heap must grow")
 @pytest.mark.parametrize("changes", CONFIGS.values(), ids=CONFIGS)
 def test_many_samples_at_a_call_are_the_samples_one_by_one(changes):
     stops = sorted({*range(100 * MS, 10 * S + 1, 100 * MS), 1050 * MS})

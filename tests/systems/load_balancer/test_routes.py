@@ -77,6 +77,7 @@ def test_two_services_behind_one_balancer_are_evenly_balanced() -> None:
 WEIGHED = {"servers": [{"count": 4, "weight": 1}, {"count": 1, "weight": 3}]}
 
 
+@pytest.mark.proof_rows("least_request-0.42857142857142855")
 @pytest.mark.parametrize(
     ("strategy", "share"),
     [

@@ -83,6 +83,7 @@ def test_a_farm_that_is_too_small_grows_until_the_target_is_met():
     assert {action["kind"] for action in run.tables()["actions"]} == {"add_server"}
 
 
+@pytest.mark.proof
 def test_a_new_server_takes_its_first_request_only_after_its_start():
     run = scaled(1000, 46, start_s=30)
     servers = run.keyframe()["servers"]

@@ -124,6 +124,7 @@ def test_least_connections_with_random_ties_takes_equals_equally_often():
     assert pick([2, 5]) == 2
 
 
+@pytest.mark.proof_rows("6", "16")
 @pytest.mark.parametrize("choices", [1, 2, 3, 6, 16])
 def test_choices_without_replacement_are_different_and_all_alike(choices):
     """With in_flight = index the smallest of d different of n wins: P(min >= i) = C(n - i, d) / C(n, d)."""

@@ -22,7 +22,7 @@ def curve_of(arrivals: dict):
     return cumulated(Config.model_validate({"arrivals": arrivals}).arrivals)
 
 
-@pytest.mark.quick_rows("closed-40-30-2", "closed-40-30-classes-130", "closed-40-30-attacks-164", "closed-40-30-attacks-classes-182")
+@pytest.mark.proof
 @pytest.mark.parametrize("work", WORK[1:], ids=lambda work: "-".join([*work, str(len(str(work)))]))
 @pytest.mark.parametrize("arrivals", [
     ARRIVALS[4], pytest.param(ARRIVALS[5], marks=pytest.mark.proof), ARRIVALS[6], pytest.param(ARRIVALS[7], marks=pytest.mark.proof)], ids=lambda law: "-".join(map(str, law.values()))[:20])
@@ -34,6 +34,7 @@ def test_kernel_and_oracle_agree_on_all_work(arrivals, work):
     assert compare(options | attempts, 5, drawn_actions(draw, S, 15), S) > 100
 
 
+@pytest.mark.proof
 def test_kernel_and_oracle_agree_on_parts_and_attacks_of_a_recording():
     recording = Recording(np.arange(600) * MS, np.random.default_rng(3).integers(1, 9 * MS, 600))
     options = {"arrivals": {"law": "recorded", "recording": "0" * 16}, "service": {"law": "recorded"}, "fan_out": 4,
@@ -149,6 +150,7 @@ def mean_response(clients: int, think_ms: float, service_ms: float) -> float:
     return response
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("clients", "think_ms"), [(1, 50), (20, 250), pytest.param(60, 250, marks=pytest.mark.proof)])
 def test_closed_clients_wait_as_long_as_mean_value_analysis_says(clients, think_ms):
     found = []
@@ -200,6 +202,7 @@ def test_a_class_with_a_group_is_served_by_that_group_alone():
     assert {row["server"] for row in rows if row["kind"] == 1} == {0, 1, 2, 3, 4}
 
 
+@pytest.mark.proof
 def test_an_attack_adds_its_requests_and_changes_nobody_elses():
     calm = {"arrivals": {"law": "poisson", "rate_per_s": 300}, "service": {"law": "deterministic", "mean_ms": 0.01}}
     attack = {"name": "flood", "start_s": 1, "length_s": 2, "rate_per_s": 2000, "sources": 7}

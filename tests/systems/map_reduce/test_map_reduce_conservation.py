@@ -41,7 +41,7 @@ def assert_conserved(scenario, seed: int) -> bool:
     return True
 
 
-@pytest.mark.quick_rows("mapreduce-master-dies")
+@pytest.mark.proof_rows("mapreduce-slow-disk", "mapreduce-skewed-key")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_conservation_in_scenario_and_hunt(key):
     assert_conserved(builtin()[key], 1)

@@ -73,7 +73,7 @@ def assert_same(scenario, seed: int) -> None:
     assert fewer <= many
 
 
-@pytest.mark.quick_rows("mapreduce-lost-output", "mapreduce-master-dies")
+@pytest.mark.proof_rows("mapreduce-word-count", "mapreduce-slow-disk", "mapreduce-skewed-key")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_elision_preserves_scenario(key):
     assert_same(builtin()[key], 1)
@@ -87,7 +87,7 @@ def test_elision_preserves_hunt(key):
         assert_same(with_nemesis(scenario), seed)
 
 
-@pytest.mark.quick_rows("usual")
+@pytest.mark.proof
 @pytest.mark.parametrize("setup", SETUPS)
 def test_elision_preserves_action_effects(setup):
     assert_same(document(QUICK | SETUPS[setup], 35, FAULTS), 1)
@@ -114,6 +114,7 @@ def test_an_idle_cluster_sends_no_heartbeats():
     assert counts["aggregated", 130] == counts["aggregated", 30] < counts["single", 30] / 5
 
 
+@pytest.mark.proof
 def test_a_worker_is_lost_a_timeout_after_its_last_heartbeat():
     scenario = document({"failures": {"lost_worker_s": 5}}, 20, ((10, "crash", "worker-2"),))
     sent = prepare(with_config(scenario, {"failures": {"lost_worker_s": 5, "heartbeats": "single"}})).story().messages()
@@ -122,7 +123,7 @@ def test_a_worker_is_lost_a_timeout_after_its_last_heartbeat():
     assert 9 * S < last_ns < 10.1 * S and lost["at_ns"] == last_ns + 5 * S
 
 
-@pytest.mark.quick_rows("silence counts from the action")
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("module", "name", "planted"),
     [

@@ -96,6 +96,7 @@ def test_second_job_starts_without_the_samples_of_the_first():
     assert max(outputs) == 4 and outputs[-1] == 0
 
 
+@pytest.mark.proof
 def test_segments_do_not_depend_on_whether_earlier_ones_were_kept():
     whole = list(prepare(builtin()["mapreduce-word-count"]).segments())
     later = list(prepare(builtin()["mapreduce-word-count"]).segments(30))

@@ -64,7 +64,7 @@ def assert_recount(run) -> None:
             ], t
 
 
-@pytest.mark.quick_rows("mapreduce-lost-output")
+@pytest.mark.proof_rows("mapreduce-skewed-key")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_scenario_recount(key):
     run = replay(key)
@@ -94,6 +94,7 @@ def test_recount_under_faults(some):
 RESTART = ((0.2, "ail", "worker-1", {"how": "fail"}), (15, "crash", "master-0"), (16, "restart", "master-0"))
 
 
+@pytest.mark.proof
 def test_master_restart_after_job_preserves_metrics():
     before, after = (Replay(document(QUICK, 20, actions)).metrics for actions in (RESTART[:1], RESTART))
     assert before == after and (after["maps"], after["reduces"]) == (12, 4) and after["failed"] > 0

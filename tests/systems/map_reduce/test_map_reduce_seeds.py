@@ -30,6 +30,7 @@ def test_invariants_hold_under_all_faults_for_1000_seeds(job, seeds):
         played(rough(faults=tuple(PALETTE)) | {"job": job}, 40, seed=seed)
 
 
+@pytest.mark.proof
 def test_batched_shuffle_gives_the_same_output(monkeypatch):
     """Forces the batched shuffle that jobs with very many partitions use, under all faults."""
     monkeypatch.setattr(batched_shuffle, "MAX_PARTITIONS", 10)

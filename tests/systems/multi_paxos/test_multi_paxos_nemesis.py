@@ -23,7 +23,7 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
     assert set(reached) == {one.key for one in registered()["multi_paxos"].properties if not one.always}
 
 
-@pytest.mark.quick_rows("shape3-5 seeds")
+@pytest.mark.quick_rows("shape2-5 seeds", "shape3-5 seeds")
 @pytest.mark.parametrize("tried", seeds(5, 25))
 @pytest.mark.parametrize("shape", [{"servers": 5}, {"servers": 4, "keys": 1}, {"servers": 1}, {"log_kept": 1, "disk": {"fsync_ms": 20}}])
 def test_every_shape_keeps_every_promise_and_goes_on_when_all_is_mended(shape, tried):

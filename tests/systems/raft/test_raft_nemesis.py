@@ -19,7 +19,7 @@ def run(config: dict, seed: int, span_ns: int):
     return protocol.cluster.telling
 
 
-@pytest.mark.quick_rows("1-12 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(12, 250))
 @pytest.mark.parametrize("place", range(len(RIGHT)))
 def test_nothing_is_broken_and_everything_comes_about(place, tried):
@@ -34,6 +34,7 @@ def test_nothing_is_broken_and_everything_comes_about(place, tried):
     assert len(everything - reached) <= (len(tried) < 50), "one may be too rare for a few seeds"
 
 
+@pytest.mark.quick_rows("counts_itself_twice")
 @pytest.mark.parametrize("twin", ["votes_for_shorter_logs", "takes_entries_without_checking", "counts_itself_twice"])
 def test_a_bad_twin_goes_on_after_its_breach(twin):
     for seed in range(1, 4):

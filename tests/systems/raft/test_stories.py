@@ -45,6 +45,7 @@ def test_split_votes_are_rare_where_timeouts_are_spread():
     assert metrics(lane("split-vote", "Timeouts of 150 to 156 ms"))["contested"] > 10 > metrics(lane("split-vote", "Timeouts of 150 to 300 ms"))["contested"] + 8
 
 
+@pytest.mark.proof
 def test_the_isolated_leader_stays_one_and_is_repaired():
     said = notes("isolated-leader")
     assert any(2.1 < at < 2.5 and template.startswith("becomes leader") for at, _node, template in said)
@@ -64,6 +65,7 @@ def test_figure_8_loses_nothing_with_the_rule():
     assert lane("figure-8", "Without the commit rule")["breaches"]
 
 
+@pytest.mark.proof
 def test_membership_changes_end_with_a_new_leader():
     said = [(node, template) for at, node, template in notes("membership") if at > 7]
     assert ("server-0", "is no longer in the configuration and steps down") in said

@@ -52,6 +52,7 @@ def test_expired_records_are_not_counted_as_lost_on_reassignment_or_slow_reads()
     assert consumer.positions["t0-0"] >= consumer.reset_offsets["t0-0"] > 50, "it goes on where the log begins now"
 
 
+@pytest.mark.proof
 def test_compaction_keeps_the_last_record_of_each_key():
     topics = {**SAFE, "partitions": 1, "cleanup": "compact", "segment_s": 2}
     replica = leader(played({"topics": topics, "brokers": {"cleaner_s": 1}, "producers": {**FAST, "keys": 10}}, 20))
@@ -109,7 +110,7 @@ def test_preferred_leader_election():
     assert partition(played({**config, "brokers": {"balance_s": 5}}, 8, stops)).leader == 0
 
 
-@pytest.mark.quick_rows("produce")
+@pytest.mark.proof
 @pytest.mark.parametrize("side", ["produce", "fetch"])
 def test_quota_throttles_client(side):
     config = {

@@ -14,6 +14,7 @@ def complaint(playing) -> str:
     return found["template"] if found else ""
 
 
+@pytest.mark.proof_rows("log-zombie", "log-acks")
 @pytest.mark.parametrize("key", ["log-first-records", "log-zombie", "log-last-replica", "log-acks"])
 def test_stable_consumers_read_records_once_and_in_order(key):
     playing = prepare(builtin()[key], keep=False)
@@ -21,7 +22,7 @@ def test_stable_consumers_read_records_once_and_in_order(key):
     assert complaint(playing) == ""
 
 
-@pytest.mark.quick_rows("commits_before_the_work-never read")
+@pytest.mark.proof
 @pytest.mark.parametrize(
     ("twin", "said"), [("sequences_forgotten", "appears at offset {first} and again"), ("commits_before_the_work", "never read")]
 )

@@ -24,7 +24,7 @@ SETUPS = {
 }
 
 
-@pytest.mark.quick_rows("retention-1 seeds")
+@pytest.mark.proof_rows("retention-seeds 1-10", "compaction-seeds 1-10", "two groups-seeds 1-10", "unclean-seeds 1-10")
 @pytest.mark.parametrize("tried", seeds(1, 10, pieces=1))
 @pytest.mark.parametrize("setup", SETUPS)
 def test_the_summary_adds_up_under_a_nemesis(setup, tried):

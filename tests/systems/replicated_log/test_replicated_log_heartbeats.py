@@ -53,7 +53,7 @@ def differences(document, seed=None):
     return found or [name for nth, name in ((1, "operations"), (2, "metrics")) if sent[nth] != skipped[nth]], skipped[3] / sent[3]
 
 
-@pytest.mark.quick_rows("log-last-replica")
+@pytest.mark.quick_rows("log-high-watermark", "log-isolated-leader", "log-late-write")
 @pytest.mark.parametrize(
     "key",
     [
@@ -80,6 +80,7 @@ def test_elision_is_exact_under_faults(setup, tried):
         assert differences(scenario(SETUPS[setup], 5), seed)[0] == [], seed
 
 
+@pytest.mark.proof_rows("session below heartbeat", "session equals heartbeat")
 @pytest.mark.parametrize(
     "more",
     [

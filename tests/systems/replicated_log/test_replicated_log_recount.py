@@ -56,6 +56,7 @@ def checked(document, seed=None, groups=1):
     return recount
 
 
+@pytest.mark.quick_rows("no consumer")
 @pytest.mark.parametrize("case", GROWING)
 def test_growing_lag_is_reported_without_drain_time(case):
     more, actions = GROWING[case]
@@ -82,7 +83,7 @@ def test_offline_partition_lag_persists():
     assert figures["lag_gone_in"] is None and figures["lag_worked_off"] is None
 
 
-@pytest.mark.quick_rows("slow-latest")
+@pytest.mark.proof
 @pytest.mark.parametrize("reset", ["latest", "earliest"])
 @pytest.mark.parametrize("consumer", ["slow", "dead", "back"])
 def test_records_expired_unread_are_counted_but_not_as_processed(consumer, reset):
@@ -109,7 +110,7 @@ def test_lag_drain_time_estimate_is_accurate():
     assert recount.figures["lag_worked_off"] == (gone_ns - peak_ns) / 1e9 and 40e9 < gone_ns < 43e9
 
 
-@pytest.mark.quick_rows("none-1 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(1, 4, pieces=1))
 @pytest.mark.parametrize("protocol", ["none", "consumer"])
 def test_the_recount_agrees_under_a_nemesis(protocol, tried):

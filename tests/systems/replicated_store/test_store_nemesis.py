@@ -63,7 +63,7 @@ def test_weaker_designs_keep_what_they_promise_whatever_replica_a_session_asks(d
         assert verdicts(protocol, promised) == {promised: "yes"}, seed
 
 
-@pytest.mark.quick_rows("counter-3 seeds")
+@pytest.mark.proof_rows("strict_quorums-seeds 1-25", "last_write_wins-seeds 1-25", "siblings-seeds 1-25", "counter-seeds 1-25", "asynchronous-seeds 1-25", "semi_synchronous-seeds 1-25")
 @pytest.mark.parametrize("tried", seeds(3, 25))
 @pytest.mark.parametrize("design", ["strict_quorums", "last_write_wins", "siblings", "counter", "asynchronous", "semi_synchronous"])
 def test_properties_are_silent_on_designs_that_promise_little(design, tried):
@@ -72,6 +72,7 @@ def test_properties_are_silent_on_designs_that_promise_little(design, tried):
         assert not breaches(protocol), (seed, breaches(protocol))
 
 
+@pytest.mark.proof_rows("abd-seeds 1-15", "sequential-seeds 1-15")
 @pytest.mark.parametrize("tried", seeds(2, 15))
 @pytest.mark.parametrize("design", ["abd", "consensus_log", "sequential", "causal", "last_write_wins", "strict_quorums"])
 def test_designs_without_leases_bear_clocks_that_jump_and_drift(design, tried):
@@ -103,7 +104,7 @@ def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(de
     assert differed >= 2
 
 
-@pytest.mark.quick_rows("consensus_log-2 seeds", "read_committed-2 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(2, 6))
 @pytest.mark.parametrize("design", DESIGNS)
 def test_once_the_faults_are_over_every_client_is_answered_again(design, tried):

@@ -31,6 +31,7 @@ def lost(places) -> np.ndarray:
     return held[tuple(TRIPLES.T)]
 
 
+@pytest.mark.proof_rows("copysets-0.003-0.006")
 @pytest.mark.parametrize(("placement", "rarely", "often"), [("random", 0.45, 0.6), ("default", 0.18, 0.2), ("copysets", 0.003, 0.006)])
 def test_with_copysets_few_groups_of_nodes_hold_all_replicas_of_a_block(placement, rarely, often):
     """3000 random blocks on 4060 groups: 1 - e^(-3000/4060) = .52; two permutations make 20 copysets: .0049.
@@ -42,7 +43,7 @@ def test_with_copysets_few_groups_of_nodes_hold_all_replicas_of_a_block(placemen
     assert gone.mean() == BLOCKS / comb(NODES, R)
 
 
-@pytest.mark.proof
+@pytest.mark.proof_rows("copysets")
 @pytest.mark.parametrize("placement", ["random", "copysets"])
 def test_replicas_are_in_two_racks_at_least_and_nodes_are_nearly_even(placement):
     first = placed(placement)

@@ -30,7 +30,7 @@ MOVED = [(50, "decommission", "data_node-1", {}), (60, "balance", "", {}), (150,
          (210, "balance", "", {})]
 
 
-@pytest.mark.quick_rows("two nodes are removed at once", "a lossy network")
+@pytest.mark.quick_rows("two nodes are removed at once", "slow disks")
 @pytest.mark.parametrize(("design", "more", "actions"), [
     ({}, {"nodes_per_rack": 3, "files": 4}, REMOVED),
     ({}, {"disk": {"fsync_ms": 3}}, ()),

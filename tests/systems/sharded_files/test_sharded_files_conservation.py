@@ -26,7 +26,7 @@ def replicas(run, role: str) -> Counter:
     )
 
 
-@pytest.mark.quick_rows("hashed-1")
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(1, 6))
 @pytest.mark.parametrize("design", DESIGNS)
 def test_every_operation_ends_once(design, seed):

@@ -32,6 +32,7 @@ class Story:
         return (self.run.cluster.of("master") or self.run.cluster.of("name_node"))[0]
 
 
+@pytest.mark.proof_rows("modulo-0.7375-45")
 @pytest.mark.parametrize(("placement", "share", "over_s"), [("modulo", 0.7375, 45), ("ring", 0.171, 21)])
 def test_what_a_resize_costs(placement, share, over_s):
     story = Story("resize-modulo", placement={"name": placement})

@@ -36,6 +36,7 @@ def test_three_phase_commit_keeps_every_promise_while_nodes_only_crash(tried):
     assert set(reached) == SOMETIMES
 
 
+@pytest.mark.proof
 def test_a_branch_that_nobody_asked_to_vote_may_be_let_go_and_made_again():
     """The first branch ends with an abort and the second one commits: only the second was named in Prepare."""
     cut = [(1, "cut", "participant-0->coordinator-0", {}), (500, "mend", "participant-0->coordinator-0", {})]
@@ -54,7 +55,7 @@ def test_three_phase_commit_is_broken_by_a_network_that_is_cut():
     assert "atomicity" in {promise for promises in broken.values() for promise in promises}
 
 
-@pytest.mark.quick_rows("paxos_commit-timeout-5 seeds")
+@pytest.mark.proof_rows("presumed_abort-ordered-seeds 1-40", "presumed_abort-timeout-seeds 1-40", "presumed_commit-ordered-seeds 1-40", "presumed_commit-timeout-seeds 1-40", "paxos_commit-ordered-seeds 1-40", "paxos_commit-timeout-seeds 1-40")
 @pytest.mark.parametrize("tried", seeds(5, 40))
 @pytest.mark.parametrize("locking", ["ordered", "timeout"])
 @pytest.mark.parametrize("protocol", ["presumed_abort", "presumed_commit", "paxos_commit"])

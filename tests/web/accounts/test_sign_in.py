@@ -104,6 +104,7 @@ def test_ipv6_attempts_are_counted_per_prefix(person, client_of):
     assert [sign_in(client_of(), "ada", "wrong", f"::ffff:10.0.0.{number}") for number in range(SEVERAL + 1)] == [200] * (SEVERAL + 1)
 
 
+@pytest.mark.proof
 def test_password_spraying_is_throttled(redis, client_of):
     tried = [sign_in(client_of(), f"person{number}", "123456") for number in range(32)]
     assert tried == [200] * 30 + [429] * 2

@@ -23,7 +23,7 @@ EXPOSING = {
 """Configs that expose the planted bugs of consumer groups, for tests/systems/planted_bugs.py."""
 
 
-@pytest.mark.quick_rows("cooperative-short faults-2 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(2, 170, pieces=10))
 @pytest.mark.parametrize("rough", ROUGH)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
