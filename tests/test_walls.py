@@ -63,7 +63,6 @@ def test_a_sound_house_passes(house):
     assert result.returncode == 0, result.stdout + result.stderr
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("file", "source", "contract"), [
     ("simulator/engine/up.py", "import simulator.systems.ring\n", "Imports point down only"),
     ("simulator/systems/up.py", "from simulator.scenarios import *\n", "Imports point down only"),
@@ -116,7 +115,6 @@ def in_a_new_process(command: str) -> None:
     assert result.returncode == 0, result.stderr
 
 
-@pytest.mark.proof
 def test_the_plain_floors_import_without_a_framework():
     """What the imports say, tried: every module of the plain floors comes up, and no framework with it."""
     in_a_new_process(
@@ -129,7 +127,6 @@ def test_the_plain_floors_import_without_a_framework():
         "sys.exit('imported: ' + ', '.join(sorted(bad)) if bad else 0)\n")
 
 
-@pytest.mark.proof
 def test_systems_and_scenarios_import_without_numba():
     """Pages and commands that simulate nothing must not wait for a compiler."""
     in_a_new_process("import sys, simulator.systems, simulator.scenarios.play\n"

@@ -122,7 +122,6 @@ def test_a_bug_stays_hidden_where_the_page_says_so(run, key, flags):
     assert run(exercise_content.page(key).bug.command, *flags.split())["valid"] is True
 
 
-@pytest.mark.proof_rows("build-kafka")
 @pytest.mark.parametrize("key", exercises())
 def test_only_the_right_answer_blames_code_that_the_fix_changes(key):
     """The code that a wrong answer blames is also in the solution, which passes."""

@@ -45,6 +45,7 @@ def replaying(recording) -> dict:
     return {**DOCUMENT, "config": {"arrivals": {"law": "recorded", "recording": recording.key}, "service": {"law": "recorded"}}}
 
 
+@pytest.mark.proof
 def test_one_document_holds_all_and_comes_back_with_the_same_digest(finished, other):
     document = json.loads(json.dumps(service.export_document(finished), allow_nan=False))
     assert document["digest"] == finished.digest and document["journal"] == finished.journal
@@ -72,9 +73,7 @@ def test_the_series_has_every_sample_once_and_null_for_what_is_not_a_number(fini
     json.dumps(rows, allow_nan=False)
 
 
-@pytest.mark.quick_rows(
-    "change2-surprise-400", "change4-journal-400", "change12-recordings.a.arrival_ns-400", "change14-recordings.a.arrival_ns-400",
-    "change15-recordings.a.demand_ns-400")
+@pytest.mark.quick_rows("change2-surprise-400", "change4-journal-400", "change7-recordings-400", "change12-recordings.a.arrival_ns-400", "change14-recordings.a.arrival_ns-400", "change15-recordings.a.demand_ns-400", "change16-recordings.a.endpoints-400")
 @pytest.mark.parametrize(("change", "field", "status"), [
     ({"format": "distviz-run/9"}, "format", 400), ({"engine_version": "999"}, "engine_version", 409),
     ({"surprise": 1}, "surprise", 400), ({"scenario": []}, "scenario", 400), ({"journal": {}}, "journal", 400),

@@ -39,7 +39,6 @@ def test_precomputed_run_opens_instantly_for_all_users(who, member, queued):
     assert set(access.mine(who, Run.objects.all())) | set(access.visible(member, Run.objects.all())) == set(made)
 
 
-@pytest.mark.proof
 def test_nothing_is_prepared_twice(who, queued):
     service.create_run(DOCUMENTS[0], who)
     work(queued)

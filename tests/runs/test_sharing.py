@@ -72,7 +72,6 @@ def assert_whole(*runs: Run) -> None:
         assert payloads(run) == computed(run) and run.state == "done" and run.summary["digest"] == run.digest
 
 
-@pytest.mark.proof
 def test_identical_run_reuses_stored_trace(run, other, queued):
     work(queued)
     again = service.create_run(DOCUMENT | {"title": "Under another title", "text": "And with a text"}, other)
@@ -117,7 +116,6 @@ def test_duplicate_follows_running_run_live(run, other, queued, announced, monke
     assert Segment.objects.count() == WHOLE
 
 
-@pytest.mark.proof
 def test_queued_duplicates_are_computed_once(run, other, queued, monkeypatch):
     twin = service.create_run(DOCUMENT, other)
     assert queued == [run.pk, twin.pk]
@@ -175,7 +173,6 @@ def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, ord
     assert not Loan.objects.exists()
 
 
-@pytest.mark.proof
 def test_account_deletion_keeps_shared_traces(member, other, queued):
     runs = [service.create_run(DOCUMENT, member) for _ in range(3)]
     work(queued)
@@ -186,7 +183,6 @@ def test_account_deletion_keeps_shared_traces(member, other, queued):
     assert_whole(shown)
 
 
-@pytest.mark.proof
 def test_shared_trace_does_not_bypass_smaller_budget(staff, who, other, queued, monkeypatch):
     monkeypatch.setitem(
         BUDGETS,
@@ -247,7 +243,6 @@ def test_with_private_traces_only_own_public_and_precomputed_runs_are_reused(run
     assert service.create_run(DOCUMENT, staff).state == "done"
 
 
-@pytest.mark.proof
 def test_with_private_traces_a_stranger_does_not_follow_a_run_that_is_being_computed(run, other, queued, monkeypatch, settings):
     settings.DISTVIZ_PRIVATE_TRACES = True
     second = service.create_run(DOCUMENT, other)

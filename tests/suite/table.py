@@ -5,7 +5,7 @@ runs all the same.
 """
 
 import csv
-from collections import Counter
+from collections import Counter, defaultdict
 from pathlib import Path
 from typing import NamedTuple
 
@@ -70,9 +70,13 @@ def case_s(table: Table, group: Group) -> float:
     return table[group].seconds / table[group].cases if group in table else UNRECORDED_S
 
 
-def cheap_proofs(table: Table) -> list[Group]:
-    """The proofs whose cases are cheap enough for `make test`."""
-    return [group for group in table if group.tier == PROOF and case_s(table, group) < CHEAP_S]
+def cheap_proofs(table: Table) -> list[str]:
+    """The functions whose proofs are cheap enough for `make test`, over all subjects: their rows often share a run."""
+    excess_s: dict[str, float] = defaultdict(float)
+    for group, cost in table.items():
+        if group.tier == PROOF:
+            excess_s[group.test] += cost.seconds - cost.cases * CHEAP_S
+    return [function for function, seconds in excess_s.items() if seconds < 0]
 
 
 def quick_total(table: Table) -> float:

@@ -23,7 +23,10 @@ def test_the_quick_tests_fit_their_budget(costs):
 
 
 def test_no_cheap_test_is_a_proof(costs, pytestconfig):
-    assert [group.test for group in table.cheap_proofs(costs) if group in pytestconfig.stash[COLLECTED]] == [], "remove the marker"
+    proofs = {proof.function for proof in pytestconfig.stash[PROOFS]}
+    # Those of tests/released need an unpacked and upgraded archive, which is charged only to the first of them.
+    cheap = [function for function in table.cheap_proofs(costs) if function in proofs and not function.startswith("tests/released/")]
+    assert cheap == [], "remove the marker"
 
 
 def test_every_test_folder_has_a_quick_case(costs, pytestconfig):

@@ -41,7 +41,7 @@ def test_cost_table_round_trip(tmp_path):
 
 def test_a_proof_is_cheap_by_the_mean_of_its_cases():
     costs = {quick(1): Cost(1, 0.1), proof("cheap"): Cost(100, 29.0), proof("expensive"): Cost(2, 0.6)}
-    assert table.cheap_proofs(costs) == [proof("cheap")]
+    assert table.cheap_proofs(costs) == [proof("cheap").test]
     assert table.case_s(costs, proof("new")) == table.UNRECORDED_S
 
 
