@@ -37,6 +37,7 @@ RULES = (
     (r"\.github/|\.ci/|\.gitignore|Makefile", "suite project", ""),
     (r"tests/(costs\.tsv|cheap_rows\.txt|mutations\.json|lint_js\.toml|walls\.ini)", "suite", ""),
     (r"(tests/.+)/conftest\.py", r"\1", ""),
+    (r"tests/(\w+)/(?!(.+/)?test_).+\.py$", "", r"\1"),  # a test may run it as a program, without importing it
     (r"tests/(?!conftest|settings).*\.py$", "", ""),  # only the tests that import it
     (r"(tests/\w+)/", r"\1", ""),
     (r"", "project", EVERYTHING),

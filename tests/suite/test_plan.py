@@ -93,6 +93,7 @@ def test_a_path_selects_its_own_proofs_before_those_of_its_users(path, own, user
 def test_a_test_selects_itself_and_a_helper_the_tests_that_import_it():
     assert targets("tests/suite/test_plan.py") == [["tests/suite/test_plan.py"], [], [], []]
     assert "tests/suite/test_changes.py" in targets("tests/suite/changes.py")[2]
+    assert "released" in targets("tests/released/programs/python_api.py")[2]
     assert "tests/test_deploy.py" not in targets("tests/suite/changes.py")[2]
 
 
