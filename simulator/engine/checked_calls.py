@@ -51,7 +51,7 @@ def check_timer(node: Node, name: str) -> None:
         raise NodeError(UNHANDLED_TIMER, role=type(node).__name__, name=repr(name), handler=handler)
 
 
-def check_then(node: Node, then: str, force: bool) -> None:
+def check_then(node: Node, then: str, force: bool = True) -> None:
     """The handler that `persist` is to call must exist. A write that is not forced never calls it."""
     if then and not hasattr(node, handler := f"on_{then}"):
         error = NodeError(UNHANDLED_WRITE, role=type(node).__name__, name=repr(then), handler=handler)

@@ -6,7 +6,7 @@ from typing import cast
 from simulator.engine.actor import Node
 from simulator.engine.checked_calls import wrong_signature
 from simulator.engine.checked_declarations import accepts
-from simulator.engine.checked_fields import ClassAttributes, Fields
+from simulator.engine.checked_fields import DIFFERENT, DURABLE, IN_PLACE, NO_FIELD, SHARED, ClassAttributes, Fields
 from simulator.engine.checked_node import install_checks
 from simulator.engine.checked_telling import CheckedTelling
 from simulator.engine.cluster import Cluster
@@ -17,6 +17,8 @@ from simulator.engine.setup import Setup
 from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.engine.world import Role
+
+__all__ = ["DIFFERENT", "DURABLE", "IN_PLACE", "NO_FIELD", "SHARED", "CheckedCluster"]  # a release offered the constants here
 
 
 class CheckedCluster(Cluster):

@@ -10,6 +10,7 @@ from simulator.engine.log import Log
 from simulator.engine.plain import SCALARS
 from simulator.engine.recordable import attributes, is_data_object
 from simulator.engine.snapshots import CONTAINERS
+from simulator.engine.snapshots import Snapshot as Snapshot  # a release offered it here
 
 FINITE_SCALARS = SCALARS - {float}
 IMMUTABLE_SCALARS = SCALARS | {bytes}

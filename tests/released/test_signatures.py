@@ -8,7 +8,7 @@ from tests.released.release import HERE, RELEASES
 from tests.released.signatures import changed_call, incompatibility, recorded
 
 
-@pytest.mark.proof
+@pytest.mark.quick_rows(RELEASES[-1])
 @pytest.mark.parametrize("name", RELEASES)
 def test_released_calls_still_work(name):
     signatures = recorded(HERE / name)
