@@ -8,6 +8,7 @@ MAX_INSTANCES = 1000
 
 
 def name_option(default: str) -> str:
+    """The option for a component's name."""
     return quantity(
         default,
         N_("Name"),
@@ -18,18 +19,22 @@ def name_option(default: str) -> str:
 
 
 def instances_option(default: int = 1) -> int:
+    """The option for the number of instances."""
     return quantity(default, N_("Instances"), ge=1, le=MAX_INSTANCES)
 
 
 def cores_option(default: int = 1) -> int:
+    """The option for the cores of one instance."""
     return quantity(default, N_("Cores"), ge=1, le=1000, about=N_("CPU cores per instance. Each core processes one call at a time."))
 
 
 def price_option() -> float:
+    """The option for the hourly price of one instance."""
     return quantity(0.0, N_("Price"), "1/h", ge=0, le=1_000_000, about=N_("Per instance, in any currency."))
 
 
 def guessed_option() -> list[str]:
+    """The option that lists the values which an import had to guess."""
     return quantity(
         [],
         N_("Guessed values"),
