@@ -52,10 +52,19 @@ def wait_for_server(port: int, process: subprocess.Popen) -> None:
     wait_until(listens, what=f"a server on port {port}")
 
 
+def procfs() -> Path:
+    """/proc. Where there is none, as on macOS, the test that inspects processes is skipped."""
+    if sys.platform != "linux":
+        import pytest  # the benchmarks use this module too
+
+        pytest.skip("reads /proc")
+    return Path("/proc")
+
+
 def alive(pid: int) -> bool:
     """Whether the process is there and not a zombie."""
     try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
+        return (procfs() / f"{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
     except OSError:
         return False
 
@@ -63,30 +72,30 @@ def alive(pid: int) -> bool:
 def command_of(pid: int) -> str:
     """What the process was started with; "" where it has ended."""
     try:
-        return Path(f"/proc/{pid}/cmdline").read_text().replace("\0", " ")
+        return (procfs() / f"{pid}/cmdline").read_text().replace("\0", " ")
     except OSError:
         return ""
 
 
 def resident_mb(pid: int) -> float:
     """The memory of a process."""
-    status = Path(f"/proc/{pid}/status").read_text()
+    status = (procfs() / f"{pid}/status").read_text()
     return int(status.split("VmRSS:")[1].split()[0]) / 1024
 
 
 def peak_mb(pid: int) -> float:
     """The most memory that a process had since `forget_peak`."""
-    return int(Path(f"/proc/{pid}/status").read_text().split("VmHWM:")[1].split()[0]) / 1024
+    return int((procfs() / f"{pid}/status").read_text().split("VmHWM:")[1].split()[0]) / 1024
 
 
 def forget_peak(pid: int) -> None:
     """Count the most memory of a process from now on."""
-    Path(f"/proc/{pid}/clear_refs").write_text("5")
+    (procfs() / f"{pid}/clear_refs").write_text("5")
 
 
 def _parents() -> dict[int, int]:
     parents = {}
-    for entry in Path("/proc").iterdir():
+    for entry in procfs().iterdir():
         if entry.name.isdigit():
             try:
                 fields = (entry / "stat").read_text().rpartition(")")[2].split()
@@ -161,7 +170,7 @@ class Stack:
 
     def redis_url(self) -> str:
         """The address of its Valkey, password included."""
-        told = Path(f"/proc/{self.pids()['web']}/environ").read_bytes().split(b"\0")
+        told = (procfs() / f"{self.pids()['web']}/environ").read_bytes().split(b"\0")
         return next(line.decode().partition("=")[2] for line in told if line.startswith(b"REDIS_URL="))
 
     def said(self, words: str) -> bool:
