@@ -22,6 +22,7 @@ class Finder:
             except KeyboardInterrupt:
                 {reaction}
 
+signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell ignores it in background jobs
 sys.meta_path.insert(0, Finder())
 sys.argv[1:] = ["hunt", "raft"]
 runpy.run_module({module!r}, run_name="__main__")
