@@ -65,7 +65,7 @@ def test_a_round_trip_through_jepsens_formats_changes_no_verdict(seed):
     ('[{"type": "invoke", "process": 0, "f": "read"}', "Line 1: missing ] at the end of the input."),
     ("[1]", 'Line 1: each entry must be a map, such as {"type": "invoke", "process": 0, "f": "read"}.'),
     ("[NaN]", "Line 1: invalid JSON number, or a value nested too deeply."),
-    ("[" * 5000, "Line 1: invalid JSON number, or a value nested too deeply."),
+    pytest.param("[" * 1_000_000, "Line 1: invalid JSON number, or a value nested too deeply.", id="deep"),
     ("{:a " * 5000, "Line 1: the value is nested too deeply."),
     ('{:type :invoke, :f :read, :process 0}\n\n{:type :invoke, :f "a', 'Line 3: unexpected ".'),
     ("{:type :invoke, :f :read, :process 0}\n{:type :ok, :f}", "Line 2: a map has a key without a value."),
