@@ -13,8 +13,8 @@ from simulator.scenarios import play
 from simulator.scenarios.document import with_config
 from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin
-from simulator.systems.load_balancer import simulation
-from simulator.systems.load_balancer.kernel import compilation
+from simulator.systems.load_balancer import series, simulation
+from simulator.systems.load_balancer.kernel import compilation, workspace
 from tests.proof import seeds
 from tests.scenarios import digests
 from tests.systems.load_balancer.twins import STRATEGIES, balancer, compare, drawn_actions, drawn_options, requests
@@ -28,6 +28,8 @@ def uncompiled(monkeypatch):
     there = [False]
     monkeypatch.setattr(compiled, "elsewhere", [True])
     monkeypatch.setattr(compilation, "is_there", lambda _strategy, _state: there[0])
+    monkeypatch.setattr(workspace, "_latest", [])  # these keep the compiled kernel of the test before
+    monkeypatch.setattr(series, "_latest", [])
     return there
 
 
