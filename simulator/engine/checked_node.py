@@ -19,7 +19,7 @@ LIST = N_("{name} contains a list: use a tuple, and replace it instead of mutati
 SET = N_("{name} contains a set: use a frozenset, and replace it instead of mutating it.")
 NOT_FINITE = N_("{name} contains {value}, which a trace cannot record: use None or a finite number.")
 OTHER_TYPE = N_("{name} contains a value of type {type}, which a trace cannot record: use a number, str, Enum, tuple, frozenset or dict.")
-SHARED_OBJECT = N_("{name} contains an object of class {type}, which sender and receiver share: use a NamedTuple or a dataclass.")
+SHARED_OBJECT = N_("{name} contains an object of class {type}, which sender and receiver share: use a NamedTuple or a frozen dataclass.")
 
 
 class _EngineState:

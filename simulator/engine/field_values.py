@@ -16,7 +16,7 @@ FINITE_SCALARS = SCALARS - {float}
 IMMUTABLE_SCALARS = SCALARS | {bytes}
 
 
-def unsupported(value: object, finite: bool) -> object | None:
+def unsupported(value: object, finite: bool, visited: set[int] | None = None) -> object | None:
     """The first part of `value` whose type the node API does not list, or None. With `finite`, infinity and NaN count too."""
     if value.__class__ in SCALARS:
         return value if finite and isinstance(value, float) and not isfinite(value) else None
@@ -25,9 +25,11 @@ def unsupported(value: object, finite: bool) -> object | None:
     if not isinstance(value, (tuple, frozenset, dict, Log)) and not _is_record(value):
         return value
     items = _items(value)
-    if not FINITE_SCALARS.issuperset(map(type, items)):
+    visited = set() if visited is None else visited
+    if id(value) not in visited and not FINITE_SCALARS.issuperset(map(type, items)):
+        visited.add(id(value))
         for item in items:
-            if (found := unsupported(item, finite)) is not None:
+            if (found := unsupported(item, finite, visited)) is not None:
                 return found
     return None
 
@@ -47,10 +49,22 @@ def identical(first: object, other: object) -> bool:
 
 
 def immutable(value: object) -> bool:
-    """Whether `value` is made only of scalars, tuples and frozensets. A quick test for the usual message."""
-    if isinstance(value, (tuple, frozenset)):
-        return IMMUTABLE_SCALARS.issuperset(map(type, value)) or all(map(immutable, value))
-    return value.__class__ in IMMUTABLE_SCALARS
+    """Whether `value` is made only of scalars, Enums, tuples, frozensets and frozen dataclasses.
+
+    Each part is visited once: the vertices of a DAG, such as blocks with their parents, have exponentially many paths.
+    """
+    if isinstance(value, tuple) and IMMUTABLE_SCALARS.issuperset(map(type, value)):  # the usual message
+        return True
+    waiting, visited = [value], set()
+    while waiting:
+        item = waiting.pop()
+        if type(item) in IMMUTABLE_SCALARS or isinstance(item, Enum) or id(item) in visited:
+            continue
+        if not (isinstance(item, (tuple, frozenset)) or _is_frozen_record(item)):
+            return False
+        visited.add(id(item))
+        waiting += _items(item)
+    return True
 
 
 def detached(value: object, shared: list[object] | None = None) -> object:
@@ -63,7 +77,7 @@ def detached(value: object, shared: list[object] | None = None) -> object:
             return value
         kept = _kept_by_identity(value)
         if shared is not None:
-            shared += [item for item in kept.values() if not _is_record(item) and is_data_object(item) and attributes(item)]
+            shared += [item for item in kept.values() if _is_shared_data(item)]
         return deepcopy(value, kept)
     except (TypeError, AttributeError, KeyError, RecursionError):  # it cannot be copied
         return value
@@ -78,15 +92,25 @@ def _kept_by_identity(value: object) -> dict[int, object]:
             continue
         visited.add(id(item))
         by_identity = type(item).__eq__ is object.__eq__
-        if isinstance(item, (tuple, frozenset, Log, *CONTAINERS)):
+        if immutable(item):  # a constant may be compared with `is`
+            kept[id(item)] = item
+        elif isinstance(item, (tuple, frozenset, Log, *CONTAINERS)):
             waiting += (*item, *item.values()) if isinstance(item, dict) else item
-        elif _is_record(item) and not (by_identity and item.__dataclass_params__.frozen):  # type: ignore[attr-defined]
+        elif _is_record(item) and not by_identity:
             waiting += _items(item)
         elif by_identity or not is_data_object(item):
             kept[id(item)] = item
         else:
             waiting += attributes(item).values()
     return kept
+
+
+def _is_shared_data(value: object) -> bool:
+    return not (immutable(value) or _is_frozen_record(value)) and is_data_object(value) and bool(attributes(value))
+
+
+def _is_frozen_record(value: object) -> bool:
+    return _is_record(value) and value.__dataclass_params__.frozen  # type: ignore[attr-defined]
 
 
 def _is_record(value: object) -> bool:

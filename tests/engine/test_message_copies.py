@@ -1,0 +1,40 @@
+"""A message is copied only as far as it can change, so that constants and objects used as keys keep their identity."""
+
+from dataclasses import dataclass
+
+import pytest
+
+from simulator.engine.field_values import detached, unsupported
+from tests.engine.custom_nodes import Data, Lease, Phase, SlottedLease, Table
+
+
+@dataclass(frozen=True)
+class Value:
+    name: object
+
+
+@pytest.mark.parametrize("constant", [Value("noop"), Value((Phase.IDLE, b"x")), Data(Value(1))], ids=["flat", "nested", "tuple"])
+def test_a_frozen_constant_keeps_its_identity_beside_what_is_copied(constant):
+    message, shared = Data([constant, Lease()]), []
+    received = detached(message, shared)
+    assert received == message and received.body[0] is constant and received.body[1] is not message.body[1]
+    assert detached(Data(constant)).body is constant and shared == []
+
+
+def test_a_frozen_dataclass_with_a_dict_is_copied():
+    table = Table({"a": 1})
+    assert detached(Data(table)).body.rows is not table.rows
+
+
+def test_a_dataclass_that_equals_only_itself_is_shared_and_reported():
+    lease, shared = SlottedLease(), []
+    assert detached(Data(Value(lease)), shared).body.name is lease
+    assert shared == [lease]
+
+
+def test_a_dag_is_searched_by_its_vertices_and_not_by_its_paths():
+    vertex = Data(())
+    for _ in range(100):
+        vertex = Data((vertex, vertex))
+    kept = detached(Data([vertex])).body[0] is vertex  # not inside the assertion, which would print every path
+    assert kept and unsupported(vertex, finite=True) is None
