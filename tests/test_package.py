@@ -90,7 +90,6 @@ def test_help_lists_existing_commands(capsys):
     assert all(f"  {command} " in told for command in COMMANDS) and set(COMMANDS) - {"run"} <= set(get_commands())
 
 
-@pytest.mark.proof
 def test_judge_command_imports_no_heavy_modules():
     program = """
 import sys

@@ -65,6 +65,7 @@ def test_custom_system_outage_is_detected_from_operations(page, site, name):
     assert (early["tone"], late["tone"]) == (BLUE, RED) and late["words"].startswith("Outage: no operation has succeeded"), late
 
 
+@pytest.mark.proof
 def test_audit_detects_wrong_severity_and_wrong_figures():
     reader = Reader(recorded(CASES["hung database"][0]))
     assert [allowed(reader, reader.state(at_s * S))[0] for at_s in (4, 15)] == [{BLUE}, {RED}]

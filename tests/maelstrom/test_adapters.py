@@ -101,7 +101,7 @@ def test_only_unknown_requests_get_error_10(start):
     probe.finish()
 
 
-@pytest.mark.proof_rows("go-reply", "go-error", "go-timeout")
+@pytest.mark.proof_rows("go-reply", "go-error", "go-timeout", "rust-reply", "rust-error", "rust-timeout")
 @pytest.mark.parametrize(
     ("reply", "expected"),
     [
@@ -123,7 +123,7 @@ def test_an_rpc_ends_exactly_once(start, reply, expected):
     assert probe.step("lin-kv", {"type": "read_ok", "value": 4} | matched) == probe.fire(timer["timer"]) == []
 
 
-@pytest.mark.quick_rows("rust")
+@pytest.mark.proof
 def test_clock_randomness_and_message_ids_come_from_the_host(start):
     def sample(seed):
         probe = ready(start, seed)
@@ -135,7 +135,7 @@ def test_clock_randomness_and_message_ids_come_from_the_host(start):
     assert first == same and first[0] != other[0] and first[1] != other[1]
 
 
-@pytest.mark.proof_rows("go")
+@pytest.mark.proof_rows("go", "rust")
 def test_real_time_uses_real_timers_and_no_extension(start):
     probe = start(None)
     probe.write("c0", probe.init_body())

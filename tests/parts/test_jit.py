@@ -120,7 +120,7 @@ def test_cached_kernel_is_recompiled_if_its_classes_moved():
     assert are_cached([unit])
 
 
-@pytest.mark.proof_rows("arrivals0")
+@pytest.mark.proof
 @pytest.mark.parametrize("arrivals", [{"law": "poisson", "rate_per_s": 500.0}, {"law": "bursty"}, {"law": "curve"}])
 def test_every_kernel_sends_the_same_requests_for_the_same_seed(arrivals):
     config = Config.model_validate({"arrivals": arrivals})

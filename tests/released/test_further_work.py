@@ -67,7 +67,7 @@ def check_completed(server, id: str) -> None:
     assert list(run.segments.order_by("number").values_list("number", flat=True)) == list(range(run.segment_count))
 
 
-@pytest.mark.quick_rows("dea996b")
+@pytest.mark.proof
 @copies(large=False)
 def test_the_reconciler_completes_queued_and_half_done_runs(server):
     with patch.object(task_queue, "waiting", return_value=0):  # the queue in Redis was lost
@@ -76,6 +76,7 @@ def test_the_reconciler_completes_queued_and_half_done_runs(server):
         check_completed(server, id)
 
 
+@pytest.mark.proof
 @copies(since="fccde2f")
 def test_task_queued_by_release_completes_partial_run(server):
     """Redis holds a task name and a run id."""

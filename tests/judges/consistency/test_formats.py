@@ -202,7 +202,6 @@ def test_shared_cases_get_expected_verdicts(name):
     assert judge(found.history)[0].verdict == CASE_VERDICTS[name]
 
 
-@pytest.mark.proof_rows("kv-c50-ok")
 @pytest.mark.skipif(not PUBLIC.exists(), reason="the public histories of the shared folder are not here")
 @pytest.mark.parametrize("file", sorted(PUBLIC.glob("porcupine/*.txt")), ids=lambda file: file.stem)
 def test_porcupine_kv_histories_get_expected_verdicts(file):

@@ -137,7 +137,7 @@ def waiting(nodes) -> list[tuple]:
     return [(node["id"], txn) for node in having(nodes, "participant", *RUNNING) for txn in node["waiting"]]
 
 
-@pytest.mark.proof_rows("paxos-commit-seeds 2-6", "three-phase-seeds 2-6")
+@pytest.mark.proof
 @each_seed
 @pytest.mark.parametrize("name", setups("two_phase_commit"))
 def test_atomic_commit(name, seeds):

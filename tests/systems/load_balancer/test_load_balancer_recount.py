@@ -65,6 +65,7 @@ def overlap(from_ns, until_ns, warm_up_ns=0):
     return max(0, min(DURATION_NS, DURATION_NS if until_ns is None else until_ns) - max(from_ns, warm_up_ns))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("some", SEEDS)
 def test_samples_match_exported_requests(some):
     for seed in some:
