@@ -65,7 +65,8 @@ def _shorter(before: object, after: object) -> Edit:
 
 
 def _in_shown_order(items: set[object]) -> tuple[object, ...]:
-    return tuple(sorted(items, key=repr) if SCALARS.issuperset(map(type, items)) else plain(items))
+    ordered = sorted(items, key=repr)
+    return tuple(ordered if SCALARS.issuperset(map(type, ordered)) else plain(items))
 
 
 def _copied(kind: int, what: object) -> Edit:
