@@ -1,6 +1,6 @@
 """The actor kernel for custom systems: after every event it checks the node, so that no broken rule goes unnoticed."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import cast
 
 from simulator.engine.actor import Node
@@ -10,7 +10,8 @@ from simulator.engine.checked_fields import DIFFERENT, DURABLE, IN_PLACE, NO_FIE
 from simulator.engine.checked_node import install_checks
 from simulator.engine.checked_telling import CheckedTelling
 from simulator.engine.cluster import Cluster
-from simulator.engine.field_values import detached
+from simulator.engine.compared_values import ComparedValues
+from simulator.engine.field_values import detached, immutable
 from simulator.engine.network import Network
 from simulator.engine.node_warnings import Findings
 from simulator.engine.setup import Setup
@@ -33,13 +34,15 @@ class CheckedCluster(Cluster):
         self.findings = Findings(facts)
         self.mutated: dict[int, dict[str, object]] = {}
         self._fields: dict[int, Fields] = {}
+        self._compared: dict[type[Node], ComparedValues] = {}
         super().__init__(facts, options, seed, network, setup, trace)
 
     def add(self, id: str, role: type[Role]) -> Role:
         """See Cluster.add."""
         classes = self.facts.cache.setdefault("class attributes", {})  # kept across runs, as the attributes are
         if role not in classes:
-            classes[role] = install_checks(role), ClassAttributes(role)
+            classes[role] = install_checks(role), ClassAttributes(role), ComparedValues(role)
+        self._compared[role] = classes[role][2]
         for finding in classes[role][0]:
             self.findings.report(finding)
         node = super().add(id, role)
@@ -52,16 +55,22 @@ class CheckedCluster(Cluster):
         method = getattr(role, name)
 
         def checked(node: Node, *arguments: object) -> None:
+            cluster = cast("CheckedCluster", node.cluster)
             if len(arguments) == 2:  # a message, which may be delivered twice and is shown as it was sent
-                arguments = (detached(arguments[0]), arguments[1])
+                arguments = (detached(arguments[0], uncopied=cluster.compared()), arguments[1])
             try:
-                cast("CheckedCluster", node.cluster)._fields[node.index].run(method, node, *arguments)
+                cluster._fields[node.index].run(method, node, *arguments)
             except TypeError:
                 if not accepts(method, 1 + len(arguments)):
                     raise wrong_signature(role, name, len(arguments)) from None
                 raise
 
         return checked
+
+    def compared(self) -> Iterator[object]:
+        """The values that the system compares with `is`. They are looked up only if the result is read."""
+        for values in self._compared.values():
+            yield from values.among(self.ordered)
 
     def of(self, role: str | type[Role]) -> list[Role]:
         """See Cluster.of. If begin() has assigned `role` in every node of a class, they are still found by the role of the class."""
@@ -97,6 +106,7 @@ class CheckedCluster(Cluster):
 
 
 def _module_level(node: Node) -> list[str]:
-    """The private fields to which begin() gave a global of its module, which all nodes and runs share."""
+    """The private fields to which begin() gave a mutable global of its module, which all nodes and runs share."""
     shared = getattr(node.__class__.begin, "__globals__", {}).values()
-    return [name for name, value in node.__dict__.items() if name[0] == "_" and any(value is other for other in shared)]
+    private = {name: value for name, value in node.__dict__.items() if name[0] == "_"}
+    return [name for name, value in private.items() if any(value is other for other in shared) and not immutable(value)]

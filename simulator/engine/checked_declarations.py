@@ -5,13 +5,14 @@ import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import fields, is_dataclass, replace
-from inspect import signature, unwrap
+from inspect import signature
 from itertools import count, pairwise
-from types import CodeType, FunctionType
+from types import CodeType
 from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Node, snake
 from simulator.engine.checked_calls import NodeError
+from simulator.engine.node_code import code_objects, own_code, own_methods
 from simulator.engine.properties import Property
 from simulator.engine.reserved_names import RESERVED, RESERVED_NAME
 from simulator.engine.system import System
@@ -22,7 +23,10 @@ if TYPE_CHECKING:
 
 EVENTS = ("operations", "health")
 """Events that a property may watch besides fields."""
+DYNAMIC_ACCESS = ("setattr", "vars", "__dict__")
+"""Code that uses one of these may create a field of any name."""
 NOT_WATCHED = N_("{property} would never be checked: it watches {name}, which is not a field of any node.")
+NOT_A_TUPLE = N_("{property} would never be checked: watch must be a tuple, and a single name needs a trailing comma.")
 TAKEN_HANDLER = N_(
     "The message name {name} clashes with {handler}, a callback that the engine calls without a message. Rename the message."
 )
@@ -77,10 +81,13 @@ def check_watches(cluster: "CheckedCluster") -> None:
     for checked in cluster.telling.properties:
         if checked.watch and known.isdisjoint(checked.watch):
             modules = dict.fromkeys([checked.check.__module__, *(role.__module__ for role in roles)])
-            code = [*roles, *(value for module in modules for value in _own_values(module))]
-            if set(_attribute_names(code)).isdisjoint(checked.watch):
-                name = checked.watch if isinstance(checked.watch, str) else ", ".join(checked.watch)
-                cluster.findings.report(NodeError(NOT_WATCHED, property=checked.key, name=name))
+            codes = code_objects([*roles, *(value for module in modules for value in _own_values(module))])
+            if any(name in code.co_names for code in codes for name in checked.watch):
+                continue
+            if isinstance(checked.watch, str):
+                cluster.findings.report(NodeError(NOT_A_TUPLE, property=checked.key))
+            elif not any(name in code.co_names for role in roles for code in own_code(role) for name in DYNAMIC_ACCESS):
+                cluster.findings.report(NodeError(NOT_WATCHED, property=checked.key, name=", ".join(checked.watch)))
 
 
 def check_unchecked_nodes(system: System, config: object) -> None:
@@ -97,8 +104,7 @@ def check_unchecked_nodes(system: System, config: object) -> None:
 
 def reserved_assignments(role: type[Node], names: tuple[str, ...]) -> Iterator[tuple[str, CodeType, int]]:
     """The name, method and line of each `self.NAME = ...` in the class and its custom base classes, for these names."""
-    bases = [base for base in role.__mro__ if not base.__module__.startswith(f"{__package__}.")]
-    for code in (member.__code__ for base in bases for member in vars(base).values() if isinstance(member, FunctionType)):
+    for code in (method.__code__ for method in own_methods(role)):
         for before, step in pairwise(dis.get_instructions(code)) if code.co_argcount and set(names) & set(code.co_names) else ():
             loaded = before.argval[-1:] if isinstance(before.argval, tuple) else (before.argval,)  # Python 3.13 loads two at once
             if step.opname == "STORE_ATTR" and step.argval in names and "LOAD_" in before.opname and loaded == code.co_varnames[:1]:
@@ -107,15 +113,3 @@ def reserved_assignments(role: type[Node], names: tuple[str, ...]) -> Iterator[t
 
 def _own_values(module: str) -> Iterable[object]:
     return vars(sys.modules[module]).values() if module in sys.modules else ()
-
-
-def _attribute_names(values: Iterable[object]) -> Iterator[str]:
-    for value in values:
-        if isinstance(value, type):
-            members = [member for base in value.__mro__ for member in vars(base).values()]
-            yield from _attribute_names(member for member in members if isinstance(member, FunctionType))
-        elif isinstance(value, FunctionType):
-            yield from _attribute_names([getattr(unwrap(value), "__code__", None)])
-        elif isinstance(value, CodeType):
-            yield from value.co_names
-            yield from _attribute_names(value.co_consts)

@@ -3,7 +3,7 @@
 `CheckedNode` is inserted between a custom class and `Node` when the class is first used, so built-in nodes pay nothing for it.
 """
 
-from collections.abc import Hashable
+from collections.abc import Hashable, Iterable
 from traceback import walk_tb
 from typing import Literal
 
@@ -19,6 +19,8 @@ LIST = N_("{name} contains a list: use a tuple, and replace it instead of mutati
 SET = N_("{name} contains a set: use a frozenset, and replace it instead of mutating it.")
 NOT_FINITE = N_("{name} contains {value}, which a trace cannot record: use None or a finite number.")
 OTHER_TYPE = N_("{name} contains a value of type {type}, which a trace cannot record: use a number, str, Enum, tuple, frozenset or dict.")
+TYPE_ERRORS = (LIST, SET, NOT_FINITE, OTHER_TYPE)
+"""Only a strict run reports these."""
 SHARED_OBJECT = N_("{name} contains an object of class {type}, which sender and receiver share: use a NamedTuple or a frozen dataclass.")
 
 
@@ -43,7 +45,7 @@ class CheckedNode(Node):
             for name, value in zip(names, m, strict=True):
                 check_type(f"{type(m).__name__}.{name}", value, finite=False)
         shared: list[object] = []
-        super().send(dst, detached(m, shared))
+        super().send(dst, detached(m, shared, _compared(self)))
         for value in shared:
             report(self, NodeError(SHARED_OBJECT, name=type(m).__name__, type=type(value).__name__))
 
@@ -78,13 +80,13 @@ class CheckedNode(Node):
         if is_strict(self):
             check_type(f"{type(self).__name__}.invoke(key)", key)
             check_type(f"{type(self).__name__}.invoke(value)", value)
-        return super().invoke(f, detached(key), detached(value))
+        return super().invoke(f, key, value)
 
     def complete(self, operation: int, outcome: Literal["ok", "fail", "info"], result: object = None) -> None:
         """See Node.complete."""
         if is_strict(self):
             check_type(f"{type(self).__name__}.complete(result)", result)
-        super().complete(operation, outcome, detached(result))
+        super().complete(operation, outcome, result)
 
 
 def install_checks(role: type[Node]) -> list[NodeError]:
@@ -125,6 +127,11 @@ def hidden_method(node: Node, error: TypeError) -> NodeError | None:
         if callable(getattr(Node, name, None)) and not callable(getattr(node, name, None)):
             return NodeError(HIDDEN_METHOD, name=f"{type(node).__name__}.{name}")
     return None
+
+
+def _compared(node: Node) -> Iterable[object]:
+    """A class keeps this base when it is used again with `check_nodes=False`, in a cluster that has no such method."""
+    return getattr(node.cluster, "compared", tuple)()
 
 
 for _name in RESERVED:

@@ -3,11 +3,13 @@
 import json
 from collections import deque
 from collections.abc import Callable
+from functools import cached_property
 from typing import TYPE_CHECKING, cast
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.engine.field_diff import ITEMS, WHOLE, Edit, edit
+from simulator.engine.field_values import detached, is_filled_in
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.recordable import recordable
 from simulator.engine.telling import Telling
@@ -42,6 +44,23 @@ class CheckedTelling(Telling):
             if kind != WHOLE:
                 self.values.append(value)
 
+    def invoke(self, world: Cluster, node: Node, f: str, key: object, value: object) -> int:
+        """See Telling.invoke."""
+        self._invoked[len(self.operations)] = value
+        return super().invoke(world, node, f, _detached(world, key), _detached(world, value))
+
+    def complete(self, world: Cluster, number: int, outcome: str, result: object) -> None:
+        """See Telling.complete. As in Jepsen, a client may fill in the reads of a transaction before it completes."""
+        operation, value = self.open.get(number), self._invoked.pop(number, None)
+        if operation and operation.value is not value and is_filled_in(operation.value, value):
+            operation.value = _detached(world, value)
+        super().complete(world, number, outcome, _detached(world, result))
+
+    @cached_property
+    def _invoked(self) -> dict[int, object]:
+        """The client's own value of each open operation."""
+        return {}
+
 
 def tolerant_lines(rows: list[object]) -> bytes:
     """The same as `trace.lines`, which refuses infinity and NaN."""
@@ -51,6 +70,10 @@ def tolerant_lines(rows: list[object]) -> bytes:
         if len(rows) > 1:
             return b"".join(tolerant_lines([row]) for row in rows)
         return json.dumps(plain(rows[0]), sort_keys=True, separators=(",", ":")).encode() + b","
+
+
+def _detached(world: Cluster, value: object) -> object:
+    return detached(value, uncopied=cast("CheckedCluster", world).compared())
 
 
 def _shorter(before: object, after: object) -> Edit:

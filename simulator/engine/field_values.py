@@ -5,6 +5,7 @@ from copy import deepcopy
 from dataclasses import fields, is_dataclass
 from enum import Enum
 from math import isfinite
+from typing import cast
 
 from simulator.engine.log import Log
 from simulator.engine.plain import SCALARS
@@ -67,15 +68,16 @@ def immutable(value: object) -> bool:
     return True
 
 
-def detached(value: object, shared: list[object] | None = None) -> object:
+def detached(value: object, shared: list[object] | None = None, uncopied: Iterable[object] = ()) -> object:
     """`value` itself if it cannot change, otherwise a copy, as if it had been serialised.
 
-    An object that equals only itself is never copied, because its copy would be another value. If it holds data, it is added to `shared`.
+    The objects in `uncopied`, and any that equals only itself, are never copied, because a copy would be another value. Each that holds
+    data is added to `shared`.
     """
     try:
         if immutable(value) or not (isinstance(value, (tuple, *CONTAINERS)) or is_dataclass(value)):
             return value
-        kept = _kept_by_identity(value)
+        kept = _kept_by_identity(value, {id(item) for item in uncopied})
         if shared is not None:
             shared += [item for item in kept.values() if _is_shared_data(item)]
         return deepcopy(value, kept)
@@ -83,7 +85,19 @@ def detached(value: object, shared: list[object] | None = None) -> object:
         return value
 
 
-def _kept_by_identity(value: object) -> dict[int, object]:
+def is_filled_in(before: object, after: object) -> bool:
+    """Whether `after` is `before`, except that it may have any value in place of a None."""
+    if before is None or before is after:
+        return True
+    if type(before) is not type(after) or (isinstance(before, dict) and list(before) != list(cast(dict[object, object], after))):
+        return False
+    if not (isinstance(before, (list, tuple, dict)) or _is_record(before)):
+        return (before == after) is True  # arrays compare element by element
+    first, second = list(_items(before)), list(_items(after))
+    return len(first) == len(second) and all(map(is_filled_in, first, second))
+
+
+def _kept_by_identity(value: object, uncopied: set[int]) -> dict[int, object]:
     kept: dict[int, object] = {}
     waiting, visited = [value], set()
     while waiting:
@@ -92,7 +106,7 @@ def _kept_by_identity(value: object) -> dict[int, object]:
             continue
         visited.add(id(item))
         by_identity = type(item).__eq__ is object.__eq__
-        if immutable(item):  # a constant may be compared with `is`
+        if id(item) in uncopied or immutable(item):  # a constant may be compared with `is`
             kept[id(item)] = item
         elif isinstance(item, (tuple, frozenset, Log, *CONTAINERS)):
             waiting += (*item, *item.values()) if isinstance(item, dict) else item
@@ -121,6 +135,6 @@ def _items(value: object) -> Iterable[object]:
     """The values that a collection or a dataclass holds directly."""
     if isinstance(value, dict):
         return value.values()
-    if isinstance(value, (tuple, frozenset, Log)):
+    if isinstance(value, (list, tuple, frozenset, Log)):
         return value
     return [getattr(value, field.name, None) for field in fields(value)]  # type: ignore[arg-type]

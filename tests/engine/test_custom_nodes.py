@@ -183,9 +183,11 @@ def test_the_checks_do_not_change_a_run():
     assert digest(True) == digest(False)
 
 
-@pytest.mark.parametrize("watch", [("tciks",), "ticks"], ids=["misspelt", "without a comma"])
-def test_property_watching_unknown_field_is_rejected(watch):
-    with pytest.raises(NodeError, match="would never be checked: it watches t"):
+@pytest.mark.parametrize(
+    ("watch", "cause"), [(("tciks",), "it watches tciks"), ("ticks", "watch must be a tuple")], ids=["misspelt", "without a comma"]
+)
+def test_property_watching_unknown_field_is_rejected(watch, cause):
+    with pytest.raises(NodeError, match=f"would never be checked: {cause}"):
         start(watch=watch)
 
 

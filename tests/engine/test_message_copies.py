@@ -4,8 +4,9 @@ from dataclasses import dataclass
 
 import pytest
 
-from simulator.engine.field_values import detached, unsupported
-from tests.engine.custom_nodes import Data, Lease, Phase, SlottedLease, Table
+from simulator.engine.clock import MS
+from simulator.engine.field_values import detached, is_filled_in, unsupported
+from tests.engine.custom_nodes import Data, Lease, Phase, SlottedLease, Table, start
 
 
 @dataclass(frozen=True)
@@ -38,3 +39,35 @@ def test_a_dag_is_searched_by_its_vertices_and_not_by_its_paths():
         vertex = Data((vertex, vertex))
     kept = detached(Data([vertex])).body[0] is vertex  # not inside the assertion, which would print every path
     assert kept and unsupported(vertex, finite=True) is None
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [
+        ([["r", "x", None], ["w", "y", 1]], [["r", "x", [5]], ["w", "y", 1]], True),
+        (Table({"x": None}), Table({"x": 0}), True),
+        ([["r", "x", None], ["w", "y", 1]], [["r", "x", 5], ["w", "y", 2]], False),
+        ([None], [1, 2], False),
+        ([None], (1,), False),
+        ({"x": None}, {"y": 1}, False),
+        ({"x": 1}, {}, False),
+    ],
+)
+def test_filling_in_replaces_nothing_but_none(before, after, expected):
+    assert is_filled_in(before, after) is expected
+
+
+def test_an_operation_keeps_the_value_that_its_client_reuses():
+    run = start(tick="batch = {'x': 1}; operation = self.invoke('write', None, batch); batch.clear(); self.complete(operation, 'ok')")
+    run.advance(10 * MS)
+    assert run.cluster.telling.operations[0].value == {"x": 1}
+
+
+def test_a_field_that_is_compared_only_with_none_is_copied():
+    run = start(
+        begin="self._sent = {}",
+        tick="self._sent is not None and self.send(self.id, Data(self._sent))",
+        receive="m.body['touched'] = self.received = True",
+    )
+    run.advance(20 * MS)
+    assert [(node.received, node._sent) for node in run.cluster.ordered] == [(True, {})] * 2

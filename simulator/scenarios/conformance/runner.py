@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import cast
 
 from simulator.engine.action import Action, ActionRefused
+from simulator.engine.checked_node import TYPE_ERRORS, NodeError
 from simulator.engine.clock import MS, text_s
 from simulator.engine.node_warnings import strict
 from simulator.engine.protocol import Protocol
@@ -97,7 +98,9 @@ def running(subject: Subject, case: Case, seed: int, keep: bool = False, cut: Pl
         finding = explain_stuck(subject.source, stuck, watchdog.halfway, run.cluster if run else None)
         raise Failed(in_run(finding, case, seed, run)) from None
     except (Exception, SystemExit) as error:  # user code may raise anything
-        raise Failed(in_run(explain(subject.source, error), case, seed, run)) from error
+        finding = in_run(explain(subject.source, error), case, seed, run)
+        is_silent_in_a_run = isinstance(error, NodeError) and error.template in TYPE_ERRORS
+        raise Failed(replace(finding, command=()) if is_silent_in_a_run else finding) from error
     subject.runs += 1
     subject.reached.update(run.cluster.telling.reached)
 

@@ -70,7 +70,9 @@ def cast(config): return dict.fromkeys(IDS, Peer)
 
 
 class Case(NamedTuple):
-    """`warns`: the start of the only warning. `like`: the case whose results count, where the releases computed wrong ones."""
+    """`warns`: the start of the only warning. `like`: the case whose results count, where the releases computed wrong ones.
+    `wrong_on`: the one release that did.
+    """
 
     begin: str = "pass"
     tick: str = "pass"
@@ -79,6 +81,7 @@ class Case(NamedTuple):
     top: str = ""
     warns: str = ""
     like: str = ""
+    wrong_on: str = ""
 
     def source(self) -> str:
         """The system's file."""
@@ -243,7 +246,9 @@ CLASSES = {
     ),
     "object_message": Case(tick="self.send(to, Box(n))", members="def on_box(self, m, src): self.see(m.n)", top="MESSAGES = (Data, Box)"),
     "unsent_start": Case(top="class Start(NamedTuple): pass\nMESSAGES = (Data, Start)", warns="The message name Start"),
-    "watch_by_computed_name": Case(tick="setattr(self, 'x' + str(1), n)", top="WATCH = ('x1',)", warns="holds would never be checked"),
+    "watch_by_computed_name": Case(tick="setattr(self, 'x' + str(1), n)", top="WATCH = ('x1',)"),
+    "watch_without_comma": Case(top="WATCH = 'ticks'", warns="holds would never be checked: watch must be a tuple"),
+    "private_after_none": Case("self._x = None", "self._x = self._x or {}; self._x[n] = n; self.see(self._x)"),
     "similar_rule": Case(tick="self.see(self.lacks('skips_a_tick_2'))", warns="lacks('skips_a_tick_2') names no planted bug"),
     "unused_then": Case(tick="self.persist('ticks', force=False, then='stored')", warns="Peer has no handler for then='stored'"),
     "durable_letter": Case("self.x = 0", "self.x += 1; self.persist(); self.see(self.x)", members="durable = 'x'"),
@@ -254,4 +259,34 @@ CLASSES = {
         top="GAUGES = {'up': ('Up', '', lambda world: world.nodes['peer-0'].up)}",
     ),
 }
-CASES = {case: made for name, value in VALUES.items() for case, made in _with_value(name, value).items()} | MUTATED | NAMES | CLASSES
+IDENTITIES = {
+    "constant_compared": Case(
+        tick="body = NOOP if n % 2 else Record(0)",
+        receive="self.see(m.body is not NOOP)",
+        top="NOOP = Record(0)",
+        warns="Data contains",
+        wrong_on="6212eb7e",
+    ),
+    "constant_compared_first": Case(tick="body = [EMPTY]", receive="self.see(EMPTY is m.body[0])", top="EMPTY = Frozen({})"),
+    "class_constant_compared": Case(
+        tick="body = self.EMPTY", receive="self.see(m.body is Peer.EMPTY)", members="EMPTY = {}", wrong_on="6212eb7e"
+    ),
+    "echo_compared": Case(
+        "self._request = {'n': 0}",
+        "body = self._request",
+        "self.see(m.body is self._request); m.n and self.send(src, Data(0, m.body))",
+        wrong_on="6212eb7e",
+    ),
+    "reads_filled_in": Case(
+        tick="txn = {'x': None}; op = self.invoke('txn', None, txn); txn['x'] = n; self.complete(op, 'ok')",
+        top="def violated(world): return any(op.value['x'] is None for op in world.operations)",
+        wrong_on="6212eb7e",
+    ),
+}
+CASES = (
+    {case: made for name, value in VALUES.items() for case, made in _with_value(name, value).items()}
+    | MUTATED
+    | NAMES
+    | CLASSES
+    | IDENTITIES
+)

@@ -288,3 +288,9 @@ def test_the_checks_leave_the_system_as_it_was(own):
     assert check_system("lease-lock", only=["runs", "repeatability"]).ok
     assert simulate(folder.scenarios()["lease-lock"])["digest"] == before
     assert vars(role) == methods
+
+
+@pytest.mark.parametrize(("statement", "is_offered"), [("self.note('x', value=[1])", False), ("1 / 0", True)], ids=["type", "exception"])
+def test_a_command_is_offered_only_if_its_run_shows_the_finding(own, statement, is_offered):
+    finding = checked(own, changed(on_write(statement)), "runs").findings[0]
+    assert bool(finding.command) is is_offered

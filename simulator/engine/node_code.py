@@ -1,0 +1,45 @@
+"""Lists the bytecode of a custom system."""
+
+from collections.abc import Iterable, Iterator
+from inspect import unwrap
+from types import CodeType, FunctionType
+
+from simulator.engine.actor import Node
+
+
+def own_methods(role: type[Node]) -> list[FunctionType]:
+    """The methods of a node class that are not the engine's."""
+    return [member for base in _bases(role) for member in vars(base).values() if isinstance(member, FunctionType)]
+
+
+def own_values(role: type[Node]) -> list[object]:
+    """The custom classes that a node class is made of, and the globals of their methods."""
+    return [*_bases(role), *(value for module in own_modules(role) for value in module.values())]
+
+
+def own_modules(role: type[Node]) -> list[dict[str, object]]:
+    """The namespaces in which the custom methods of a node class run: of a file, a script or a notebook."""
+    return [method.__globals__ for method in {method.__module__: method for method in own_methods(role)}.values()]
+
+
+def own_code(role: type[Node]) -> list[CodeType]:
+    """The code in the files of those methods, without what they import."""
+    files = {method.__code__.co_filename for method in own_methods(role)}
+    return [code for code in code_objects(own_values(role)) if code.co_filename in files]
+
+
+def code_objects(values: Iterable[object]) -> Iterator[CodeType]:
+    """The code of the functions among `values`, of the methods of the classes among them, and of whatever that code defines."""
+    for value in values:
+        if isinstance(value, type):
+            members = [member for base in value.__mro__ for member in vars(base).values()]
+            yield from code_objects(member for member in members if isinstance(member, FunctionType))
+        elif isinstance(value, FunctionType):
+            yield from code_objects([getattr(unwrap(value), "__code__", None)])
+        elif isinstance(value, CodeType):
+            yield value
+            yield from code_objects(value.co_consts)
+
+
+def _bases(role: type[Node]) -> list[type]:
+    return [base for base in role.__mro__ if not base.__module__.startswith(f"{__package__}.")]
