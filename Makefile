@@ -35,9 +35,15 @@ tools:
 chromium: tools
 	@$(VENV) -m tests.tools.chromium
 
-# Compile once here, so that parallel test processes do not all do it.
-kernels: tools
+# Compile once here, so that parallel test processes do not all do it. The stamp lies in Numba's cache, and is deleted with it.
+COMPILED = simulator/parts/jit/__pycache__/compiled.stamp
+KERNEL_FOLDERS = $(addprefix simulator/,engine parts systems/architecture systems/load_balancer scenarios/builtin)
+
+kernels: $(COMPILED)
+
+$(COMPILED): requirements.txt $(wildcard .venv/pyvenv.cfg) $(shell find $(KERNEL_FOLDERS) -name '*.py' -o -name '*.json') | tools
 	@$(VENV) -c "from simulator.runs.warm import warm; warm()"
+	@mkdir -p $(@D) && touch $@
 
 test: chromium kernels
 	@$(PYTEST) --whole-files -m "not proof and not lint"
