@@ -50,17 +50,17 @@ def pytest_runtest_makereport(item):
     return report
 
 
-@pytest.fixture(autouse=True)
-def _compiles_here(monkeypatch):
-    """Each test begins as a process that compiles what it lacks: a task that ran in the test before may have changed that."""
-    monkeypatch.setattr(compiled, "elsewhere", [False])
-
-
-@pytest.fixture(autouse=True)
-def default_language():
-    """A request in Chinese leaves its language active in the thread, whichever test comes next."""
-    yield
-    translation.deactivate()
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_teardown(item, nextitem):
+    """Undo what a test may leave behind. This is a hook, because an autouse fixture costs seconds over all tests."""
+    product = (item.funcargs or {}).get("product")
+    try:
+        return (yield)
+    finally:
+        compiled.elsewhere[0] = False  # a task sets it
+        translation.deactivate()  # a request in Chinese leaves its language active in the thread
+        if product and not (nextitem and nextitem.get_closest_marker("stack")):
+            product.stop()  # its compiler would compete with the remaining tests
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -21,6 +21,12 @@ from tests.scenarios import digests
 from tests.scenarios.expected_violations import EXPECTED, expected
 
 ROOT = Path(__file__).resolve().parents[2]
+LONG = (
+    "architecture-bug-to-find", "architecture-hotel-search", "architecture-social-post", "architecture-stolen-passwords",
+    "commit-presumptions", "commit-three-protocols", "commit-throughput-collapses", "edge-ten-thousand", "large-cluster",
+    "log-group-coordinator", "log-group-one-dies", "retry-storm",
+)
+"""Scenarios that take a second or more, and run little code that the others do not."""
 
 
 def test_there_is_a_gallery():
@@ -71,6 +77,7 @@ def outcome_of(key: str, seed: int) -> tuple[str, set[str], str]:
     return summary["digest"], {violation["property"] for violation in summary.get("breaches", ())}, checksum(json.loads(json.dumps(summary)))
 
 
+@pytest.mark.proof_rows(*LONG)
 @pytest.mark.parametrize("key", builtin())
 def test_the_digest_is_frozen(key):
     """Under the scenario's own seed if a digest is recorded for that, otherwise under seed 1."""
@@ -79,16 +86,20 @@ def test_the_digest_is_frozen(key):
     assert digest == digests.frozen()["digests"][key][str(seed)]
 
 
+@pytest.mark.proof_rows(*LONG)
 @pytest.mark.parametrize("key", builtin())
 def test_a_scenario_violates_exactly_what_it_declares(key):
     _digest, violated, _summary = outcome_of(key, builtin()[key].seed)
     assert violated == expected(key), "tests/scenarios/expected_violations.py lists the violations that a scenario is meant to show"
 
 
-def test_the_summaries_are_as_recorded(pytestconfig):
+@pytest.mark.proof_rows("long")
+@pytest.mark.parametrize("length", ["short", "long"])
+def test_the_summaries_are_as_recorded(pytestconfig, length):
     """test_recorded_summaries.py has some of them in full."""
-    lines = [f"{key} {outcome_of(key, document.seed)[2]}" for key, document in builtin().items()]
-    assert_as_recorded(pytestconfig, Path(__file__).with_name("transcripts") / "all-summaries.txt", "\n".join(lines))
+    keys = [key for key in builtin() if (key in LONG) == (length == "long")]
+    lines = [f"{key} {outcome_of(key, builtin()[key].seed)[2]}" for key in keys]
+    assert_as_recorded(pytestconfig, Path(__file__).with_name("transcripts") / f"{length}-summaries.txt", "\n".join(lines))
 
 
 def test_each_declared_violation_belongs_to_a_scenario_and_has_a_reason():

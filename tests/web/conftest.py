@@ -58,7 +58,7 @@ def client_of():
 def visitor(client_of, db):
     """A visitor's client that has a session, as after a look at any page in open mode."""
     client = client_of()
-    client.get("/recordings/")
+    client.get("/judge/")
     return client
 
 
