@@ -46,7 +46,7 @@ $(COMPILED): requirements.txt $(wildcard .venv/pyvenv.cfg) $(shell find $(KERNEL
 	@mkdir -p $(@D) && touch $@
 
 test: chromium kernels
-	@$(PYTEST) --whole-files -m "not proof and not lint"
+	@$(PYTEST) --whole-files --low-overhead -m "not proof and not lint"
 
 # FULL=1 can be interrupted, and resumes if the code has not changed.
 proof: chromium kernels

@@ -22,11 +22,14 @@ from tests.scenarios.expected_violations import EXPECTED, expected
 
 ROOT = Path(__file__).resolve().parents[2]
 LONG = (
-    "architecture-bug-to-find", "architecture-hotel-search", "architecture-social-post", "architecture-stolen-passwords",
-    "commit-presumptions", "commit-three-protocols", "commit-throughput-collapses", "edge-ten-thousand", "large-cluster",
-    "log-group-coordinator", "log-group-one-dies", "retry-storm",
+    "architecture-account-limit", "architecture-bug-to-find", "architecture-cache-flushed", "architecture-functions-or-servers",
+    "architecture-half-open", "architecture-hidden-outage", "architecture-hotel-search", "architecture-out-or-up",
+    "architecture-retry-storm", "architecture-social-post", "architecture-stolen-passwords", "architecture-stolen-tokens",
+    "architecture-three-layers", "commit-presumptions", "commit-three-protocols", "commit-throughput-collapses", "edge-ten-thousand",
+    "edge-uplink-hour", "hdfs-thousand-nodes", "large-cluster", "log-group-coordinator", "log-group-joins", "log-group-one-dies",
+    "retry-storm",
 )
-"""Scenarios that take a second or more, and run little code that the others do not."""
+"""Scenarios that take half a second or more, and run little code that the others do not."""
 
 
 def test_there_is_a_gallery():

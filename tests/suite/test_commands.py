@@ -126,3 +126,29 @@ def test_a_missing_chromium_fails_in_ci(monkeypatch, variable, status):
     monkeypatch.setattr(chromium, "get", lambda: None)
     assert chromium.main() == status
     assert "export REQUIRE_CHROMIUM=1" in (ROOT / ".ci/run").read_text(encoding="utf-8")
+
+
+PHASES = """
+import pytest
+
+@pytest.fixture
+def fails_before(): raise ValueError
+@pytest.fixture
+def fails_after(): yield; raise ValueError
+@pytest.fixture(autouse=True)
+def _django_set_urlconf(): pass
+
+def test_setup(fails_before): pass
+def test_teardown(fails_after): pass
+def test_call(): assert False
+@pytest.mark.skip
+def test_skipped(): pass
+def test_idle_fixture(request): assert "_django_set_urlconf" not in request.fixturenames
+@pytest.mark.urls
+def test_needed_fixture(request): assert "_django_set_urlconf" in request.fixturenames
+"""
+
+
+def test_low_overhead_reports_a_failure_in_every_phase(run, tmp_path):
+    (tmp_path / "tests/test_small.py").write_text(PHASES)
+    assert "1 failed, 3 passed, 1 skipped, 2 errors" in run("-ptests.suite.overhead", "--low-overhead", "-Wignore")
