@@ -21,6 +21,8 @@ INSTALL = @python=; \
 VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 # One process for each core, up to four.
 PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgroup --no-loadscope-reorder
+# Idle BLAS threads spin, and the other cores have tests of their own.
+QUICKLY = OPENBLAS_NUM_THREADS=1 $(PYTEST) --whole-files --low-overhead
 PROOFS = $(if $(ONLY),--only=$(ONLY),$(if $(FULL),,$(if $(SHARE),--share=$(SHARE),--share=commit '--changed-since=$(BASE)')))
 
 .PHONY: run tools chromium kernels test proof costs transcripts witnesses validate bench docs messages lint format lock wheels ranges
@@ -46,14 +48,14 @@ $(COMPILED): requirements.txt $(wildcard .venv/pyvenv.cfg) $(shell find $(KERNEL
 	@mkdir -p $(@D) && touch $@
 
 test: chromium kernels
-	@$(PYTEST) --whole-files --low-overhead -m "not proof and not lint"
+	@$(QUICKLY) -m "not proof and not lint"
 
 # FULL=1 can be interrupted, and resumes if the code has not changed.
 proof: chromium kernels
 	@$(PYTEST) -m proof $(if $(FULL),-p tests.tools.journal) $(PROOFS)
 
 costs: chromium kernels
-	@$(PYTEST) --whole-files --record-costs=$(if $(ONLY)$(FULL),all,changed) $(if $(ONLY),--only=$(ONLY))
+	@$(QUICKLY) --record-costs=$(if $(ONLY)$(FULL),all,changed) $(if $(ONLY),--only=$(ONLY))
 
 transcripts: chromium kernels
 	@$(PYTEST) --whole-files --record-transcripts $$(grep -rlE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(ONLY),tests))

@@ -51,16 +51,13 @@ def pytest_runtest_makereport(item):
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_teardown(item, nextitem):
+def pytest_runtest_teardown():
     """Undo what a test may leave behind. This is a hook, because an autouse fixture costs seconds over all tests."""
-    product = (item.funcargs or {}).get("product")
     try:
         return (yield)
     finally:
         compiled.elsewhere[0] = False  # a task sets it
         translation.deactivate()  # a request in Chinese leaves its language active in the thread
-        if product and not (nextitem and nextitem.get_closest_marker("stack")):
-            product.stop()  # its compiler would compete with the remaining tests
 
 
 @pytest.fixture(scope="session", autouse=True)

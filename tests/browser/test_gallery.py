@@ -14,6 +14,7 @@ COLOURS = """canvas => {
 }"""
 
 
+@pytest.mark.proof
 def test_a_stranger_runs_a_scenario_crashes_a_server_and_gets_a_branch(page):
     parent = run_scenario(page, TITLE)
     before = wait_until_done(page, f"/api/runs/{parent}/")
