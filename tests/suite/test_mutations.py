@@ -16,6 +16,7 @@ from tests.tools.mutations import first_failure, listed
         ("a.py", "return a < b or c", ["return a <= b or c", "return a < b and c"]),
         ("a.py", "return [a for a in b if a is not None]", ["return [a for a in b if a is None]"]),
         ("a.py", "return min(a, b) - 1", ["return min(a, b)", "return max(a, b) - 1"]),
+        ("a.py", "a = b; c += a", ["a = b; c -= a"]),
         ("a.py", "return 'a or b'  # not this", []),
         (
             "a.js",

@@ -7,7 +7,7 @@ import tokenize
 
 from tests.tools.texts_js import scan
 
-COMMON = {" < ": " <= ", " <= ": " < ", " > ": " >= ", " >= ": " > ", " += ": " -= ", " -= ": " += "}
+COMMON = {" < ": " <= ", " <= ": " < ", " > ": " >= ", " >= ": " > ", r" \+= ": " -= ", " -= ": " += "}
 COMMON |= {r" [-+] 1\b(?!\.)": "", r"\bmin\(": "max(", r"\bmax\(": "min("}
 PYTHON = COMMON | {" == ": " != ", " != ": " == ", " is (?!not )": " is not ", "(?<! not) in ": " not in ", r"\bnot ": ""}
 PYTHON |= {r"\band ": "or ", r"\bor ": "and "}
