@@ -2,6 +2,8 @@
 
 import pytest
 
+from simulator.systems.architecture.kernel import compilation
+from simulator.systems.architecture.usage import billed
 from tests.systems.architecture.diagrams import built, chain, clients, constant, go
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -64,6 +66,27 @@ def test_provisioned_concurrency_is_cheaper_above_60_percent_utilisation(use, ch
 
 def working(ms):
     return [{"do": "work", "time": constant(ms)}]
+
+
+def three_calls(monkeypatch, **more):
+    """Calls of 1 s that arrive at 0.1, 0.2 and 0.3 s, run in plain Python until all have finished."""
+    monkeypatch.setattr(compilation, "are_available", lambda _units: False)
+    config = function(10, "deterministic", steps=working(1000), start=constant(0.0001), **more)
+    return go(built(config, seconds=2, keep=False), 2, (0.35, "rate", "", {"factor": 0.0}))
+
+
+@pytest.mark.parametrize(("concurrency", "environments", "busy_s"), [(1, 3, 3.0), (3, 1, 1.2)])
+def test_environment_is_idle_once_its_last_call_has_finished(monkeypatch, concurrency, environments, busy_s):
+    state = three_calls(monkeypatch, concurrency=concurrency).state
+    assert (state.pools["busy"][0], state.pools["idle"][0]) == (0, environments)
+    assert billed(state)[0, 0] == pytest.approx(busy_s, abs=0.01)
+
+
+@pytest.mark.parametrize(("provisioned", "provisioned_s"), [(1, 1.2), (2, 2.2), (3, 3.0)])
+def test_busy_time_is_billed_as_provisioned_up_to_the_provisioned_concurrency(monkeypatch, provisioned, provisioned_s):
+    """At least one environment is busy for 1.2 s, at least two for 1 s, and all three for 0.8 s."""
+    state = three_calls(monkeypatch, provisioned=provisioned).state
+    assert billed(state)[:, 0].tolist() == pytest.approx([3.0, provisioned_s, 3], abs=0.01)
 
 
 def test_burst_of_3000_calls_cold_starts_1000_and_throttles_2000():

@@ -110,6 +110,12 @@ def test_bad_update_breaks_only_first_wave_and_is_rolled_back(first_share, broke
     assert nodes["cloud-0"].rollout.phase == "halted" and firmwares(nodes) == [1] * 100 and nodes["device-0"].broken == 0
 
 
+def test_good_update_breaks_no_device():
+    config = laid(FLEET, {"devices": {"count": 2, "nodes": 1}, "updates": {"first_share": 1}})
+    found = summary(config, 6, [(1, "roll_out", "cloud-0")])
+    assert (found["updated"], found["broken"], found["ever_broken"]) == (2, 0, 0)
+
+
 def test_rollout_waits_for_partitioned_site_and_survives_cloud_crash():
     actions = [*outage(0.5, 40), (1, "roll_out", "cloud-0"), (20, "crash", "cloud-0"), (22, "restart", "cloud-0")]
     assert played(FLEET, 39, actions[:1] + actions[2:])["cloud-0"].rollout.wave == 1

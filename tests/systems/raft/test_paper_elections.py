@@ -42,6 +42,13 @@ def test_a_server_that_receives_a_request_with_a_stale_term_number_rejects_it():
     assert bench.feed(0, asks(4), 2) == [("server-2", Vote(5, False))]
 
 
+def test_the_rejection_of_a_stale_term_reports_no_log_conflict():
+    """The logs were not compared, so the hint is the index that the sender tried: the one after prev_log_index."""
+    bench = Bench()
+    bench.feed(0, heartbeat(5), 1)
+    assert bench.feed(0, AppendEntries(4, 3, 4, (), 0, 7), 2) == [("server-2", AppendEntriesReply(5, False, 3, None, 4, 7))]
+
+
 # 5.2
 
 

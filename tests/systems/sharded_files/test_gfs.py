@@ -8,7 +8,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
 from simulator.scenarios.document import parse
 from simulator.systems.sharded_files.gfs.measures import master, replicas, states
-from simulator.systems.sharded_files.gfs.messages import Chunk, Piece
+from simulator.systems.sharded_files.gfs.messages import Chunk, FindChunks, Piece
 from simulator.systems.sharded_files.gfs.regions import DEFINED, INCONSISTENT, PADDING, UNDEFINED, mingled_writes, regions
 from simulator.systems.sharded_files.gfs.space import Entry, Space, applied, replayed
 from tests.proof import seeds
@@ -139,6 +139,16 @@ def test_a_master_that_was_restarted_grants_no_lease_for_60_s():
     assert 0 not in master(bench.world)._leases
     bench.until(72)
     assert bench.outcomes()[-1] == "ok" and bench.world.operations[-1].completed_ns > 68 * S and not breaches(bench.run)
+
+
+def test_a_lease_request_that_cannot_be_granted_is_dropped_and_those_for_other_chunks_stay_queued():
+    bench = Bench(quiet() | {"files": 2}).until(1)
+    node = bench.world.node = master(bench.world)
+    request = FindChunks(1, "mutate", "f0", 0, -1)
+    node.grant("client-0", request, 0)
+    node._where = {0: node._where[0]}  # no replica of chunk 1 is known
+    node.grant("client-1", FindChunks(1, "mutate", "f1", 0, -1), 1)
+    assert node._waiting == {0: (("client-0", request),)} and list(node._raising) == [0]
 
 
 # Data flow (3.2)
