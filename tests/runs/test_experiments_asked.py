@@ -43,6 +43,13 @@ def test_only_so_many_at_a_time(who, other):
     service.create_experiment(DOCUMENT, other, WANTED)
 
 
+@pytest.mark.parametrize(("duration_s", "events"), [(5, 20_000_000), (1000, 80_000_000)])
+def test_the_event_budget_is_20_per_expected_request_and_at_least_20_million(who, duration_s, events):
+    """Four seeds at 1,000 requests per second."""
+    wanted = {"axes": [{"path": "arrivals.rate_per_s", "values": [1000]}], "seeds": 4, "duration_s": duration_s, "warm_up_s": 0}
+    assert service.create_experiment(DOCUMENT, who, wanted).budget_events == events
+
+
 def test_a_scenario_that_goes_takes_no_experiment_along(who):
     scenario = Scenario.objects.create(key="x", document=parse(DOCUMENT).document(), **who.marks())
     made = service.create_experiment(DOCUMENT, who, WANTED, scenario)

@@ -7,7 +7,7 @@ import pytest
 from simulator.engine.action import Action
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from simulator.scenarios.questions import guesses, plan
+from simulator.scenarios.questions import edits, guesses, plan
 from simulator.scenarios.questions.faults import in_force
 from simulator.scenarios.questions.search import smallest
 from tests.scenarios.questions import S, answer, answers, exponential, scenario, service, shop, single, users
@@ -31,6 +31,13 @@ def late_share(servers: int, rate: float, service_rate: float, limit_s: float) -
 def database(rate: float, endpoint: str, below_ms: float) -> dict:
     store = {"kind": "store", "name": "db", "cores": 1, "read": exponential(10), "write": exponential(10)}
     return scenario([users(rate, asks=[{"part": "db", "endpoint": endpoint}]), store], objective={"below_ms": below_ms})
+
+
+def test_slowing_a_database_multiplies_an_earlier_slowdown_and_keeps_other_faults():
+    config = parse(shop()).options
+    others = [Action(0, "slower", "cache-0", {"factor": 5.0}), Action(0, "crash", "a-0", {})]
+    _config, faults = edits.slowed(config, [Action(0, "slower", "db-0", {"factor": 3.0}), *others], "db", 2.0)
+    assert faults == [Action(0, "slower", "db-0", {"factor": 6.0}), *others]
 
 
 def test_twice_as_slow_matches_the_p99_of_mm1():

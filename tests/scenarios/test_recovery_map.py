@@ -4,9 +4,10 @@ import pytest
 
 from simulator.scenarios.document import parse
 from simulator.scenarios.questions import plan
-from simulator.scenarios.questions.recovery import recovery_row
+from simulator.scenarios.questions.recovery import Normal, _with_cause, recovery_row
 from simulator.scenarios.questions.recovery_verdict import verdict
 from simulator.scenarios.questions.trials import Lab
+from simulator.systems.architecture.probe import Sample
 from tests.scenarios.questions import answer, scenario, service, single, storm, users
 
 
@@ -127,3 +128,11 @@ def test_a_busy_diagram_gets_fewer_cells_and_seeds():
     small, large = (answer(single(rate, options={"cores": rate // 70}), "recovery") for rate in (70, 28_000))
     assert (small["seeds"], len(small["lengths_s"])) == (3, 8) and (large["seeds"], len(large["lengths_s"])) == (1, 4)
     assert len(large["loads"]) < len(small["loads"])
+
+
+@pytest.mark.parametrize(("sent", "retries", "retrying"), [(0, 0, False), (100, 20, False), (100, 21, True)])
+def test_retries_are_a_cause_only_above_a_fifth_of_the_requests(sent, retries, retrying):
+    before = Sample(at_s=10, queued=50, sent=500, ok=0, failed=0, retries=300, calls=(0, 800))
+    now = before._replace(at_s=12, sent=500 + sent, retries=300 + retries, calls=(0, 800 + sent + retries))
+    cell = _with_cause({}, plan.healthy(parse(storm())), before, now, Normal(queued=5, success=1.0, calls_per_s=[0.0, 50.0]))
+    assert cell["retrying"] == retrying

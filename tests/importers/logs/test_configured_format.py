@@ -5,6 +5,7 @@ from io import BytesIO
 import pytest
 
 from simulator.importers import logs, proxies
+from simulator.importers.logs.configured import configured_mapping
 from simulator.scenarios.mistake import Mistake
 
 NGINX = """http { log_format other '$remote_addr $status'; log_format own %s;
@@ -50,3 +51,10 @@ def test_a_format_string_that_does_not_match_is_ignored():
     current = proxies.read(BytesIO(CASES["bare"][0].encode()), "conf").current()
     text = "time,duration_ms\n" + "".join(f"{n},40\n" for n in range(50))
     assert set(logs.read(BytesIO(text.encode()), "log.csv", current=current).duration_ns.tolist()) == {40_000_000}
+
+
+@pytest.mark.parametrize("fields", [("$http_host", "$upstream_addr"), ("$upstream_addr", "$http_host")], ids=["last", "first"])
+def test_the_matching_format_string_with_the_most_known_fields_is_used(fields):
+    formats = [f"$upstream_connect_time|$msec|{field}|$request_time|$status" for field in fields]
+    head = [CASES["bare"][1].format(n=n, s=1 + n % 2) for n in range(10)]
+    assert "$upstream_addr" in configured_mapping(None, head, formats).pattern

@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 
 from simulator.importers.logs.work import work_of
+from simulator.scenarios.recordings.demand import Shape
 from tests.importers.logs.played import MS, played
 
 
@@ -102,3 +103,10 @@ def test_thousand_simulated_logs_are_usable_unless_shuffled(first):
         if seed % 5 == 0:
             busy = played("power_of_two", 8, 0.85, seed, count=6000)
             assert not work_of(busy.log(duration_ns=dealt(busy, seed)), 8).calibration.trusted, (seed, "the twin")
+
+
+def test_demand_is_matched_by_quantile_within_each_concurrency_class():
+    """The same demands take five times as long under load, so equal ranks must get equal demands."""
+    demands = np.linspace(10.0, 20.0, 400)
+    concurrency, response = np.repeat([0, 4], 400), np.concatenate([demands, 5 * demands])
+    assert Shape(concurrency, response).work(concurrency, response) == pytest.approx(np.tile(demands, 2), rel=0.01)

@@ -26,6 +26,14 @@ def only(text):
     return found.history
 
 
+def test_the_two_entries_of_a_nemesis_operation_count_once():
+    operations = ["start-partition", "start-partition", "stop-partition", "start-partition", "stop-partition"]
+    entries = [(10 * nth + delay, f) for nth, f in enumerate(operations, 1) for delay in (0, 1)]
+    nemesis = [{"type": "info", "process": "nemesis", "f": f, "time": at} for at, f in entries]
+    made = only("\n".join(map(json.dumps, [{"type": "invoke", "process": 0, "f": "read", "time": 0}, *nemesis])))
+    assert [(band["from_ns"], band["until_ns"]) for band in made.faults] == [(10, 30), (20, 30), (40, 50)]
+
+
 def test_edn_is_read_as_jepsen_writes_it():
     made = only(EDN)
     assert [(one.client, one.f, one.value, one.result, one.outcome, one.begins, one.ends) for one in made.operations] == [
