@@ -143,3 +143,19 @@ def test_the_offered_load_is_that_of_the_mean_rate_and_the_capacity_is_a_line(cu
     page, _asked = curve
     expect(page.get_by_text("About 19,000 requests in 60 s: 317/s on average, 900/s at peak. The servers can handle 1,000/s.")).to_be_visible()
     expect(page.locator(".curve-capacity line")).to_have_count(1)
+
+
+def test_rate_axis_includes_the_capacity_unless_that_would_flatten_the_curve(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    plots = page.evaluate("""async ([arrivals, capacities]) => {
+        const { html, render } = await import("/static/distviz/lib/html.js");
+        const { CurvePlot } = await import("/static/distviz/setup/rate_curve_plot.js");
+        return capacities.map((capacity) => {
+            const host = document.createElement("div");
+            render(html`<${CurvePlot} id="curve" arrivals=${arrivals} end_s=${60} capacity=${capacity} />`, host);
+            const plot = [Number(host.querySelector("circle").getAttribute("aria-valuemax")), !!host.querySelector(".curve-capacity")];
+            render(null, host);
+            return plot;
+        });
+    }""", [ARRIVALS, [None, 500, 2699, 2700]])
+    assert plots == [[1000, False], [1000, True], [3000, True], [1000, False]], "the limit is three times the peak of 900/s"

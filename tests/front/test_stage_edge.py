@@ -300,3 +300,8 @@ def test_svg_export_has_a_dot_per_device(page, stage):
     assert {"site-2", "Devices by data age", "40 devices"} <= set(texts(root))
     sizes = [circle.get("r") for circle in root.iter(f"{SVG}circle")]
     assert 120 in map(sizes.count, set(sizes))
+
+
+def test_broker_is_overloaded_from_ten_queued_connection_requests(ask):
+    brokers = [{}, {"knocking": 9}, {"knocking": 10}, {"knocking": 11}]
+    assert [ask("systems/edge/fleet.js", "isSwamped", fields) for fields in brokers] == [False, False, True, True]

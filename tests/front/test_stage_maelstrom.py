@@ -253,3 +253,23 @@ def test_recording_on_a_server_shows_its_evidence_and_offers_no_faults(page, sit
     page.get_by_role("button", name="Show the counterexample").first.click()
     expect(page.locator(".verdict-part li")).to_have_count(2)
     expect(page.locator(".verdict-part li").last).to_contain_text("elements: ")
+
+
+def test_violation_takes_the_translation_of_the_check_with_its_template_and_values(page, site):
+    lost, stale = "{node} lost a message", "{node} is stale"
+    checks = [
+        {"template": lost, "values": {"node": "n0"}, "said": "n0 丢失了消息"},
+        {"template": stale, "values": {"node": "n1"}, "said": "n1 已过时"},
+        {"template": lost, "values": {"node": "n1"}, "said": "n1 丢失了消息"},
+    ]
+    breaches = [{"template": lost, "values": {"node": node}} for node in ("n1", "n2")]
+    texts = evaluate(
+        page,
+        site,
+        """const { adaptSegment } = await load("segments");
+        const tables = { messages: { kind: [] }, operations: [], breaches: given.breaches };
+        adaptSegment({ tables }, [], { workload: "broadcast", nodes: [] }, given.checks);
+        return tables.breaches.map(({ values }) => values.text);""",
+        {"checks": checks, "breaches": breaches},
+    )
+    assert texts == ["n1 丢失了消息", "n2 lost a message"]

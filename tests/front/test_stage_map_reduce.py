@@ -17,6 +17,12 @@ TOLD = """async ([attempts, t_ns]) => {
   const { lines, most } = linesOf(attempts);
   return { lines: Object.fromEntries(lines), most, names: attempts.map(({ attempt }) => parseAttempt(attempt)), span: spanAt(t_ns) };
 }"""
+STRAGGLERS = """async (given) => [...(await import("/static/distviz/systems/map_reduce/tasks.js")).stragglersOf(...given)]"""
+WRAPPED = """async ([text, letters, count]) => {
+  const { wrapped } = await import("/static/distviz/systems/map_reduce/labels.js");
+  const pen = { width: ({ length }) => length, context: { font: "1px monospace", measureText: ({ length }) => ({ width: length }) } };
+  return wrapped(pen, text, letters, count);
+}"""
 BLUE_SHARE = """async () => {
   for (let left = 5; left > 0; left -= 1) await new Promise(requestAnimationFrame);
   const canvas = document.querySelector(".lane-canvas canvas");
@@ -86,3 +92,27 @@ def test_headline_shows_job_progress_and_stragglers(page, site):
     expect(headline).to_contain_text("stragglers")
     rows = dict(row.split("\n") for row in headline.locator("> div").all_inner_texts())
     assert rows == {"maps": "24 of 24", "reducers": "3 of 4", "speculative attempts": "2", "stragglers": "r3"}
+
+
+def test_straggler_takes_half_as_long_again_as_the_completed_attempts_of_its_kind(blank):
+    def attempt(name, since_ns, until_ns, **more):
+        return {"attempt": name, "since_ns": since_ns, "until_ns": until_ns, **more}
+
+    def stragglers(ended, t_ns):
+        return blank.evaluate(STRAGGLERS, [ended, running, t_ns])
+
+    maps = [attempt("m0.0", 0, 10, how="done"), attempt("m1.0", 10, 40, how="done"), attempt("m2.0", 0, 900, how="killed")]
+    running = [attempt("m3.0", 40, 70), attempt("m4.0", 40, 71), attempt("r0.0", 40, 500), attempt("r1.0", 40, 500, phase="copy")]
+    assert stragglers([], 50) == []
+    assert stragglers(maps, 50) == ["m4.0"], "the mean is 20, and no reducer has completed"
+    assert stragglers(maps, 71) == ["m3.0", "m4.0"], "an overdue attempt counts with its time so far"
+    assert stragglers([attempt("r2.0", 0, 20, how="done")], 50) == ["r0.0"], "a reducer that still copies is waiting for others"
+
+
+def test_long_record_wraps_between_words_and_its_last_line_is_shortened(blank):
+    def lines(letters, count):
+        return blank.evaluate(WRAPPED, ["Four score, and seven years ago", letters, count])
+
+    assert lines(14, 4) == ["Four score,", "and seven", "years ago"]
+    assert lines(14, 2) == ["Four score,", "and seven…"]
+    assert lines(1, 3) == [""], "nothing fits"

@@ -163,3 +163,18 @@ def test_the_racks_do_not_stick_out_of_the_page(stage):
         page.wait_for_function("() => document.documentElement.scrollWidth <= innerWidth")
         inside = page.locator(".lane").bounding_box()
         assert inside["x"] + inside["width"] <= width
+
+
+def test_picture_without_racks_finds_nodes_and_nothing_beside_them(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    found = page.evaluate("""async () => {
+      const { Picture } = await import("/static/distviz/systems/sharded_files/sharded_files.js");
+      const nodes = ["client-0", "client-1"].map((id) => ({ id, role: "client", state: "up", fields: {} }));
+      const shown = { nodes, index: new Map(nodes.map(({ id }, place) => [id, place])) };
+      const boxes = [0, 200].map((x) => ({ x, y: 0, width: 100, height: 50 }));
+      const picture = Object.assign(new Picture([]), { plan: null, boxes, talk: { has: () => false } });
+      const undrawn = picture.hit(250, 25, shown);
+      picture.wires = picture.wire(nodes);
+      return [undrawn, picture.hit(250, 25, shown), picture.hit(150, 200, shown)];
+    }""")
+    assert found == [None, {"node": "client-1"}, None]

@@ -1,0 +1,43 @@
+"""The card of an architecture's component: its badge, and the concurrency of a function."""
+
+CARDS = """async (readings) => {
+  const { cardOf } = await import("/static/distviz/systems/architecture/picture/card_model.js");
+  const part = { name: "api", kind: "service" };
+  return readings.map((reading) => {
+    const components = new Map([["api", { kind: "service", instances: [{ id: "api-0", state: "up" }], ...reading }]]);
+    const { tone, badge, harms } = cardOf(part, { components, links: [] });
+    return [tone, badge?.text ?? null, harms];
+  });
+}"""
+ALARMS = """async (pools) => {
+  const { addEnvironments } = await import("/static/distviz/systems/architecture/picture/function_card.js");
+  const { FUNCTION_CARDS } = await import("/static/distviz/systems/architecture/picture/auto_layout.js");
+  return pools.map((pool) => {
+    const alarms = [];
+    const ignore = () => 1;
+    const pen = {
+      context: { beginPath: ignore, roundRect: ignore }, text: ignore, bar: ignore, paint: ignore, trace: ignore, widthOf: ignore,
+      line: (_, { stroke }) => stroke === "failed" && alarms.push("limit mark"),
+      spans: (spans) => alarms.push(...spans.filter(([, colour]) => colour === "failed").map(([text]) => text)),
+    };
+    const card = { box: FUNCTION_CARDS.large, reading: { function: pool } };
+    addEnvironments(card);
+    card.drawBody(pen);
+    return alarms;
+  });
+}"""
+
+
+def test_first_harm_becomes_the_badge_unless_the_condition_has_one(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    harm = {"forgeries": 1, "duplicates": 2}
+    healthy, harmed, stalled = page.evaluate(CARDS, [{}, {"harm": harm}, {"harm": harm, "stalled": True}])
+    assert healthy == [None, None, []]
+    assert harmed == ["bad", "1 forgery accepted", ["2 duplicate side effects"]]
+    assert stalled == ["warn", "Stalled", ["1 forgery accepted", "2 duplicate side effects"]]
+
+
+def test_function_is_marked_once_busy_and_starting_environments_reach_its_limit(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    pools = [{"busy": busy, "starting": 2, "idle": 0, "limit": 10} for busy in (7, 8, 9)]
+    assert page.evaluate(ALARMS, pools) == [[], ["10", "limit mark"], ["11", "limit mark"]]
