@@ -30,6 +30,7 @@ LONG = (
     "retry-storm",
 )
 """Scenarios that take half a second or more, and run little code that the others do not."""
+SHORT = [key for key in builtin() if key not in LONG]
 
 
 def test_there_is_a_gallery():
@@ -80,8 +81,7 @@ def outcome_of(key: str, seed: int) -> tuple[str, set[str], str]:
     return summary["digest"], {violation["property"] for violation in summary.get("breaches", ())}, checksum(json.loads(json.dumps(summary)))
 
 
-@pytest.mark.proof_rows(*LONG)
-@pytest.mark.parametrize("key", builtin())
+@pytest.mark.parametrize("key", SHORT)
 def test_the_digest_is_frozen(key):
     """Under the scenario's own seed if a digest is recorded for that, otherwise under seed 1."""
     seed = builtin()[key].seed if builtin()[key].seed in digests.SEEDS else 1
@@ -89,20 +89,28 @@ def test_the_digest_is_frozen(key):
     assert digest == digests.frozen()["digests"][key][str(seed)]
 
 
-@pytest.mark.proof_rows(*LONG)
-@pytest.mark.parametrize("key", builtin())
+@pytest.mark.parametrize("key", SHORT)
 def test_a_scenario_violates_exactly_what_it_declares(key):
     _digest, violated, _summary = outcome_of(key, builtin()[key].seed)
     assert violated == expected(key), "tests/scenarios/expected_violations.py lists the violations that a scenario is meant to show"
 
 
-@pytest.mark.proof_rows("long")
-@pytest.mark.parametrize("length", ["short", "long"])
-def test_the_summaries_are_as_recorded(pytestconfig, length):
+def test_the_summaries_are_as_recorded(pytestconfig):
     """test_recorded_summaries.py has some of them in full."""
-    keys = [key for key in builtin() if (key in LONG) == (length == "long")]
+    assert_summaries_as_recorded(pytestconfig, SHORT, "short-summaries.txt")
+
+
+@pytest.mark.proof
+def test_the_long_scenarios_pass_the_same_checks(pytestconfig):
+    for key in LONG:
+        test_the_digest_is_frozen(key)
+        test_a_scenario_violates_exactly_what_it_declares(key)
+    assert_summaries_as_recorded(pytestconfig, LONG, "long-summaries.txt")
+
+
+def assert_summaries_as_recorded(pytestconfig, keys: Sequence[str], file: str) -> None:
     lines = [f"{key} {outcome_of(key, builtin()[key].seed)[2]}" for key in keys]
-    assert_as_recorded(pytestconfig, Path(__file__).with_name("transcripts") / f"{length}-summaries.txt", "\n".join(lines))
+    assert_as_recorded(pytestconfig, Path(__file__).with_name("transcripts") / file, "\n".join(lines))
 
 
 def test_each_declared_violation_belongs_to_a_scenario_and_has_a_reason():
