@@ -1,6 +1,7 @@
 """The systems as JSON: what REST, pages and forms know of them. Texts are as the code has them, untranslated."""
 
 import json
+from copy import deepcopy
 from dataclasses import asdict
 from functools import cache, lru_cache
 
@@ -12,6 +13,7 @@ from simulator.engine.words import N_
 from simulator.runs.told import said
 from simulator.scenarios import validation
 from simulator.scenarios.hunts.strategy import SETTINGS
+from simulator.scenarios.wants import schema_of
 
 NO_BUG = N_("None (correct implementation)")
 SHORT_CONFIG = 64 * 1024
@@ -94,7 +96,7 @@ def _declared(fields: tuple[str, ...] | None) -> list[str] | None:
 def _schema(system: System) -> dict:
     """The JSON Schema of the Config; choices that have a sentence of their own are given it as `labels`, groups of options their
     `presets`."""
-    schema = system.config.model_json_schema()
+    schema = deepcopy(schema_of(system.config))
     for group in (schema, *schema.get("$defs", {}).values()):
         for option in group.get("properties", {}).values():
             if "advertised" in option:
@@ -128,7 +130,7 @@ def chosen_of(document: dict) -> dict[str, str]:
 @cache
 def _choices(system: str) -> dict[str, tuple[str, dict[str, str]]]:
     """{option: (the field that tells its choices apart, {value of it: title of the choice})}."""
-    schema = registered()[system].config.model_json_schema() if system in registered() else {"properties": {}}
+    schema = schema_of(registered()[system].config) if system in registered() else {"properties": {}}
     found = {}
     for name, field in schema["properties"].items():
         if "discriminator" in field:

@@ -4,19 +4,22 @@ Every sentence about a wrong field is made from the schema that also draws the f
 the two cannot disagree.
 """
 
-from functools import cache
+from functools import lru_cache
 
 from pydantic import BaseModel
 
-from simulator.engine.hot_reload import derived
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 
 
-@derived
-@cache
 def schema_of(model: type[BaseModel]) -> dict:
     """The JSON Schema of a Config, for reading alone: to write it down takes pydantic a tenth of a second."""
+    return _schema_of(model, model.__pydantic_validator__)
+
+
+@lru_cache(maxsize=64)
+def _schema_of(model: type[BaseModel], _validator: object) -> dict:
+    """A Config gets a new validator when it is rebuilt for a custom strategy."""
     return model.model_json_schema()
 
 

@@ -13,6 +13,7 @@ from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import leased_work
 from simulator.runs.scheduling.leased_work import WorkCancelled
+from simulator.runs.systems import strategy_titles
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from tests.own_folder import example, opened
@@ -42,7 +43,9 @@ def test_documented_strategy_is_registered_until_file_is_removed(own):
     own.save("shortest_expected_delay.py", STRATEGY)
     chosen = DOCUMENT | {"duration_s": 0.5, "config": DOCUMENT["config"] | {"strategy": {"name": "shortest_expected_delay"}}}
     assert parse(chosen).options.strategy.name in strategies()
+    assert "shortest_expected_delay" in strategy_titles()
     own.remove("shortest_expected_delay.py")
+    assert "shortest_expected_delay" not in strategy_titles()
     with pytest.raises(Mistake, match=r"strategy\.name must be one of"):
         parse(chosen)
 
