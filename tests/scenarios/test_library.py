@@ -23,11 +23,12 @@ from tests.scenarios.expected_violations import EXPECTED, expected
 ROOT = Path(__file__).resolve().parents[2]
 LONG = (
     "architecture-account-limit", "architecture-bug-to-find", "architecture-cache-flushed", "architecture-functions-or-servers",
-    "architecture-half-open", "architecture-hidden-outage", "architecture-hotel-search", "architecture-out-or-up",
-    "architecture-retry-storm", "architecture-social-post", "architecture-stolen-passwords", "architecture-stolen-tokens",
-    "architecture-three-layers", "commit-presumptions", "commit-three-protocols", "commit-throughput-collapses", "edge-ten-thousand",
-    "edge-uplink-hour", "hdfs-thousand-nodes", "large-cluster", "log-group-coordinator", "log-group-joins", "log-group-one-dies",
-    "retry-storm",
+    "architecture-half-open", "architecture-hidden-outage", "architecture-hotel-search", "architecture-lying-replica",
+    "architecture-out-or-up", "architecture-payment-failover", "architecture-retry-storm", "architecture-shop-checkout",
+    "architecture-slow-headers", "architecture-social-post", "architecture-stampede", "architecture-stolen-passwords",
+    "architecture-stolen-tokens", "architecture-three-layers", "architecture-zone", "commit-presumptions", "commit-three-protocols",
+    "commit-throughput-collapses", "edge-ten-thousand", "edge-uplink-hour", "federated-first-rounds", "hdfs-thousand-nodes",
+    "large-cluster", "log-group-coordinator", "log-group-joins", "log-group-one-dies", "retry-storm",
 )
 """Scenarios that take half a second or more, and run little code that the others do not."""
 SHORT = [key for key in builtin() if key not in LONG]

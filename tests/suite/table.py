@@ -22,7 +22,7 @@ REFERENCE_PER_S = 30_000
 CHEAP_S = 0.3
 """A case that takes less belongs in `make test`."""
 
-QUICK_BUDGET_S = 820
+QUICK_BUDGET_S = 810
 """`make test` in nine tenths of 8 minutes: 864 CPU-seconds, less start-up, collection and idle time."""
 
 SHARE_BUDGET_S = 1200
