@@ -86,15 +86,22 @@ def detached(value: object, shared: list[object] | None = None, uncopied: Iterab
 
 
 def is_filled_in(before: object, after: object) -> bool:
-    """Whether `after` is `before`, except that it may have any value in place of a None."""
+    """Whether `after` is `before`, except that it may have any value in place of a None. False if they cannot be compared."""
+    try:
+        return _is_filled_in(before, after)
+    except (ValueError, RecursionError):
+        return False
+
+
+def _is_filled_in(before: object, after: object) -> bool:
     if before is None or before is after:
         return True
     if type(before) is not type(after) or (isinstance(before, dict) and list(before) != list(cast(dict[object, object], after))):
         return False
     if not (isinstance(before, (list, tuple, dict)) or _is_record(before)):
-        return (before == after) is True  # arrays compare element by element
+        return bool(before == after)
     first, second = list(_items(before)), list(_items(after))
-    return len(first) == len(second) and all(map(is_filled_in, first, second))
+    return len(first) == len(second) and all(map(_is_filled_in, first, second))
 
 
 def _kept_by_identity(value: object, uncopied: set[int]) -> dict[int, object]:

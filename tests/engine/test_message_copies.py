@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+import numpy as np
 import pytest
 
 from simulator.engine.clock import MS
@@ -55,6 +56,13 @@ def test_a_dag_is_searched_by_its_vertices_and_not_by_its_paths():
 )
 def test_filling_in_replaces_nothing_but_none(before, after, expected):
     assert is_filled_in(before, after) is expected
+
+
+def test_a_cycle_or_an_array_does_not_count_as_filled_in():
+    first, second = [None], [None]
+    first.append(first)
+    second.append(second)
+    assert not is_filled_in(first, second) and not is_filled_in([np.zeros(2)], [np.zeros(2)])
 
 
 def test_an_operation_keeps_the_value_that_its_client_reuses():
