@@ -1,6 +1,6 @@
 """The actor kernel for custom systems: after every event it checks the node, so that no broken rule goes unnoticed."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import cast
 
 from simulator.engine.actor import Node
@@ -10,7 +10,7 @@ from simulator.engine.checked_fields import DIFFERENT, DURABLE, IN_PLACE, NO_FIE
 from simulator.engine.checked_node import install_checks
 from simulator.engine.checked_telling import CheckedTelling
 from simulator.engine.cluster import Cluster
-from simulator.engine.compared_values import ComparedValues
+from simulator.engine.compared_constants import compared_constants
 from simulator.engine.field_values import detached, immutable
 from simulator.engine.network import Network
 from simulator.engine.node_warnings import Findings
@@ -26,6 +26,7 @@ class CheckedCluster(Cluster):
     """A Cluster that reports to `findings` in the event in which a node breaks a rule.
 
     `mutated` has, by a node's index, the previous values of the fields that changed in place and are not yet recorded.
+    `compared` has the constants that the system compares with `is`.
     """
 
     telling_class = CheckedTelling
@@ -33,16 +34,16 @@ class CheckedCluster(Cluster):
     def __init__(self, facts: System, options: object, seed: int, network: Network, setup: Setup, trace: Trace | None) -> None:
         self.findings = Findings(facts)
         self.mutated: dict[int, dict[str, object]] = {}
+        self.compared: list[object] = []
         self._fields: dict[int, Fields] = {}
-        self._compared: dict[type[Node], ComparedValues] = {}
         super().__init__(facts, options, seed, network, setup, trace)
 
     def add(self, id: str, role: type[Role]) -> Role:
         """See Cluster.add."""
         classes = self.facts.cache.setdefault("class attributes", {})  # kept across runs, as the attributes are
         if role not in classes:
-            classes[role] = install_checks(role), ClassAttributes(role), ComparedValues(role)
-        self._compared[role] = classes[role][2]
+            classes[role] = install_checks(role), ClassAttributes(role), compared_constants(role)
+        self.compared += [value for value in classes[role][2] if not any(value is other for other in self.compared)]
         for finding in classes[role][0]:
             self.findings.report(finding)
         node = super().add(id, role)
@@ -57,7 +58,7 @@ class CheckedCluster(Cluster):
         def checked(node: Node, *arguments: object) -> None:
             cluster = cast("CheckedCluster", node.cluster)
             if len(arguments) == 2:  # a message, which may be delivered twice and is shown as it was sent
-                arguments = (detached(arguments[0], uncopied=cluster.compared()), arguments[1])
+                arguments = (detached(arguments[0], uncopied=cluster.compared), arguments[1])
             try:
                 cluster._fields[node.index].run(method, node, *arguments)
             except TypeError:
@@ -66,11 +67,6 @@ class CheckedCluster(Cluster):
                 raise
 
         return checked
-
-    def compared(self) -> Iterator[object]:
-        """The values that the system compares with `is`. They are looked up only if the result is read."""
-        for values in self._compared.values():
-            yield from values.among(self.ordered)
 
     def of(self, role: str | type[Role]) -> list[Role]:
         """See Cluster.of. If begin() has assigned `role` in every node of a class, they are still found by the role of the class."""

@@ -3,7 +3,7 @@
 `CheckedNode` is inserted between a custom class and `Node` when the class is first used, so built-in nodes pay nothing for it.
 """
 
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable
 from traceback import walk_tb
 from typing import Literal
 
@@ -45,7 +45,8 @@ class CheckedNode(Node):
             for name, value in zip(names, m, strict=True):
                 check_type(f"{type(m).__name__}.{name}", value, finite=False)
         shared: list[object] = []
-        super().send(dst, detached(m, shared, _compared(self)))
+        compared = getattr(self.cluster, "compared", ())  # a class keeps this base if it is used again with check_nodes=False
+        super().send(dst, detached(m, shared, compared))
         for value in shared:
             report(self, NodeError(SHARED_OBJECT, name=type(m).__name__, type=type(value).__name__))
 
@@ -127,11 +128,6 @@ def hidden_method(node: Node, error: TypeError) -> NodeError | None:
         if callable(getattr(Node, name, None)) and not callable(getattr(node, name, None)):
             return NodeError(HIDDEN_METHOD, name=f"{type(node).__name__}.{name}")
     return None
-
-
-def _compared(node: Node) -> Iterable[object]:
-    """A class keeps this base when it is used again with `check_nodes=False`, in a cluster that has no such method."""
-    return getattr(node.cluster, "compared", tuple)()
 
 
 for _name in RESERVED:

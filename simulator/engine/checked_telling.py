@@ -73,7 +73,7 @@ def tolerant_lines(rows: list[object]) -> bytes:
 
 
 def _detached(world: Cluster, value: object) -> object:
-    return detached(value, uncopied=cast("CheckedCluster", world).compared())
+    return detached(value, uncopied=cast("CheckedCluster", world).compared)
 
 
 def _shorter(before: object, after: object) -> Edit:

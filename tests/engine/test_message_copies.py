@@ -71,11 +71,11 @@ def test_an_operation_keeps_the_value_that_its_client_reuses():
     assert run.cluster.telling.operations[0].value == {"x": 1}
 
 
-def test_a_field_that_is_compared_only_with_none_is_copied():
+def test_a_constant_that_is_compared_only_with_none_is_copied():
     run = start(
-        begin="self._sent = {}",
-        tick="self._sent is not None and self.send(self.id, Data(self._sent))",
+        tick="self.DEFAULTS is not None and self.send(self.id, Data(self.DEFAULTS))",
         receive="m.body['touched'] = self.received = True",
+        DEFAULTS={},
     )
     run.advance(20 * MS)
-    assert [(node.received, node._sent) for node in run.cluster.ordered] == [(True, {})] * 2
+    assert [(node.received, node.DEFAULTS) for node in run.cluster.ordered] == [(True, {})] * 2

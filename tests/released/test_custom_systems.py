@@ -50,7 +50,7 @@ def test_results_are_those_of_the_releases(loaded, name):
     with warnings.catch_warnings(record=True, action="always", category=NodeWarning) as warned:
         now = {mode: result(key, mode) for mode in MODES}
         shown, last, _digest = segments(key, 55 * MS)
-    releases = [modes for release, modes in RESULTS[case.like or name].items() if release != case.wrong_on]
+    releases = [modes for release, modes in RESULTS[case.like or name].items() if release not in case.wrong_on]
     recorded = [(mode, *text.split()) for modes in releases for mode, text in modes.items()]
     assert recorded
     for mode, behaviour, *digest in recorded:

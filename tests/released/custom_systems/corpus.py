@@ -71,7 +71,7 @@ def cast(config): return dict.fromkeys(IDS, Peer)
 
 class Case(NamedTuple):
     """`warns`: the start of the only warning. `like`: the case whose results count, where the releases computed wrong ones.
-    `wrong_on`: the one release that did.
+    `wrong_on`: the releases that did, if others did not.
     """
 
     begin: str = "pass"
@@ -81,7 +81,7 @@ class Case(NamedTuple):
     top: str = ""
     warns: str = ""
     like: str = ""
-    wrong_on: str = ""
+    wrong_on: tuple[str, ...] = ()
 
     def source(self) -> str:
         """The system's file."""
@@ -265,22 +265,22 @@ IDENTITIES = {
         receive="self.see(m.body is not NOOP)",
         top="NOOP = Record(0)",
         warns="Data contains",
-        wrong_on="6212eb7e",
+        wrong_on=("6212eb7e",),
     ),
     "constant_compared_first": Case(tick="body = [EMPTY]", receive="self.see(EMPTY is m.body[0])", top="EMPTY = Frozen({})"),
     "class_constant_compared": Case(
-        tick="body = self.EMPTY", receive="self.see(m.body is Peer.EMPTY)", members="EMPTY = {}", wrong_on="6212eb7e"
+        tick="body = self.EMPTY", receive="self.see(m.body is Peer.EMPTY)", members="EMPTY = {}", wrong_on=("6212eb7e",)
     ),
-    "echo_compared": Case(
-        "self._request = {'n': 0}",
-        "body = self._request",
-        "self.see(m.body is self._request); m.n and self.send(src, Data(0, m.body))",
-        wrong_on="6212eb7e",
+    "field_compared": Case(
+        "self._table = self._sent = {}",
+        "self.see(self._sent); self._table = {n: n}; body = self._sent = self._table if self._table is not self._sent else None",
+        "self.see(m.body.popitem())",
+        wrong_on=("dea996b", "fccde2f"),
     ),
     "reads_filled_in": Case(
         tick="txn = {'x': None}; op = self.invoke('txn', None, txn); txn['x'] = n; self.complete(op, 'ok')",
         top="def violated(world): return any(op.value['x'] is None for op in world.operations)",
-        wrong_on="6212eb7e",
+        wrong_on=("6212eb7e",),
     ),
 }
 CASES = (

@@ -1,7 +1,7 @@
-"""Finds the values that a custom system compares with `is`, such as a constant NOOP. Messages carry them uncopied, to keep that true."""
+"""Finds the constants that a custom system compares with `is`, such as a NOOP. Messages carry them uncopied, to keep that true."""
 
 import dis
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from types import CodeType, ModuleType
 
 from simulator.engine.actor import Node
@@ -10,20 +10,15 @@ from simulator.engine.node_code import own_code, own_modules, own_values
 NAMED_LOADS = ("LOAD_GLOBAL", "LOAD_ATTR")
 
 
-class ComparedValues:
-    """The globals, class attributes and fields that are an operand of `is` in the modules of a node class."""
+def compared_constants(role: type[Node]) -> list[object]:
+    """The globals and class attributes that are an operand of `is` in the files of a node class.
 
-    def __init__(self, role: type[Node]) -> None:
-        self._names = sorted({name for code in own_code(role) for name in _operands(code)})
-        owners: list[Mapping[str, object]] = [*own_modules(role)]
-        owners += [vars(value) for value in own_values(role) if isinstance(value, (type, ModuleType))]
-        self._constants = [owner[name] for name in self._names for owner in owners if name in owner]
-
-    def among(self, nodes: Iterable[Node]) -> Iterator[object]:
-        """The constants, and the present values of the fields of these nodes."""
-        yield from self._constants
-        for node in nodes if self._names else ():
-            yield from (node.__dict__[name] for name in self._names if name in node.__dict__)
+    Fields do not count: `self.table is not self._sent` is the usual test for a change, and the table must still be copied.
+    """
+    names = sorted({name for code in own_code(role) for name in _operands(code)})
+    owners: list[Mapping[str, object]] = [*own_modules(role)]
+    owners += [vars(value) for value in own_values(role) if isinstance(value, (type, ModuleType))]
+    return [owner[name] for name in names for owner in owners if name in owner]
 
 
 def _operands(code: CodeType) -> Iterator[str]:
