@@ -75,3 +75,21 @@ export function look(width, height, t_ns) {
   const unexplained = picture.legend(shown).filter((entry) => entry && !texts.includes(entry.words)).map(({ words }) => `no room for “${words}”`);
   return { texts, problems: [...problems.filter(Boolean), ...unexplained] };
 }
+
+/** The largest change of a colour value, on white, after all nodes have been hovered and left twice. */
+export function residue(width, height, t_ns) {
+  const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
+  picture.setTheme(readTheme());
+  picture.resize(width, height);
+  const view = { store, t_ns, linger_ns: 0, dots_at_most: 500 };
+  const pixels = () => {
+    const context = Object.assign(new OffscreenCanvas(width, height).getContext("2d"), { fillStyle: "white" });
+    context.fillRect(0, 0, width, height);
+    context.drawImage(picture.canvases[1], 0, 0);
+    return context.getImageData(0, 0, width, height).data;
+  };
+  const { nodes } = picture.draw(view);
+  const first = pixels();
+  for (let round = 0; round < 2; round += 1) for (const hovered of [...nodes.map(({ id }) => id), undefined]) picture.draw({ ...view, hovered });
+  return pixels().reduce((most, value, at) => Math.max(most, Math.abs(value - first[at])), 0);
+}

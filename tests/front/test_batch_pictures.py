@@ -58,6 +58,14 @@ def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario):
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize("scenario", ["hdfs-lost-rack", "mapreduce-lost-output", "federated-masked-sum"])
+def test_repainting_a_node_leaves_no_residue_of_its_outline(picture, page, scenario):
+    picture(scenario)
+    at_ns = builtin()[scenario].duration_ns * 5 / 16
+    assert [page.evaluate(PROBE, ["residue", *size, at_ns]) for size in ((908, 540), LESSON, PHONE)] == [0, 0, 0]
+
+
+@pytest.mark.proof
 @pytest.mark.parametrize("size", SIZES)
 def test_word_count_shows_words_and_the_gantt_chart(picture, size):
     look = picture("mapreduce-word-count")

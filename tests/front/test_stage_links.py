@@ -45,7 +45,7 @@ DIFFERING = """async (wanted) => {
   }
   return count;
 }"""
-"""Counts the colour values that differ visibly. Painting over a box leaves a faint residue at its rounded corners."""
+"""Counts the colour values that differ visibly."""
 LOOKS = 40
 NEXT_FRAMES = "async () => { for (let left = 3; left > 0; left -= 1) await new Promise(requestAnimationFrame); }"
 CLICK = """(track, share) => {

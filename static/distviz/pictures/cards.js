@@ -160,7 +160,8 @@ export class Picture {
     return {};
   }
 
-  /** How far beyond its box a node is drawn where it is selected. */
+  /** How far beyond its box a node is cleared: half a pixel more than its widest outline, if its neighbours leave room. Otherwise
+   *  the outermost pixels survive, and darken with each repaint. */
   reachOf(box) {
     return levelOf(box) === "cell" ? 1.4 : 4 * (box.scale ?? 1);
   }

@@ -87,8 +87,8 @@ export class Picture extends Cards {
     return { activity, update };
   }
 
-  reachOf() {
-    return 0.9;
+  reachOf({ width, height }) {
+    return Math.min(width, height) >= 24 ? 1.25 : 0.9;
   }
 
   drawOne(context, box, view) {

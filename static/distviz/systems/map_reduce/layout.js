@@ -8,8 +8,9 @@ const GUTTER = 22; // the same to the left of the workers
 const AXIS = 20;
 const FLOW_LEAST = 96;
 
-/** {boxes: one per node, rows: Map from a worker's index to {y, height}, chart, flow, strip: {x, y, width, height}, trunk: {x, y}, the
- *  corner of the wire that connects all nodes}; null if the workers do not fit. `flow` is null unless it is wanted and has room. */
+/** {boxes: one per node, rows: Map from a worker's index to {y, height}, gap: between rows, chart, flow, strip: {x, y, width, height},
+ *  trunk: {x, y}, the corner of the wire that connects all nodes}; null if the workers do not fit. `flow` is null unless it is wanted
+ *  and has room. */
 export function arrangeGantt(nodes, width, height, withFlow = false) {
   const workers = places(nodes, (role) => role === "worker");
   const { flow, strip, gantt } = regions(width, height, workers.length, withFlow);
@@ -19,15 +20,15 @@ export function arrangeGantt(nodes, width, height, withFlow = false) {
   const top = gantt.y + AXIS + (gantt.height - AXIS - row * workers.length) / 2;
   const boxes = [];
   const rows = new Map();
+  const gap = row > 34 ? 5 : row > 14 ? 2 : 0;
   workers.forEach((place, nth) => {
-    const gap = row > 34 ? 5 : row > 14 ? 2 : 0;
     boxes[place] = { x: gantt.x + GUTTER, y: top + nth * row + gap / 2, width: label, height: row - gap };
     rows.set(place, { y: boxes[place].y, height: row - gap });
   });
   placeOthers(boxes, nodes, strip);
   const x = gantt.x + GUTTER + label + 5;
   const chart = { x, y: top, width: gantt.x + gantt.width - x, height: row * workers.length };
-  return { boxes, rows, chart, flow, strip, trunk: { x: gantt.x + GUTTER / 2 - 1, y: strip.y + STRIP + CHANNEL / 2 } };
+  return { boxes, rows, gap, chart, flow, strip, trunk: { x: gantt.x + GUTTER / 2 - 1, y: strip.y + STRIP + CHANNEL / 2 } };
 }
 
 /** The data flow is to the left of the chart in a wide picture, and above it otherwise. */

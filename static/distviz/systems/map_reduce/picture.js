@@ -84,7 +84,8 @@ export class Picture extends Cards {
   }
 
   reachOf(box, place) {
-    return this.plan ? 0.5 : super.reachOf(box, place);
+    if (!this.plan) return super.reachOf(box, place);
+    return this.plan.rows.has(place) ? Math.min(1.5, Math.max(0.5, this.plan.gap / 2)) : 1.5;
   }
 
   drawOne(context, box, view, place) {

@@ -111,7 +111,8 @@ export class Picture extends Cards {
   }
 
   reachOf(box, place) {
-    return this.#isSlot(place) || (this.plan && hasRoleCard(box)) ? 0.5 : super.reachOf(box, place);
+    if (this.#isSlot(place)) return this.plan.level === "cell" ? 0.5 : 1.5;
+    return this.plan && hasRoleCard(box) ? 1.5 : super.reachOf(box, place);
   }
 
   drawOne(context, box, view, place) {
