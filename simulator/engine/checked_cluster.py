@@ -1,10 +1,10 @@
 """The actor kernel for custom systems: after every event it checks the node, so that no broken rule goes unnoticed."""
 
 from collections.abc import Callable
-from typing import cast
+from typing import NamedTuple, cast
 
 from simulator.engine.actor import Node
-from simulator.engine.checked_calls import wrong_signature
+from simulator.engine.checked_calls import NodeError, wrong_signature
 from simulator.engine.checked_declarations import accepts
 from simulator.engine.checked_fields import DIFFERENT, DURABLE, IN_PLACE, NO_FIELD, SHARED, ClassAttributes, Fields
 from simulator.engine.checked_node import install_checks
@@ -22,6 +22,14 @@ from simulator.engine.world import Role
 __all__ = ["DIFFERENT", "DURABLE", "IN_PLACE", "NO_FIELD", "SHARED", "CheckedCluster"]  # a release offered the constants here
 
 
+class _NodeClass(NamedTuple):
+    """What is found out about a node class at its first use. It is kept across runs, as the class attributes are."""
+
+    findings: list[NodeError]
+    attributes: ClassAttributes
+    compared: list[object]
+
+
 class CheckedCluster(Cluster):
     """A Cluster that reports to `findings` in the event in which a node breaks a rule.
 
@@ -35,17 +43,14 @@ class CheckedCluster(Cluster):
         self.findings = Findings(facts)
         self.mutated: dict[int, dict[str, object]] = {}
         self.compared: list[object] = []
+        self._classes: dict[type[Node], _NodeClass] = {}
         self._fields: dict[int, Fields] = {}
         super().__init__(facts, options, seed, network, setup, trace)
 
     def add(self, id: str, role: type[Role]) -> Role:
         """See Cluster.add."""
-        classes = self.facts.cache.setdefault("class attributes", {})  # kept across runs, as the attributes are
-        if role not in classes:
-            classes[role] = install_checks(role), ClassAttributes(role), compared_constants(role)
-        self.compared += [value for value in classes[role][2] if not any(value is other for other in self.compared)]
-        for finding in classes[role][0]:
-            self.findings.report(finding)
+        if role not in self._classes:
+            self._add_class(role)
         node = super().add(id, role)
         names = [name for prop in self.telling.properties for name in prop.watch] + _module_level(node)
         self._fields_of(node).begun(frozenset(names))
@@ -89,6 +94,15 @@ class CheckedCluster(Cluster):
         super().restart(node, wiped)
         self._fields_of(node).restarted()
 
+    def _add_class(self, role: type[Node]) -> None:
+        known = self.facts.cache.setdefault("node classes", {})
+        if role not in known:
+            known[role] = _NodeClass(install_checks(role), ClassAttributes(role), compared_constants(role))
+        found = self._classes[role] = known[role]
+        self.compared += [value for value in found.compared if not any(value is other for other in self.compared)]
+        for finding in found.findings:
+            self.findings.report(finding)
+
     def _after(self, node: Node) -> None:
         """An action's changes are recorded before its node is checked."""
         self._fields_of(node).find_mutations()
@@ -97,7 +111,7 @@ class CheckedCluster(Cluster):
     def _fields_of(self, node: Node) -> Fields:
         """Made at the first use, which is inside `add` if begin() persists."""
         if node.index not in self._fields:
-            self._fields[node.index] = Fields(self, node, self.facts.cache["class attributes"][type(node)][1])
+            self._fields[node.index] = Fields(self, node, self._classes[type(node)].attributes)
         return self._fields[node.index]
 
 
