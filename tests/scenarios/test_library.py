@@ -30,7 +30,7 @@ LONG = (
     "commit-throughput-collapses", "edge-ten-thousand", "edge-uplink-hour", "federated-first-rounds", "hdfs-thousand-nodes",
     "large-cluster", "log-group-coordinator", "log-group-joins", "log-group-one-dies", "retry-storm",
 )
-"""Scenarios that take half a second or more, and run little code that the others do not."""
+"""Scenarios that take 0.4 s or more, and run little code that the others do not."""
 SHORT = [key for key in builtin() if key not in LONG]
 
 
