@@ -89,4 +89,4 @@ def _text(value: object) -> str:
     if callable(value):
         return str(getattr(value, "__qualname__", type(value).__name__))
     text = str(value)
-    return type(value).__name__ if " at 0x" in text else text
+    return type(value).__name__ if " at 0x" in text or " @ 0x" in text else text
