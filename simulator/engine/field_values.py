@@ -1,5 +1,6 @@
 """Inspects and copies the values of fields and messages."""
 
+from array import array
 from collections.abc import Iterable
 from copy import deepcopy
 from dataclasses import fields, is_dataclass
@@ -75,7 +76,7 @@ def detached(value: object, shared: list[object] | None = None, uncopied: Iterab
     data is added to `shared`.
     """
     try:
-        if immutable(value) or not (isinstance(value, (tuple, *CONTAINERS)) or is_dataclass(value)):
+        if immutable(value) or not (isinstance(value, (tuple, array, *CONTAINERS)) or is_dataclass(value)):
             return value
         kept = _kept_by_identity(value, {id(item) for item in uncopied})
         if shared is not None:
@@ -115,7 +116,7 @@ def _kept_by_identity(value: object, uncopied: set[int]) -> dict[int, object]:
         by_identity = type(item).__eq__ is object.__eq__
         if id(item) in uncopied or immutable(item):  # a constant may be compared with `is`
             kept[id(item)] = item
-        elif isinstance(item, (tuple, frozenset, Log, *CONTAINERS)):
+        elif isinstance(item, (tuple, frozenset, Log, array, *CONTAINERS)):
             waiting += (*item, *item.values()) if isinstance(item, dict) else item
         elif _is_record(item) and not by_identity:
             waiting += _items(item)

@@ -1,5 +1,6 @@
 """A message is copied only as far as it can change, so that constants and objects used as keys keep their identity."""
 
+from array import array
 from dataclasses import dataclass
 
 import numpy as np
@@ -79,3 +80,8 @@ def test_a_constant_that_is_compared_only_with_none_is_copied():
     )
     run.advance(20 * MS)
     assert [(node.received, node.DEFAULTS) for node in run.cluster.ordered] == [(True, {})] * 2
+
+
+def test_an_array_of_the_standard_library_is_copied():
+    numbers = array("i", [1])
+    assert detached(Data(numbers)).body == numbers and detached(Data(numbers)).body is not numbers
