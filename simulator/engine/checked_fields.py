@@ -13,7 +13,7 @@ from simulator.engine.field_diff import edit
 from simulator.engine.field_values import FINITE_SCALARS, identical
 from simulator.engine.log import Log
 from simulator.engine.reserved_names import RESERVED_NAME
-from simulator.engine.snapshots import Snapshot
+from simulator.engine.snapshots import Snapshot, changed, restore
 from simulator.engine.words import N_
 
 if TYPE_CHECKING:
@@ -51,6 +51,8 @@ class Fields:
         self._role, self._watched = "", frozenset[str]()
         self._current: dict[str, Snapshot] = {}
         self._persisted: dict[str, list[Snapshot]] = {}
+        self._originals: dict[tuple[str, int], tuple[object, Snapshot]] = {}
+        """By field and id: each copy that the disk was given, with the snapshot of the value that was written. Oldest first."""
 
     def begun(self, watched: frozenset[str]) -> None:
         """The node's first begin() has returned."""
@@ -95,7 +97,7 @@ class Fields:
     def find_mutations(self) -> None:
         """Let the engine see each change in place, as if the value had been replaced."""
         for name, snapshot in self._current.items():
-            if snapshot.modified:
+            if snapshot.modified and name in self._node.__dict__:
                 self._report(NodeError(IN_PLACE, name=self._named(name)))
                 before = snapshot.as_taken(shared=True)
                 self._node.seen[name] = DIFFERENT if before is snapshot.value else before
@@ -120,6 +122,8 @@ class Fields:
     def restarting(self) -> None:
         """The fields are about to get the disk's values."""
         self._protect_disk()
+        if self._originals:
+            self._roll_back()
         seen = self._node.seen
         seen.update({name: DIFFERENT for name, value in seen.items() if hasattr(type(value), "ndim") and getattr(value, "shape", None)})
 
@@ -139,6 +143,29 @@ class Fields:
                     snapshots.insert(0, written)
                     for values in holders:
                         values[name] = written.value
+                    if written.value is not snapshot.value:
+                        self._keep_original(name, written.value, snapshot)
+
+    def _keep_original(self, name: str, copy: object, snapshot: Snapshot) -> None:
+        _earlier_copy, original = self._originals.pop((name, id(snapshot.value)), (None, snapshot))
+        self._originals[name, id(copy)] = copy, original
+        stored = {id(values.get(name)) for values in self._writes()}
+        self._originals = {key: kept for key, kept in self._originals.items() if key[0] != name or key[1] in stored}
+
+    def _roll_back(self) -> None:
+        """Restart with the written objects themselves, as they were then, so that fields still share what they shared.
+
+        A field keeps the disk's copy if the rollback would reach into another node or a history variable.
+        """
+        disk, cluster = self._node.disk, self._cluster
+        written = {name: original for (name, _id), (copy, original) in self._originals.items() if disk.holds.get(name) is copy}
+        self._originals = {}
+        foreign = _parts_of([cluster.ghost, *(vars(node) for node in cluster.ordered if node is not self._node)])
+        current = _parts_of([value for name, value in disk.holds.items() if name not in written])
+        written = {name: original for name, original in written.items() if foreign.isdisjoint(changed(original.parts))}
+        latest = {key: part for original in written.values() for key, part in original.parts.items() if key not in current}
+        restore(reversed(changed(latest).values()))  # a set hashes its items, so they come first
+        disk.holds = disk.holds | {name: original.value for name, original in written.items()}
 
     def _holders(self, name: str, value: object) -> list[dict[str, object]]:
         found = [values for values in self._writes() if values.get(name) is value]
@@ -200,6 +227,10 @@ class ClassAttributes:
                     self._modified[f"{base.__name__}.{name}"] = None
         self._first = [dict(attributes) for attributes in self._live]
         return self._modified
+
+
+def _parts_of(values: list[object]) -> set[int]:
+    return set(Snapshot(values, values).parts)
 
 
 def _is_hidden_change(old: object, value: object) -> bool:

@@ -1,6 +1,7 @@
 """Detects that a value has changed in place, and reconstructs what it was before."""
 
 from collections import OrderedDict, deque
+from collections.abc import Iterable
 from contextlib import suppress
 from copy import copy
 from itertools import compress, count
@@ -12,6 +13,9 @@ from simulator.engine.recordable import attributes, is_data_object
 
 CONTAINERS = (OrderedDict, dict, list, set, deque, bytearray)
 LONG = 64
+
+Parts = dict[int, tuple[object, object]]
+"""By the id of each mutable part of a value: the part, and its contents when the snapshot was taken."""
 
 
 class Snapshot:
@@ -38,6 +42,12 @@ class Snapshot:
         """Whether a part has changed since the snapshot was taken."""
         return _differ(self._parts, self._copies)
 
+    @property
+    def parts(self) -> Parts:
+        """See Parts."""
+        pairs = zip(self._parts, self._copies, strict=True)
+        return {id(part.owner if isinstance(part, _Object) else part): (part, contents) for part, contents in pairs}
+
     def refreshed(self) -> "Snapshot":
         """A snapshot of the value as it is now. Of a list that has only grown, or a flat dict, only the new items are searched."""
         value, before = self.value, self._copies[0]
@@ -54,7 +64,8 @@ class Snapshot:
     def preserved(self) -> "Snapshot":
         """A snapshot of a copy of the value as it was. A long list shares its unmodified items, since it is copied at every write."""
         if not (isinstance(self.value, list) and len(self.value) > LONG and self._is_modified_only_at_top()):
-            return Snapshot(self.as_taken(), ())
+            taken = self.as_taken()
+            return Snapshot(taken, taken if any(map(_is_token, self._parts, self._copies)) else ())
         made = Snapshot(self.as_taken(shared=True), (), self)
         made._parts[0] = made.value
         return made
@@ -64,11 +75,7 @@ class Snapshot:
         try:
             if isinstance(self.value, CONTAINERS) and (len(self._parts) == 1 or (shared and self._is_modified_only_at_top())):
                 return _refill(copy(self.value), self._copies[0])
-            taken = {
-                id(part.owner if isinstance(part, _Object) else part): (part, contents)
-                for part, contents in zip(self._parts, self._copies, strict=True)
-            }
-            return _rebuilt(self.value, taken, {})
+            return _rebuilt(self.value, self.parts, {})
         except (TypeError, AttributeError, RecursionError):  # it cannot be copied, and stays shared
             return self.value
 
@@ -100,6 +107,22 @@ class Snapshot:
                 waiting += items  # type: ignore[arg-type]
 
 
+def changed(parts: Parts) -> Parts:
+    """Those that no longer have their recorded contents."""
+    return {key: (part, contents) for key, (part, contents) in parts.items() if _differ([part], [contents])}
+
+
+def restore(parts: Iterable[tuple[object, object]]) -> None:
+    """Give each part its recorded contents again, in place."""
+    for part, contents in parts:
+        if not isinstance(part, _Object):
+            _refill(part, contents)
+        elif isinstance(contents, dict):
+            _refill(part.owner, contents)
+        else:
+            part.restore_hidden_state()
+
+
 class _Object:
     """An object that is no container. It equals the object's current state. `spare` is a copy if that state is hidden."""
 
@@ -114,6 +137,21 @@ class _Object:
 
     def __eq__(self, other: object) -> bool:
         return _state(self.owner) == other
+
+    def restore_hidden_state(self) -> None:
+        """A counter cannot be set, and keeps its value."""
+        with suppress(AttributeError, TypeError, ValueError):
+            if hasattr(self.owner, "setstate"):
+                self.owner.setstate(self.spare.getstate())  # type: ignore[attr-defined]
+            else:
+                self.owner[:] = self.spare  # type: ignore[index]
+
+
+def _is_token(part: object, contents: object) -> bool:
+    """Whether it is an unchanged object of scalars that equals only itself, such as a constant. A copy would be another value."""
+    if not (isinstance(part, _Object) and isinstance(contents, dict) and type(part.owner).__eq__ is object.__eq__):
+        return False
+    return SCALARS.issuperset(map(type, contents.values())) and not _differ([part], [contents])
 
 
 def _shallow(container: object) -> object:
@@ -149,7 +187,7 @@ def _state(value: object) -> object:
         return []
 
 
-def _rebuilt(value: object, taken: dict[int, tuple[object, object]], done: dict[int, object]) -> object:
+def _rebuilt(value: object, taken: Parts, done: dict[int, object]) -> object:
     """A copy of `value` with the contents in `taken`. `done` has the copies so far, which keeps cycles and aliases."""
     if type(value) in SCALARS or id(value) in done:
         return done.get(id(value), value)
@@ -159,8 +197,8 @@ def _rebuilt(value: object, taken: dict[int, tuple[object, object]], done: dict[
     part, contents = taken.get(id(value)) or (None, attributes(value) if hasattr(type(value), "__dataclass_params__") else {})
     if isinstance(part, _Object) and not isinstance(contents, dict):
         return part.spare
-    if not (contents or isinstance(value, CONTAINERS) or (part is not None and attributes(value))):
-        return value  # code, a service or a sentinel
+    if _is_token(part, contents) or not (contents or isinstance(value, CONTAINERS) or (part is not None and attributes(value))):
+        return value  # code, a service or a constant
     made = done[id(value)] = copy(value)
     if isinstance(contents, dict):
         return _refill(made, {key: _rebuilt(item, taken, done) for key, item in contents.items()})
@@ -168,7 +206,7 @@ def _rebuilt(value: object, taken: dict[int, tuple[object, object]], done: dict[
 
 
 def _refill(made: object, contents: object) -> object:
-    """Give the shallow copy `made` other contents. The methods of a subclass are bypassed, since they may have side effects."""
+    """Give `made` other contents. The methods of a subclass are bypassed, since they may have side effects."""
     for kind in CONTAINERS:
         if isinstance(made, kind):
             kind.clear(made)  # type: ignore[arg-type]

@@ -56,7 +56,9 @@ class Phase(Enum):
     BUSY = 2
 
 
-def start(begin="pass", tick="pass", receive="pass", keep=True, watch=(), check=lambda world: None, bases=(Node,), **attributes):
+def start(
+    begin="pass", tick="pass", receive="pass", keep=True, watch=(), check=lambda world: None, bases=(Node,), rules=strict, **attributes
+):
     """Two nodes of a class `Mine`, whose handlers run these statements; `tick` runs every millisecond."""
     source = (
         f"def begin(self):\n self.ticks = 0\n {begin}\n"
@@ -74,11 +76,11 @@ def start(begin="pass", tick="pass", receive="pass", keep=True, watch=(), check=
         timers=("tick",),
         properties=(always("It holds.", watch=watch)(check),),
     )
-    return again(facts, keep)
+    return again(facts, keep, rules)
 
 
-def again(facts, keep=True):
-    with strict():
+def again(facts, keep=True, rules=strict):
+    with rules():
         return Protocol(facts, toys.Config(stagger_ms=0.0), 1, toys.WHOLE, {}, keep)
 
 

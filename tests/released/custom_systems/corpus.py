@@ -277,6 +277,15 @@ IDENTITIES = {
         "self.see(m.body.popitem())",
         wrong_on=("dea996b", "fccde2f"),
     ),
+    "constant_recovered": _in_place(
+        "[]",
+        "self.x.append(PUT); n == 1 and self.persist('x')",
+        "self.x[0] is PUT",
+        top="PUT, WATCH = Box(0), ('x',)\ndef violated(world): return PUT not in world.disk(world.node.id).get('x', [PUT])",
+    ),
+    "key_recovered": _in_place(
+        "[Box(0)]; self._owners = {self.x[0]: 1}", "n == 1 and self.persist('x', '_owners'); self.x[0].n += 1", "self._owners[self.x[0]]"
+    ),
     "reads_filled_in": Case(
         tick="txn = {'x': None}; op = self.invoke('txn', None, txn); txn['x'] = n; self.complete(op, 'ok')",
         top="def violated(world): return any(op.value['x'] is None for op in world.operations)",
