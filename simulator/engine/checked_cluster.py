@@ -34,7 +34,7 @@ class CheckedCluster(Cluster):
     """A Cluster that reports to `findings` in the event in which a node breaks a rule.
 
     `mutated` has, by a node's index, the previous values of the fields that changed in place and are not yet recorded.
-    `compared` has the constants that the system compares with `is`.
+    `compared` has the constants that the system compares with `is`. `items_copied` counts the work that mutations have caused.
     """
 
     telling_class = CheckedTelling
@@ -43,6 +43,7 @@ class CheckedCluster(Cluster):
         self.findings = Findings(facts)
         self.mutated: dict[int, dict[str, object]] = {}
         self.compared: list[object] = []
+        self.items_copied = 0
         self._classes: dict[type[Node], _NodeClass] = {}
         self._fields: dict[int, Fields] = {}
         super().__init__(facts, options, seed, network, setup, trace)

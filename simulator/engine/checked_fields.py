@@ -9,11 +9,13 @@ from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Crashed, Node
 from simulator.engine.checked_node import NodeError, check_type, hidden_method
+from simulator.engine.containers import CONTAINERS
 from simulator.engine.field_diff import edit
 from simulator.engine.field_values import FINITE_SCALARS, identical
 from simulator.engine.log import Log
+from simulator.engine.mutable_parts import changed, restore
 from simulator.engine.reserved_names import RESERVED_NAME
-from simulator.engine.snapshots import Snapshot, changed, restore
+from simulator.engine.snapshots import Snapshot
 from simulator.engine.words import N_
 
 if TYPE_CHECKING:
@@ -26,6 +28,12 @@ SHARED = N_(
 )
 NO_FIELD = N_("{name} is persisted but is not a field: initialise it in begin().")
 DURABLE = N_("{name} must be a tuple of field names; a single name needs a trailing comma.")
+TOO_LARGE = N_(
+    "{name} is too large to be copied at each mutation. From now on, mutating it is not recorded, triggers no property and survives a "
+    "crash. Assign a new value to the field instead."
+)
+FREE_ITEMS, MAX_ITEMS_COPIED = 10_000, 50_000_000
+"""Copying a growing value at each mutation takes quadratic time. What exceeds FREE_ITEMS in one copy counts towards the run's limit."""
 MAX_WRITES_WATCHED = 8
 """For each field. An overloaded disk has any number of writes queued, and each costs a comparison after every event."""
 
@@ -49,6 +57,7 @@ class Fields:
         self._cluster, self._node, self._shared = cluster, node, shared
         self._report = cluster.findings.report
         self._role, self._watched = "", frozenset[str]()
+        self._too_large: set[str] = set()
         self._current: dict[str, Snapshot] = {}
         self._persisted: dict[str, list[Snapshot]] = {}
         self._originals: dict[tuple[str, int], tuple[object, Snapshot]] = {}
@@ -91,18 +100,19 @@ class Fields:
             if value.__class__ in FINITE_SCALARS:
                 if name in current:
                     del current[name]
-            elif (name not in current or current[name].value is not value) and (name[0] != "_" or name in self._watched):
+            elif (name not in current or current[name].value is not value) and self._is_watched(name):
                 current[name] = self._inspected(name, value, first)
 
     def find_mutations(self) -> None:
         """Let the engine see each change in place, as if the value had been replaced."""
-        for name, snapshot in self._current.items():
-            if snapshot.modified and name in self._node.__dict__:
-                self._report(NodeError(IN_PLACE, name=self._named(name)))
-                before = snapshot.as_taken(shared=True)
-                self._node.seen[name] = DIFFERENT if before is snapshot.value else before
-                self._cluster.mutated.setdefault(self._node.index, {})[name] = before
-                self._current[name] = snapshot.refreshed()
+        for name, snapshot in [pair for pair in self._current.items() if pair[1].modified and pair[0] in self._node.__dict__]:
+            self._report(NodeError(IN_PLACE, name=self._named(name)))
+            before = snapshot.as_taken()
+            # The engine must not compare the items of a collection, which may be incomparable.
+            self._node.seen[name] = DIFFERENT if before is snapshot.value or isinstance(before, (tuple, Log, *CONTAINERS)) else before
+            self._cluster.mutated.setdefault(self._node.index, {})[name] = before
+            self._current[name] = snapshot.refreshed()
+            self._count_copy(name, snapshot)
 
     def persisting(self, names: Collection[str]) -> None:
         """The disk is about to keep the values of these fields."""
@@ -113,8 +123,12 @@ class Fields:
         for name in names:
             if name not in fields:
                 raise NodeError(NO_FIELD, name=self._named(name))
-            earlier = self._persisted.get(name, [])
-            latest = _snapshot(fields[name], earlier[-1] if earlier else None)
+            if name in self._too_large:
+                continue
+            value, earlier = fields[name], self._persisted.get(name, [])
+            latest = _snapshot(value, earlier[-1] if earlier else None)
+            if latest in earlier and not latest.exact:  # a rollback must not undo a change that == missed
+                earlier, latest = earlier[:-1], Snapshot(value, value)
             stored = {id(values.get(name)) for values in self._writes()} if any(each.mutable for each in earlier) else ()
             others = [each for each in earlier if each is not latest and each.mutable and id(each.value) in stored]
             self._persisted[name] = [*others[1 - MAX_WRITES_WATCHED :], latest]
@@ -129,14 +143,17 @@ class Fields:
 
     def restarted(self) -> None:
         """The fields hold the disk's values again, which may be older than the last write."""
-        self._persisted = {name: [Snapshot(value, value)] for name, value in self._node.disk.holds.items()}
+        holds = self._node.disk.holds
+        self._persisted = {name: [Snapshot(value, value)] for name, value in holds.items() if name not in self._too_large}
         self.check()
 
     def _protect_disk(self) -> None:
         """Wherever the disk refers to a value that has changed since it was written, give it a copy of what was written."""
-        for name, snapshots in self._persisted.items():
+        for name, snapshots in list(self._persisted.items()):
             for snapshot in [each for each in snapshots if each.modified]:
                 self._report(NodeError(IN_PLACE, name=self._named(name)))
+                if snapshot is snapshots[-1]:  # the others depend on whether the run keeps a trace
+                    self._count_copy(name, snapshot)
                 snapshots[snapshots.index(snapshot)] = snapshot.refreshed()
                 if holders := self._holders(name, snapshot.value):
                     written = snapshot.preserved()
@@ -145,6 +162,19 @@ class Fields:
                         values[name] = written.value
                     if written.value is not snapshot.value:
                         self._keep_original(name, written.value, snapshot)
+
+    def _is_watched(self, name: str) -> bool:
+        return (name[0] != "_" or name in self._watched) and name not in self._too_large
+
+    def _count_copy(self, name: str, snapshot: Snapshot) -> None:
+        """Past the limit, a large field is left alone, as all were by the releases that accepted mutation."""
+        excess = max(0, snapshot.size - FREE_ITEMS)
+        self._cluster.items_copied += excess
+        if excess and self._cluster.items_copied > MAX_ITEMS_COPIED:
+            self._report(NodeError(TOO_LARGE, name=self._named(name)))
+            self._too_large.add(name)
+            self._current.pop(name, None)
+            self._persisted.pop(name, None)
 
     def _keep_original(self, name: str, copy: object, snapshot: Snapshot) -> None:
         _earlier_copy, original = self._originals.pop((name, id(snapshot.value)), (None, snapshot))
@@ -237,7 +267,7 @@ def _is_hidden_change(old: object, value: object) -> bool:
     """Whether the values are equal but of different types, or cannot be compared."""
     try:
         return bool(old == value) and not identical(old, value)
-    except (ValueError, RecursionError):
+    except Exception:  # the user's __eq__ may raise anything
         return True
 
 

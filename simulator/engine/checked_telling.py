@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, cast
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
-from simulator.engine.field_diff import ITEMS, WHOLE, Edit, edit
+from simulator.engine.field_diff import ITEMS, WHOLE, Edit, tolerant_edit
 from simulator.engine.field_values import detached, is_filled_in
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.recordable import recordable
@@ -79,12 +79,12 @@ def _detached(world: Cluster, value: object) -> object:
 def _shorter(before: object, after: object) -> Edit:
     """A diff also for the types that are stored whole when they are replaced. One that is mutated usually grows with every event."""
     if isinstance(before, dict) and isinstance(after, dict):
-        return edit(dict(before), dict(after))
+        return tolerant_edit(dict(before.items()), dict(after.items()))
     if isinstance(before, deque) and isinstance(after, deque):
-        return edit(tuple(before), tuple(after))
+        return tolerant_edit(tuple(before), tuple(after))
     if isinstance(before, set) and isinstance(after, set):
-        return edit(_in_shown_order(before), _in_shown_order(after))
-    return WHOLE, after
+        return tolerant_edit(_in_shown_order(before), _in_shown_order(after))
+    return tolerant_edit(before, after)
 
 
 def _in_shown_order(items: set[object]) -> tuple[object, ...]:

@@ -32,6 +32,14 @@ def edit(before: Any, after: Any) -> Edit:
     return editor(before, after) if editor else (WHOLE, after)
 
 
+def tolerant_edit(before: object, after: object) -> Edit:
+    """`edit` for values that no node has compared: the whole value if their items cannot be compared."""
+    try:
+        return edit(before, after)
+    except Exception:  # an array, or whatever a user's __eq__ raises
+        return WHOLE, after
+
+
 def _entries(before: object, after: dict[object, object]) -> Edit:
     if not after or type(before) is not dict or not before:
         return WHOLE, after

@@ -8,10 +8,10 @@ from enum import Enum
 from math import isfinite
 from typing import cast
 
+from simulator.engine.containers import CONTAINERS, blank, own_attributes, refill, shallow
 from simulator.engine.log import Log
 from simulator.engine.plain import SCALARS
 from simulator.engine.recordable import attributes, is_data_object
-from simulator.engine.snapshots import CONTAINERS
 from simulator.engine.snapshots import Snapshot as Snapshot  # a release offered it here
 
 FINITE_SCALARS = SCALARS - {float}
@@ -78,10 +78,15 @@ def detached(value: object, shared: list[object] | None = None, uncopied: Iterab
     try:
         if immutable(value) or not (isinstance(value, (tuple, array, *CONTAINERS)) or is_dataclass(value)):
             return value
-        kept = _kept_by_identity(value, {id(item) for item in uncopied})
+        kept, subclassed = _searched(value, {id(item) for item in uncopied})
         if shared is not None:
             shared += [item for item in kept.values() if _is_shared_data(item)]
-        return deepcopy(value, kept)
+        copies = kept | {id(container): blank(container) for container in subclassed}
+        for container in subclassed:  # deepcopy would fill it with the subclass's own methods
+            made = refill(copies[id(container)], deepcopy(shallow(container), copies))
+            if own := own_attributes(container):
+                refill(vars(made), deepcopy(own, copies))
+        return deepcopy(value, copies)
     except (TypeError, AttributeError, KeyError, RecursionError):  # it cannot be copied
         return value
 
@@ -105,8 +110,10 @@ def _is_filled_in(before: object, after: object) -> bool:
     return len(first) == len(second) and all(map(_is_filled_in, first, second))
 
 
-def _kept_by_identity(value: object, uncopied: set[int]) -> dict[int, object]:
+def _searched(value: object, uncopied: set[int]) -> tuple[dict[int, object], list[object]]:
+    """The objects in `value` that are not copied, by id, and its containers of a subclass."""
     kept: dict[int, object] = {}
+    subclassed: list[object] = []
     waiting, visited = [value], set()
     while waiting:
         item = waiting.pop()
@@ -116,15 +123,22 @@ def _kept_by_identity(value: object, uncopied: set[int]) -> dict[int, object]:
         by_identity = type(item).__eq__ is object.__eq__
         if id(item) in uncopied or immutable(item):  # a constant may be compared with `is`
             kept[id(item)] = item
+        elif isinstance(item, CONTAINERS) and type(item) not in CONTAINERS:
+            subclassed.append(item)
+            waiting += (*_keys_and_items(shallow(item)), own_attributes(item))
         elif isinstance(item, (tuple, frozenset, Log, array, *CONTAINERS)):
-            waiting += (*item, *item.values()) if isinstance(item, dict) else item
+            waiting += _keys_and_items(item)
         elif _is_record(item) and not by_identity:
             waiting += _items(item)
         elif by_identity or not is_data_object(item):
             kept[id(item)] = item
         else:
             waiting += attributes(item).values()
-    return kept
+    return kept, subclassed
+
+
+def _keys_and_items(collection: object) -> Iterable[object]:
+    return (*collection, *collection.values()) if isinstance(collection, dict) else cast(Iterable[object], collection)
 
 
 def _is_shared_data(value: object) -> bool:

@@ -7,7 +7,7 @@ from operator import add, itemgetter
 
 from simulator.engine.clock import MS, NEVER
 from simulator.engine.cluster import BURST
-from simulator.engine.field_diff import WHOLE, edit, to_json
+from simulator.engine.field_diff import WHOLE, to_json, tolerant_edit
 from simulator.engine.gauge_log import GaugeLog
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, FATE, FATES, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE, TIMER, WAITING
@@ -192,7 +192,7 @@ class Recording:
                         continue
                     if type(value) in SCALARS:
                         row["fields"][name] = value
-                    elif "edit" in (how := to_json(edit(before.get(name), value), self.known)):
+                    elif "edit" in (how := to_json(tolerant_edit(before.get(name), value), self.known)):
                         edits[name] = how["edit"]
                     else:
                         row["fields"][name] = how["value"]

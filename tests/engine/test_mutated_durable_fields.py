@@ -6,12 +6,14 @@ from contextlib import nullcontext
 
 import pytest
 
+from simulator.engine import checked_fields
 from simulator.engine.action import Action
 from simulator.engine.clock import MS
 from tests.engine.custom_nodes import Box, Lease, start
 
 pytestmark = pytest.mark.filterwarnings("ignore::simulator.engine.node_warnings.NodeWarning")
 ONCE = "self.ticks == 2 and self.persist('x')"
+LATER = "self.ticks == 4 and self.x.update(b=1)"
 
 
 def restarted(begin, tick):
@@ -62,6 +64,30 @@ def test_what_another_node_or_a_history_variable_holds_is_not_rolled_back(holder
 def test_a_field_that_the_restart_drops_may_have_been_an_alias():
     node = restarted("self.x = []", f"self.late = self.x; self.x.append(1); {ONCE}").nodes["peer-0"]
     assert node.x == [1, 1] and list(node.seen) == list(vars(node))
+
+
+def test_a_written_change_that_equality_misses_is_not_undone():
+    tick = f"self.ticks == 2 and self.x.update(a=self.x.pop('a')); self.ticks < 3 and self.persist('x'); {LATER}"
+    assert list(restarted("self.x = {'a': 0, 'b': 0}", tick).nodes["peer-0"].x.items()) == [("b", 0), ("a", 0)]
+
+
+def test_the_attributes_of_a_subclass_are_rolled_back_with_its_items():
+    tick = f"self.x.append(1); self.ticks > 2 and setattr(self.x, 'compacted', 1); {ONCE}"
+    node = restarted("self.x = type('Entries', (list,), {'compacted': 0})()", tick).nodes["peer-0"]
+    assert (node.x, node.x.compacted) == ([1, 1], 0)
+
+
+@pytest.mark.parametrize("keep", [True, False], ids=["simulate", "hunt"])
+def test_a_large_field_is_left_alone_past_the_limit_and_a_small_one_never(monkeypatch, keep):
+    monkeypatch.setattr(checked_fields, "MAX_ITEMS_COPIED", 2500)
+    begin = f"self.x, self.y = [0] * {checked_fields.FREE_ITEMS}, []"
+    run = start(begin, "self.x.append(1); self.y.append(1); self.ticks == 1 and self.persist('x', 'y')", keep=keep, rules=nullcontext)
+    run.advance(3 * MS + 1)
+    assert len(run.cluster.findings.warnings) == 2
+    run.advance(9 * MS + 1)
+    assert [text[:19] for text in run.cluster.findings.warnings][2:] == ["Mine.x is too large"]
+    assert run.cluster.items_copied == 2 * (200 + 2 * 201 + 2 * 202) + 3 * 203 + 204, "until each node has passed the limit"
+    assert run.cluster.disk("peer-0")["y"] == [1]
 
 
 def mutate(node, draw: random.Random, written: list) -> None:

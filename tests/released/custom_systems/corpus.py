@@ -286,10 +286,38 @@ IDENTITIES = {
     "key_recovered": _in_place(
         "[Box(0)]; self._owners = {self.x[0]: 1}", "n == 1 and self.persist('x', '_owners'); self.x[0].n += 1", "self._owners[self.x[0]]"
     ),
+    "entry_on_disk": _in_place(
+        "[]",
+        "self.x.append(Box({'n': n})); self.persist('x')",
+        "n < 3 or self.x[0] in self.disk.holds['x']",
+    ),
     "reads_filled_in": Case(
         tick="txn = {'x': None}; op = self.invoke('txn', None, txn); txn['x'] = n; self.complete(op, 'ok')",
         top="def violated(world): return any(op.value['x'] is None for op in world.operations)",
         wrong_on=("6212eb7e",),
+    ),
+}
+COUNTING = "class Counting(dict):\n sets = 0\n def __setitem__(self, key, n): self.sets += 1; super().__setitem__(key, [n])"
+OWN_METHODS = {
+    "unguarded_equality": _in_place(
+        "[None] * 12",
+        "self.x[n] = Ballot(n); self.persist('x')",
+        top="@dataclasses.dataclass\nclass Ballot:\n n: int\n def __eq__(self, other): return self.n == other.n",
+    ),
+    "subclass_sent": Case(
+        tick="body = Counting(); body[0] = n", receive="self.see(m.body, m.body.sets)", top=COUNTING, wrong_on=("6212eb7e",)
+    ),
+    "subclass_with_owner": _in_place(
+        "Logged(); self.x.owner = self",
+        "self.x.append(n); n == 1 and self.persist('x')",
+        "n",
+        top="class Logged(list):\n def append(self, n): self.owner.see(n); super().append(n)",
+    ),
+    "subclass_that_reorders": _in_place(
+        "Recent(a=0, b=0)",
+        "self.x['ab'[n % 2]]",
+        "list(self.x)",
+        top="class Recent(collections.OrderedDict):\n def __getitem__(self, key): self.move_to_end(key); return super().__getitem__(key)",
     ),
 }
 CASES = (
@@ -298,4 +326,5 @@ CASES = (
     | NAMES
     | CLASSES
     | IDENTITIES
+    | OWN_METHODS
 )

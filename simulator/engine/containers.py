@@ -1,0 +1,54 @@
+"""Reads and fills the built-in containers without running the methods of a subclass, which may count, transform or persist."""
+
+from collections import Counter, OrderedDict, defaultdict, deque
+from typing import cast
+
+from simulator.engine.recordable import attributes
+
+CONTAINERS = (OrderedDict, dict, list, set, deque, bytearray)
+
+
+def shallow(container: object) -> object:
+    """A copy of the built-in type."""
+    if type(container) in CONTAINERS:
+        return type(container)(container)  # type: ignore[call-arg]
+    kind = _kind(container)
+    return kind(getattr(kind, "items" if isinstance(container, dict) else "__iter__")(container))
+
+
+def blank(container: object) -> object:
+    """An empty container of the same class, with the same attributes."""
+    made: object = _kind(container).__new__(type(container))  # type: ignore[call-overload]
+    if isinstance(container, deque):
+        deque.__init__(cast(deque[object], made), (), container.maxlen)
+    if isinstance(container, defaultdict):
+        object.__setattr__(made, "default_factory", container.default_factory)
+    for name, value in attributes(container).items() if type(container) not in CONTAINERS else ():
+        object.__setattr__(made, name, value)
+    return made
+
+
+def refill(target: object, contents: object) -> object:
+    """Replace the items of a container, or the attributes of another object, with `contents`. Returns `target`."""
+    if not isinstance(target, CONTAINERS):
+        getattr(target, "__dict__", {}).clear()
+        for name, item in cast(dict[str, object], contents).items():
+            object.__setattr__(target, name, item)
+        return target
+    kind = _kind(target)
+    kind.clear(target)  # type: ignore[attr-defined]
+    if isinstance(target, OrderedDict):  # its update() calls __setitem__
+        for key, item in cast(dict[object, object], contents).items():
+            OrderedDict.__setitem__(target, key, item)
+    else:
+        getattr(kind, "extend" if hasattr(kind, "extend") else "update")(target, contents)
+    return target
+
+
+def own_attributes(container: object) -> dict[str, object] | None:
+    """The `__dict__` of an instance of a user's subclass."""
+    return None if type(container) in (*CONTAINERS, Counter) else getattr(container, "__dict__", None)
+
+
+def _kind(container: object) -> type:
+    return next(kind for kind in CONTAINERS if isinstance(container, kind))
