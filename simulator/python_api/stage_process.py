@@ -14,6 +14,7 @@ import traceback
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from simulator.engine.node_warnings import printers
 from simulator.python_api.errors import DistvizError, user_errors
 
 if TYPE_CHECKING:
@@ -81,6 +82,7 @@ def serve() -> None:
     """The main function of the process."""
     requests, responses = sys.stdin.buffer, os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)  # a custom system may print
+    printers.append(lambda _warning: None)  # the parent has shown them already
     set_up_django()
     from simulator.python_api.stage_page import page
 

@@ -9,7 +9,9 @@ import pytest
 import distviz
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.checked_node import NodeError
+from simulator.engine.node_warnings import NodeWarning
 from simulator.engine.system import system_named
+from simulator.python_api import stage_process
 from simulator.python_api.notebook_systems import engine_version, export_systems, system_key
 from tests.own_folder import example, opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
@@ -126,6 +128,15 @@ def test_system_in_an_imported_module(cell, tmp_path, monkeypatch, name, key):
         assert digest_elsewhere(key) == new.digest != old.digest
     finally:
         del sys.modules[name]
+
+
+@pytest.mark.proof
+def test_rendering_the_stage_does_not_repeat_a_warning(cell, capfd):
+    stage_process.stop()  # a new one writes to the captured standard error
+    with pytest.warns(NodeWarning, match="index is reserved"):
+        run = distviz.simulate(cell(RING.replace("self.working = True", "self.working = self.index = True")).cast, BUGGY)
+    assert run.html() and capfd.readouterr().err == ""
+    stage_process.stop()
 
 
 def test_global_that_cannot_be_pickled_is_named(cell):
