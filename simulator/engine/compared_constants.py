@@ -8,6 +8,8 @@ from simulator.engine.actor import Node
 from simulator.engine.node_code import own_code, own_modules, own_values
 
 NAMED_LOADS = ("LOAD_GLOBAL", "LOAD_ATTR")
+SKIPPED = ("EXTENDED_ARG", "SWAP", "COPY")
+"""These may stand between an operand and its comparison, the last two in a chain such as `a is b is c`."""
 
 
 def compared_constants(role: type[Node]) -> list[object]:
@@ -23,7 +25,7 @@ def compared_constants(role: type[Node]) -> list[object]:
 
 def _operands(code: CodeType) -> Iterator[str]:
     """The last name of each operand of `is`: `body` and `NOOP` for `m.body is Command.NOOP`, and none for `m.body is None`."""
-    steps = [step for step in dis.get_instructions(code) if step.opname != "EXTENDED_ARG"]
+    steps = [step for step in dis.get_instructions(code) if step.opname not in SKIPPED]
     for index, step in enumerate(steps):
         if step.opname == "IS_OP" and (right := steps[index - 1]).opname != "LOAD_CONST":
             left = next((before for before in reversed(steps[:index]) if _start(before) == _start(step)), right)

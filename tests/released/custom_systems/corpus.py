@@ -268,6 +268,10 @@ IDENTITIES = {
         wrong_on=("6212eb7e",),
     ),
     "constant_compared_first": Case(tick="body = [EMPTY]", receive="self.see(EMPTY is m.body[0])", top="EMPTY = Frozen({})"),
+    "constant_in_a_chain": Case(
+        tick="body = EMPTY", receive="self.see(m.body is EMPTY is not None)", top="EMPTY = {}", like="constant_by_value"
+    ),
+    "constant_by_value": Case(tick="body = {}", receive="self.see(m.body == {})"),
     "class_constant_compared": Case(
         tick="body = self.EMPTY", receive="self.see(m.body is Peer.EMPTY)", members="EMPTY = {}", wrong_on=("6212eb7e",)
     ),
