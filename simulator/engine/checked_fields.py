@@ -29,8 +29,8 @@ SHARED = N_(
 NO_FIELD = N_("{name} is persisted but is not a field: initialise it in begin().")
 DURABLE = N_("{name} must be a tuple of field names; a single name needs a trailing comma.")
 TOO_LARGE = N_(
-    "{name} is too large to be copied at each mutation. From now on, mutating it is not recorded, triggers no property and survives a "
-    "crash. Assign a new value to the field instead."
+    "{name} is too large to be copied at each mutation. From now on, mutating it is not recorded and triggers no property, and all of the "
+    "node's unwritten mutations survive a crash. Assign a new value to the field instead."
 )
 FREE_ITEMS, MAX_ITEMS_COPIED = 10_000, 50_000_000
 """Copying a growing value at each mutation takes quadratic time. What exceeds FREE_ITEMS in one copy counts towards the run's limit."""
@@ -123,7 +123,7 @@ class Fields:
         for name in names:
             if name not in fields:
                 raise NodeError(NO_FIELD, name=self._named(name))
-            if name in self._too_large:
+            if self._too_large:
                 continue
             value, earlier = fields[name], self._persisted.get(name, [])
             latest = _snapshot(value, earlier[-1] if earlier else None)
@@ -143,13 +143,13 @@ class Fields:
 
     def restarted(self) -> None:
         """The fields hold the disk's values again, which may be older than the last write."""
-        holds = self._node.disk.holds
-        self._persisted = {name: [Snapshot(value, value)] for name, value in holds.items() if name not in self._too_large}
+        if not self._too_large:
+            self._persisted = {name: [Snapshot(value, value)] for name, value in self._node.disk.holds.items()}
         self.check()
 
     def _protect_disk(self) -> None:
         """Wherever the disk refers to a value that has changed since it was written, give it a copy of what was written."""
-        for name, snapshots in list(self._persisted.items()):
+        for name, snapshots in self._persisted.items():
             for snapshot in [each for each in snapshots if each.modified]:
                 self._report(NodeError(IN_PLACE, name=self._named(name)))
                 if snapshot is snapshots[-1]:  # the others depend on whether the run keeps a trace
@@ -162,6 +162,8 @@ class Fields:
                         values[name] = written.value
                     if written.value is not snapshot.value:
                         self._keep_original(name, written.value, snapshot)
+        if self._too_large:
+            self._release_disk()
 
     def _is_watched(self, name: str) -> bool:
         return (name[0] != "_" or name in self._watched) and name not in self._too_large
@@ -174,7 +176,6 @@ class Fields:
             self._report(NodeError(TOO_LARGE, name=self._named(name)))
             self._too_large.add(name)
             self._current.pop(name, None)
-            self._persisted.pop(name, None)
 
     def _keep_original(self, name: str, copy: object, snapshot: Snapshot) -> None:
         _earlier_copy, original = self._originals.pop((name, id(snapshot.value)), (None, snapshot))
@@ -182,18 +183,24 @@ class Fields:
         stored = {id(values.get(name)) for values in self._writes()}
         self._originals = {key: kept for key, kept in self._originals.items() if key[0] != name or key[1] in stored}
 
+    def _release_disk(self) -> None:
+        """Let the disk refer to the node's own values again. Rolling back only the small fields would tear a write apart."""
+        for (name, _id), (copy, original) in self._originals.items():
+            for values in self._holders(name, copy):
+                values[name] = original.value
+        self._persisted, self._originals = {}, {}
+
     def _roll_back(self) -> None:
         """Restart with the written objects themselves, as they were then, so that fields still share what they shared.
 
-        A field keeps the disk's copy if the rollback would reach into another node or a history variable.
+        What another node holds too is left as it is, and so is what an unmodified field has written since.
         """
-        disk, cluster = self._node.disk, self._cluster
+        disk = self._node.disk
         written = {name: original for (name, _id), (copy, original) in self._originals.items() if disk.holds.get(name) is copy}
         self._originals = {}
-        foreign = _parts_of([cluster.ghost, *(vars(node) for node in cluster.ordered if node is not self._node)])
-        current = _parts_of([value for name, value in disk.holds.items() if name not in written])
-        written = {name: original for name, original in written.items() if foreign.isdisjoint(changed(original.parts))}
-        latest = {key: part for original in written.values() for key, part in original.parts.items() if key not in current}
+        others = [vars(node) for node in self._cluster.ordered if node is not self._node]
+        spared = _parts_of([*others, *(value for name, value in disk.holds.items() if name not in written)])
+        latest = {key: part for original in written.values() for key, part in original.parts.items() if key not in spared}
         restore(reversed(changed(latest).values()))  # a set hashes its items, so they come first
         disk.holds = disk.holds | {name: original.value for name, original in written.items()}
 

@@ -11,7 +11,7 @@ from typing import cast
 from simulator.engine.containers import CONTAINERS, blank, own_attributes, refill, shallow
 from simulator.engine.log import Log
 from simulator.engine.plain import SCALARS
-from simulator.engine.recordable import attributes, is_data_object
+from simulator.engine.recordable import attributes, equals_only_itself, is_data_object
 from simulator.engine.snapshots import Snapshot as Snapshot  # a release offered it here
 
 FINITE_SCALARS = SCALARS - {float}
@@ -120,7 +120,7 @@ def _searched(value: object, uncopied: set[int]) -> tuple[dict[int, object], lis
         if type(item) in SCALARS or id(item) in visited:
             continue
         visited.add(id(item))
-        by_identity = type(item).__eq__ is object.__eq__
+        by_identity = equals_only_itself(item)
         if id(item) in uncopied or immutable(item):  # a constant may be compared with `is`
             kept[id(item)] = item
         elif isinstance(item, CONTAINERS) and type(item) not in CONTAINERS:
@@ -142,7 +142,8 @@ def _keys_and_items(collection: object) -> Iterable[object]:
 
 
 def _is_shared_data(value: object) -> bool:
-    return not (immutable(value) or _is_frozen_record(value)) and is_data_object(value) and bool(attributes(value))
+    is_constant = immutable(value) or (_is_frozen_record(value) and not equals_only_itself(value))
+    return not is_constant and is_data_object(value) and bool(attributes(value))
 
 
 def _is_frozen_record(value: object) -> bool:

@@ -33,11 +33,6 @@ class ObjectPart:
     def __eq__(self, other: object) -> bool:
         return (self.owner.__dict__ if self._is_plain else state_of(self.owner)) == other
 
-    @property
-    def equals_only_itself(self) -> bool:
-        """Whether a copy would be another value."""
-        return type(self.owner).__eq__ is object.__eq__
-
     def restore_hidden_state(self) -> None:
         """A counter cannot be set, and keeps its value."""
         with suppress(AttributeError, TypeError, ValueError):
@@ -130,6 +125,17 @@ def rebuilt(value: object, parts: Parts, done: dict[int, object]) -> object:
     if isinstance(contents, dict):
         return refill(made, {key: rebuilt(item, parts, done) for key, item in contents.items()})
     return refill(made, contents if isinstance(value, set) else [rebuilt(item, parts, done) for item in contents])  # type: ignore[attr-defined]
+
+
+def outer_copy(value: object, parts: Parts) -> object:
+    """Another object that holds what `value` held; or `value` itself, if it cannot be copied."""
+    _part, contents = _earlier(value, parts)
+    with suppress(TypeError, AttributeError, RecursionError):
+        if isinstance(value, (tuple, frozenset, Log)):
+            return tuple.__new__(type(value), [*value]) if isinstance(value, tuple) else type(value)([*value])
+        if not has_hidden_state(value):
+            return refill(blank(value) if isinstance(value, CONTAINERS) else copy(value), contents)
+    return value
 
 
 def _earlier(value: object, parts: Parts) -> tuple[object, object]:

@@ -67,6 +67,11 @@ def is_data_object(value: object) -> bool:
     return kind.__module__.partition(".")[0] not in sys.stdlib_module_names and not kind.__module__.startswith(f"{__package__}.")
 
 
+def equals_only_itself(value: object) -> bool:
+    """Whether a copy would be another value."""
+    return type(value).__eq__ is object.__eq__
+
+
 def _collection(value: object, items: list[object]) -> object:
     if isinstance(value, Log):
         return Log(items)

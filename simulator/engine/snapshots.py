@@ -5,9 +5,9 @@ from operator import is_, is_not
 
 from simulator.engine.containers import CONTAINERS, blank, own_attributes, refill, shallow
 from simulator.engine.log import Log
-from simulator.engine.mutable_parts import ObjectPart, Parts, differ, has_hidden_state, owner_of, rebuilt, state_of, unchanged
+from simulator.engine.mutable_parts import ObjectPart, Parts, differ, has_hidden_state, outer_copy, owner_of, rebuilt, state_of, unchanged
 from simulator.engine.plain import SCALARS
-from simulator.engine.recordable import is_data_object
+from simulator.engine.recordable import equals_only_itself, is_data_object
 
 LONG = 64
 ITEMS_PER_PART = 200
@@ -68,19 +68,18 @@ class Snapshot:
         return grown
 
     def preserved(self) -> "Snapshot":
-        """A snapshot of a copy of the value as it was. It watches the parts that the copy shares with the value.
+        """A snapshot of a copy of the value as it was. The copy is another object if at all possible, which tells two writes apart.
 
-        Those are the unchanged objects that equal only themselves, and all items of a long list, since that is copied at every write.
+        An object inside it that equals only itself is not copied, since that would be another value. A long list shares all its
+        unmodified items, since it is copied at every write, and the snapshot watches them.
         """
         if isinstance(self.value, list) and len(self.value) > LONG and self._is_modified_only_at_top():
             made = Snapshot(self.as_taken(), (), self)
             made._parts[0] = made.value
             return made
-        if not any(isinstance(part, ObjectPart) and part.equals_only_itself for part in self._parts):
-            return Snapshot(self._rebuilt({}), ())
-        same = unchanged(self.value, self.parts)
-        taken = self._rebuilt({key: value for key, value in same.items() if type(value).__eq__ is object.__eq__})
-        return Snapshot(taken, taken)
+        inner = (part.owner for part in self._parts if isinstance(part, ObjectPart) and part.owner is not self.value)
+        taken = self._rebuilt({id(value): value for value in inner if equals_only_itself(value)})
+        return Snapshot(outer_copy(taken, self.parts) if taken is self.value else taken, ())
 
     def as_taken(self) -> object:
         """A copy of the value as it was, which has its unchanged parts in common with the value."""

@@ -1,7 +1,7 @@
 """A message is copied only as far as it can change, so that constants and objects used as keys keep their identity."""
 
 from array import array
-from dataclasses import dataclass
+from dataclasses import dataclass, make_dataclass
 
 import numpy as np
 import pytest
@@ -33,6 +33,12 @@ def test_a_dataclass_that_equals_only_itself_is_shared_and_reported():
     lease, shared = SlottedLease(), []
     assert detached(Data(Value(lease)), shared).body.name is lease
     assert shared == [lease]
+
+
+def test_a_frozen_dataclass_that_equals_only_itself_is_reported_if_it_holds_a_dict():
+    kind, shared = make_dataclass("Entry", ["body"], frozen=True, eq=False), []
+    flat, nested = kind(1), kind({})
+    assert detached(Data((flat, nested)), shared).body == (flat, nested) and shared == [nested]
 
 
 def test_a_dag_is_searched_by_its_vertices_and_not_by_its_paths():

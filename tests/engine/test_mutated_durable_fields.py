@@ -54,11 +54,24 @@ def test_a_random_stream_repeats_its_unwritten_draws():
     assert node.x.random() == [again.random() for _ in range(3)][-1]
 
 
-@pytest.mark.parametrize("holder", ["self.cluster.ghost", "vars(self.cluster.nodes['peer-1'])"])
-def test_what_another_node_or_a_history_variable_holds_is_not_rolled_back(holder):
-    cluster = restarted("self.x = []", f"self.x.append(1); {ONCE}; self.index or {holder}.update(_held=self.x)")
-    assert cluster.nodes["peer-0"].x == [1, 1]
-    assert (cluster.ghost | vars(cluster.nodes["peer-1"]))["_held"] == [1] * 5
+def test_an_object_that_another_node_holds_is_not_rolled_back():
+    tick = f"self.x.append(1); self.x[0].until += 1; {ONCE}; self.index or setattr(self.cluster.nodes['peer-1'], '_held', self.x[0])"
+    nodes = restarted("self.x = [Box()]", tick).nodes
+    assert nodes["peer-0"].x == [nodes["peer-1"]._held, 1, 1] and nodes["peer-1"]._held.until == 5
+
+
+def test_a_history_variable_and_the_disk_keep_the_objects_of_the_node():
+    look = "self.cluster.ghost[self.id] = self.cluster.disk(self.id).get('x', [None])[0]"
+    cluster = restarted("self.x = [Box()]", f"self.x.append(1); self.x[0].until += 1; {ONCE}; {look}")
+    assert cluster.nodes["peer-0"].x == [cluster.ghost["peer-0"], 1, 1] and cluster.ghost["peer-0"].until == 2
+
+
+@pytest.mark.parametrize("holder", ["(box,)", "frozenset([box])", "Log([box])", "Table(box)", "[box, DEEP]"])
+def test_an_object_is_rolled_back_whatever_holds_it(holder):
+    deep = "DEEP = []; [DEEP := [DEEP] for _ in range(2000)]"
+    begin = f"{deep}; box = self._box = Box(); self._x = {holder}; self.cluster.ghost.setdefault(self.id, box)"
+    cluster = restarted(begin, "self._box.until += 1; self.ticks in (1, 2) and self.persist('_x')")
+    assert cluster.ghost["peer-0"].until == 2
 
 
 def test_a_field_that_the_restart_drops_may_have_been_an_alias():
@@ -78,16 +91,19 @@ def test_the_attributes_of_a_subclass_are_rolled_back_with_its_items():
 
 
 @pytest.mark.parametrize("keep", [True, False], ids=["simulate", "hunt"])
-def test_a_large_field_is_left_alone_past_the_limit_and_a_small_one_never(monkeypatch, keep):
+def test_a_large_field_is_left_alone_past_the_limit_and_no_write_is_torn(monkeypatch, keep):
     monkeypatch.setattr(checked_fields, "MAX_ITEMS_COPIED", 2500)
     begin = f"self.x, self.y = [0] * {checked_fields.FREE_ITEMS}, []"
     run = start(begin, "self.x.append(1); self.y.append(1); self.ticks == 1 and self.persist('x', 'y')", keep=keep, rules=nullcontext)
     run.advance(3 * MS + 1)
-    assert len(run.cluster.findings.warnings) == 2
+    assert len(run.cluster.findings.warnings) == 2 and run.cluster.disk("peer-0")["y"] == [1]
     run.advance(9 * MS + 1)
     assert [text[:19] for text in run.cluster.findings.warnings][2:] == ["Mine.x is too large"]
-    assert run.cluster.items_copied == 2 * (200 + 2 * 201 + 2 * 202) + 3 * 203 + 204, "until each node has passed the limit"
-    assert run.cluster.disk("peer-0")["y"] == [1]
+    assert run.cluster.items_copied == 2 * (200 + 2 * 201 + 2 * 202) + 4 * 203 + 2 * 204, "until each node has passed the limit"
+    for kind in ("crash", "restart"):
+        run.apply(Action(run.now_ns, kind, "peer-0", {}))
+    node = run.cluster.nodes["peer-0"]
+    assert sum(node.x) == sum(node.y) == 9
 
 
 def mutate(node, draw: random.Random, written: list) -> None:
