@@ -105,7 +105,11 @@ class Observer:
         rare = count == 1 or count * len(counts) <= self._total
         unsaved = False
         for name in self._durable[transition]:
-            if node.disk.holds.get(name) != node.__dict__[name] and not node.disk.outbox:
+            try:
+                differs = bool(node.disk.holds.get(name) != node.__dict__[name])
+            except Exception:  # a custom node's __eq__ may not expect None, and an array has no truth value
+                differs = node.disk.holds.get(name) is not node.__dict__[name]
+            if differs and not node.disk.outbox:
                 unsaved = True
         if rare or unsaved or self.countdown == 1:
             self._notify(node, rare, unsaved)
