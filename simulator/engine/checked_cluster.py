@@ -57,6 +57,11 @@ class CheckedCluster(Cluster):
         self._fields_of(node).begun(frozenset(names))
         return node
 
+    def disk(self, id: str) -> dict[str, object]:
+        """See Cluster.disk. A property may keep a list that it reads here, so it must not be the one that the node appends to."""
+        self._fields_of(self.nodes[id]).detach_disk()
+        return super().disk(id)
+
     def handler(self, role: type[Node], name: str) -> Callable[..., None]:
         """See Cluster.handler. The result is cached across runs, so it must not refer to this cluster."""
         method = getattr(role, name)
@@ -98,7 +103,7 @@ class CheckedCluster(Cluster):
     def _add_class(self, role: type[Node]) -> None:
         known = self.facts.cache.setdefault("node classes", {})
         if role not in known:
-            known[role] = _NodeClass(install_checks(role), ClassAttributes(role), compared_constants(role))
+            known[role] = _NodeClass(install_checks(role), ClassAttributes(role), compared_constants(role, self.facts))
         found = self._classes[role] = known[role]
         self.compared += [value for value in found.compared if not any(value is other for other in self.compared)]
         for finding in found.findings:

@@ -1,21 +1,21 @@
 """Watches the fields and class attributes of a custom node.
 
-The engine detects a change by comparing a field with its previous value, and disks keep values by reference. A value that is changed in
-place would therefore skip the invariants, and survive a crash without having been written. So both get the value as it was before.
+The engine detects a change by comparing a field with its previous value. A value that is changed in place would therefore skip the
+invariants, so the engine gets the value as it was before. checked_disk.py does the same for the disk.
 """
 
 from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING
 
 from simulator.engine.actor import Crashed, Node
+from simulator.engine.checked_disk import WrittenValues
 from simulator.engine.checked_node import NodeError, check_type, hidden_method
 from simulator.engine.containers import CONTAINERS
 from simulator.engine.field_diff import edit
 from simulator.engine.field_values import FINITE_SCALARS, identical
 from simulator.engine.log import Log
-from simulator.engine.mutable_parts import changed, restore
 from simulator.engine.reserved_names import RESERVED_NAME
-from simulator.engine.snapshots import Snapshot
+from simulator.engine.snapshots import Snapshot, snapshot_after
 from simulator.engine.words import N_
 
 if TYPE_CHECKING:
@@ -34,8 +34,6 @@ TOO_LARGE = N_(
 )
 FREE_ITEMS, MAX_ITEMS_COPIED = 10_000, 50_000_000
 """Copying a growing value at each mutation takes quadratic time. What exceeds FREE_ITEMS in one copy counts towards the run's limit."""
-MAX_WRITES_WATCHED = 8
-"""For each field. An overloaded disk has any number of writes queued, and each costs a comparison after every event."""
 
 
 class _Different:
@@ -57,11 +55,10 @@ class Fields:
         self._cluster, self._node, self._shared = cluster, node, shared
         self._report = cluster.findings.report
         self._role, self._watched = "", frozenset[str]()
+        self._mutated: set[str] = set()
         self._too_large: set[str] = set()
         self._current: dict[str, Snapshot] = {}
-        self._persisted: dict[str, list[Snapshot]] = {}
-        self._originals: dict[tuple[str, int], tuple[object, Snapshot]] = {}
-        """By field and id: each copy that the disk was given, with the snapshot of the value that was written. Oldest first."""
+        self._written = WrittenValues(node, cluster.compared, self._on_mutation)
 
     def begun(self, watched: frozenset[str]) -> None:
         """The node's first begin() has returned."""
@@ -86,8 +83,7 @@ class Fields:
         """Report what breaks a rule. `first`: after begin(), whose values are not yet changes and may be infinite."""
         fields, current = self._node.__dict__, self._current
         self.find_mutations()
-        if self._persisted:
-            self._protect_disk()
+        self._protect_disk()
         for name in self._shared.modified():
             self._report(NodeError(SHARED, name=name))
         if fields.get("role", self._role) != self._role:
@@ -106,13 +102,12 @@ class Fields:
     def find_mutations(self) -> None:
         """Let the engine see each change in place, as if the value had been replaced."""
         for name, snapshot in [pair for pair in self._current.items() if pair[1].modified and pair[0] in self._node.__dict__]:
-            self._report(NodeError(IN_PLACE, name=self._named(name)))
             before = snapshot.as_taken()
             # The engine must not compare the items of a collection, which may be incomparable.
             self._node.seen[name] = DIFFERENT if before is snapshot.value or isinstance(before, (tuple, Log, *CONTAINERS)) else before
             self._cluster.mutated.setdefault(self._node.index, {})[name] = before
             self._current[name] = snapshot.refreshed()
-            self._count_copy(name, snapshot)
+            self._on_mutation(name, snapshot)
 
     def persisting(self, names: Collection[str]) -> None:
         """The disk is about to keep the values of these fields."""
@@ -123,99 +118,44 @@ class Fields:
         for name in names:
             if name not in fields:
                 raise NodeError(NO_FIELD, name=self._named(name))
-            if self._too_large:
-                continue
-            value, earlier = fields[name], self._persisted.get(name, [])
-            latest = _snapshot(value, earlier[-1] if earlier else None)
-            if latest in earlier and not latest.exact:  # a rollback must not undo a change that == missed
-                earlier, latest = earlier[:-1], Snapshot(value, value)
-            stored = {id(values.get(name)) for values in self._writes()} if any(each.mutable for each in earlier) else ()
-            others = [each for each in earlier if each is not latest and each.mutable and id(each.value) in stored]
-            self._persisted[name] = [*others[1 - MAX_WRITES_WATCHED :], latest]
+            if not self._too_large:
+                self._written.writing(name, fields[name])
+
+    def detach_disk(self) -> None:
+        """See WrittenValues.detach."""
+        self._written.detach(self._mutated)
 
     def restarting(self) -> None:
         """The fields are about to get the disk's values."""
         self._protect_disk()
-        if self._originals:
-            self._roll_back()
+        self._written.roll_back()
         seen = self._node.seen
         seen.update({name: DIFFERENT for name, value in seen.items() if hasattr(type(value), "ndim") and getattr(value, "shape", None)})
 
     def restarted(self) -> None:
-        """The fields hold the disk's values again, which may be older than the last write."""
+        """The fields hold the disk's values again."""
         if not self._too_large:
-            self._persisted = {name: [Snapshot(value, value)] for name, value in self._node.disk.holds.items()}
+            self._written.restarted()
         self.check()
 
     def _protect_disk(self) -> None:
-        """Wherever the disk refers to a value that has changed since it was written, give it a copy of what was written."""
-        for name, snapshots in self._persisted.items():
-            for snapshot in [each for each in snapshots if each.modified]:
-                self._report(NodeError(IN_PLACE, name=self._named(name)))
-                if snapshot is snapshots[-1]:  # the others depend on whether the run keeps a trace
-                    self._count_copy(name, snapshot)
-                snapshots[snapshots.index(snapshot)] = snapshot.refreshed()
-                if holders := self._holders(name, snapshot.value):
-                    written = snapshot.preserved()
-                    snapshots.insert(0, written)
-                    for values in holders:
-                        values[name] = written.value
-                    if written.value is not snapshot.value:
-                        self._keep_original(name, written.value, snapshot)
-        if self._too_large:
-            self._release_disk()
+        self._written.protect()
+        if self._too_large:  # rolling back only the small fields would tear a write apart
+            self._written.release()
+
+    def _on_mutation(self, name: str, copied: Snapshot | None) -> None:
+        """Report it, and count the work. Past the limit, a large field is left alone, as all were up to 0.2.0."""
+        self._report(NodeError(IN_PLACE, name=self._named(name)))
+        self._mutated.add(name)
+        if copied and (excess := copied.size - FREE_ITEMS) > 0:
+            self._cluster.items_copied += excess
+            if self._cluster.items_copied > MAX_ITEMS_COPIED:
+                self._report(NodeError(TOO_LARGE, name=self._named(name)))
+                self._too_large.add(name)
+                self._current.pop(name, None)
 
     def _is_watched(self, name: str) -> bool:
         return (name[0] != "_" or name in self._watched) and name not in self._too_large
-
-    def _count_copy(self, name: str, snapshot: Snapshot) -> None:
-        """Past the limit, a large field is left alone, as all were by the releases that accepted mutation."""
-        excess = max(0, snapshot.size - FREE_ITEMS)
-        self._cluster.items_copied += excess
-        if excess and self._cluster.items_copied > MAX_ITEMS_COPIED:
-            self._report(NodeError(TOO_LARGE, name=self._named(name)))
-            self._too_large.add(name)
-            self._current.pop(name, None)
-
-    def _keep_original(self, name: str, copy: object, snapshot: Snapshot) -> None:
-        _earlier_copy, original = self._originals.pop((name, id(snapshot.value)), (None, snapshot))
-        self._originals[name, id(copy)] = copy, original
-        stored = {id(values.get(name)) for values in self._writes()}
-        self._originals = {key: kept for key, kept in self._originals.items() if key[0] != name or key[1] in stored}
-
-    def _release_disk(self) -> None:
-        """Let the disk refer to the node's own values again. Rolling back only the small fields would tear a write apart."""
-        for (name, _id), (copy, original) in self._originals.items():
-            for values in self._holders(name, copy):
-                values[name] = original.value
-        self._persisted, self._originals = {}, {}
-
-    def _roll_back(self) -> None:
-        """Restart with the written objects themselves, as they were then, so that fields still share what they shared.
-
-        What another node holds too is left as it is, and so is what an unmodified field has written since.
-        """
-        disk = self._node.disk
-        written = {name: original for (name, _id), (copy, original) in self._originals.items() if disk.holds.get(name) is copy}
-        self._originals = {}
-        others = [vars(node) for node in self._cluster.ordered if node is not self._node]
-        spared = _parts_of([*others, *(value for name, value in disk.holds.items() if name not in written)])
-        latest = {key: part for original in written.values() for key, part in original.parts.items() if key not in spared}
-        restore(reversed(changed(latest).values()))  # a set hashes its items, so they come first
-        disk.holds = disk.holds | {name: original.value for name, original in written.items()}
-
-    def _holders(self, name: str, value: object) -> list[dict[str, object]]:
-        found = [values for values in self._writes() if values.get(name) is value]
-        for _at_ns, before, written in reversed(self._node.disk.history or ()):
-            shown = [values for values in (before, written) if values and values.get(name) is value]
-            if not shown:
-                break
-            found += shown
-        return found
-
-    def _writes(self) -> list[dict[str, object]]:
-        disk = self._node.disk
-        return [disk.holds, disk.buffer, *(values for _done_ns, values, _then in disk.pending)]
 
     def _inspected(self, name: str, value: object, first: bool) -> Snapshot:
         before = self._current.get(name)
@@ -225,7 +165,7 @@ class Fields:
             else:
                 new = value if value.__class__ not in (tuple, dict, Log) else edit(before.value, value)[1]
                 check_type(self._named(name), new, finite=new != before.value)
-        return _snapshot(value, before)
+        return snapshot_after(before, value)
 
     def _named(self, field: str) -> str:
         return f"{type(self._node).__name__}.{field}"
@@ -266,29 +206,12 @@ class ClassAttributes:
         return self._modified
 
 
-def _parts_of(values: list[object]) -> set[int]:
-    return set(Snapshot(values, values).parts)
-
-
 def _is_hidden_change(old: object, value: object) -> bool:
     """Whether the values are equal but of different types, or cannot be compared."""
     try:
         return bool(old == value) and not identical(old, value)
     except Exception:  # the user's __eq__ may raise anything
         return True
-
-
-def _snapshot(value: object, before: Snapshot | None) -> Snapshot:
-    """A snapshot of `value`, which replaces `before`. Of a long log or tuple only the new entries are searched."""
-    if before is None:
-        return Snapshot(value, value)
-    if value is before.value:
-        return before
-    if isinstance(value, Log) and isinstance(before.value, Log) and value.grew_from(before.value):
-        return Snapshot(value, value[len(before.value) :], before)
-    if value.__class__ is tuple and not before.mutable:
-        return Snapshot(value, edit(before.value, value)[1])
-    return Snapshot(value, value)
 
 
 def _is_pythons(name: str) -> bool:

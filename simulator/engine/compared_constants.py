@@ -6,18 +6,20 @@ from types import CodeType, ModuleType
 
 from simulator.engine.actor import Node
 from simulator.engine.node_code import own_code, own_modules, own_values
+from simulator.engine.system import System
 
 NAMED_LOADS = ("LOAD_GLOBAL", "LOAD_ATTR")
 SKIPPED = ("EXTENDED_ARG", "SWAP", "COPY")
 """These may stand between an operand and its comparison, the last two in a chain such as `a is b is c`."""
 
 
-def compared_constants(role: type[Node]) -> list[object]:
+def compared_constants(role: type[Node], system: System) -> list[object]:
     """The globals and class attributes that are an operand of `is` in the files of a node class.
 
     Fields do not count: `self.table is not self._sent` is the usual test for a change, and the table must still be copied.
     """
-    names = sorted({name for code in own_code(role) for name in _operands(code)})
+    declared = [*(prop.check for prop in system.properties), *system.gauges.values(), system.metrics]
+    names = sorted({name for code in own_code(role, declared) for name in _operands(code)})
     owners: list[Mapping[str, object]] = [*own_modules(role)]
     owners += [vars(value) for value in own_values(role) if isinstance(value, (type, ModuleType))]
     return [owner[name] for name in names for owner in owners if name in owner]

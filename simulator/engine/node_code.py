@@ -1,10 +1,21 @@
 """Lists the bytecode of a custom system."""
 
 from collections.abc import Iterable, Iterator
+from functools import cached_property, partial
 from inspect import unwrap
 from types import CodeType, FunctionType
+from typing import cast
 
 from simulator.engine.actor import Node
+
+WRAPPERS = (
+    (property, "fget"),
+    (property, "fset"),
+    (cached_property, "func"),
+    (partial, "func"),
+    (staticmethod, "__func__"),
+    (classmethod, "__func__"),
+)
 
 
 def own_methods(role: type[Node]) -> list[FunctionType]:
@@ -22,10 +33,10 @@ def own_modules(role: type[Node]) -> list[dict[str, object]]:
     return [method.__globals__ for method in {method.__module__: method for method in own_methods(role)}.values()]
 
 
-def own_code(role: type[Node]) -> list[CodeType]:
-    """The code in the files of those methods, without what they import."""
+def own_code(role: type[Node], unnamed: Iterable[object] = ()) -> list[CodeType]:
+    """The code in the files of those methods, without what they import. `unnamed`: functions that may be no global."""
     files = {method.__code__.co_filename for method in own_methods(role)}
-    return [code for code in code_objects(own_values(role)) if code.co_filename in files]
+    return [code for code in code_objects([*own_values(role), *unnamed]) if code.co_filename in files]
 
 
 def code_objects(values: Iterable[object]) -> Iterator[CodeType]:
@@ -33,12 +44,21 @@ def code_objects(values: Iterable[object]) -> Iterator[CodeType]:
     for value in values:
         if isinstance(value, type):
             members = [member for base in value.__mro__ for member in vars(base).values()]
-            yield from code_objects(member for member in members if isinstance(member, FunctionType))
+            yield from code_objects(member for member in members if not isinstance(member, type))
         elif isinstance(value, FunctionType):
             yield from code_objects([getattr(unwrap(value), "__code__", None)])
         elif isinstance(value, CodeType):
             yield value
             yield from code_objects(value.co_consts)
+        else:
+            yield from code_objects(item for item in _wrapped(value) if isinstance(item, FunctionType))
+
+
+def _wrapped(value: object) -> Iterable[object]:
+    """What a decorator's object or a table of functions holds."""
+    if type(value) in (dict, tuple, list):
+        return cast(Iterable[object], value.values() if isinstance(value, dict) else value)
+    return [getattr(value, name) for kind, name in WRAPPERS if isinstance(value, kind)]
 
 
 def _bases(role: type[Node]) -> list[type]:

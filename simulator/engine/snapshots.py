@@ -1,9 +1,11 @@
 """Detects that a value has changed in place, and reconstructs what it was before."""
 
+from collections.abc import Iterable
 from itertools import compress
 from operator import is_, is_not
 
 from simulator.engine.containers import CONTAINERS, blank, own_attributes, refill, shallow
+from simulator.engine.field_diff import edit
 from simulator.engine.log import Log
 from simulator.engine.mutable_parts import ObjectPart, Parts, differ, has_hidden_state, outer_copy, owner_of, rebuilt, state_of, unchanged
 from simulator.engine.plain import SCALARS
@@ -67,18 +69,19 @@ class Snapshot:
         grown._copies[0] = now
         return grown
 
-    def preserved(self) -> "Snapshot":
+    def preserved(self, constants: Iterable[object]) -> "Snapshot":
         """A snapshot of a copy of the value as it was. The copy is another object if at all possible, which tells two writes apart.
 
-        An object inside it that equals only itself is not copied, since that would be another value. A long list shares all its
-        unmodified items, since it is copied at every write, and the snapshot watches them.
+        An object inside it that equals only itself is not copied, since that would be another value, and nor are `constants`. A
+        long list shares all its unmodified items, since it is copied at every write, and the snapshot watches them.
         """
         if isinstance(self.value, list) and len(self.value) > LONG and self._is_modified_only_at_top():
             made = Snapshot(self.as_taken(), (), self)
             made._parts[0] = made.value
             return made
         inner = (part.owner for part in self._parts if isinstance(part, ObjectPart) and part.owner is not self.value)
-        taken = self._rebuilt({id(value): value for value in inner if equals_only_itself(value)})
+        shared = (*filter(equals_only_itself, inner), *constants)
+        taken = self._rebuilt({id(value): value for value in shared})
         return Snapshot(outer_copy(taken, self.parts) if taken is self.value else taken, ())
 
     def as_taken(self) -> object:
@@ -123,6 +126,19 @@ class Snapshot:
             items = contents.values() if isinstance(contents, dict) else contents
             if not SCALARS.issuperset(map(type, items)):  # type: ignore[call-overload]
                 waiting += items  # type: ignore[arg-type]
+
+
+def snapshot_after(before: Snapshot | None, value: object) -> Snapshot:
+    """A snapshot of `value`, which replaces `before`. Of a long log or tuple only the new entries are searched."""
+    if before is None:
+        return Snapshot(value, value)
+    if value is before.value:
+        return before
+    if isinstance(value, Log) and isinstance(before.value, Log) and value.grew_from(before.value):
+        return Snapshot(value, value[len(before.value) :], before)
+    if value.__class__ is tuple and not before.mutable:
+        return Snapshot(value, edit(before.value, value)[1])
+    return Snapshot(value, value)
 
 
 def _holds(part: object, contents: object) -> bool:

@@ -91,6 +91,14 @@ def test_strict_run_refuses_the_pattern(loaded, name):
         result(loaded(name), "calm")
 
 
+def test_the_guided_nemesis_does_not_need_a_durable_value_to_compare_with_none(loaded):
+    document = scenario(loaded("unguarded_equality_replaced"), "calm")
+    document["config"]["nemesis"] = {"strategy": "guided", "rate_per_s": 50.0}
+    playing = play.prepare(parse(document), keep=False)
+    playing.rush()
+    assert playing.summary()["events"] > 0
+
+
 def test_warnings_belong_to_every_run_but_are_shown_once(loaded):
     document = parse(scenario(loaded("append"), "calm"))
     with pytest.warns(NodeWarning) as warned:

@@ -295,19 +295,44 @@ IDENTITIES = {
         "self.x.append(Box({'n': n})); self.persist('x')",
         "n < 3 or self.x[0] in self.disk.holds['x']",
     ),
+    "disk_kept_by_invariant": _in_place(
+        "[]",
+        "self.x.append(n); self.persist('x')",
+        "n",
+        top="def violated(world):\n now, before = world.disk(world.node.id).get('x', []), world.ghost.get(world.node.id, [])\n"
+        " world.ghost[world.node.id] = now\n return now[: len(before)] != before",
+    ),
+    "constant_on_disk": _in_place(
+        "{}", "self.x[n] = EMPTY; self.persist('x')", "n < 3 or self.disk.holds['x'][1] is EMPTY", top="EMPTY = {}"
+    ),
+    "constant_in_a_property": Case(
+        tick="body = EMPTY",
+        receive="self.see(Held(m.body).is_empty)",
+        top="EMPTY = {}\nclass Held(Box):\n @property\n def is_empty(self): return self.n is EMPTY",
+        like="constant_by_value",
+    ),
+    "constant_in_a_gauge": Case(
+        "self._x = EMPTY",
+        "body = EMPTY",
+        "self._x = m.body; self.see(GAUGES['x'][2](self.cluster) or self.id != 'peer-0')",
+        top="EMPTY = {}\nGAUGES = {'x': ('X', '', lambda world: world.nodes['peer-0']._x is EMPTY)}",
+        like="constant_by_value",
+    ),
     "reads_filled_in": Case(
         tick="txn = {'x': None}; op = self.invoke('txn', None, txn); txn['x'] = n; self.complete(op, 'ok')",
         top="def violated(world): return any(op.value['x'] is None for op in world.operations)",
         wrong_on=("6212eb7e",),
     ),
 }
+BALLOT = "@dataclasses.dataclass\nclass Ballot:\n n: int\n def __eq__(self, other): return self.n == other.n"
 COUNTING = "class Counting(dict):\n sets = 0\n def __setitem__(self, key, n): self.sets += 1; super().__setitem__(key, [n])"
 OWN_METHODS = {
     "unguarded_equality": _in_place(
         "[None] * 12",
         "self.x[n] = Ballot(n); self.persist('x')",
-        top="@dataclasses.dataclass\nclass Ballot:\n n: int\n def __eq__(self, other): return self.n == other.n",
+        top=BALLOT,
     ),
+    "unguarded_equality_replaced": Case("self.x = Ballot(0)", "self.x = Ballot(n)", members="durable = ('x',)", top=BALLOT),
     "subclass_sent": Case(
         tick="body = Counting(); body[0] = n", receive="self.see(m.body, m.body.sets)", top=COUNTING, wrong_on=("6212eb7e",)
     ),
