@@ -111,7 +111,7 @@ class CheckedCluster(Cluster):
 
     def _after(self, node: Node) -> None:
         """An action's changes are recorded before its node is checked."""
-        self._fields_of(node).find_mutations()
+        self._fields_of(node).acted()
         super()._after(node)
 
     def _fields_of(self, node: Node) -> Fields:

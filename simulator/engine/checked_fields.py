@@ -91,7 +91,7 @@ class Fields:
         seen = self._node.seen
         for name, value in fields.items():
             old = seen.get(name, value)
-            if old is not value and (name[0] != "_" or name in self._watched) and _is_hidden_change(old, value):
+            if old is not value and _is_hidden_change(old, value, by_type=name[0] != "_" or name in self._watched):
                 seen[name] = DIFFERENT
             if value.__class__ in FINITE_SCALARS:
                 if name in current:
@@ -108,6 +108,14 @@ class Fields:
             self._cluster.mutated.setdefault(self._node.index, {})[name] = before
             self._current[name] = snapshot.refreshed()
             self._on_mutation(name, snapshot)
+
+    def acted(self) -> None:
+        """An action, such as a restart, has changed the node, and the engine is about to compare its fields."""
+        self.find_mutations()
+        seen = self._node.seen
+        for name, value in self._node.__dict__.items():
+            if seen.get(name, value) is not value and _is_hidden_change(seen[name], value, by_type=False):
+                seen[name] = DIFFERENT
 
     def persisting(self, names: Collection[str]) -> None:
         """The disk is about to keep the values of these fields."""
@@ -206,10 +214,10 @@ class ClassAttributes:
         return self._modified
 
 
-def _is_hidden_change(old: object, value: object) -> bool:
-    """Whether the values are equal but of different types, or cannot be compared."""
+def _is_hidden_change(old: object, value: object, by_type: bool) -> bool:
+    """Whether the values cannot be compared; with `by_type`, also whether they are equal but of different types."""
     try:
-        return bool(old == value) and not identical(old, value)
+        return bool(old == value) and by_type and not identical(old, value)
     except Exception:  # the user's __eq__ may raise anything
         return True
 

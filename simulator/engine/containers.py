@@ -1,6 +1,7 @@
-"""Reads and fills the built-in containers without running the methods of a subclass, which may count, transform or persist."""
+"""Reads, copies and fills containers and objects without running the user's methods, which may count, transform or persist."""
 
 from collections import Counter, OrderedDict, defaultdict, deque
+from copy import copy
 from typing import cast
 
 from simulator.engine.recordable import attributes
@@ -16,8 +17,15 @@ def shallow(container: object) -> object:
     return kind(getattr(kind, "items" if isinstance(container, dict) else "__iter__")(container))
 
 
+def delegates(value: object) -> bool:
+    """Whether it has a `__getattr__` that `copy` would call on an empty instance, which usually recurses without end."""
+    return hasattr(type(value), "__getattr__") and not hasattr(type(value), "__copy__")
+
+
 def blank(container: object) -> object:
-    """An empty container of the same class, with the same attributes."""
+    """Another object of the same class, to be refilled. A container is empty, and has the same attributes."""
+    if not isinstance(container, CONTAINERS):
+        return object.__new__(type(container)) if delegates(container) else copy(container)
     made: object = _kind(container).__new__(type(container))  # type: ignore[call-overload]
     if isinstance(container, deque):
         deque.__init__(cast(deque[object], made), (), container.maxlen)

@@ -8,7 +8,7 @@ from enum import Enum
 from math import isfinite
 from typing import cast
 
-from simulator.engine.containers import CONTAINERS, blank, own_attributes, refill, shallow
+from simulator.engine.containers import CONTAINERS, blank, delegates, own_attributes, refill, shallow
 from simulator.engine.log import Log
 from simulator.engine.plain import SCALARS
 from simulator.engine.recordable import attributes, equals_only_itself, is_data_object
@@ -78,13 +78,14 @@ def detached(value: object, shared: list[object] | None = None, uncopied: Iterab
     try:
         if immutable(value) or not (isinstance(value, (tuple, array, *CONTAINERS)) or is_dataclass(value)):
             return value
-        kept, subclassed = _searched(value, {id(item) for item in uncopied})
+        kept, special = _searched(value, {id(item) for item in uncopied})
         if shared is not None:
             shared += [item for item in kept.values() if _is_shared_data(item)]
-        copies = kept | {id(container): blank(container) for container in subclassed}
-        for container in subclassed:  # deepcopy would fill it with the subclass's own methods
-            made = refill(copies[id(container)], deepcopy(shallow(container), copies))
-            if own := own_attributes(container):
+        copies = kept | {id(each): blank(each) for each in special}
+        for each in special:  # deepcopy would run its own methods
+            is_container = isinstance(each, CONTAINERS)
+            made = refill(copies[id(each)], deepcopy(shallow(each) if is_container else attributes(each), copies))
+            if is_container and (own := own_attributes(each)):
                 refill(vars(made), deepcopy(own, copies))
         return deepcopy(value, copies)
     except (TypeError, AttributeError, KeyError, RecursionError):  # it cannot be copied
@@ -111,9 +112,9 @@ def _is_filled_in(before: object, after: object) -> bool:
 
 
 def _searched(value: object, uncopied: set[int]) -> tuple[dict[int, object], list[object]]:
-    """The objects in `value` that are not copied, by id, and its containers of a subclass."""
+    """The objects in `value` that are not copied, by id, and those that deepcopy cannot be trusted with."""
     kept: dict[int, object] = {}
-    subclassed: list[object] = []
+    special: list[object] = []
     waiting, visited = [value], set()
     while waiting:
         item = waiting.pop()
@@ -124,7 +125,7 @@ def _searched(value: object, uncopied: set[int]) -> tuple[dict[int, object], lis
         if id(item) in uncopied or immutable(item):  # a constant may be compared with `is`
             kept[id(item)] = item
         elif isinstance(item, CONTAINERS) and type(item) not in CONTAINERS:
-            subclassed.append(item)
+            special.append(item)
             waiting += (*_keys_and_items(shallow(item)), own_attributes(item))
         elif isinstance(item, (tuple, frozenset, Log, array, *CONTAINERS)):
             waiting += _keys_and_items(item)
@@ -133,8 +134,9 @@ def _searched(value: object, uncopied: set[int]) -> tuple[dict[int, object], lis
         elif by_identity or not is_data_object(item):
             kept[id(item)] = item
         else:
+            special += [item] * delegates(item)
             waiting += attributes(item).values()
-    return kept, subclassed
+    return kept, special
 
 
 def _keys_and_items(collection: object) -> Iterable[object]:

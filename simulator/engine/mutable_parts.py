@@ -116,10 +116,10 @@ def rebuilt(value: object, parts: Parts, done: dict[int, object]) -> object:
     is_container = isinstance(value, CONTAINERS)
     if part is None and isinstance(contents, dict) and not is_container:  # frozen, code or a service
         fields = {name: rebuilt(item, parts, done) for name, item in contents.items()}
-        return value if all(map(is_, fields.values(), contents.values())) else done.setdefault(id(value), refill(copy(value), fields))
+        return value if all(map(is_, fields.values(), contents.values())) else done.setdefault(id(value), refill(blank(value), fields))
     if not (contents or is_container or attributes(value)):
         return value  # a sentinel
-    made = done[id(value)] = blank(value) if is_container else copy(value)
+    made = done[id(value)] = blank(value)
     if is_container and id(own := own_attributes(value)) in parts:
         refill(vars(made), rebuilt(own, parts, done))
     if isinstance(contents, dict):
@@ -134,7 +134,7 @@ def outer_copy(value: object, parts: Parts) -> object:
         if isinstance(value, (tuple, frozenset, Log)):
             return tuple.__new__(type(value), [*value]) if isinstance(value, tuple) else type(value)([*value])
         if not has_hidden_state(value):
-            return refill(blank(value) if isinstance(value, CONTAINERS) else copy(value), contents)
+            return refill(blank(value), contents)
     return value
 
 

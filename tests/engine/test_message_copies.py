@@ -41,6 +41,15 @@ def test_a_frozen_dataclass_that_equals_only_itself_is_reported_if_it_holds_a_di
     assert detached(Data((flat, nested)), shared).body == (flat, nested) and shared == [nested]
 
 
+def test_an_object_that_delegates_its_attributes_is_copied():
+    methods = {"__getattr__": lambda wal, name: getattr(wal.rows, name), "__eq__": lambda wal, other: wal.rows == other.rows}
+    sent = type("Wal", (), methods)()
+    sent.rows = [1]
+    received = detached(Data(sent)).body
+    sent.append(2)
+    assert received.rows == [1]
+
+
 def test_a_dag_is_searched_by_its_vertices_and_not_by_its_paths():
     vertex = Data(())
     for _ in range(100):

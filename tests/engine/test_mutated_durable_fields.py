@@ -48,6 +48,19 @@ def test_an_array_is_rolled_back(module):
     assert restarted(f"import {module}; self.x = {made}", f"self.x[0] += 1; {ONCE}").nodes["peer-0"].x.tolist() == [2]
 
 
+@pytest.mark.parametrize("name", ["x", "_x"])
+@pytest.mark.parametrize("change", ["self.{0}.until += 1", "self.{0} = Lease(self.{0}.until + 1)"], ids=["mutated", "replaced"])
+def test_an_array_may_be_inside_a_value(name, change):
+    tick = f"{change.format(name)}; self.ticks == 2 and self.persist('{name}')"
+    node = restarted(f"import numpy; self.{name} = Lease(numpy.zeros(2))", tick).nodes["peer-0"]
+    assert getattr(node, name).until.tolist() == [2, 2]
+
+
+def test_an_object_that_delegates_its_attributes_is_rolled_back():
+    begin = "self.x = type('Wal', (), {'__getattr__': lambda wal, name: getattr(wal.rows, name)})(); self.x.rows = []"
+    assert restarted(begin, f"self.x.append(1); {ONCE}").nodes["peer-0"].x.rows == [1, 1]
+
+
 def test_a_random_stream_repeats_its_unwritten_draws():
     node = restarted("import random; self.x = random.Random(1)", f"self.x.random(); {ONCE}").nodes["peer-0"]
     again = type(node.x)(1)
