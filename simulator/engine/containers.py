@@ -22,17 +22,17 @@ def delegates(value: object) -> bool:
     return hasattr(type(value), "__getattr__") and not hasattr(type(value), "__copy__")
 
 
-def blank(container: object) -> object:
+def blank(value: object) -> object:
     """Another object of the same class, to be refilled. A container is empty, and has the same attributes."""
-    if not isinstance(container, CONTAINERS):
-        return object.__new__(type(container)) if delegates(container) else copy(container)
-    made: object = _kind(container).__new__(type(container))  # type: ignore[call-overload]
-    if isinstance(container, deque):
-        deque.__init__(cast(deque[object], made), (), container.maxlen)
-    if isinstance(container, defaultdict):
-        object.__setattr__(made, "default_factory", container.default_factory)
-    for name, value in attributes(container).items() if type(container) not in CONTAINERS else ():
-        object.__setattr__(made, name, value)
+    if not isinstance(value, CONTAINERS):
+        return object.__new__(type(value)) if delegates(value) else copy(value)
+    made: object = _kind(value).__new__(type(value))  # type: ignore[call-overload]
+    if isinstance(value, deque):
+        deque.__init__(cast(deque[object], made), (), value.maxlen)
+    if isinstance(value, defaultdict):
+        object.__setattr__(made, "default_factory", value.default_factory)
+    for name, item in attributes(value).items() if type(value) not in CONTAINERS else ():
+        object.__setattr__(made, name, item)
     return made
 
 

@@ -134,7 +134,8 @@ def _searched(value: object, uncopied: set[int]) -> tuple[dict[int, object], lis
         elif by_identity or not is_data_object(item):
             kept[id(item)] = item
         else:
-            special += [item] * delegates(item)
+            if delegates(item):
+                special.append(item)
             waiting += attributes(item).values()
     return kept, special
 
