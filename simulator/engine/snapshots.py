@@ -145,7 +145,7 @@ def _holds(part: object, contents: object) -> bool:
     now = part if type(part) is dict else state_of(part.owner) if isinstance(part, ObjectPart) else shallow(part)
     if isinstance(now, dict) and isinstance(contents, dict):
         return len(now) == len(contents) and all(map(is_, now, contents)) and all(map(is_, now.values(), contents.values()))
-    if isinstance(part, (ObjectPart, set)):  # hidden state is read anew, and the copy of a set may have another order
+    if isinstance(part, (ObjectPart, set)):  # hidden state is read again, and the copy of a set may have another order
         return not differ([now], [contents])
     return len(now) == len(contents) and all(map(is_, now, contents))  # type: ignore[arg-type, call-overload]
 
