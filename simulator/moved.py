@@ -19,34 +19,76 @@ MOVED: dict[str, str] = {
     "parts.balancing.machine_code": "parts.balancing.compiled_strategies",
     "parts.balancing.newcomers": "parts.balancing.hot_reload",
     "parts.machine_code": "parts.jit",
+    "runs.advice.changes": "standalone.advice.changes",
+    "runs.advice.guesses": "standalone.advice.guesses",
+    "runs.advice.imported": "standalone.advice.imported",
+    "runs.advice.warnings": "standalone.advice.warnings",
     "runs.backups": "runs.management.backups",
     "runs.catalogue": "runs.gallery.catalogue",
     "runs.challenges.hand_ins": "runs.challenges.submissions",
     "runs.challenges.shelf": "runs.challenges.repository",
     "runs.challenges.tries": "runs.challenges.attempts",
+    "runs.codec": "standalone.codec",
     "runs.compiler": "runs.scheduling.compiler",
     "runs.consequences": "runs.privacy.confirmations",
+    "runs.custom_systems": "standalone.custom_systems",
+    "runs.deduplication.single_flight": "standalone.single_flight",
     "runs.demonstration": "runs.gallery.demonstration",
     "runs.discretion": "runs.privacy.redaction",
-    "runs.histories.brought": "runs.histories.uploads",
+    "runs.experiments.data": "standalone.experiments.data",
+    "runs.experiments.kinds": "standalone.experiments.kinds",
+    "runs.experiments.latency": "standalone.experiments.latency",
+    "runs.experiments.metrics": "standalone.experiments.metrics",
+    "runs.experiments.proxy_strategies": "standalone.experiments.proxy_strategies",
+    "runs.experiments.results": "standalone.experiments.results",
+    "runs.experiments.slots": "standalone.experiments.slots",
+    "runs.experiments.tables": "standalone.experiments.tables",
+    "runs.gallery.concept_links": "standalone.stage.concept_links",
+    "runs.histories.brought": "standalone.histories.uploads",
+    "runs.histories.files": "standalone.histories.files",
+    "runs.histories.isolation": "standalone.histories.isolation",
+    "runs.histories.overall": "standalone.histories.overall",
+    "runs.histories.sentences": "standalone.histories.sentences",
+    "runs.histories.uploads": "standalone.histories.uploads",
     "runs.home_choice": "runs.gallery.home_choice",
     "runs.idempotency": "runs.deduplication.idempotency",
+    "runs.kernels": "standalone.kernels",
     "runs.leased_work": "runs.scheduling.leased_work",
     "runs.lessons.shown": "runs.lessons.messages",
-    "runs.own_systems": "runs.custom_systems",
-    "runs.own_systems.slips": "runs.custom_systems.load_errors",
+    "runs.management.errors": "standalone.inputs.errors",
+    "runs.management.import_inputs": "standalone.inputs.import_inputs",
+    "runs.management.proxy_terms": "standalone.inputs.proxy_terms",
+    "runs.management.scenario_files": "standalone.inputs.scenario_files",
+    "runs.management.simulation_advice": "standalone.advice.simulation_advice",
+    "runs.management.simulation_inputs": "standalone.inputs.simulation_inputs",
+    "runs.management.simulation_text": "standalone.simulation_text",
+    "runs.management.wrong_files": "standalone.inputs.wrong_files",
+    "runs.optional_django": "reports.language",
+    "runs.overrides": "standalone.inputs.overrides",
+    "runs.own_systems": "standalone.custom_systems",
+    "runs.own_systems.slips": "standalone.custom_systems.load_errors",
     "runs.owned": "runs.owners.owned",
     "runs.playback": "runs.runs.playback",
+    "runs.program_runs.causality": "standalone.stage.program_causality",
+    "runs.program_runs.exported": "standalone.inputs.exported_programs",
+    "runs.program_runs.verdicts": "standalone.histories.program_verdicts",
     "runs.quota": "runs.owners.quota",
+    "runs.recordings.architectures": "standalone.inputs.architectures",
+    "runs.recordings.exported_columns": "standalone.inputs.exported_columns",
+    "runs.recordings.exported_fit": "standalone.inputs.exported_fit",
     "runs.retention": "runs.owners.retention",
     "runs.runs.carried": "runs.runs.bundle",
+    "runs.runs.documents": "standalone.inputs.documents",
     "runs.runs.inheritance": "runs.runs.segment_handover",
     "runs.runs.patience": "runs.runs.await_compiler",
     "runs.runs.renewal": "runs.runs.recompute",
+    "runs.runs.reworded": "standalone.stage.reworded",
     "runs.search": "runs.gallery.search",
     "runs.speed": "runs.experiments.speed",
+    "runs.systems": "standalone.systems",
     "runs.task_queue": "runs.scheduling.task_queue",
-    "runs.together": "runs.deduplication.single_flight",
+    "runs.together": "standalone.single_flight",
+    "runs.told": "standalone.told",
     "runs.versions": "runs.gallery.versions",
     "runs.workers": "runs.scheduling.workers",
     "scenarios.brought": "importers.uploads",
@@ -146,24 +188,37 @@ MOVED: dict[str, str] = {
     "web.admin_work": "web.admin.work_actions",
     "web.api.change_shapes": "web.api.change_serializers",
     "web.away": "web.outages",
+    "web.browser_modules": "standalone.stage.browser_modules",
     "web.challenges.shapes": "web.challenges.serializers",
     "web.experiments.metric_shapes": "web.experiments.metric_serializers",
+    "web.experiments.report_advice": "standalone.experiment_report.advice",
+    "web.experiments.report_calibration": "standalone.experiment_report.calibration",
+    "web.experiments.report_plots": "standalone.experiment_report.plots",
+    "web.experiments.report_traffic": "standalone.experiment_report.traffic",
+    "web.histories.translation": "standalone.histories.translation",
     "web.operators": "web.monitoring",
     "web.own_systems": "web.custom_systems",
-    "web.promise": "web.slo_text",
+    "web.promise": "standalone.slo_text",
     "web.slips": "web.load_errors",
+    "web.slo_text": "standalone.slo_text",
+    "web.spreadsheet": "standalone.spreadsheet",
+    "web.words": "standalone.words",
 }
 """Former path -> current path, both below `simulator`. An entry for a package also covers its modules."""
 
 
-def forward(package: str, target: str) -> None:
-    """Let `package` look up its missing names in the module `target`, which is imported on first use."""
+def forward(package: str, target: str, *more: str) -> None:
+    """Let the module or package `package` look up its missing names in `target`, then in `more`. They are imported on first use."""
 
     class Forwarding(ModuleType):
         def __getattr__(self, name: str) -> object:
-            if name.startswith("__") or (not current_path(f"{package}.{name}") and find_spec(f"{package}.{name}")):
+            path = f"{package}.{name}"
+            if name.startswith("__") or (hasattr(self, "__path__") and not current_path(path) and find_spec(path)):
                 raise AttributeError(name)  # a module of the package itself, which is about to be imported
-            return getattr(import_module(target), name)
+            for module in map(import_module, (target, *more)):
+                if hasattr(module, name):
+                    return getattr(module, name)
+            raise AttributeError(f"module {package!r} has no attribute {name!r}")
 
         def __setattr__(self, name: str, value: object) -> None:
             if not current_path(f"{package}.{name}"):  # importing a moved module must not hide a function of the same name

@@ -38,9 +38,9 @@ def _kept(request: str) -> ComputedRun:
 
 
 def _compute(request: str) -> ComputedRun:
-    from simulator.runs.codec import pack  # lazy import: the process that only starts the workers need not load the systems
     from simulator.scenarios import play
     from simulator.scenarios.document import parse
+    from simulator.standalone.codec import pack  # lazy import: the process that only starts the workers need not load the systems
 
     document, journal = json.loads(request)
     scenario = parse(document)

@@ -15,8 +15,8 @@ from tests.tools.modules_js import breaches
 
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
-FLOORS = ("terminal", "programs", "python_api", "web", "runs", "importers", "scenarios", "maelstrom", "systems", "judges", "parts",
-          "engine")
+FLOORS = ("terminal", "programs", "python_api", "web", "runs", "standalone", "reports", "importers", "scenarios", "maelstrom",
+          "systems", "judges", "parts", "engine")
 PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 
 

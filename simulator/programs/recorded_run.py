@@ -8,8 +8,8 @@ from simulator.engine.clock import S
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.recording import ProgramRecording
 from simulator.maelstrom.system import KEY
-from simulator.runs.runs import documents
 from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
+from simulator.standalone.inputs import documents
 
 
 @dataclass(frozen=True)

@@ -12,8 +12,8 @@ from simulator.python_api.notebook_systems import export_systems
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.stage import play_lane
 from simulator.python_api.stage_request import JsonObject, Lane, Request
-from simulator.runs.management.simulation_inputs import Inputs
 from simulator.scenarios import play
+from simulator.standalone.inputs.simulation_inputs import Inputs
 
 
 @dataclass(frozen=True)

@@ -9,9 +9,9 @@ from simulator.importers.detection import kind_of_file
 from simulator.python_api.arguments import File, file_name, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.scenarios import Scenario, load_scenario
-from simulator.runs.kernels import compile_on_demand
-from simulator.runs.management.import_inputs import imported
-from simulator.runs.management.wrong_files import NOUNS, reject_other_kind
+from simulator.standalone.inputs.import_inputs import imported
+from simulator.standalone.inputs.wrong_files import NOUNS, reject_other_kind
+from simulator.standalone.kernels import compile_on_demand
 
 Cores: TypeAlias = float | Mapping[str, float] | None
 """The cores of every service whose file states none, or cores by service."""

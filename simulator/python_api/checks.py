@@ -18,9 +18,9 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
-from simulator.runs.histories import files, verdicts
-from simulator.runs.histories.isolation import LEVELS
-from simulator.runs.histories.uploads import Hints, UploadedHistory, histories
+from simulator.standalone.histories import files, verdicts
+from simulator.standalone.histories.isolation import LEVELS
+from simulator.standalone.histories.uploads import Hints, UploadedHistory, histories
 
 if TYPE_CHECKING:
     from types import EllipsisType

@@ -7,8 +7,8 @@ from typing import NamedTuple, TypedDict, cast
 from simulator.python_api.experiment_summary import Summary, place
 from simulator.python_api.experiment_tables import Quantity, formatted, outcome, sized_title
 from simulator.python_api.tables import Table, printable
-from simulator.web.experiments.report import x_axis
-from simulator.web.experiments.report_plots import COLOURS, HIGH, LEFT, MARKS, WIDE, Scale, plot_elements
+from simulator.standalone.experiment_report.plots import COLOURS, HIGH, LEFT, MARKS, WIDE, Scale, plot_elements
+from simulator.standalone.experiment_report.report import x_axis
 
 MAX_LINES, MAX_BARS = len(COLOURS), 40
 LOG_RATIO = 30

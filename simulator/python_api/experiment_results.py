@@ -18,9 +18,9 @@ from simulator.python_api.experiment_summary import Summary, summarise
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
-from simulator.runs.experiments import tables
 from simulator.scenarios.experiments.plan import cell_document
 from simulator.scenarios.experiments.results import WorstSeed
+from simulator.standalone.experiments import tables
 
 if TYPE_CHECKING:
     from simulator.python_api.experiment_chart import Drawing
@@ -102,7 +102,7 @@ class Experiment:
 
     def html(self) -> str:
         """The report as one HTML page that works offline."""
-        from simulator.web.experiments import report
+        from simulator.standalone.experiment_report import report
 
         system = self.scenario.document.facts
         limits = {"modelled": system.modelled, "left_out": system.left_out}
@@ -123,7 +123,7 @@ class Experiment:
         file.write_text(write(), encoding="utf-8", newline="")
 
     def _csv(self) -> str:
-        from simulator.web.spreadsheet import cell
+        from simulator.standalone.spreadsheet import cell
 
         text = io.StringIO()
         csv.writer(text).writerows(map(cell, row) for row in [self.cells.columns, *(row.values() for row in self.cells)])
@@ -148,7 +148,7 @@ class Experiment:
         ]
 
     def _drawing(self, metric: str | None) -> "Drawing":
-        from simulator.python_api import experiment_chart  # imports Django's HTML helpers, which takes time
+        from simulator.python_api import experiment_chart
 
         if metric is None and self._summary["sizing"]:
             return experiment_chart.sizing_chart(self._summary)

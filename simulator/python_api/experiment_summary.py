@@ -8,11 +8,11 @@ from pydantic import JsonValue
 
 from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
-from simulator.runs.advice.warnings import grid_warnings
-from simulator.runs.experiments import results
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.results import Estimate, LatencyPoint, LoadLimit, Metric, MetricPoint, SizingTarget
 from simulator.scenarios.recordings.recording import Recording
+from simulator.standalone.advice.warnings import grid_warnings
+from simulator.standalone.experiments import results
 
 
 class AxisValue(TypedDict):

@@ -56,7 +56,7 @@ LATENCY_QUANTITIES = (
 def quantities(summary: Summary, cells: Table) -> dict[str, Quantity]:
     """The estimated quantities by metric key, the most important first."""
     if "metrics" in summary:
-        from simulator.web.experiments.page_data import shown_in
+        from simulator.standalone.experiment_report.labels import shown_in
 
         return {
             metric["key"]: Quantity(f"metrics.{metric['key']}", metric["title"], *shown_in(dict(metric))) for metric in summary["metrics"]

@@ -15,13 +15,13 @@ from simulator.python_api.experiment_runner import LocalExperiment, run_experime
 from simulator.python_api.pool import Progress
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.tables import flattened
-from simulator.runs.experiments.kinds import kind_of
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import plan as planning
 from simulator.scenarios.experiments.axes import options as axis_options
 from simulator.scenarios.experiments.results import Axis, AxisOption, Plan
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.spelling import did_you_mean
+from simulator.standalone.experiments.kinds import kind_of
 
 __all__ = ["Experiment", "experiment"]
 

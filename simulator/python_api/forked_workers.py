@@ -16,7 +16,7 @@ from contextvars import ContextVar
 from typing import TYPE_CHECKING, NamedTuple, TypeVarTuple
 
 from simulator.engine.deferred_compilation import current_budget
-from simulator.runs.custom_systems import folder
+from simulator.standalone.custom_systems import folder
 
 if TYPE_CHECKING:
     from multiprocessing.connection import Connection
@@ -139,7 +139,7 @@ def _serve(connection: "Connection", is_first: bool) -> None:
     if not is_first and (budget := current_budget()):
         budget.on_compile = lambda: None  # one notice is enough
     if folder.current():
-        from simulator.runs.custom_systems import stalls
+        from simulator.standalone.custom_systems import stalls
 
         stalls.watch(stalls.watched())  # a fork does not inherit timers
     while True:

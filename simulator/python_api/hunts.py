@@ -16,12 +16,12 @@ from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table
-from simulator.runs.kernels import compile_at_once
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
 from simulator.scenarios.hunts.unchecked import unchecked_seeds
 from simulator.scenarios.hunts.verdict import hunt_verdict, schedule_advice
 from simulator.scenarios.mistake import counted
+from simulator.standalone.kernels import compile_at_once
 
 __all__ = ["Hunt", "hunt", "search_seeds"]
 

@@ -13,7 +13,7 @@ from simulator.engine.script_systems import BUILT_IN, Definition, definitions
 from simulator.engine.system import System, find_system
 from simulator.parts.plugins import SYSTEMS, plugins
 from simulator.python_api.errors import DistvizError
-from simulator.runs.custom_systems import folder
+from simulator.standalone.custom_systems import folder
 
 PLAIN = (type(None), bool, int, float, str, bytes)
 

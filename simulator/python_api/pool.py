@@ -205,7 +205,7 @@ def _start(workers: int) -> "ProcessPoolExecutor":
     from loky.backend import resource_tracker as loky_tracker
 
     from simulator.python_api.notebook_systems import export_systems
-    from simulator.runs.custom_systems import folder, stalls
+    from simulator.standalone.custom_systems import folder, stalls
 
     for tracker in (resource_tracker, loky_tracker):  # starting one unblocks SIGINT in this thread
         tracker.ensure_running()
@@ -220,7 +220,7 @@ def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: 
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     threading.Thread(target=_exit_with, args=(parent,), daemon=True).start()
     from simulator.python_api.notebook_systems import import_systems
-    from simulator.runs.custom_systems import folder, stalls
+    from simulator.standalone.custom_systems import folder, stalls
 
     if path is not None:
         folder.refresh(path)

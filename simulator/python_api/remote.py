@@ -16,9 +16,9 @@ from simulator.python_api.notebook_systems import engine_version
 from simulator.python_api.pool import Progress
 from simulator.python_api.remote_client import CONNECT_S, Client, ServerError
 from simulator.python_api.remote_recordings import upload_recordings
-from simulator.runs.experiments.tables import CELL_FIELDS
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.recording import Recording
+from simulator.standalone.experiments.tables import CELL_FIELDS
 
 FIRST_POLL_S, LAST_POLL_S = 0.1, 1.0
 UNATTENDED_POLLS = 15

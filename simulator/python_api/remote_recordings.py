@@ -9,10 +9,10 @@ import orjson
 from simulator.engine import ENGINE_VERSION
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.remote_client import Client
-from simulator.runs.recordings.exported_fit import exported_fit
-from simulator.runs.runs.documents import FORMAT
 from simulator.scenarios.document import ScenarioDocument, bare
 from simulator.scenarios.recordings.recording import REPLAYED, Recording
+from simulator.standalone.inputs.documents import FORMAT
+from simulator.standalone.inputs.exported_fit import exported_fit
 
 CARRIER_S = 1
 """The duration of the run that carries the recordings."""

@@ -14,13 +14,13 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
-from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.commands.simulate import read_as
-from simulator.runs.management.simulation_advice import advice_for
-from simulator.runs.told import told
 from simulator.scenarios import play
 from simulator.scenarios.hunts.unchecked import has_invariants
 from simulator.scenarios.mistake import counted
+from simulator.standalone.advice.simulation_advice import advice_for
+from simulator.standalone.kernels import compile_on_demand
+from simulator.standalone.told import told
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
@@ -195,7 +195,7 @@ class Run(Outcome):
         """The reason, if this is the test of a program and it has no verdict."""
         if not self.scenario.document.facts.replays_program:
             return []
-        from simulator.runs.program_runs.verdicts import undecided_reason
+        from simulator.standalone.histories.program_verdicts import undecided_reason
 
         reason = undecided_reason(self.summary)
         return [str(reason)] if reason else []

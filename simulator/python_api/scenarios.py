@@ -15,17 +15,16 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import system_key
 from simulator.python_api.readers import Log, ProxyConfig
 from simulator.python_api.tables import Table, flattened
-from simulator.runs.custom_systems import folder
-from simulator.runs.custom_systems.keys import custom_scenario
-from simulator.runs.management import simulation_inputs
-from simulator.runs.management.simulation_inputs import Inputs
-from simulator.runs.runs import documents
 from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.spelling import did_you_mean
+from simulator.standalone.custom_systems import folder
+from simulator.standalone.custom_systems.keys import custom_scenario
+from simulator.standalone.inputs import documents, simulation_inputs
+from simulator.standalone.inputs.simulation_inputs import Inputs
 
 if TYPE_CHECKING:
     from simulator.scenarios.recordings.recording import Recording

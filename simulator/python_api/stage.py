@@ -17,7 +17,7 @@ from simulator.python_api import stage_process
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import export_systems
 from simulator.python_api.stage_request import Lane, Request
-from simulator.runs.custom_systems import folder
+from simulator.standalone.custom_systems import folder
 
 if TYPE_CHECKING:
     from simulator.python_api.scenarios import Scenario
@@ -105,9 +105,9 @@ def _labels(lanes: Sequence["Scenario"]) -> list[str]:
 
 def play_lane(scenario: "Scenario", label: str = "", max_bytes: int = MAX_TRACE_BYTES) -> Lane:
     """Simulate `scenario` for a stage. Raises DistvizError if its trace is larger than `max_bytes`."""
-    from simulator.runs import codec
-    from simulator.runs.kernels import compile_on_demand
     from simulator.scenarios import play
+    from simulator.standalone import codec
+    from simulator.standalone.kernels import compile_on_demand
 
     document = scenario.document
     with compile_on_demand():

@@ -13,14 +13,14 @@ from simulator.python_api.notebook_systems import import_systems
 from simulator.python_api.stage_request import JsonObject, Lane, Request
 from simulator.runs.advice.summary import advice_for
 from simulator.runs.course.live import EPOCH
-from simulator.runs.custom_systems import folder
-from simulator.runs.histories.verdicts import verdicts_of
 from simulator.runs.models import Comparison, Recording, Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.runs import worker
 from simulator.runs.runs.bundle import bundle_payloads
 from simulator.runs.runs.explanation import explanations_of_unsaved
 from simulator.scenarios.play import Playing
+from simulator.standalone.custom_systems import folder
+from simulator.standalone.histories.verdicts import verdicts_of
 from simulator.web.runs.beats import stage_beats
 from simulator.web.sharing import display, html_file
 

@@ -11,7 +11,7 @@ JsonObject = dict[str, object]
 
 @dataclass(frozen=True, slots=True)
 class Lane:
-    """A finished run. `payloads` are its segments (runs/codec.py). `told` is its client history, or None if no checker applies.
+    """A finished run. `payloads` are its segments (standalone/codec.py). `told` is its client history, or None if no checker applies.
 
     `programs` has the recording of a program by its key, with which events are explained.
     """

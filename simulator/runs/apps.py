@@ -2,7 +2,10 @@
 
 from django.apps import AppConfig
 from django.db.models.signals import pre_delete
+from django.utils import translation
 from django.utils.translation import gettext_lazy as _
+
+from simulator.reports import language
 
 
 class RunsConfig(AppConfig):
@@ -13,7 +16,8 @@ class RunsConfig(AppConfig):
     verbose_name = _("Runs")
 
     def ready(self):
-        """Whoever deletes a Run, and however, others keep what they show of it."""
+        """Whoever deletes a Run, and however, others keep what they show of it. Shared code translates as Django does."""
+        language.follow(translation)
         pre_delete.connect(_going, self.get_model("Run"), dispatch_uid="inheritance")
 
 

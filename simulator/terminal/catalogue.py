@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from django.core.management.base import CommandError
 
 from simulator.engine.system import System, find_system, registered, system_keys
-from simulator.runs.custom_systems import folder
 from simulator.scenarios.files import BUILTIN, builtin_files
 from simulator.scenarios.spelling import did_you_mean
+from simulator.standalone.custom_systems import folder
 from simulator.terminal.fields import Fields
 
 if TYPE_CHECKING:
@@ -127,8 +127,8 @@ def options(document: "ScenarioDocument") -> Iterator[Row]:
 
 def document_named(name: str) -> "ScenarioDocument":
     """The scenario `name`, or the defaults of the system `name`."""
-    from simulator.runs.management.simulation_inputs import named_inputs
     from simulator.scenarios.document import FORMAT, parse
+    from simulator.standalone.inputs.simulation_inputs import named_inputs
 
     if name not in (keys := [*builtin_files(), *folder.scenarios()]) and name.replace("-", "_") in system_keys():
         return parse({"format": FORMAT, "system": name.replace("-", "_")})

@@ -94,7 +94,7 @@ class TerminalCommand(BaseCommand):
         """A block in which a stall in custom code is reported. It takes over a signal, so not inside another program."""
         if not (self.options.get("systems") and self._called_from_command_line):
             return nullcontext()
-        from simulator.runs.custom_systems.stalls import watching
+        from simulator.standalone.custom_systems.stalls import watching
 
         return watching()
 

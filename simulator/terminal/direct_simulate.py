@@ -7,9 +7,9 @@ import sys
 from argparse import ArgumentError, ArgumentParser
 from pathlib import Path
 
-from simulator.runs.kernels import compile_on_demand
-from simulator.runs.management.scenario_files import check_name
-from simulator.runs.management.simulation_text import as_json, as_lines
+from simulator.standalone.inputs.scenario_files import check_name
+from simulator.standalone.kernels import compile_on_demand
+from simulator.standalone.simulation_text import as_json, as_lines
 from simulator.terminal.process import quiet_exit
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
@@ -42,8 +42,8 @@ def _can_be_read_twice(scenario: str) -> bool:
 
 def _output(scenario: str, seed: int | None, pairs: list[str], wants_json: bool, progress: Progress) -> str:
     check_name(scenario)  # before the slow imports
-    from simulator.runs.management.simulation_advice import advice_for
-    from simulator.runs.management.simulation_inputs import Options, read_inputs
+    from simulator.standalone.advice.simulation_advice import advice_for
+    from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
 
     inputs = read_inputs(Options(scenario, pairs=pairs, seed=seed))
     summary, details = run(inputs, progress)

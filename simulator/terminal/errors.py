@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 from django.core.management.base import CommandError
 
-from simulator.runs import Mistake
+from simulator.scenarios.mistake import Mistake
 from simulator.terminal.command import TerminalCommand
 
 _FLAGS = {
@@ -39,8 +39,8 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
     from simulator.engine.checked_node import NodeError
     from simulator.engine.failure import place_of
     from simulator.python_api.errors import DistvizError
-    from simulator.runs.custom_systems import folder
     from simulator.runs.management.commands.simulate import ANSWERS
+    from simulator.standalone.custom_systems import folder
 
     try:
         yield

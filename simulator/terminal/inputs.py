@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from simulator.python_api.scenarios import Scenario
-from simulator.runs.management.simulation_inputs import Options, combined, read_inputs
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.program_replay import refuse_program
+from simulator.standalone.inputs.simulation_inputs import Options, combined, read_inputs
 from simulator.terminal.process import INPUT_OPTIONS
 
 

@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from simulator.maelstrom.recording import ProgramRecording
 from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import Replayed
-from simulator.runs.management.simulation_text import Summary
-from simulator.runs.program_runs.verdicts import UNFINISHED
+from simulator.standalone.histories.program_verdicts import UNFINISHED
+from simulator.standalone.simulation_text import Summary
 from simulator.terminal.maelstrom_report import results_document, write_test
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.run_report import write_ending

@@ -3,15 +3,15 @@
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
-from simulator.runs.management.simulation_text import Summary
+from simulator.standalone.simulation_text import Summary
 from simulator.terminal.process import INPUT_OPTIONS, command_line, flags
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
 
 if TYPE_CHECKING:
     from simulator.engine.action import Action
-    from simulator.runs.management.simulation_advice import Advice
-    from simulator.runs.management.simulation_inputs import Inputs
+    from simulator.standalone.advice.simulation_advice import Advice
+    from simulator.standalone.inputs.simulation_inputs import Inputs
 
 
 class Details(NamedTuple):

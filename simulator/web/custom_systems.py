@@ -15,8 +15,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Phrase
-from simulator.runs.custom_systems import folder
 from simulator.runs.shelf import load_own
+from simulator.standalone.custom_systems import folder
 from simulator.web.errors import answer
 
 
@@ -30,7 +30,7 @@ class CustomSystemsMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         """Reload changed files, and store their scenarios."""
-        folder.refresh()
+        folder.refresh(settings.DISTVIZ_SYSTEMS)
         current = folder.current()
         if current is not None and not current.stored:
             load_own(current.scenarios, list(current.codes))

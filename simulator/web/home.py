@@ -12,11 +12,11 @@ from simulator.runs.gallery import catalogue, demonstration, home_choice, search
 from simulator.runs.gallery.catalogue import Line
 from simulator.runs.gallery.demonstration import home
 from simulator.runs.gallery.home_choice import Choice
+from simulator.standalone.words import in_language
 from simulator.web.catalogue import by_system, listed, own
 from simulator.web.custom_systems import page_data as own_folder
 from simulator.web.page import page
 from simulator.web.who import remembered
-from simulator.web.words import in_language
 
 S = 1_000_000_000
 

@@ -37,7 +37,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
                  "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
-                 "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see runs/gallery/concept_links.py,
+                 "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see standalone/stage/concept_links.py,
                  and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
 compare_new.html    GET /compare/new/?scenario=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/
@@ -94,7 +94,7 @@ Shapes (texts already in the page's language):
     SEGMENT     {"number", "payload": as REST gives it, in base64}
     SYSTEM      {"key", "title", "summary", "schema" (JSON Schema of Config), "actions": [SPEC], "roles", "sources",
                  "modelled", "left_out", "url", and of a protocol "kernel": "actors", "messages", "timers", "properties",
-                 "twins", "hue", "times", "joins", "points", "gauges", "unjudged", "refuses" (runs/systems.py)}
+                 "twins", "hue", "times", "joins", "points", "gauges", "unjudged", "refuses" (standalone/systems.py)}
     SPEC        {"kind", "title", "role", "states", "otherwise", "params": [{"name", "title", "default", "minimum",
                  "maximum", "unit", "integer", "choices", "pattern"}], "shortcut", "done"}
 """
@@ -111,13 +111,13 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
-from simulator.runs.gallery.concept_links import with_concepts
-from simulator.runs.runs.reworded import reworded_sentences
+from simulator.standalone.stage.concept_links import with_concepts
+from simulator.standalone.stage.reworded import reworded_sentences
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
-from simulator.runs.systems import strategy_titles
-from simulator.runs.told import in_language, told_each
+from simulator.standalone.systems import strategy_titles
+from simulator.standalone.told import in_language, told_each
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json

@@ -11,7 +11,7 @@ import json
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 
-from simulator.web.words import after_number
+from simulator.standalone.words import after_number
 
 DEPTH_AT_MOST = 8
 

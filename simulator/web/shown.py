@@ -8,13 +8,14 @@ from typing import Any
 from django.urls import reverse
 from django.utils.translation import get_language
 
-from simulator.runs import Mistake, access, service, told
-from simulator.runs.advice.changes import comparison_changes
-from simulator.runs.advice.warnings import lane_warnings, scenario_notes
+from simulator.runs import Mistake, access, service
+from simulator.standalone import told
+from simulator.standalone.advice.changes import comparison_changes
+from simulator.standalone.advice.warnings import lane_warnings, scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
 from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
-from simulator.runs.systems import chosen_of, derived, nodes_of, with_validation
-from simulator.web.words import translated
+from simulator.standalone.systems import chosen_of, derived, nodes_of, with_validation
+from simulator.standalone.words import translated
 
 log = logging.getLogger(__name__)
 

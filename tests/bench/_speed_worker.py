@@ -8,10 +8,10 @@ import json
 import sys
 import time
 
-from simulator.runs.codec import pack
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.library import builtin
+from simulator.standalone.codec import pack
 
 
 def run(mode: str, document: ScenarioDocument) -> int:

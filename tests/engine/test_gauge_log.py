@@ -10,8 +10,8 @@ from simulator.engine import cluster, gauge_log
 from simulator.engine.clock import MS, S
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, record
-from simulator.runs.codec import pack
 from simulator.scenarios import library, play
+from simulator.standalone.codec import pack
 from tests.engine.test_actors import ROUGH
 from tests.tools.toys import TOY, start
 

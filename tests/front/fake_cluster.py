@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from simulator.runs.systems import nodes_of, systems
+from simulator.standalone.systems import nodes_of, systems
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake

@@ -6,7 +6,7 @@ from collections import Counter
 from functools import lru_cache
 from math import isnan
 
-from simulator.runs.codec import unpack
+from simulator.standalone.codec import unpack
 
 RUNNING = ("up", "paused")
 THERE = (*RUNNING, "down")

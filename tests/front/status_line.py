@@ -4,10 +4,10 @@ import json
 from dataclasses import dataclass
 from functools import cache
 
-from simulator.runs.codec import unpack
-from simulator.runs.systems import systems
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
+from simulator.standalone.codec import unpack
+from simulator.standalone.systems import systems
 from tests.computed_runs import computed
 from tests.front.pages import module_of
 from tests.front.site import ADAPTERS, Answer

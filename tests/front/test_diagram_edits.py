@@ -5,9 +5,9 @@ import re
 
 import pytest
 
-from simulator.runs.systems import systems
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
+from simulator.standalone.systems import systems
 from simulator.systems.architecture.threats import Threats
 
 SMALL = {

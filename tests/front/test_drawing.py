@@ -5,9 +5,9 @@ from itertools import pairwise
 import pytest
 from playwright.sync_api import expect
 
-from simulator.runs.systems import nodes_of, systems
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
+from simulator.standalone.systems import nodes_of, systems
 from tests.front import pages
 from tests.front.canvas import add, connect, part
 from tests.front.site import Answer, told

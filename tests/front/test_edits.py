@@ -4,9 +4,9 @@ import base64
 
 import pytest
 
-from simulator.runs.codec import pack
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from simulator.standalone.codec import pack
 
 RUNS = {"raft": {"snapshot_after": 20, "think_ms": 20.0, "write_share": 1.0}, "two_phase_commit": {}}
 FOLDED = """async (payloads) => {

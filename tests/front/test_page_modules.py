@@ -9,7 +9,7 @@ from django.templatetags.static import static
 from playwright.sync_api import expect
 
 from simulator.scenarios import library
-from simulator.web.browser_modules import with_imports
+from simulator.standalone.stage.browser_modules import with_imports
 from simulator.web.system_modules import STAGES, system_entry
 from tests.front import pages
 from tests.front.fake_cluster import FakeCluster

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from simulator.runs.systems import systems, with_validation
+from simulator.standalone.systems import systems, with_validation
+from simulator.standalone.words import translated
 from simulator.systems.load_balancer.config import Config
-from simulator.web.words import translated
 from tests.front import pages
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
 

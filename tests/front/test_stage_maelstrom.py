@@ -14,9 +14,9 @@ from simulator.maelstrom.workloads.topologies import neighbours
 from simulator.programs.runner import run_test
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.stage import play_lane
-from simulator.runs.management.simulation_inputs import Inputs
-from simulator.runs.systems import nodes_of, system
-from simulator.runs.told import told_summary
+from simulator.standalone.inputs.simulation_inputs import Inputs
+from simulator.standalone.systems import nodes_of, system
+from simulator.standalone.told import told_summary
 from tests.front.fake_stage import FakeStage
 from tests.maelstrom import hosting
 

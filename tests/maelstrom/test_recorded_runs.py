@@ -11,11 +11,11 @@ import distviz
 from simulator.judges.consistency.history import of_rows
 from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.recording import FIXED
-from simulator.runs.histories.verdicts import verdicts_on
-from simulator.runs.management.simulation_advice import advice_for
-from simulator.runs.management.simulation_inputs import named_inputs
-from simulator.runs.program_runs.verdicts import UNFINISHED, program_flags, program_verdicts
 from simulator.scenarios.program_replay import NOT_INCLUDED
+from simulator.standalone.advice.simulation_advice import advice_for
+from simulator.standalone.histories.program_verdicts import UNFINISHED, program_flags, program_verdicts
+from simulator.standalone.histories.verdicts import verdicts_on
+from simulator.standalone.inputs.simulation_inputs import named_inputs
 from simulator.terminal import simulate_report
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen

@@ -19,7 +19,7 @@ from django.test import Client, override_settings
 from distviz import settings as product_settings
 from distviz.celery import app
 from simulator.engine import ENGINE_VERSION
-from simulator.runs.custom_systems import folder
+from simulator.standalone.custom_systems import folder
 from tests.own_folder import opened
 from tests.released.release import LOCAL, VISITOR, Release
 
@@ -91,7 +91,7 @@ def extensions(files: list[Path], scratch: Path) -> Iterator[None]:
     with override_settings(DISTVIZ_SYSTEMS=str(scratch)), opened(scratch):
         for file in files:
             shutil.copy(file, scratch)
-        folder.refresh()
+        folder.refresh(scratch)
         assert [slip.sentence() for slip in folder.load_errors()] == []
         yield
 

@@ -6,12 +6,12 @@ from importlib import import_module
 
 import pytest
 
-from simulator.runs import codec
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
 from simulator.runs.runs import playback
 from simulator.runs.shelf import change_scenario
 from simulator.scenarios.document import parse
+from simulator.standalone import codec
 from tests.released.asking import post, upload
 from tests.released.compare import differences
 from tests.released.conftest import copies

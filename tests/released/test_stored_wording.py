@@ -10,9 +10,9 @@ import polib
 import pytest
 from django.utils import translation
 
-from simulator.runs.runs.reworded import reworded_sentences
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
+from simulator.standalone.stage.reworded import reworded_sentences
 from tests.released.conftest import copies
 from tests.released.release import HERE
 from tests.test_texts import SAME_IN_CHINESE

@@ -7,15 +7,15 @@ import pytest
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
 from simulator.runs import Mistake, service
-from simulator.runs.custom_systems import folder, limits
 from simulator.runs.models import Run, State
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import leased_work
 from simulator.runs.scheduling.leased_work import WorkCancelled
-from simulator.runs.systems import strategy_titles
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from simulator.standalone.custom_systems import folder, limits
+from simulator.standalone.systems import strategy_titles
 from tests.own_folder import example, opened
 from tests.runs.conftest import DOCUMENT
 

@@ -9,7 +9,9 @@ from django.db import OperationalError
 from django.utils import timezone
 
 from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase, codec, service, told
+from simulator.runs import Mistake, Phrase, service
+from simulator.standalone import codec
+from simulator.standalone import told
 from simulator.runs.scheduling import leased_work
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs import worker as run_worker

@@ -12,9 +12,9 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from simulator.runs import Mistake
-from simulator.runs.histories import files
-from simulator.runs.histories.files import Text, texts
-from simulator.runs.histories.uploads import Hints, histories
+from simulator.standalone.histories import files
+from simulator.standalone.histories.files import Text, texts
+from simulator.standalone.histories.uploads import Hints, histories
 
 TOLD = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n"
 EDN = "{:type :invoke, :process 0, :f :write, :value 1}\n{:type :ok, :process 0, :f :write, :value 1}\n"

@@ -6,11 +6,11 @@ import sys
 import pytest
 
 from simulator.engine import compiled
-from simulator.runs.kernels import NOTICE, compile_on_demand
 from simulator.scenarios import play
 from simulator.scenarios.document import bare, parse
 from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin_scenario
+from simulator.standalone.kernels import NOTICE, compile_on_demand
 from simulator.systems.architecture import simulation as architecture
 from simulator.systems.load_balancer import deferral
 from simulator.systems.load_balancer import simulation as load_balancer

@@ -8,9 +8,10 @@ import numpy as np
 import pytest
 
 from simulator.engine.simulation import Segment
-from simulator.runs import Mistake, codec
+from simulator.runs import Mistake
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
+from simulator.standalone import codec
 from tests.computed_runs import computed
 
 SCENARIOS = ("raft-membership", "commit-crash-all-voted-yes", "store-sequential", "store-write-skew")

@@ -10,12 +10,13 @@ from django.db import transaction
 from django.utils import timezone
 
 from simulator.engine import simulation
-from simulator.runs import codec, reconcile, service
+from simulator.runs import reconcile, service
 from simulator.runs.access import BUDGETS, Who
 from simulator.runs.models import Loan, Run, Segment
 from simulator.runs.runs import identity, worker
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.document import parse
+from simulator.standalone import codec
 from tests.runs.conftest import CRASH
 from tests.runs.conftest import DOCUMENT as LONG
 from tests.runs.playing import Playing

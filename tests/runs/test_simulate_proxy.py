@@ -7,7 +7,7 @@ import sys
 import pytest
 from django.core.management import CommandError, call_command
 
-from simulator.runs.management.simulation_inputs import Options, read_inputs
+from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
 from tests.importers.traces.written import Piece, numbered, otlp
 from tests.validation import store
 from tests.validation.cases import SETUPS

@@ -25,6 +25,7 @@ RULES = (
     (r"simulator/importers/", "importers fuzz", "validation runs web"),
     (r"simulator/(maelstrom|programs)/", "maelstrom", "released"),
     (r"simulator/(python_api|terminal)/", r"\1", "released tests/test_startup.py"),
+    (r"simulator/(standalone|reports)/", "runs python_api terminal released", "web maelstrom tests/test_startup.py"),
     (r"simulator/runs/", "runs released", "web terminal python_api restarts extremes"),
     (r"simulator/web/", "web api released", "browser"),
     (r"static/distviz/systems/(\w+)/", r"\1@tests/front \1@tests/browser front", r"\1@tests/web browser"),

@@ -13,7 +13,7 @@ RING = (
     example("add-a-system.md")
     + """
 import resource
-from simulator.runs.custom_systems import stalls
+from simulator.standalone.custom_systems import stalls
 stalls.WARN_AFTER_S = 0.4
 resource.setrlimit(resource.RLIMIT_CPU, (30, 30))  # without a warning the test fails instead of hanging
 """

@@ -16,10 +16,10 @@ from simulator.engine import faults
 from simulator.engine.system import registered
 from simulator.parts.balancing import strategies as balancing
 from simulator.parts.options import ActorConfig
-from simulator.runs.systems import systems
 from simulator.scenarios.concepts import concepts
+from simulator.standalone.systems import systems
+from simulator.standalone.words import after_number
 from simulator.web import sheet
-from simulator.web.words import after_number
 from tests import builtin
 
 ROOT = Path(__file__).parents[2]

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from simulator.web.browser_modules import DYNAMIC_IMPORT, IMPORT, without_comments
+from simulator.standalone.stage.browser_modules import DYNAMIC_IMPORT, IMPORT, without_comments
 
 SCREENS = (
     "stage", "spacetime", "inspector", "history", "experiment", "hunt", "setup", "authoring", "results", "gallery", "home", "player", "recordings", "story",

@@ -6,10 +6,10 @@ import pytest
 
 from simulator.runs import service
 from simulator.runs.challenges import repository
-from simulator.runs.gallery.concept_links import with_concepts
 from simulator.runs.models import Challenge, Run, Scenario
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.course import library
+from simulator.standalone.stage.concept_links import with_concepts
 from simulator.web.sharing import display
 from tests.builtin_rows import load_builtin
 from tests.front.site import ROOT

@@ -8,15 +8,15 @@ from html import unescape
 import pytest
 
 from simulator.engine.compiled import NotCompiled
-from simulator.runs import codec
 from simulator.runs.course import live
-from simulator.runs.deduplication.single_flight import SingleFlight
 from simulator.runs.models import Comparison, Run
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.standalone import codec
+from simulator.standalone.single_flight import SingleFlight
 from tests.builtin_rows import load_builtin
 
 pytestmark = pytest.mark.django_db

@@ -8,9 +8,9 @@ import pytest
 from django.test import Client
 
 from simulator.runs import service
-from simulator.runs.custom_systems import folder
 from simulator.runs.models import Scenario, State
 from simulator.runs.runs.worker import execute
+from simulator.standalone.custom_systems import folder
 from tests.own_folder import example, opened
 from tests.web.conftest import DOCUMENT, who_of
 

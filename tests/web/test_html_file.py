@@ -9,10 +9,11 @@ import msgpack
 import pytest
 from django.utils.translation import get_language
 
-from simulator.runs import codec, service
+from simulator.runs import service
 from simulator.runs.models import Run, State
 from simulator.runs.runs import bundle, worker
 from simulator.scenarios.library import builtin
+from simulator.standalone import codec
 from simulator.web.sharing import html_file
 from tests.builtin import builtin as built_in
 from tests.web.conftest import who_of

@@ -5,9 +5,9 @@ import re
 import pytest
 
 from simulator.runs import service
-from simulator.runs.advice.changes import comparison_changes
 from simulator.scenarios.document import bare
-from simulator.web.experiments import report
+from simulator.standalone.advice.changes import comparison_changes
+from simulator.standalone.experiment_report import report
 from simulator.web.runs import comparison_lanes
 from tests.web.conftest import who_of
 from tests.web.proxy_files import ENVOY, HAPROXY, NGINX

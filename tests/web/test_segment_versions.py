@@ -6,11 +6,12 @@ import zlib
 import msgpack
 import pytest
 
-from simulator.runs import codec, service
+from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, Segment, State
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from simulator.standalone import codec
 from simulator.web.socket import shared_state
 from tests.web.browser import PATIENCE_S, Browser, opened, story
 from tests.web.conftest import who_of

@@ -20,13 +20,13 @@ from simulator.python_api import stage_page
 from simulator.python_api.notebook_systems import export_systems
 from simulator.python_api.stage_request import JsonObject, Lane, Request
 from simulator.runs.course.live import EPOCH
-from simulator.runs.custom_systems import folder
 from simulator.runs.models import Run, State
 from simulator.runs.runs.explanation import explainer_of_unsaved, in_words
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
-from simulator.web.histories.translation import translated_verdicts
+from simulator.standalone.custom_systems import folder
+from simulator.standalone.histories.translation import translated_verdicts
 from simulator.web.sharing import display
 
 GROWTH_NS = 2 * S

@@ -7,13 +7,13 @@ from django.utils import translation
 
 from simulator.importers import proxies
 from simulator.runs import Phrase
-from simulator.runs.advice.warnings import change_warnings, scenario_warnings
 from simulator.runs.models import Run
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.recordings.storage import inputs_of
-from simulator.runs.told import ADVICE, said
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.prediction import Prediction, predict
+from simulator.standalone.advice.warnings import change_warnings, scenario_warnings
+from simulator.standalone.told import ADVICE, said
 
 SYSTEM = "load_balancer"
 

@@ -3,11 +3,12 @@
 from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import of_rows
-from simulator.runs import Mistake, codec
+from simulator.runs import Mistake
 from simulator.runs.models import Run, State
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.scenarios.challenges.evidence import Evidence, Sample, sampled
 from simulator.scenarios.document import parse
+from simulator.standalone import codec
 
 
 def evidence_of(run: Run, answer: str = "") -> Evidence:

@@ -16,7 +16,7 @@ from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import of_session
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.program_runs.storage import is_recorded
-from simulator.runs.told import kept
+from simulator.standalone.told import kept
 
 MAX_CHALLENGES = 50
 MAX_SUBMISSIONS = 50

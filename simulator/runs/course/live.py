@@ -12,10 +12,8 @@ from uuid import UUID
 from simulator.engine import compiled
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import of_rows
-from simulator.runs import Mistake, codec
+from simulator.runs import Mistake
 from simulator.runs.access import Who
-from simulator.runs.deduplication.single_flight import SingleFlight
-from simulator.runs.histories.verdicts import verdicts_on
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.runs import worker
@@ -27,6 +25,9 @@ from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
 from simulator.scenarios.document import ScenarioDocument, with_config
 from simulator.scenarios.library import builtin
+from simulator.standalone import codec
+from simulator.standalone.histories.verdicts import verdicts_on
+from simulator.standalone.single_flight import SingleFlight
 
 PICTURE_BYTES = 300_000
 STAGE_BYTES = 600_000

@@ -13,7 +13,7 @@ from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.course.classes import require_teacher
 from simulator.runs.models import CourseClass, Membership, ProgramSubmission, Run, State, StoredRecording
 from simulator.runs.owners.owner_keys import of_session
-from simulator.runs.program_runs.verdicts import checks_of, verdict_of
+from simulator.standalone.histories.program_verdicts import checks_of, verdict_of
 
 MAX_SUBMISSIONS = 50
 """Per learner and class."""

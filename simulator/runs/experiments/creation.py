@@ -14,13 +14,13 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
-from simulator.runs.experiments import questions, stages
-from simulator.runs.experiments.kinds import kind_of
+from simulator.runs.experiments import questions, speed, stages
+from simulator.standalone.experiments.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, Run, Scenario, State
-from simulator.runs.custom_systems.folder import engine_of, check_loadable
+from simulator.standalone.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.runs.creation import create_run
@@ -28,6 +28,7 @@ from simulator.runs.runs.recompute import came_from
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import plan as experiments
 from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
+from simulator.scenarios.experiments.design import LATENCY, design_of
 from simulator.scenarios.experiments.plan import changed
 from simulator.scenarios.experiments.server_groups import main_group
 from simulator.scenarios.program_replay import refuse_program
@@ -124,7 +125,7 @@ def proposed_experiment(document: dict, who: Who) -> dict:
         experiments.planned(whole, {})  # says why not
     found, kind = options(whole), kind_of(whole)
     axes, few = kind.default_axes(whole, found)
-    pace = kind.pace()
+    pace = speed.expected() if design_of(whole) == LATENCY else None  # workers measure their speed only for requests under load
     return {
         "kind": "grid", "axes": axes, "sizing_axes": few, "seeds": experiments.SEEDS["grid"], "first_seed": 1,
         "duration_s": whole.duration_s, "warm_up_s": None, "sizing": _usual_sizing(whole, found), "paths": found,

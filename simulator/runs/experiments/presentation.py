@@ -7,18 +7,18 @@ from django.utils import timezone
 
 from simulator.runs.scheduling import compiler
 from simulator.runs.access import Who, can_change
-from simulator.runs.advice.warnings import grid_warnings
+from simulator.standalone.advice.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.questions import is_question
-from simulator.runs.experiments.results import axes_json  # noqa: F401
-from simulator.runs.experiments.results import grid_answer, grid_conclusion, results_json, settings_json, sizing_answer, whole_cell_json
+from simulator.standalone.experiments.results import axes_json  # noqa: F401
+from simulator.standalone.experiments.results import grid_answer, grid_conclusion, results_json, settings_json, sizing_answer, whole_cell_json
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
-from simulator.runs.deduplication.single_flight import SingleFlight
-from simulator.runs.advice.imported import calibration_of, calibration_warnings
-from simulator.runs.told import said, told, told_reading
+from simulator.standalone.single_flight import SingleFlight
+from simulator.standalone.advice.imported import calibration_of, calibration_warnings
+from simulator.standalone.told import said, told, told_reading
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing

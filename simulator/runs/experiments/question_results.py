@@ -15,7 +15,6 @@ from simulator.runs.experiments.questions import map_phrases, results, setup_of
 from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs.creation import create_comparison, create_run
-from simulator.runs.told import said
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.questions import guesses, mitigations, plan, recovery_verdict
 from simulator.scenarios.questions.answers import Answer, Result
@@ -24,6 +23,7 @@ from simulator.scenarios.questions.recovery import Cell
 from simulator.scenarios.questions.recovery_setup import TYPICAL_LENGTH, Setup, cell_trial
 from simulator.scenarios.questions.recovery_verdict import Rows
 from simulator.scenarios.questions.trials import Trial, trial_document
+from simulator.standalone.told import said
 from simulator.systems.architecture.config import Config
 
 ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")

@@ -6,12 +6,12 @@ from typing import TypeVar, cast
 from simulator.runs import Phrase
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
-from simulator.runs.told import kept
 from simulator.scenarios.document import parse
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Lab
+from simulator.standalone.told import kept
 
 KIND = "question"
 

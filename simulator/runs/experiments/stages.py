@@ -7,7 +7,7 @@ has one, or two if it is a recovery map.
 from django.utils import timezone
 
 from simulator.runs.experiments import questions
-from simulator.runs.experiments.slots import apply_pilots, planned_warm_up_ns, probes
+from simulator.standalone.experiments.slots import apply_pilots, planned_warm_up_ns, probes
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.plan import cells, needs_pilot, slot as replication

@@ -22,7 +22,7 @@ from simulator.runs import Phrase
 from simulator.runs.scheduling import compiler, leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import questions, stages
-from simulator.runs.experiments.slots import SlotResults
+from simulator.standalone.experiments.slots import SlotResults
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of

@@ -10,7 +10,7 @@ from simulator.runs.access import Who, visible
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.privacy.redaction import redact
-from simulator.runs.told import in_language
+from simulator.standalone.told import in_language
 
 SENTENCE = re.compile(r".*?(?:[.!?](?=\s|$)|[。！？])", re.DOTALL)
 LONGEST = 140

@@ -11,7 +11,7 @@ from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import ns_from_s
 from simulator.engine.simulation import Segment
 from simulator.engine.words import N_
-from simulator.runs import Mistake, codec, service
+from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Scenario
 from simulator.runs.runs.playback import Playback, PlaybackLane
@@ -19,6 +19,7 @@ from simulator.scenarios.document import Lane, ScenarioDocument, parse, with_con
 from simulator.scenarios.home import home
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from simulator.standalone import codec
 
 REQUESTS = 4
 """Keep one request in this many, which is enough for a small picture."""

@@ -13,12 +13,12 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_change, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
-from simulator.runs.histories.verdicts import TITLES
+from simulator.standalone.histories.verdicts import TITLES
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
-from simulator.runs.custom_systems.folder import engine_of, check_loadable
+from simulator.standalone.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
-from simulator.runs.told import in_language, told
+from simulator.standalone.told import in_language, told
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.hunts import search as hunting

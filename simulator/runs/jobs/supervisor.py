@@ -18,7 +18,6 @@ from django.db import Error as DatabaseError
 from django.db import connections
 
 from simulator.runs import warm
-from simulator.runs.custom_systems import folder
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
 from simulator.runs.jobs.notes import Lease, OnLimit, SlotWanted, Unsaved
@@ -26,6 +25,7 @@ from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
 from simulator.runs.jobs.slots import SHORT_S, Slot
 from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.leased_work import WorkCancelled, lease
+from simulator.standalone.custom_systems import folder
 
 RENEW_S = 0.5
 """How often the lease is renewed, which is also how a cancellation is noticed."""
@@ -62,7 +62,7 @@ def supervised(function: Callable[..., None], *arguments: object) -> None:
 
 def _task(function: Callable[..., None], *arguments: object) -> None:
     warm.before_task()
-    folder.refresh()
+    folder.refresh(settings.DISTVIZ_SYSTEMS)
     function(*arguments)
 
 

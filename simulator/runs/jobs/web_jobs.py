@@ -11,16 +11,17 @@ from dataclasses import dataclass, field
 from threading import Lock
 from typing import TypeVar, cast
 
+from django.conf import settings
 from django.utils import translation
 
 from simulator.engine.words import N_
 from simulator.runs import Mistake
-from simulator.runs.custom_systems import folder
-from simulator.runs.deduplication.single_flight import SingleFlight
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
 from simulator.runs.jobs.pool import Busy, Claim, ProcessPool
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
+from simulator.standalone.custom_systems import folder
+from simulator.standalone.single_flight import SingleFlight
 
 T = TypeVar("T")
 K = TypeVar("K", bound=Hashable)
@@ -151,7 +152,7 @@ def _values(
 
 
 def _with_custom_systems(pickled_call: bytes) -> object:
-    folder.refresh()  # first: the arguments may have classes of a custom system
+    folder.refresh(settings.DISTVIZ_SYSTEMS)  # first: the arguments may have classes of a custom system
     function, arguments = pickle.loads(pickled_call)
     with _blaming():
         result = function(*arguments)

@@ -15,7 +15,7 @@ from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.privacy.private_sources import recording_keys, with_parts
 from simulator.runs.program_runs.storage import is_recorded
-from simulator.runs.told import in_language
+from simulator.standalone.told import in_language
 
 MAX_NAMED = 5
 VISIBILITY_ORDER = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]

@@ -9,16 +9,16 @@ from simulator.engine.words import N_
 from simulator.importers import logs, proxies
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
-from simulator.runs.advice.warnings import scenario_warnings
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Scenario
 from simulator.runs.privacy.redaction import redacted_document
-from simulator.runs.recordings.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
 from simulator.runs.shelf import save_scenario
-from simulator.runs.systems import strategy_titles
-from simulator.runs.told import said
 from simulator.scenarios.document import parse
 from simulator.scenarios.wants import one_of
+from simulator.standalone.advice.warnings import scenario_warnings
+from simulator.standalone.inputs.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
+from simulator.standalone.systems import strategy_titles
+from simulator.standalone.told import said
 
 ADDRESS = "/api/recordings/proxy-config/"
 """The endpoint for proxy configurations."""

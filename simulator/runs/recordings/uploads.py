@@ -15,9 +15,9 @@ from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.recordings import proxy_config, storage
-from simulator.runs.recordings.architectures import MAX_TEXT_LENGTH, read_architecture, with_remarks  # noqa: F401  a released name
 from simulator.runs.recordings.proxy_config import LogSetup
 from simulator.runs.shelf import save_scenario
+from simulator.standalone.inputs.architectures import MAX_TEXT_LENGTH, read_architecture, with_remarks  # noqa: F401  a released name
 
 TIME_FACTOR = 3
 """The longest log, of 20 million rows, takes two thirds of the default time limit on an idle machine."""

@@ -9,10 +9,11 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.runs import Mistake, codec
+from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import segment_payload
+from simulator.standalone import codec
 
 STEPS = ((1, 1), (2, 1), (4, 1), (8, 1), (16, 1), (64, 1), (64, 8), (64, 64))
 """Sampling strides for (requests or messages, timers). The first pair that makes the block small enough is used."""

@@ -14,12 +14,12 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
-from simulator.runs.custom_systems.folder import engine_of
-from simulator.runs.program_runs.causality import causality_of
+from simulator.standalone.custom_systems.folder import engine_of
+from simulator.standalone.stage.program_causality import causality_of
 from simulator.runs.runs.exports import STORY_EVENTS_AT_MOST
 from simulator.runs.runs.worker import prepare
-from simulator.runs.deduplication.single_flight import SingleFlight
-from simulator.runs.told import told
+from simulator.standalone.single_flight import SingleFlight
+from simulator.standalone.told import told
 
 KEPT = 4
 """Stories that a process keeps: who asks once asks again."""

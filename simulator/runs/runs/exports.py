@@ -7,20 +7,21 @@ import numpy as np
 from simulator.engine.system import find_system, system_named
 from simulator.engine.words import N_
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
-from simulator.runs import Mistake, Phrase, codec
+from simulator.runs import Mistake, Phrase
+from simulator.standalone import codec
 from simulator.runs.access import Who, needs_create
 from simulator.runs.privacy.redaction import redacted_run
 from simulator.runs.models import Recording, Run, State
-from simulator.runs.custom_systems.folder import engine_of
+from simulator.standalone.custom_systems.folder import engine_of
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.program_runs.importing import import_program_run
 from simulator.runs.program_runs.storage import is_recorded, stored
-from simulator.runs.recordings.exported_fit import exported_fit
+from simulator.standalone.inputs.exported_fit import exported_fit
 from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
-from simulator.runs.runs.documents import DIGEST, FORMAT, PARTS, check_document, recordings_in  # noqa: F401  released names
+from simulator.standalone.inputs.documents import DIGEST, FORMAT, PARTS, check_document, recordings_in  # noqa: F401  released names
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare

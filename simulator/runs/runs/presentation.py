@@ -6,16 +6,16 @@ from django.utils.translation import gettext
 
 from simulator.engine.measure import compared
 from simulator.engine.system import find_system
-from simulator.runs import codec
+from simulator.standalone import codec
 from simulator.runs.access import Who, can_change, can_see, may_create
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Run, Segment
-from simulator.runs.custom_systems.folder import engine_of
+from simulator.standalone.custom_systems.folder import engine_of
 from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.runs.await_compiler import compiled_share
-from simulator.runs.systems import chosen_of, nodes_of
-from simulator.runs.advice.imported import calibration_of, calibration_warnings
-from simulator.runs.told import in_language, told, told_each, told_summary
+from simulator.standalone.systems import chosen_of, nodes_of
+from simulator.standalone.advice.imported import calibration_of, calibration_warnings
+from simulator.standalone.told import in_language, told, told_each, told_summary
 from simulator.runs.scheduling.workers import unattended
 
 
@@ -62,7 +62,9 @@ def change(run: Run) -> dict | None:
     found = (run.summary or {}).get(CHANGE)
     if not found:
         return None
-    return {name: found[name] for name in ("from_ns", "disturbed", "recovered_ns")} | {
+    from simulator.scenarios.action_effect import stored_recovery  # loads NumPy
+
+    return {"from_ns": found["from_ns"], **stored_recovery(found)} | {
         "measures": _rows(run, found["before"], found["after"]), "requests": _kinds(found["before"], found["after"])}
 
 

@@ -23,15 +23,16 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.staleness import staleness
-from simulator.runs import Phrase, codec
+from simulator.runs import Phrase
+from simulator.standalone import codec
 from simulator.runs.advice.summary import advice_for, node_advice, predicted
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
 from simulator.runs.models import Run, Segment, State
-from simulator.runs.custom_systems.folder import engine_of, check_loadable
+from simulator.standalone.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.program_runs import storage as program_storage
-from simulator.runs.program_runs.verdicts import program_flags
+from simulator.standalone.histories.program_verdicts import program_flags
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
@@ -40,7 +41,7 @@ from simulator.runs.runs.await_compiler import requeue_while_compiling
 from simulator.runs.runs.presentation import CHANGE
 from simulator.runs.runs.recompute import renew
 from simulator.runs.runs.sharing import advance, borrow, end, followers, summary_for, share
-from simulator.runs.told import kept
+from simulator.standalone.told import kept
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.document import parse

@@ -26,10 +26,10 @@ from django.utils.translation import gettext_lazy as __
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
+from simulator.standalone.spreadsheet import plain
 from simulator.web.accounts import class_list
 from simulator.web.accounts.links import link_for
 from simulator.web.errors import answer
-from simulator.web.spreadsheet import plain
 
 CLASS, LINKS = "people of a class", "people with links"
 """The salts of the two pages' signed form fields."""

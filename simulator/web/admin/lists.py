@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as __
 
 from simulator.runs import service
 from simulator.runs.models import Owned, Scenario
-from simulator.runs.told import in_language
+from simulator.standalone.told import in_language
 
 
 def titled(item: Owned) -> str:

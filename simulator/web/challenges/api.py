@@ -13,6 +13,7 @@ from rest_framework.throttling import BaseThrottle
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge
+from simulator.standalone.spreadsheet import cell
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
@@ -20,7 +21,6 @@ from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.challenges import presentation
 from simulator.web.challenges import serializers as challenge_serializers
-from simulator.web.spreadsheet import cell
 
 
 class Played(Api):

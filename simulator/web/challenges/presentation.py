@@ -6,10 +6,11 @@ from typing import TypedDict
 
 from django.urls import reverse
 
-from simulator.runs import Mistake, access, service, told
+from simulator.runs import Mistake, access, service
 from simulator.runs.access import Who
 from simulator.runs.challenges.types import ChallengeJson
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
+from simulator.standalone import told
 from simulator.web.course.next_step import after_solving
 
 log = logging.getLogger(__name__)

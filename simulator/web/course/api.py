@@ -12,12 +12,12 @@ from rest_framework.request import Request
 from rest_framework.response import Response
 
 from simulator.runs.course import service
+from simulator.standalone.spreadsheet import cell
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation
 from simulator.web.course import program_table
 from simulator.web.course.class_pages import find_class
 from simulator.web.course.class_table import csv_rows
-from simulator.web.spreadsheet import cell
 
 
 class NewCourseAnswer(s.Serializer):

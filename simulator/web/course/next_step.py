@@ -10,11 +10,11 @@ from urllib.parse import urlencode
 from django.http import HttpRequest
 from django.urls import reverse
 
-from simulator.runs import told
 from simulator.runs.access import Who
 from simulator.runs.course import content, service
 from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
 from simulator.runs.models import Challenge, Scenario
+from simulator.standalone import told
 
 
 def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dict[str, object]:

@@ -9,7 +9,7 @@ from simulator.runs.access import Who
 from simulator.runs.course import service
 from simulator.runs.models import CourseClass, ProgramSubmission
 from simulator.runs.program_runs.flags import option_flags, target_flags
-from simulator.runs.told import in_language
+from simulator.standalone.told import in_language
 
 MAX_ROWS = 500
 """On the page. The CSV file has all."""

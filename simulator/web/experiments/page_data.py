@@ -7,7 +7,8 @@ Where the system's own metrics are estimated, a row is {"title", "done", "seeds"
 
 from django.utils.formats import number_format
 
-from simulator.runs.optional_django import gettext as _, ngettext
+from simulator.reports.language import gettext as _
+from simulator.standalone.experiment_report.labels import amount, servers_title, shown_in, unit_of
 
 UNFINISHED = ("queued", "running")
 SHORT = 6
@@ -50,23 +51,6 @@ def _label(axis: dict, value: dict) -> str:
     return amount(value["label"], unit)
 
 
-def unit_of(axis: dict) -> str:
-    """The unit of an axis' values, "/s" where it is not requests that are counted."""
-    return "/s" if axis["unit"] == "1/s" and not axis["path"].endswith("rate_per_s") else axis["unit"]
-
-
-def amount(number: str, unit: str) -> str:
-    """A number with its unit: "160 requests/s", "12 ms", "3"."""
-    return _("{number} requests/s").format(number=number) if unit == "1/s" else f"{number} {unit}".strip()
-
-
-def servers_title(cell: dict) -> str:
-    """The servers of a sizing's cell, with the total if there are several groups."""
-    if "pool" in cell:
-        return _("{total} servers in total ({count} in group {group})").format(count=cell["servers"], **cell["pool"])
-    return ngettext("{count} server", "{count} servers", cell["servers"]).format(count=cell["servers"])
-
-
 def _row(cell: dict, axes: list[dict]) -> dict:
     latency = cell["latency_ms"] or {}
     title = _title(cell["at"], axes)
@@ -83,11 +67,6 @@ def _metric_row(cell: dict, experiment: dict) -> dict:
     numbers = [_estimate(cell["metrics"].get(metric["key"]), *shown_in(metric)) for metric in experiment["metrics"]]
     return {"title": _title(cell["at"], experiment["axes"]), "done": cell["done"], "seeds": cell["seeds"], "numbers": numbers,
             "broken": cell["broken"]}
-
-
-def shown_in(metric: dict) -> tuple[str, float]:
-    """(the unit in which a metric is written, by what its numbers are multiplied for that)."""
-    return {"share": ("%", 100), "yes": ("%", 100), "1/s": ("/s", 1)}.get(metric["unit"], (metric["unit"], 1))
 
 
 def _estimate(est: dict | None, unit: str, times: float = 1) -> str:

@@ -24,7 +24,7 @@ from simulator.web.api.base import Api
 from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.runs import document_export
-from simulator.web.spreadsheet import cell
+from simulator.standalone.spreadsheet import cell
 
 ROWS_A_CHUNK = 2000
 WHOLE_BYTES = 4 * 1024 * 1024

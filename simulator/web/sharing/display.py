@@ -5,14 +5,14 @@ from typing import Any
 
 from simulator.runs import service
 from simulator.runs.access import Who
-from simulator.runs.gallery.concept_links import with_concepts
 from simulator.runs.models import Comparison, Run
-from simulator.runs.runs.reworded import reworded_sentences
+from simulator.standalone.stage.concept_links import with_concepts
+from simulator.standalone.stage.reworded import reworded_sentences
+from simulator.standalone.words import in_language
 from simulator.web import shown
 from simulator.web.context import STRANGER
 from simulator.web.runs.beats import stage_beats
 from simulator.web.system_modules import system_module
-from simulator.web.words import in_language
 
 ANONYMOUS = Who()
 """A viewer without an account, a session or the right to create objects."""

@@ -24,9 +24,9 @@ from django.views.i18n import JSONCatalog
 from simulator.runs import Mistake, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import UNFINISHED, Comparison, Run
+from simulator.standalone.histories.translation import translated_verdicts
+from simulator.standalone.stage.browser_modules import bundle
 from simulator.web import shown
-from simulator.web.browser_modules import bundle
-from simulator.web.histories.translation import translated_verdicts
 from simulator.web.sharing import display
 from simulator.web.system_modules import STAGES, system_entry, system_file
 

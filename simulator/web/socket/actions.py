@@ -2,11 +2,12 @@
 
 from uuid import UUID
 
+from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, service
-from simulator.runs.custom_systems import folder
+from simulator.standalone.custom_systems import folder
 from simulator.web import lookup, shown
 from simulator.web.socket.messages import Message
 from simulator.web.throttling import throttle
@@ -16,7 +17,7 @@ def act(message: Message, who, address: str, language: str) -> dict:
     """Branch the Runs of an "act" message: one Run, or all lanes of one Comparison. The answer to send."""
     with translation.override(language):
         throttle("write", who, address)
-        folder.refresh()
+        folder.refresh(settings.DISTVIZ_SYSTEMS)
         runs = [lookup.run(run, who) for run in message.runs]
         if len(runs) == 1:
             made = [service.branch(runs[0], message.at_ns, message.action, who)]

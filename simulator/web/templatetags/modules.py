@@ -8,7 +8,7 @@ from django.templatetags.static import static
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
-from simulator.web.browser_modules import with_imports
+from simulator.standalone.stage.browser_modules import with_imports
 from simulator.web.system_modules import STAGES, system_entry, system_file
 
 register = template.Library()

@@ -46,7 +46,7 @@ export function Comparison({ lanes, cursor, kernel, system, readOnly = false }) 
   </div>`;
 }
 
-/** The lanes' changes to the proxy configuration, best lane first, as in runs/advice/changes.py. */
+/** The lanes' changes to the proxy configuration, best lane first, as in standalone/advice/changes.py. */
 function ranked(lanes) {
   const choices = lanes.map(({ title, summary }) => {
     const [served, { p99 }] = [Boolean(isServed(summary)), summary.latency_ms];

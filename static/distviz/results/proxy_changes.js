@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 
 const PRODUCTS = { nginx: "NGINX", haproxy: "HAProxy", envoy: "Envoy" };
 
-/** `choices`: [{title, suitable, product, edits, notes, exact, text}], best first; see runs/advice/changes.py. */
+/** `choices`: [{title, suitable, product, edits, notes, exact, text}], best first; see standalone/advice/changes.py. */
 export function ProxyChanges({ choices }) {
   const [index, setIndex] = useState(0);
   const choice = choices[Math.min(index, choices.length - 1)];

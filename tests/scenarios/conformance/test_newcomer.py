@@ -12,10 +12,10 @@ from simulator.engine.checked_declarations import SETTINGS
 from simulator.engine.node_warnings import NodeWarning
 from simulator.engine.reserved_names import RESERVED
 from simulator.engine.system import system_named
-from simulator.runs.custom_systems import folder
 from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.play import prepare
+from simulator.standalone.custom_systems import folder
 from tests.own_folder import example
 from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED, changed, checked, in_begin, on_write
 from tests.terminal.screens import as_json, piped

@@ -4,9 +4,9 @@ from collections import Counter
 
 import pytest
 
-from simulator.runs.codec import pack
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare, simulate
+from simulator.standalone.codec import pack
 from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.systems.map_reduce.running import S, document, summary
 

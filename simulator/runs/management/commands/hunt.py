@@ -11,7 +11,7 @@ from simulator.judges.consistency.verdict import MODELS
 from simulator.runs import Mistake
 from simulator.runs.management.commands.simulate import document_in
 from simulator.runs.management.options import add_systems, use_systems
-from simulator.runs.management.scenario_files import check_name
+from simulator.standalone.inputs.scenario_files import check_name
 from simulator.scenarios.mistake import counted
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
@@ -43,8 +43,8 @@ class Command(BaseCommand):
             check_name(scenario)
         from simulator.engine.checked_node import NodeError
         from simulator.engine.failure import place_of
-        from simulator.runs.overrides import overridden
-        from simulator.runs.custom_systems import folder
+        from simulator.standalone.inputs.overrides import overridden
+        from simulator.standalone.custom_systems import folder
         from simulator.scenarios.document import parse
         from simulator.scenarios.hunts import search as hunting
         from simulator.scenarios.hunts.rejection import check_model
@@ -101,7 +101,7 @@ def _json(found: dict) -> str:
 
 def _lines(found: dict, document: "ScenarioDocument", stop_at_first: bool = False):
     """What was found, for a person."""
-    from simulator.runs.told import told
+    from simulator.standalone.told import told
     from simulator.scenarios.hunts.unchecked import unchecked_reason, unchecked_seeds
     from simulator.scenarios.hunts.verdict import schedule_advice
 

@@ -8,7 +8,7 @@ from typing import cast
 from django.core.management.base import BaseCommand, CommandError
 
 from simulator.runs import Mistake
-from simulator.runs.kernels import compile_on_demand
+from simulator.standalone.kernels import compile_on_demand
 
 _OPTIONS = {"cores": "--cores", "sampling_rate": "--sampling-rate", "rate": "--rate"}
 
@@ -44,8 +44,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: object, **options: object) -> None:
         """Write the scenario and print the report, to standard error if the scenario goes to standard output."""
-        from simulator.runs.management.import_inputs import imported  # not for --help: these load every system
         from simulator.runs.management.import_report import report
+        from simulator.standalone.inputs.import_inputs import imported  # not for --help: these load every system
 
         output = None if options["output"] in (None, "-") else Path(str(options["output"]))
         if output and output.exists() and not options["force"]:

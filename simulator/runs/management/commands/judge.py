@@ -11,10 +11,10 @@ from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.consistency.vocabulary import ANSWERED
 from simulator.judges.delivery.judging import GUARANTEES
 from simulator.runs import Mistake
-from simulator.runs.histories import verdicts
-from simulator.runs.histories.isolation import LEVELS
-from simulator.runs.histories.uploads import Hints, histories, parse_value
-from simulator.runs.histories.files import of_folder, texts
+from simulator.standalone.histories import verdicts
+from simulator.standalone.histories.isolation import LEVELS
+from simulator.standalone.histories.uploads import Hints, histories, parse_value
+from simulator.standalone.histories.files import of_folder, texts
 from simulator.scenarios.mistake import counted
 
 TEXT_BYTES = 1024 * 1024 * 1024

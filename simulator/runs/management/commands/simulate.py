@@ -5,17 +5,17 @@ from typing import TYPE_CHECKING
 from django.core.management.base import BaseCommand, CommandError
 
 from simulator.runs import Mistake
-from simulator.runs.management import simulation_text
+from simulator.standalone import simulation_text
 from simulator.runs.management.options import add_systems, use_systems
-from simulator.runs.management.scenario_files import check_name, document_in  # noqa: F401  a released name
-from simulator.runs.management.simulation_text import VERDICTS  # noqa: F401  a released name
+from simulator.standalone.inputs.scenario_files import check_name, document_in  # noqa: F401  a released name
+from simulator.standalone.simulation_text import VERDICTS  # noqa: F401  a released name
 from simulator.scenarios.slo_text import EXAMPLE
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
     from simulator.scenarios.document import ScenarioDocument
     from simulator.importers.logs import Recording
-    from simulator.runs.management.simulation_advice import Advice
-    from simulator.runs.management.simulation_inputs import Inputs
+    from simulator.standalone.advice.simulation_advice import Advice
+    from simulator.standalone.inputs.simulation_inputs import Inputs
 
 ANSWERS = {
     "upstream": "Add --upstream NAME.",
@@ -65,8 +65,8 @@ class Command(BaseCommand):
             check_name(scenario)
         from simulator.engine.checked_node import NodeError
         from simulator.engine.failure import place_of
-        from simulator.runs.custom_systems import folder
-        from simulator.runs.kernels import compile_on_demand
+        from simulator.standalone.custom_systems import folder
+        from simulator.standalone.kernels import compile_on_demand
 
         try:
             use_systems(systems, self.stderr)
@@ -89,8 +89,8 @@ class Command(BaseCommand):
         self.stdout.write(output)
 
     def _output(self, as_json: bool, **given) -> str:
-        from simulator.runs.management.simulation_advice import advice_for
-        from simulator.runs.management.simulation_inputs import Options, read_inputs
+        from simulator.standalone.advice.simulation_advice import advice_for
+        from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
 
         inputs = read_inputs(Options(**given))
         summary = self._simulate(inputs)

@@ -9,7 +9,7 @@ from simulator.runs.access import Who, mine
 from simulator.runs.models import Run
 from simulator.runs.owners import ownership
 from simulator.runs.owners.owner_keys import LOCAL, aliases
-from simulator.runs.told import in_language
+from simulator.standalone.told import in_language
 
 
 class Command(BaseCommand):

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from django.core.management.base import CommandError
 
-from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.options import add_systems, use_systems
+from simulator.standalone.kernels import compile_on_demand
 from simulator.terminal.arguments import add_inputs, add_output, add_workers, output_path, texts, value_of, varied, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import EXIT_CODES, TerminalCommand
@@ -143,7 +143,7 @@ class Command(TerminalCommand):
 
 def _in_flags(error: "DistvizError", document: "ScenarioDocument", values: dict[str, list[str]]) -> str:
     """The API's message in the terms of the command line. A wrong path is explained as it would be for --set."""
-    from simulator.runs.overrides import WHOLE, overridden
+    from simulator.standalone.inputs.overrides import WHOLE, overridden
 
     found = _AXIS_FIELD.match(error.field)
     if not (found and values):

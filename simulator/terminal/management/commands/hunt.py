@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from django.core.management.base import CommandError
 
-from simulator.runs.kernels import compile_at_once
 from simulator.runs.management.commands import hunt
+from simulator.standalone.kernels import compile_at_once
 from simulator.terminal.arguments import add_output, add_workers, output_path, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import TerminalCommand
@@ -72,8 +72,8 @@ class Command(TerminalCommand, hunt.Command):
 
     def _report_exception(self, error: BaseException, document: "ScenarioDocument", shrinking: bool = False) -> None:
         """Save the seed that raised `error`. On a terminal, an exception in custom code becomes a short CommandError."""
-        from simulator.runs import Mistake
         from simulator.scenarios.hunts.seed_note import seed_of
+        from simulator.scenarios.mistake import Mistake
         from simulator.terminal.custom_traceback import custom_traceback
 
         self.progress.close()  # the base command may write to standard error
@@ -170,7 +170,7 @@ class Command(TerminalCommand, hunt.Command):
     def _stage(self) -> str:
         from simulator.python_api.scenarios import Scenario
         from simulator.python_api.stage import stage_html
-        from simulator.runs.management.simulation_inputs import Inputs
+        from simulator.standalone.inputs.simulation_inputs import Inputs
 
         assert self._failing is not None
         return stage_html([Scenario(Inputs(self._failing))], at_ns=self._violation_ns)

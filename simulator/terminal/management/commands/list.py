@@ -8,8 +8,8 @@ from pathlib import Path
 
 from django.core.management.base import CommandError
 
-from simulator.runs import Mistake
 from simulator.runs.management.options import add_systems, use_systems
+from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.arguments import texts
 from simulator.terminal.command import TerminalCommand
@@ -90,7 +90,7 @@ exit codes:
             return "", getattr(catalogue, kind)()
         if not words:
             raise CommandError("Name a system or a scenario, such as `list options raft`. `list systems` shows the systems.")
-        from simulator.runs.overrides import overridden
+        from simulator.standalone.inputs.overrides import overridden
 
         return words[0], list(catalogue.options(overridden(catalogue.document_named(words[0]), texts(self.options, "pairs"))))
 

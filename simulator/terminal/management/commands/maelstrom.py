@@ -18,8 +18,8 @@ from simulator.engine.clock import S
 from simulator.programs.command import ProgramError
 from simulator.programs.host import Logging
 from simulator.python_api.errors import DistvizError
-from simulator.runs import Mistake
 from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, write_kit
+from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.browser import show
 from simulator.terminal.command import TerminalCommand

@@ -5,16 +5,16 @@ from typing import TYPE_CHECKING
 
 from django.core.management.base import CommandError
 
-from simulator.runs import Mistake
 from simulator.runs.management.commands import simulate
+from simulator.scenarios.mistake import Mistake
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import TerminalCommand
 from simulator.terminal.fields import Fields
 from simulator.terminal.simulate_report import Details, report, run
 
 if TYPE_CHECKING:
-    from simulator.runs.management.simulation_advice import Advice
-    from simulator.runs.management.simulation_inputs import Inputs
+    from simulator.standalone.advice.simulation_advice import Advice
+    from simulator.standalone.inputs.simulation_inputs import Inputs
 
 
 class Command(TerminalCommand, simulate.Command):

@@ -11,12 +11,12 @@ from django.core.validators import validate_email
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
+from simulator.standalone.spreadsheet import unguarded
 from simulator.web.accounts.class_list.addresses import mailbox
 from simulator.web.accounts.class_list.names import first_and_last
 from simulator.web.accounts.class_list.records import Row
 from simulator.web.accounts.class_list.table import rows_of
 from simulator.web.accounts.class_list.text import MAX_LINES, lines_of
-from simulator.web.spreadsheet import unguarded
 
 MAX_PEOPLE = 5_000
 MAX_NAME_LENGTH = 150

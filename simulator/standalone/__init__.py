@@ -1,0 +1,1 @@
+"""What the server, the Python API and the terminal share. Nothing here imports Django or needs a service."""

@@ -1,0 +1,31 @@
+"""Units and titles of an experiment's axes, cells and metrics, from its JSON and in the active language."""
+
+from collections.abc import Mapping
+
+from simulator.reports.language import gettext as _
+from simulator.reports.language import ngettext
+
+
+def unit_of(axis: Mapping[str, object]) -> str:
+    """The unit of an axis' values: "/s" for a rate of something other than requests."""
+    return "/s" if axis["unit"] == "1/s" and not str(axis["path"]).endswith("rate_per_s") else str(axis["unit"])
+
+
+def amount(number: str, unit: str) -> str:
+    """A number with its unit: "160 requests/s", "12 ms", "3"."""
+    return _("{number} requests/s").format(number=number) if unit == "1/s" else f"{number} {unit}".strip()
+
+
+def servers_title(cell: Mapping[str, object]) -> str:
+    """The servers of a sizing's cell, with the total if there are several groups."""
+    count, pool = cell["servers"], cell.get("pool")
+    assert isinstance(count, int)
+    if isinstance(pool, dict):
+        return _("{total} servers in total ({count} in group {group})").format(count=count, **pool)
+    return ngettext("{count} server", "{count} servers", count).format(count=count)
+
+
+def shown_in(metric: Mapping[str, object]) -> tuple[str, float]:
+    """The unit in which a metric is shown, and the factor that converts its values."""
+    unit = str(metric["unit"])
+    return {"share": ("%", 100), "yes": ("%", 100), "1/s": ("/s", 1)}.get(unit, (unit, 1))

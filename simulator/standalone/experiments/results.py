@@ -1,0 +1,154 @@
+"""The settings and results of an experiment as JSON, in the active language. REST and the Python API both use it."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import cast
+
+from simulator.engine.clock import MS, ns_from_s
+from simulator.judges.tail import unpacked
+from simulator.reports.language import gettext
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.experiments import sizing
+from simulator.scenarios.experiments.axes import label_of, title_of
+from simulator.scenarios.experiments.cell import estimate
+from simulator.scenarios.experiments.plan import cell_document, load_axis
+from simulator.scenarios.experiments.prediction_interval import widened, widening
+from simulator.scenarios.experiments.results import Plan
+from simulator.scenarios.experiments.server_groups import pool_size
+from simulator.scenarios.mistake import Phrase
+from simulator.standalone.advice.changes import experiment_changes
+from simulator.standalone.advice.guesses import guess_warnings
+from simulator.standalone.advice.imported import calibration_of, calibration_warnings
+from simulator.standalone.experiments.data import CellData, ExperimentData
+from simulator.standalone.experiments.kinds import kind_of
+from simulator.standalone.experiments.slots import probes
+from simulator.standalone.told import in_language, said, with_log_warnings
+
+FORMAT = "distviz-experiment/1"
+
+Json = dict[str, object]
+Conclusion = tuple[Mapping[str, object], dict[str, Phrase]]
+"""The result of a grid, and its untranslated headline for each metric."""
+
+
+def settings_json(row: ExperimentData, document: ScenarioDocument) -> Json:
+    """The scenario and the plan of an experiment, as REST lists them."""
+    plan, stored = row.plan, row.document
+    return {
+        "kind": plan["kind"],
+        "title": in_language(cast(str, stored["title"])),
+        "system": stored["system"],
+        "config": stored["config"],
+        "duration_ns": ns_from_s(document.duration_s),
+        "warm_up_s": plan["warm_up_s"],
+        "first_seed": plan["first_seed"],
+        "seeds": plan["seeds"],
+        "axes": axes_json(document, plan),
+        "sizing": plan["sizing"],
+        "objective": stored.get("objective"),
+    }
+
+
+def results_json(
+    row: ExperimentData,
+    document: ScenarioDocument,
+    cells: Iterable[CellData],
+    answer: Json | None,
+    reading: Json | None,
+    warnings: Sequence[Phrase],
+) -> Json:
+    """The results so far. `reading` is the translated provenance of the replayed log, and `warnings` are those of the configurations."""
+    kind = kind_of(document)
+    other_warnings = [*calibration_warnings(row.document), *guess_warnings(document), *map(said, warnings)]
+    return {
+        **kind.experiment_fields(row, document),
+        "cells": [_cell(row, document, cell) for cell in cells],
+        "answer": answer,
+        "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
+        "recording": reading,
+        "calibration": calibration_of(row.document),
+        "warnings": with_log_warnings(reading, other_warnings),
+        "changes": experiment_changes(row, document, answer),
+    }
+
+
+def whole_cell_json(row: ExperimentData, cell: CellData) -> Json:
+    """A cell with its config, its replications and, if it has one, its latency tail."""
+    whole = parse(row.document)
+    document = cell_document(whole, dict(row.plan), tuple(cell.at), cell.servers)
+    setup = {"config": document.config, "actions": [action.model_dump() for action in document.actions]}
+    return _cell(row, whole, cell) | setup | kind_of(whole).cell_details(cell)
+
+
+def axes_json(document: ScenarioDocument, plan: Plan) -> list[Json]:
+    """The axes with their titles and the labels of their values."""
+    load, kind = load_axis(document, plan), kind_of(document)
+    return [
+        {
+            "path": axis["path"],
+            "title": title_of(document, axis["path"]).say(gettext),
+            "unit": kind.axis_unit(document, axis["path"]),
+            "load": number == load,
+            "values": [
+                {
+                    "value": value,
+                    "label": label_of(document, axis["path"], value).say(gettext),
+                    **kind.value_fields(document, axis["path"], value),
+                }
+                for value in axis["values"]
+            ],
+        }
+        for number, axis in enumerate(plan["axes"])
+    ]
+
+
+def grid_conclusion(row: ExperimentData) -> Conclusion | None:
+    """The conclusion of a grid; None while a cell has fewer than two seeds."""
+    if any([cell.facts is None or cell.facts["done"] in (0, 1) for cell in row.read_cells()]):
+        return None
+    document = parse(row.document)
+    return kind_of(document).conclusion(row, document)
+
+
+def grid_answer(conclusion: Conclusion | None) -> Json | None:
+    """The translated `answer` of a grid."""
+    if conclusion is None:
+        return None
+    sentences = {metric: sentence.say(gettext) for metric, sentence in conclusion[1].items()}
+    return {**conclusion[0], "sentence": next(iter(sentences.values()), ""), "sentences": sentences}
+
+
+def sizing_answer(row: ExperimentData, document: ScenarioDocument) -> Json:
+    """The translated `answer` of a sizing, so far."""
+    known, plan = probes(row), dict(row.plan)
+    sizes = sizing.sizes(plan, known)
+    pools = [pool_size(document, row.plan, size["at"], size["servers"]) for size in sizes]
+    rows = [
+        {
+            **size,
+            **({"pool": pool} if pool else {}),
+            "said": sizing.said(plan, size, pool).say(gettext),
+            "probes": [probe | _probe(row, known[tuple(size["at"])][probe["servers"]]) for probe in size["probes"]],
+        }
+        for size, pool in zip(sizes, pools, strict=True)
+    ]
+    return {"sizes": rows, "sentence": sizing.sentence(document, plan, sizes).say(gettext)}
+
+
+def _probe(row: ExperimentData, probe: Json) -> Json:
+    """A probe's cell, its fraction of timely requests, and its latency at the target percentile. Failed requests are infinitely slow."""
+    number, records, target = cast(int, probe["number"]), cast(list[dict[str, int]], probe["records"]), row.plan["sizing"]
+    assert target is not None, "only a sizing has probes"
+    tail = unpacked(bytes(row.read_cell(number, "tail").tail))
+    stable = bool(records) and all(record["stable"] for record in records)
+    limit_ns = tail.quantile(target["percentile"], sum(record["failed"] for record in records)) if stable else None
+    return {
+        "cell": number,
+        "share": widened(estimate([record["within"] for record in records]), widening(records)),
+        "percentile_ms": None if limit_ns is None else limit_ns / MS,
+    }
+
+
+def _cell(row: ExperimentData, document: ScenarioDocument, cell: CellData) -> Json:
+    done = cell.facts["done"] if cell.facts else 0
+    state: Json = {"number": cell.number, "at": cell.at, "stamp": cell.stamp, "done": done, "seeds": row.plan["seeds"]}
+    return state | kind_of(document).cell_fields(row, document, cell)

@@ -1,0 +1,1 @@
+"""Reads histories of client operations and checks them."""

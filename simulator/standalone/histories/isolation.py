@@ -1,0 +1,68 @@
+"""Isolation level verdicts for a transaction history, as JSON with Phrases."""
+
+from collections.abc import Sequence
+
+from simulator.engine.words import N_
+from simulator.judges.consistency.history import History
+from simulator.judges.transactions.anomaly import (
+    MODELS,
+    READ_COMMITTED,
+    READ_UNCOMMITTED,
+    REPEATABLE_READ,
+    SERIALIZABLE,
+    SNAPSHOT_ISOLATION,
+    STRICT_SERIALIZABLE,
+    TITLES,
+    Anomaly,
+    Link,
+)
+from simulator.judges.transactions.judging import STEPS, judge
+from simulator.scenarios.mistake import Phrase
+from simulator.standalone.histories.sentences import sentence
+
+LEVELS = {
+    STRICT_SERIALIZABLE: N_("Strict serializable"),
+    SERIALIZABLE: N_("Serializable"),
+    SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
+    REPEATABLE_READ: N_("Repeatable read"),
+    READ_COMMITTED: N_("Read committed"),
+    READ_UNCOMMITTED: N_("Read uncommitted"),
+}
+
+
+def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> dict[str, object]:
+    """{"verdicts": rows, strongest level first; "isolation": anomalies, weakest violated level first}.
+
+    `share` is the number of histories that share the search budget.
+    """
+    result = judge(history, models, STEPS // share)
+    rows = []
+    for verdict in result.verdicts:
+        row = verdict.row()
+        text = sentence(row.pop("template"), row.pop("values"))
+        rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": text} | row)
+    return {"verdicts": rows, "isolation": [anomaly_row(anomaly, result.counts.get(anomaly.name, 1)) for anomaly in result.anomalies]}
+
+
+def anomaly_row(anomaly: Anomaly, count: int) -> dict[str, object]:
+    """An anomaly that was found `count` times, with the steps of its cycle."""
+    return {
+        "name": anomaly.name,
+        "title": Phrase(anomaly.title or TITLES[anomaly.name]),
+        "sentence": sentence(anomaly.template, anomaly.values),
+        "count": max(1, count),
+        "transactions": list(dict.fromkeys(anomaly.concerned)),
+        "steps": [_step(link) for link in anomaly.links],
+        "smallest": anomaly.smallest,
+    }
+
+
+def _step(link: Link) -> dict[str, object]:
+    return {
+        "source": link.source,
+        "target": link.target,
+        "kind": link.kind,
+        "key": link.key,
+        "inferred": link.inferred,
+        "sentence": sentence(link.template, link.values),
+    }

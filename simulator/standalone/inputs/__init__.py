@@ -1,0 +1,1 @@
+"""Reads what a user brings: scenario files, exported runs, logs, proxy configurations and changed options."""

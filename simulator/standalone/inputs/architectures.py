@@ -1,0 +1,36 @@
+"""Builds a scenario from traces, a Compose file or Kubernetes manifests. Needs neither a database nor Django's setup."""
+
+from typing import BinaryIO
+
+from simulator.engine.words import N_
+from simulator.importers import uploads
+from simulator.importers.detection import is_proxy_config
+from simulator.importers.diagram.common import ImportedScenario
+from simulator.importers.traces.options import Cores, SamplingRate
+from simulator.reports.language import translator
+from simulator.scenarios.mistake import Mistake, Phrase
+
+WRONG_ENDPOINT = N_(
+    "This is a proxy configuration. Send it to /api/recordings/proxy-config/ to create a scenario from it, or as "
+    "proxy_config together with a request log."
+)
+
+MAX_TEXT_LENGTH = 5000
+"""The maximum length of a scenario's text."""
+
+
+def with_remarks(document: ImportedScenario, remarks: tuple[Phrase, ...]) -> ImportedScenario:
+    """Append the remarks to the document's text, in each language."""
+    for language, text in document["text"].items():
+        document["text"][language] = " ".join([text, *(remark.say(translator(language)) for remark in remarks)])[:MAX_TEXT_LENGTH]
+    return document
+
+
+def read_architecture(
+    file: BinaryIO, filename: str, cores: Cores, sampling_rate: SamplingRate, rate_per_s: float | None
+) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
+    """The kind of the file, its scenario and the remarks on it. Needs no database."""
+    if is_proxy_config(file, filename):
+        raise Mistake("file", WRONG_ENDPOINT, status=415)
+    kind = uploads.kind_of_file(file, filename) or "traces"
+    return kind, *uploads.scenario_of_file(file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s)

@@ -1,0 +1,83 @@
+"""Opens the files, folder or standard input that `import` is given as one upload."""
+
+import os
+import sys
+import tarfile
+from collections.abc import Iterator
+from io import BytesIO
+from pathlib import Path
+from tempfile import TemporaryFile
+from typing import BinaryIO
+
+from django.core.management.base import CommandError
+
+from simulator.importers import archives, deployments
+from simulator.importers.diagram.common import ImportedScenario
+from simulator.importers.uploads import kind_of_file
+from simulator.standalone.inputs.architectures import read_architecture, with_remarks
+from simulator.standalone.inputs.wrong_files import NOUNS, explain_failure, reject_other_kind
+
+
+def imported(names: list[str], cores: str | None, sampling_rate: str | None, rate: float | None) -> ImportedScenario:
+    """The scenario for the named files. Raises CommandError, Mistake or OSError."""
+    if len(names) == 1:
+        reject_other_kind(names[0], "architecture")
+    with _opened(names) as file, explain_failure(names[0], "architecture"):
+        filename = "standard input" if names[0] == "-" else Path(os.path.abspath(names[0])).name
+        if len(names) > 1:
+            filename = Path(os.path.commonpath([os.path.abspath(name) for name in names])).name
+        kind = kind_of_file(file, filename)
+        if kind is None and Path(names[0]).is_dir():
+            raise CommandError(f"{names[0]} contains no traces, Compose file or Kubernetes manifests.")
+        if kind and kind != "traces" and sampling_rate is not None:
+            raise CommandError(f"--sampling-rate applies only to traces, and this is {NOUNS[kind]}. Set the load with --rate.")
+        if kind == "traces" and rate is not None:
+            raise CommandError("--rate does not apply to traces, which have their own rate. If they are sampled, add --sampling-rate.")
+        _kind, document, remarks = read_architecture(file, filename, cores, sampling_rate, rate)
+    return with_remarks(document, remarks)
+
+
+def _opened(names: list[str]) -> BinaryIO:
+    if names == ["-"]:
+        return BytesIO(sys.stdin.buffer.read())
+    paths = [Path(name) for name in names]
+    if len(paths) == 1 and not paths[0].is_dir():
+        return paths[0].open("rb") if paths[0].is_file() else BytesIO(paths[0].read_bytes())  # a pipe cannot seek
+    kinds = {path: _kind(path) for path in paths if not path.is_dir()}
+    if len(set(kinds.values())) > 1 or None in kinds.values():
+        listed = "; ".join(
+            f"{path} is {NOUNS[kind] if kind else 'not recognised'}" for kind, path in {kind: path for path, kind in kinds.items()}.items()
+        )
+        raise CommandError(f"The files must all be traces, all Compose files or all Kubernetes manifests: {listed}.")
+    if "compose" in kinds.values():
+        return deployments.joined([path.read_bytes() for path in paths])
+    return _packed(paths)
+
+
+def _kind(path: Path) -> str | None:
+    with path.open("rb") as file:
+        if archives.is_archive(file):
+            raise CommandError(f"{path} is an archive. Import it on its own, or unpack it.")
+        return kind_of_file(file, "") or kind_of_file(file, path.name)
+
+
+def _packed(paths: list[Path]) -> BinaryIO:
+    """A tar archive of the files, and of the YAML and JSON files in the folders."""
+    packed = TemporaryFile()  # noqa: SIM115  the caller closes it
+    with tarfile.open(fileobj=packed, mode="w", dereference=True) as archive:
+        for name, path in _documents(paths):
+            archive.add(path, name)
+    packed.seek(0)
+    return packed
+
+
+def _documents(paths: list[Path]) -> Iterator[tuple[str, Path]]:
+    """Each file with its name in the archive. Archives are read in name order, so several arguments are numbered."""
+    for number, path in enumerate(paths, 1):
+        prefix = f"{number:0{len(str(len(paths)))}}/" if len(paths) > 1 else ""
+        if not path.is_dir():
+            yield prefix + (path.name if archives.is_document(path.name) else f"{path.name.lstrip('.')}.json"), path
+        for folder, inner, files in os.walk(path):
+            inner[:] = sorted(name for name in inner if archives.is_document(f"{name}/any.yaml"))
+            found = (Path(folder, name) for name in sorted(files) if archives.is_document(name))
+            yield from ((prefix + file.relative_to(path).as_posix(), file) for file in found if file.is_file())

@@ -1,0 +1,65 @@
+"""The output of `simulate` for pipes: `key: value` lines, or JSON."""
+
+import json
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING, cast
+
+if TYPE_CHECKING:
+    from simulator.standalone.advice.simulation_advice import Advice
+    from simulator.standalone.inputs.simulation_inputs import Inputs
+
+Summary = dict[str, object]
+
+VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link", "guess_note")
+"""The verdicts on a load. They come first, one sentence each."""
+
+
+def as_json(inputs: "Inputs", summary: Summary, advice: "Advice") -> str:
+    """The complete summary and the advice."""
+    document = summary | advice.document(always_warnings=bool(inputs.log or inputs.setup))
+    return json.dumps(document, indent=1, ensure_ascii=False, allow_nan=False)
+
+
+def as_lines(summary: Summary, advice: "Advice") -> str:
+    """The verdicts and single figures. Tables are only in the JSON."""
+    lines = [*_verdicts(summary), *advice.beside_verdicts(), *_classes(summary), *_found(summary), *_lines(summary)]
+    return "\n\n".join(["\n".join(lines), *advice.sections])
+
+
+def _rows(summary: Summary, name: str) -> list[Summary]:
+    return cast(list[Summary], summary.get(name) or [])
+
+
+def _verdicts(summary: Summary) -> Iterator[str]:
+    for name in VERDICTS:
+        found = summary.get(name)
+        if (found and f"{name}_template" in summary) or isinstance(found, dict):
+            yield f"{name}: {found['sentence'] if isinstance(found, dict) else found}"
+
+
+def _classes(summary: Summary) -> Iterator[str]:
+    for row in _rows(summary, "classes"):
+        figures = cast(Mapping[str, float | None], row["latency_ms"]).items()
+        latency = ", ".join(f"{name} {value:.4g} ms" for name, value in figures if name in ("mean", "p50", "p99") and value is not None)
+        yield f"classes.{row['name']}: {row['sent']} sent, {row['failed']} failed{latency and f', {latency}'}"
+
+
+def _found(summary: Summary) -> Iterator[str]:
+    """The violated invariants, and the system's own metrics."""
+    for violation in _rows(summary, "breaches"):
+        yield f"breaches.{violation['property']}: after {cast(int, violation['at_ns']) / 1e9:.6g} s"
+    for row in _rows(summary, "metrics"):
+        value = row["value"]
+        yield f"metrics.{row['key']}: {value:.6g}" if isinstance(value, float) else f"metrics.{row['key']}: {value}"
+
+
+def _lines(value: object, path: str = "") -> Iterator[str]:
+    """The single figures, without the parts of verdicts."""
+    if isinstance(value, dict):
+        verdicts = {name for name in VERDICTS if f"{name}_template" in value or (name == "objective" and not path)}
+        verdicts |= {f"{name}_{rest}" for name in verdicts for rest in ("template", "values")}
+        for name, inner in value.items():
+            if name not in verdicts:
+                yield from _lines(inner, f"{path}.{name}" if path else name)
+    elif not isinstance(value, list):
+        yield f"{path}: {value:.6g}" if isinstance(value, float) else f"{path}: {value}"
