@@ -7,6 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.action import Action
+from simulator.engine.measure import Measure, compared
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
 from simulator.scenarios.recordings.recording import Recording
@@ -14,33 +15,65 @@ from simulator.scenarios.recordings.recording import Recording
 SAMPLES = 400
 """Samples taken of each run after the action, to find the recovery time."""
 
+TAIL = SAMPLES // 10
+"""A recovery counts only if it holds for this many samples at the end of the run."""
+
 BACKLOG_FACTOR = 2.0
 """The action counts as a disturbance if it multiplies the peak backlog by more than this."""
+
+MIN_SUCCESSES = 5
+"""If fewer requests succeed in the tail without the action, it can be random that none does with it."""
+
+MIN_RISE = 20
+"""A queue that rises by less does not count as growing."""
+
+QUEUES = ("operations.open", "metrics.lag", "metrics.queued")
+"""The queues of systems that have no stability check: operations in progress, consumer lag, and spooled messages."""
+
+SUCCESSES = ("ok", "operations.ok")
 
 
 class Aftermath(NamedTuple):
     """Measurements of the time after the action.
 
-    facts: metrics, named as in a summary. waiting: the backlog at each sample. failing: failures since the previous sample.
+    facts: metrics, named as in a summary. waiting: the requests in flight at each sample. failing: failures since the previous sample.
+    growing: whether a queue keeps growing to the end. late_successes: the requests that succeed in the tail.
     """
 
     facts: dict[str, object]
     waiting: NDArray[np.int64]
     failing: NDArray[np.int64]
+    growing: bool
+    late_successes: float
 
 
-class Effect(TypedDict):
-    """The metrics of the time after an action, without it (`before`) and with it (`after`).
+class Recovery(TypedDict):
+    """Whether and when a run returns to the baseline, the run without the action. `before` is the baseline, `after` the run itself.
 
-    disturbed: whether backlog or failures exceeded their peaks without the action. recovered_ns: how long after the action that ended;
-    None if it did not.
+    disturbed: whether the action raised the backlog or the failures, stopped all successes or made a queue grow. recovered_ns: how long
+    after the action that ended; None if it did not, or if a queue keeps growing. peaks: the most requests in flight in the baseline,
+    and after the recovery; None without one.
     """
+
+    disturbed: bool
+    recovered_ns: int | None
+    growing: dict[str, bool]
+    peaks: dict[str, int] | None
+
+
+class Effect(Recovery):
+    """The metrics of the time after an action, without it (`before`) and with it (`after`)."""
 
     from_ns: int
     before: dict[str, object]
     after: dict[str, object]
-    disturbed: bool
-    recovered_ns: int | None
+
+
+def stored_recovery(effect: Effect) -> Recovery:
+    """The recovery of a stored effect. Earlier releases stored no `growing` or `peaks`, and a recovery time even for a growing queue."""
+    growing = effect.get("growing") or {"before": effect["before"].get("stable") is False, "after": effect["after"].get("stable") is False}
+    recovered_ns = None if growing["after"] else effect["recovered_ns"]
+    return {"disturbed": effect["disturbed"], "recovered_ns": recovered_ns, "growing": growing, "peaks": effect.get("peaks")}
 
 
 def measure_effect(
@@ -56,8 +89,8 @@ def measure_effect(
     runs = [_measure(without_warm_up, seed, actions, inputs, at_ns, heartbeat) for actions in (journal[:-1], journal)]
     if runs[0] is None or runs[1] is None:
         return None
-    disturbed, recovered_ns = _recovery(runs[0], runs[1], (document.duration_ns - at_ns) / SAMPLES)
-    return {"from_ns": at_ns, "before": runs[0].facts, "after": runs[1].facts, "disturbed": disturbed, "recovered_ns": recovered_ns}
+    recovery = _recovery(runs[0], runs[1], (document.duration_ns - at_ns) / SAMPLES)
+    return {"from_ns": at_ns, "before": runs[0].facts, "after": runs[1].facts, **recovery}
 
 
 def _measure(
@@ -72,32 +105,57 @@ def _measure(
     simulation = run.measuring
     if simulation is None:
         return None
+    start = simulation.mark()
     for until_ns in _sample_times(0, at_ns):
         run.live(until_ns)
         heartbeat()
     mark, samples = simulation.mark(), [simulation.open_and_failed()]
-    for until_ns in _sample_times(at_ns, document.duration_ns):
+    tail, checkpoints = mark, []
+    for number, until_ns in enumerate(_sample_times(at_ns, document.duration_ns), 1):
         run.live(until_ns)
         samples.append(simulation.open_and_failed())
+        if number >= SAMPLES // 2 and number % TAIL == 0:
+            checkpoints.append(simulation.since(mark))
+        if number == SAMPLES - TAIL:
+            tail = simulation.mark()
         heartbeat()
     waiting, failed = np.array(samples, np.int64).T
-    return Aftermath(simulation.since(mark), waiting[1:], np.diff(failed))
+    facts = checkpoints[-1]
+    # The time after a late action is too short for the stability check, so its verdict on the whole run counts too.
+    growing = not (facts["stable"] and simulation.since(start)["stable"]) if "stable" in facts else _rises(checkpoints)
+    return Aftermath(facts, waiting[1:], np.diff(failed), growing, sum(_values(SUCCESSES, simulation.since(tail)).values()))
+
+
+def _values(keys: Sequence[str], facts: dict[str, object]) -> dict[str, float]:
+    return {row["key"]: row["after"] or 0 for row in compared(tuple(map(Measure, keys)), None, facts) if row["key"] in keys}
+
+
+def _rises(checkpoints: Sequence[dict[str, object]]) -> bool:
+    """Whether one of the QUEUES is longer at each checkpoint than at the one before."""
+    lengths = [_values(QUEUES, facts) for facts in checkpoints]
+    steps = [np.diff([found.get(key, 0) for found in lengths]) for key in lengths[-1]]
+    return any(step.min() > 0 and step.sum() >= MIN_RISE for step in steps)
 
 
 def _sample_times(from_ns: int, until_ns: int) -> list[int]:
     return [from_ns + (until_ns - from_ns) * number // SAMPLES for number in range(1, SAMPLES + 1)]
 
 
-def _recovery(before: Aftermath, after: Aftermath, step_ns: float) -> tuple[bool, int | None]:
-    """(disturbed, recovered_ns) of an Effect. Recovery is complete when backlog and failures are within their peaks without the action."""
-    baseline, peak = int(before.waiting.max()), int(after.waiting.argmax())
-    ends = []
-    if after.waiting[peak] > BACKLOG_FACTOR * max(baseline, 1):
-        recovered = np.flatnonzero(after.waiting[peak:] <= baseline)
-        ends.append(peak + int(recovered[0]) if len(recovered) else SAMPLES)
-    worse = np.flatnonzero(after.failing > before.failing.max())
-    if len(worse):
-        ends.append(int(worse[-1]) + 1)
-    if not ends:
-        return False, None
-    return True, None if max(ends) >= SAMPLES else round((max(ends) + 1) * step_ns)
+def _recovery(before: Aftermath, after: Aftermath, step_ns: float) -> Recovery:
+    """A backlog ends when it is back at the baseline's peak, and failures end with the last sample above theirs."""
+    baseline = int(before.waiting.max())
+    ends = [int(sample) + 1 for sample in np.flatnonzero(after.failing > before.failing.max())]
+    high = np.flatnonzero(after.waiting > BACKLOG_FACTOR * max(baseline, 1))
+    if len(high):
+        drained = np.flatnonzero(after.waiting[high[-1] :] <= baseline)
+        ends.append(int(high[-1] + drained[0]) if len(drained) else SAMPLES)
+    if (after.growing and not before.growing) or (after.late_successes == 0 and before.late_successes >= MIN_SUCCESSES):
+        ends.append(SAMPLES)
+    end = max(ends, default=SAMPLES)
+    has_recovered = end <= SAMPLES - TAIL and not after.growing
+    return {
+        "disturbed": bool(ends),
+        "recovered_ns": round((end + 1) * step_ns) if has_recovered else None,
+        "growing": {"before": before.growing, "after": after.growing},
+        "peaks": {"before": baseline, "after": int(after.waiting[end:].max())} if has_recovered else None,
+    }

@@ -16,6 +16,7 @@ SLOWER = {"key": "latency_ms.p99", "title": "p99", "unit": "ms", "better": -1, "
 FAILED = {"key": "failed", "title": "Failed", "unit": "", "better": -1, "before": 0, "after": 13}
 SAME = {"key": "ok", "title": "Succeeded", "unit": "", "better": 1, "before": 90, "after": 90}
 CHANGE = {"from_ns": S, "disturbed": True, "recovered_ns": 700_000_000, "measures": [SLOWER, FAILED, SAME]}
+CHANGE |= {"growing": {"before": False, "after": False}, "peaks": {"before": 28, "after": 31}}
 
 
 def with_stride(payload, stride):
@@ -41,7 +42,15 @@ def test_branch_shows_impact_of_its_action(shown):
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE)
     table = inspector.get_by_role("table", name="Impact of the action")
     expect(table.get_by_role("row")).to_have_text(["from 1.000 s onwardswithout actionwith action", "p99322 ms667 ms", "Failed013"])
-    expect(inspector.get_by_text("Time to recovery: 700 ms.")).to_be_visible()
+    expect(inspector.get_by_text("Time to recovery: 700 ms.")).to_contain_text("peak at 31, against 28 in the baseline")
+    assert table.evaluate("({ parentElement: box }) => box.scrollWidth <= box.clientWidth")
+
+
+@pytest.mark.proof
+def test_recovery_time_of_an_earlier_release_is_not_shown(shown):
+    inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | {"peaks": None})
+    expect(inspector.get_by_role("table", name="Impact of the action")).to_be_visible()
+    expect(inspector.get_by_text("recovery")).to_have_count(0)
 
 
 @pytest.mark.proof
@@ -58,9 +67,10 @@ def test_impact_is_also_shown_for_the_target_node(shown):
 @pytest.mark.proof
 def test_unstable_queue_reports_no_latency(shown):
     stable = {"key": "stable", "title": "No queue grows without bound", "unit": "yes", "better": 1, "before": True, "after": False}
-    inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | {"recovered_ns": None, "measures": [stable, SLOWER | {"after": None}]})
+    change = {"recovered_ns": None, "growing": {"before": False, "after": True}, "measures": [stable, SLOWER | {"after": None}]}
+    inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | change)
     expect(inspector.get_by_role("row", name="p99")).to_have_text("p99322 msunstable")
-    expect(inspector.get_by_text("The system had not recovered by the end")).to_be_visible()
+    expect(inspector.get_by_text("No recovery: a queue keeps growing to the end of the run.")).to_be_visible()
 
 
 @pytest.mark.proof

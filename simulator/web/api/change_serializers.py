@@ -42,12 +42,14 @@ class ChangeShape(s.Serializer):
 
     from_ns = s.IntegerField(**NANOSECONDS)
     disturbed = s.BooleanField(
-        help_text=N_(
-            "Whether the number of queued or failed requests ever exceeded its peak in the baseline run (the run without the action)."
-        )
+        help_text=N_("Whether the action raised the failures, more than doubled the requests in flight, or made a queue grow or stall.")
     )
     recovered_ns = s.IntegerField(
         allow_null=True, help_text=N_("Time from the action to recovery; null if the system never recovered or was never affected.")
+    )
+    growing = s.DictField(child=s.BooleanField(), help_text=N_("Whether a queue keeps growing to the end of the run, before and after."))
+    peaks = s.DictField(
+        child=s.IntegerField(), allow_null=True, help_text=N_("The most requests in flight: before, and after from the recovery on.")
     )
     measures = MeasureShape(many=True)
     requests = KindShape(many=True, help_text=N_("Impact on each request type; empty if there is only one type."))

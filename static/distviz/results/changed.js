@@ -1,6 +1,6 @@
 // The effect of a branch's action: metrics from the action's time on, without and with it.
 
-import { moment, percent, span } from "../lib/format.js";
+import { moment, number, percent, span } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { isGoing } from "../stage/run_progress.js";
@@ -26,7 +26,7 @@ function Lane({ run, title, most }) {
       caption=${t("Impact of the action")} />
     ${rows.length > shown.length && html`<p class="quiet-text">${t("See Results for {count} more.", { count: rows.length - shown.length })}</p>`}
     <${Requests} requests=${change.requests ?? []} />
-    ${change.disturbed && html`<p>${recovery(change)}</p>`}`;
+    ${change.disturbed && html`<${Recovery} ...${change} />`}`;
 }
 
 /** The effect on each request type. Renders nothing if there is only one. */
@@ -47,7 +47,14 @@ function outcomeCell({ ok, fail, latency_ms: latency }) {
   return fail > 0 ? html`${p99}<small>${t("{share} failed", { share: percent(fail / (ok + fail), 1) })}</small>` : p99;
 }
 
-function recovery({ recovered_ns: after_ns }) {
-  if (after_ns === null) return t("The system had not recovered by the end of the run: the number of queued or failing requests was still above its peak in the baseline run (the run without the action).");
-  return t("Time to recovery: {time}. After that, the number of queued or failing requests never exceeds its peak in the baseline run (the run without the action).", { time: span(after_ns) });
+/** A recovery time without `peaks` is not shown: earlier releases did not check that the recovery lasted. */
+function Recovery({ recovered_ns, growing, peaks }) {
+  if (growing.after) {
+    return html`<p>${growing.before ? t("No recovery: a queue keeps growing to the end of the run, with and without the action.") : t("No recovery: a queue keeps growing to the end of the run.")}</p>`;
+  }
+  if (recovered_ns === null) {
+    return html`<p>${t("No lasting recovery: near the end of the run, no request succeeds, or more are in flight or fail than at the peak of the baseline run (the run without the action).")}</p>`;
+  }
+  const values = peaks && { time: span(recovered_ns), after: number(peaks.after), before: number(peaks.before) };
+  return peaks && html`<p>${t("Time to recovery: {time}. In the samples after that, requests in flight peak at {after}, against {before} in the baseline run (the run without the action), and failures stay within their baseline peak.", values)}</p>`;
 }
