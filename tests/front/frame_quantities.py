@@ -41,7 +41,7 @@ SENTENCES = {
     "in_progress": [rf"Pending operations: ({NUMBER})"],
     "queued": [
         rf"in the system, ({NUMBER}) queued",
-        rf"requests/s, ({NUMBER}) queued",
+        rf"average\), ({NUMBER}) queued",
         rf"with ({NUMBER}) requests queued",
         rf"(?:: |; )({NUMBER}) requests? (?:is|are) queued(?! at| there)",
     ],
@@ -97,7 +97,8 @@ def _line(lane: dict, label: str) -> list[str]:
 
 def _load_balancer(lane):
     texts = [at["text"] for at in lane["canvas"]]
-    yield from ((label, "figures", text) for label, text in pairwise(texts[:6]) if label in ("queued", "failed") and text[-1].isdigit())
+    figures = ((label.removesuffix(" so far"), text) for label, text in pairwise(texts[:6]))
+    yield from ((label, "figures", text) for label, text in figures if label in ("queued", "failed") and text[-1].isdigit())
     heaps = {server: count for count, server in re.findall(rf"({NUMBER}) queued at (server-\d+)", " ".join(texts))}
     rows = {row[0]: row[2] for row in lane["spoken_rows"] if row[0].startswith("server-")}
     for place, queues in (("heap", heaps), ("list", lane["listed"]), ("spoken table", rows)):
@@ -139,7 +140,7 @@ def _federated_learning(lane):
 def _architecture(lane):
     texts = [at["text"] for at in lane["canvas"]]
     goodput = [text for title, text in pairwise(texts) if title.startswith("Goodput") and re.fullmatch(r"\d+ %", text)]
-    for share in re.findall(r"(\d\d) % of (?:user )?requests fail", lane["status"]):
+    for share in re.findall(r"(\d\d) % of (?:user )?requests failed", lane["status"]):
         yield "failing", "status", share
         yield from (("failing", "transport", 100 - int(text.split()[0])) for title, text in lane["transport"].items() if "Goodput" in title)
         yield from (("failing", "goodput panel", 100 - int(text.split()[0])) for text in goodput)

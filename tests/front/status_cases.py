@@ -118,13 +118,13 @@ CASES = {
         diagram(10, 100, [FUNCTION]),
         8,
         "failed",
-        rf"Partial outage: {N} % of requests fail\. resize is at its concurrency limit and is throttling calls\.",
+        rf"Partial outage: {N} % of requests failed in the last 1 s\. resize is at its concurrency limit and is throttling calls\.",
     ),
     "errors": (
         diagram(10, 100, [service("app", work(1), errors=0.2)]),
         8,
         "unknown",
-        rf"Degraded: {N} % of requests fail\. Calls fail at app\.",
+        rf"Degraded: {N} % of requests failed in the last 1 s\. Calls fail at app\.",
     ),
     "lost requests": (
         diagram(20, 50, [service("app", work(1))], (1, "lose", "users-0->app-0", {"share": 0.3})),
@@ -155,7 +155,7 @@ CASES = {
         ),
         5,
         "unknown",
-        rf"Degraded: server-1 is down but still in rotation; {N} requests/s, 0 queued\.",
+        rf"Degraded: server-1 is down but still in rotation; {N} requests/s \(1 s average\), 0 queued\.",
     ),
     "dead balancer": (
         scenario("load_balancer", 10, BALANCER, *crash(3, "balancer-0")),
@@ -288,6 +288,11 @@ CASES = {
         "failed",
         rf"Outage: no customer request has succeeded for {N} s\. A SYN flood fills the backlog of front_door \(25\d of 256\)\.",
     ),
-    "rush on functions": ("architecture-cold-starts", 26, "unknown", rf"Degraded: {N} % of requests fail\. thumbnails .*throttl.*"),
+    "rush on functions": (
+        "architecture-cold-starts",
+        26,
+        "unknown",
+        rf"Degraded: {N} % of requests failed in the last 2 s\. thumbnails .*throttl.*",
+    ),
 }
 """By name: (a built-in scenario or a document, time in s, tone, pattern of the whole line)."""

@@ -268,7 +268,9 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
             recent(*time) == (count(both) - count(failed), count(failed))
         ),
         rf"([\d,]+) (?:customer )?\w+ (?:succeeded|committed) in the last {TIME}": lambda ok, *time: recent(*time)[0] == count(ok),
-        r"^([\d.]+) % of (?:user )?requests fail$": lambda share: rounds_to(share, 100 * last_window()[1] / sum(last_window()[:2])),
+        rf"^([\d.]+) % of (?:user )?requests failed in the last {TIME}$": lambda share, *time: (
+            rounds_to(share, 100 * last_window()[1] / sum(last_window()[:2])) and abs(span_ns(*time) / S / last_window()[2] - 1) <= 0.006
+        ),
         r"^([\d,.]+) req/s succeed": lambda rate: rounds_to(rate, last_window()[0] / last_window()[2]),
         rf"(?:has succeeded|seen a commit|been acknowledged) for {TIME}": silent_for,
         r"(succeeded|a commit|acknowledged) yet": lambda _verb: reader.counts(-1, now.t_ns)[0] == 0,

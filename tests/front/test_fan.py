@@ -9,8 +9,8 @@ from operator import itemgetter
 import pytest
 from playwright.sync_api import expect
 
-from simulator.runs.codec import unpack
 from simulator.scenarios import library
+from simulator.standalone.codec import unpack
 from tests.front.fake_cluster import FakeCluster
 
 S = 1_000_000_000
@@ -156,7 +156,7 @@ def test_crashed_server_is_named_with_the_traffic_that_it_still_gets(probe):
 def test_failures_are_written_beside_the_node_at_which_they_occur(probe):
     def headline(scenario, t_ns):
         drawn = probe(scenario)[0]("draw", t_ns, 1076, 470)
-        assert "No backlog" not in drawn["texts"]
+        assert "No long queue" not in drawn["texts"]
         (text,) = (text for text in drawn["placed"] if re.match(r"\d+ requests/s( fail)?$", text["text"]))
         return text, drawn["layout"]
 
@@ -191,7 +191,7 @@ def test_requests_that_wait_for_a_saturated_proxy_are_shown_and_count_as_queued(
     texts = call("draw", segment["from_ns"], 1076, 470)["texts"]
     waiting = int(re.search(r"≈ (\d+) queued at the balancer", " ".join(texts))[1])
     assert waiting == pytest.approx(balancer["inside"], abs=3) and waiting > 300
-    assert "No backlog" not in texts
+    assert "No long queue" not in texts
     assert texts[2] == "queued" and waiting <= int(texts[3].removeprefix("≈ ")) <= waiting + 3
 
 

@@ -102,7 +102,7 @@ def test_bottleneck_is_the_saturated_resource_and_its_caller_is_blocked(page, si
     latency = checkout["latency"]  # by Little's law, 48 threads at 300 calls a second are held for 160 ms each
     assert (latency["work_ms"], latency["downstream"][0]["ms"]) == pytest.approx((4, 156), rel=0.02)
     assert line["words"].partition(": ")[2] == (
-        f"{round(100 * checkout['errors'])} % of checkout requests fail. The bottleneck is orders_db: "
+        f"{round(100 * checkout['errors'])} % of checkout requests failed in the last 1 s. The bottleneck is orders_db: "
         f"demand {bottleneck['demand']:.0f} req/s, capacity 300 req/s; {checkout['queued']} requests are queued at checkout."
     )
 
@@ -212,7 +212,7 @@ def test_harm_equals_the_results_of_a_run_that_ends_at_that_time(page, site, key
 @pytest.mark.proof
 @pytest.mark.parametrize(
     ("name", "column", "title", "objective"),
-    [("errors", "recent_p99_ms", "p99 latency", 50), ("function at its limit", "recent_goodput", "Goodput", None)],
+    [("errors", "recent_p99_ms", "p99 latency, last 1 s", 50), ("function at its limit", "recent_goodput", "Goodput, last 1 s", None)],
 )
 def test_timeline_metric_equals_the_readings(page, site, name, column, title, objective):
     load(page, site, recorded(CASES[name][0] | {"objective": {"below_ms": 50}}))

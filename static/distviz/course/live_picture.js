@@ -20,7 +20,7 @@ export function LivePicture({ prediction, acting, pictures, load }) {
       ${state !== "ready" && html`<div class="live-waiting" role="status">${state === "loading" ? t("Simulating…")
         : html`<p>${state}</p><button type="button" class="button" onClick=${load}>${t("Try again")}</button>`}</div>`}
     </div>
-    ${desk.kernel.Legend && html`<${desk.kernel.Legend} />`}
+    ${desk.kernel.Legend && html`<${desk.kernel.Legend} desk=${desk} />`}
     <${Scrubber} prediction=${prediction} />
     ${prediction.revealed.value && html`<a class="live-verdict" href="#question"><${Verdict} prediction=${prediction} /> ${t("Read the explanation")} ↓</a>`}`;
 }

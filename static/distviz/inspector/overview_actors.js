@@ -11,7 +11,7 @@ import { LaneTable } from "./lane_table.js";
 import { about } from "./about.js";
 import { Properties, standing } from "../results/properties.js";
 import { fullText, isEmpty } from "./values.js";
-import { Linked } from "../stage/concepts.js";
+import { WatchFor } from "../stage/concepts.js";
 
 const WAITING = 8;
 const NODES = 40;
@@ -22,7 +22,7 @@ export function Overview({ desk }) {
   const many = lanes.length > 1;
   const sampled = frames.find((frame) => frame && frame.gauges_ns < frame.t_ns);
   const titled = (text, lane) => (many ? t("{title}: {lane}", { title: text, lane: lane.title }) : text);
-  return html`${desk.scenario && !desk.story.beats.length && html`<${Scenario} desk=${desk} />`}
+  return html`${desk.scenario && !desk.story.beats.length && html`<${WatchFor} desk=${desk} />`}
     ${lanes.map((lane, index) => standing(lane, desk.system).length > 0 && html`<section key=${index}><h3>${titled(t("Invariants"), lane)}</h3>
       <${Promises} desk=${desk} lane=${lane} index=${index} /></section>`)}
     <${LaneTable} lanes=${lanes} rows=${counters(desk, frames)} caption=${t("Current counters")} />
@@ -66,13 +66,6 @@ function counters(desk, frames) {
     counter(t("lost in transit"), ({ totals, exact }) => about(number(lostOf(totals)), exact)),
     counter(t("nodes up"), up),
   ];
-}
-
-function Scenario({ desk }) {
-  const { scenario } = desk;
-  const watch = scenario.watch_for ?? [];
-  return html`<section class="inspector-text"><h3>${t("What to look for")}</h3>
-    ${watch.length ? html`<ul>${watch.map((sentence) => html`<li key=${sentence}><${Linked} desk=${desk} text=${sentence} /></li>`)}</ul>` : html`<p><${Linked} desk=${desk} text=${scenario.text} /></p>`}</section>`;
 }
 
 /** The oldest operations that were begun and not answered. */

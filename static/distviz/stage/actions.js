@@ -60,13 +60,21 @@ export function stateWord(state) {
   return words[state] ?? state ?? t("not created yet");
 }
 
-/** An Action in words: "Crash server-3", "Slow down server-2 (5)". */
+/** An Action in words: "Crash server-3", "Slow down server-2 (5×)". */
 export function actionWords(system, { kind, target, params = {} }) {
   const spec = system.actions.find((one) => one.kind === kind);
   const title = spec?.title ?? kind;
-  const values = Object.values(params).map((value) => paramText(system, value)).filter(Boolean).join(t(", "));
+  const values = Object.entries(params).map(([name, value]) => withMeaning(spec, name, paramText(system, value))).filter(Boolean).join(t(", "));
   const what = target ? `${title} ${linkText(target)}` : title;
   return values ? `${what} (${values})` : what;
+}
+
+/** A parameter's `text`. A number gets its unit, or else its title. */
+function withMeaning(spec, name, text) {
+  const param = spec?.params.find((one) => one.name === name);
+  if (!param || !/^[-−]?\d/.test(text)) return text;
+  if (param.unit) return `${text} ${param.unit}`;
+  return name === "factor" && spec.kind.startsWith("slow") ? `${text}×` : t("{what}: {value}", { what: param.title, value: text });
 }
 
 /** A link's id as people read it: "a → b"; any other id as it is. */

@@ -12,6 +12,14 @@ export function Linked({ desk, text }) {
   return pieces.map(([part, key]) => (key && conceptUrl(key) ? link(desk, key, part) : part));
 }
 
+/** What to look for in the scenario, or else its text. Renders nothing if it has neither. */
+export function WatchFor({ desk }) {
+  const { watch_for: watch, text } = desk.scenario;
+  if (!watch?.length && !text) return null;
+  return html`<section class="inspector-text"><h3>${t("What to look for")}</h3>
+    ${watch?.length ? html`<ul>${watch.map((sentence) => html`<li key=${sentence}><${Linked} desk=${desk} text=${sentence} /></li>`)}</ul>` : html`<p><${Linked} desk=${desk} text=${text} /></p>`}</section>`;
+}
+
 /** The concepts that the scenario is tagged with. */
 export function ScenarioConcepts({ desk }) {
   const tags = desk.concepts?.tags.filter(conceptUrl) ?? [];

@@ -1,7 +1,7 @@
 // One lane of the stage: its picture, the hands on it, and the same in words for those who do not see it.
 
 import { onThemeChange, readTheme } from "../lib/canvas.js";
-import { percent } from "../lib/format.js";
+import { percent, span } from "../lib/format.js";
 import { html, signal, useLayoutEffect, useMemo, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { CutChip, Stroke } from "./partition_drawing.js";
@@ -34,7 +34,7 @@ export function Lane({ desk, acting, index, pictures }) {
         : t("Topology: {lane}. N and Shift+N select the next and previous node; Enter opens its menu.", { lane: lane.title })}>
       <canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas>
       ${tip && html`<div class="lane-tip" style=${{ left: `${tip.x}px`, top: `${tip.y}px`, translate: `min(0px, ${tip.room}px - 100%)` }} aria-hidden="true">${tip.text}</div>`}
-      <${Hint} desk=${desk} index=${index} />
+      <${Hint} desk=${desk} index=${index} /><${Ahead} desk=${desk} index=${index} />
       <${Thinned} drawn=${drawn} kernel=${desk.kernel} />
       <${Stroke} stroke=${stroke} />
     </div>
@@ -59,9 +59,18 @@ function Thinned({ drawn, kernel }) {
 function Hint({ desk, index }) {
   const { store, run } = desk.lanes.value[index];
   store.revision.value;
-  if ((desk.pictured.value && store.segments().length > 0) || (run.state === "budget" && !run.segments)) return null;
+  if ((store.segments().length > 0 && (desk.pictured.value || desk.isAheadOf({ store }))) || (run.state === "budget" && !run.segments)) return null;
   const words = run.state === "failed" ? run.error || t("The run failed.") : run.unattended ? unattended() : t("Waiting for the run's first data…");
   return html`<p class="lane-hint" role="status">${words}</p>`;
+}
+
+/** Covers a picture that is older than the clock. */
+export function Ahead({ desk, index }) {
+  const lane = desk.lanes.value[index];
+  if (!desk.isAheadOf(lane)) return null;
+  const { progress_ns } = lane.run;
+  return html`<p class="lane-hint lane-ahead" role="status">${progress_ns < desk.readout.value
+    ? t("No picture of this moment yet: the simulation has reached {time}.", { time: span(progress_ns) }) : t("Loading the run up to this moment…")}</p>`;
 }
 
 function usePicture(wrap, pictures, index, drawn, { kernel }) {

@@ -89,6 +89,18 @@ export class Desk {
     return this.reader !== null && !this.local;
   }
 
+  /** Where the cursor stops: at the end of the run, or of the data of a lane that ended early. */
+  get end_ns() {
+    const ended = this.lanes.peek().filter(({ run }) => ["budget", "cancelled", "failed"].includes(run.state));
+    return Math.min(this.duration_ns, ...ended.map(({ run }) => run.progress_ns));
+  }
+
+  /** Whether a lane has data, but not yet that of the readout. Its picture is then that of another moment. */
+  isAheadOf({ store }) {
+    store.revision.value;
+    return store.entries.size > 0 && !store.has(store.shownAt(this.readout.value));
+  }
+
   /** For lanes of another length. A timeline that showed the whole run still does. */
   setDuration(duration_ns) {
     const { from_ns, until_ns } = this.span.peek();
@@ -122,6 +134,7 @@ export class Desk {
 
   play() {
     this.touched();
+    if (this.clock.t_ns >= this.end_ns) this.clock.seek(0);
     this.clock.play();
     this.#show();
   }
@@ -282,6 +295,7 @@ export class Desk {
   }
 
   #show(read = true) {
+    if (this.clock.t_ns > this.end_ns) this.clock.seek(this.end_ns);
     if (read) this.readout_age_ms = 0;
     batch(() => {
       this.cursor.value = this.clock.t_ns;

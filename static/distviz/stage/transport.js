@@ -47,11 +47,16 @@ function Press({ name, label, hint, press }) {
 
 function Time({ desk, acting }) {
   const now = useMemo(() => computed(() => moment(desk.readout.value, desk.duration_ns)), []);
-  const waiting = desk.acting.value ? t("branching…") : desk.waiting.value ? t("waiting for the simulation…") : "";
+  const note = useMemo(() => computed(() => {
+    const lanes = desk.lanes.value;
+    if (desk.acting.value) return t("branching…");
+    if (desk.end_ns < desk.duration_ns && desk.readout.value >= desk.end_ns) return t("stopped");
+    return desk.waiting.value || lanes.some((lane) => desk.isAheadOf(lane)) ? t("waiting for the simulation…") : "";
+  }), []);
   return html`<div class="transport-time">
     <output class="transport-now" aria-label=${t("Playback position")}>${now}</output>
     <span class="quiet-text">/ ${moment(desk.duration_ns, desk.duration_ns)}</span>
-    <span class="transport-waiting" role="status">${waiting}</span>
+    <span class="transport-waiting" role="status">${note}</span>
     ${desk.acting.value && html`<button type="button" class="button small transport-cancel" onClick=${() => acting.cancel()}>${t("Cancel")}</button>`}
   </div>`;
 }

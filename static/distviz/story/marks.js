@@ -20,7 +20,7 @@ function Marks({ desk }) {
   const span = desk.span.value;
   const beats = story.applicable.value.map((beat, index) => ({ ...beat, index, share: shareOf(span, beat.at_ns) })).filter(({ share }) => share >= 0 && share <= 1);
   const positions = spread(beats.map(({ share }) => width * share), width);
-  return html`<div class="story-marks" ref=${row}>${beats.map(({ at_ns, number, title, index }, nth) => html`<button type="button" key=${number} tabindex="-1" class="story-mark"
+  return html`<div class="story-marks" ref=${row}>${beats.map(({ at_ns, number, title, index }, nth) => html`<button type="button" key=${number} tabindex="-1" class="story-mark" disabled=${at_ns > desk.end_ns}
     aria-current=${index === story.current.value ? "step" : undefined} aria-label=${t("{title}, at {time}", { title, time: moment(at_ns, duration_ns) })} title=${title}
     style=${{ left: `${positions[nth]}px` }} onClick=${() => story.show(index)}>
     <b>${number}</b>${lengthOf(title) < (positions[nth + 1] ?? width) - positions[nth] - LEAST_PX - GAP_PX && html`<span>${title}</span>`}</button>`)}</div>`;

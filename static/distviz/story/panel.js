@@ -1,5 +1,6 @@
 // The story panel beside the picture: the beats, the text of the current one, and navigation buttons.
 
+import { moment } from "../lib/format.js";
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Original } from "../sharing/reader_tools.js";
@@ -13,13 +14,15 @@ export function StoryPanel({ desk, acting }) {
   const beats = story.applicable.value;
   const current = story.current.value;
   const diverged = beats.length < story.beats.length && !beats.at(-1)?.taken;
+  const absent = desk.end_ns < desk.duration_ns && beats.find(({ at_ns }) => at_ns > desk.end_ns);
   const intro = current < 0 && !diverged && opening(desk.scenario?.text ?? "");
   return html`<section class="story" aria-label=${t("What is happening")}>
     <h2>${t("What is happening")}${current >= 0 && html` <span class="story-count">${t("{number} of {count}", { number: beats[current].number, count: story.beats.length })}</span>`}</h2>
     ${intro && html`<p class="story-intro">${intro}</p>`}
     <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === current ? "step" : undefined}>
-      <button type="button" class="story-title" onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
+      <button type="button" class="story-title" disabled=${beat.at_ns > desk.end_ns} onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
       ${index === current && html`<p>${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
+    ${absent && html`<p class="story-own">${t("The run stopped at {time}, before beat {number}.", { time: moment(desk.end_ns, desk.duration_ns), number: absent.number })}</p>`}
     ${diverged && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />
     <${NextStep} story=${story} />
@@ -35,7 +38,7 @@ function Steps({ desk, acting, story, beats, current, diverged }) {
   const turn = beats[current]?.turn;
   const last = current === beats.length - 1;
   const next = () => (last && diverged && !desk.readOnly ? html`<button key="original" type="button" class="button" onClick=${() => acting.toParent()}>${t("Back to the original story")}</button>`
-    : html`<button key="next" type="button" class="button primary" disabled=${last} onClick=${() => story.next()}>${story.until.value === null ? t("Next") : t("Skip")} ▸</button>`);
+    : html`<button key="next" type="button" class="button primary" disabled=${last || beats[current + 1].at_ns > desk.end_ns} onClick=${() => story.next()}>${story.until.value === null ? t("Next") : t("Skip")} ▸</button>`);
   return html`<div class="story-steps">
     <button type="button" class="button" disabled=${current < 1} aria-label=${t("Previous beat")} onClick=${() => story.back()}>‹</button>
     ${turn && possible(desk, turn) ? html`<${CallToAction} key="turn" desk=${desk} acting=${acting} beat=${beats[current]} />`

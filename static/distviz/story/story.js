@@ -64,7 +64,7 @@ export class Story {
   next() {
     const current = this.current.peek() + 1;
     const beat = this.applicable.peek()[current];
-    if (!beat) return;
+    if (!beat || beat.at_ns > this.desk.end_ns) return;
     if (this.until.peek() === current || matchMedia("(prefers-reduced-motion: reduce)").matches) return this.show(current);
     this.until.value = current;
     this.desk.play();

@@ -9,6 +9,7 @@ import { occupancy, tallied } from "./tally.js";
  *   balancers: see `balancersAt`,
  *   queue, busy, in_flight: whole numbers per server, counted from the requests or else interpolated between samples,
  *   pending: see `pendingAt`, in_system, queued (at servers and balancers), busy_total, totals: {sent, ok, failed}, rate_per_s, rate_factor,
+ *   rate_over_ns: the time over which rate_per_s is averaged,
  *   exact: whether totals and in_system are those of this very moment, steady: whether queue, busy and their sums queued and busy_total are}. */
 export function frame(trace, t_ns) {
   const number = trace.shownAt(t_ns);
@@ -29,7 +30,7 @@ export function frame(trace, t_ns) {
     in_system: totals.sent - totals.ok - totals.failed,
     pending, queued: sum(queue) + (pending?.count ?? 0), busy_total: sum(busy),
     totals, exact, steady: (counted !== null && !pending?.count) || isSample(place),
-    rate_per_s: rateUpTo(trace, segment, place.current),
+    ...rateUpTo(trace, segment, place.current),
     rate_factor: rateAt(segment, t_ns),
   };
 }
@@ -86,7 +87,7 @@ function rateUpTo(trace, segment, row) {
     sent += counts[next];
     until_ns = times[next];
   }
-  return sent / ((until_ns - from_ns) / 1e9);
+  return { rate_per_s: sent / ((until_ns - from_ns) / 1e9), rate_over_ns: until_ns - from_ns };
 }
 
 function perServer({ low, high, share }, name, count) {

@@ -35,9 +35,10 @@ function attackType({ part, outgoing }, targets) {
 }
 
 /** Stalled connections are shown while they accumulate; any other resource only once it is full. */
-function exhausted(row, component, { rate, attack_rate, rejected, utilisation, threads }, type) {
+function exhausted(row, component, { rate, attack_rate, errors, rejected, utilisation, threads }, type) {
   const { index, kind, part, nodes } = component;
-  const dropped = { type, dropped_per_s: rejected, dropped_share: rate === null ? null : Math.min(1, ratio(rejected, rate) ?? 0) };
+  const ended = total(component.incoming, (link) => row.rate("link_ended", link.index)); // as for `errors`, of which the dropped calls are a part
+  const dropped = { type, dropped_per_s: rejected, dropped_share: rate === null ? null : Math.min(errors ?? 0, ratio(rejected, ended) ?? 0) };
   const attacker = row.count("attack_threads", index);
   const stalls = type === "syn_flood" || type === "slowloris";
   const isFull = Boolean(threads) && Math.max(threads.used / threads.limit, stalls ? 0 : row.value("pool_utilisation", index)) >= FULL;

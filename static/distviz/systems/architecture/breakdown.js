@@ -16,10 +16,10 @@ const perSecond = (rate) => t("{rate}/s", { rate: rateText(rate) });
 export function Breakdown({ readings, name, choose }) {
   const reading = readings?.components.get(name);
   if (!reading || reading.attack) return null;
-  if (reading.kind === "clients") return html`<${Outcomes} readings=${readings} reading=${reading} />`;
   return html`
     ${reading.function && html`<${Invocations} pool=${reading.function} />`}
-    <${Latency} readings=${readings} name=${name} choose=${choose} />`;
+    <${reading.kind === "clients" ? Outcomes : Latency} readings=${readings} reading=${reading} name=${name} choose=${choose} />
+    ${reading.rate > 0 && html`<p class="quiet-text small">${t("All rates and latencies: last {time}", { time: span(readings.window_ns) })}</p>`}`;
 }
 
 /** A stacked bar with its legend. `parts`: [{title, value, tone}]. */
@@ -85,5 +85,5 @@ function Outcomes({ readings: { goodput }, reading: { served, failed, stalled, p
     ? goodput.reasons.map(({ reason, component, rate }, place) => ({ title: component ? titles[reason]({ component }) : t("Failed"), value: rate, tone: place % 2 ? "failed-2" : "failed" }))
     : [{ title: t("Failed"), value: failed, tone: "failed" }];
   const parts = [{ title: t("Succeeded"), value: served, tone: "ok" }, ...failures];
-  return html`<${Parts} title=${t("What happens to its {rate} req/s", { rate: rateText(served + failed) })} parts=${parts} format=${perSecond} />`;
+  return html`<${Parts} title=${t("Requests that ended: {rate}", { rate: perSecond(served + failed) })} parts=${parts} format=${perSecond} />`;
 }

@@ -23,7 +23,7 @@
 //     stalled,                 it holds calls and completes none (paused, deadlocked): never draw it as healthy
 //     instances: [{id, state: "up" | "paused" | "down" | "starting" | "draining" | "off", slow, primary, stalled}],
 //     latency: null | {mean_ms, queue_ms, work_ms, downstream: [{component, ms}]},
-//     hit_share (cache), backlog, dead_letters (queue),
+//     hit_share (cache), dead_letters (queue), backlog (queue): its unfinished messages, queued or in progress,
 //     function: null | {limit, busy, starting, idle, cold_starts, cold_per_s, warm_per_s, throttled_per_s, cost, cost_per_h, needed,
 //       needed_for: the rate that needs it, duration_ms, waited_per_s},
 //                              busy excludes starting; cold_starts and cost are totals so far; waited: for another call's environment

@@ -47,20 +47,20 @@ function inSentences(status, names) {
 }
 
 /** The finding that requests fail, with their share. A growing queue makes it an overload. */
-function impact({ service: [failure], progress, store }, { goodput }, backlog) {
+function impact({ service: [failure], progress, store }, { goodput, window_ns }, backlog) {
   const severity = backlog?.level > failure.level ? { level: backlog.level, label: backlog.label } : {};
   if (!goodput.failed || (failure.level === OUTAGE && progress.stall)) return { ...failure, ...severity };
   const shareOf = ({ served, failed }) => failed / (served + failed);
   const worst = goodput.requests.length > 1 && goodput.requests.find(({ failed }) => failed >= MOST * goodput.failed);
   const share = shareOf(worst || goodput);
-  const values = { share: percent(share, share < 0.1 || share > 0.99 ? 1 : 0), type: worst?.name };
-  const fact = worst ? t("{share} of {type} requests fail", values)
-    : store.config.parts.some(({ hostile }) => hostile) ? t("{share} of user requests fail", values) : t("{share} of requests fail", values);
+  const values = { share: percent(share, share < 0.1 || share > 0.99 ? 1 : 0), type: worst?.name, time: span(window_ns) };
+  const fact = worst ? t("{share} of {type} requests failed in the last {time}", values)
+    : store.config.parts.some(({ hostile }) => hostile) ? t("{share} of user requests failed in the last {time}", values) : t("{share} of requests failed in the last {time}", values);
   return { ...failure, ...severity, fact };
 }
 
-function served({ goodput: { served: rate, p99_ms } }) {
-  return rate > 0 && finding(HEALTHY, t("{rate} req/s succeed, p99 {latency}", { rate: rateText(rate), latency: span(1e6 * p99_ms) }), { ifHealthy: true });
+function served({ goodput: { served: rate, p99_ms }, window_ns }) {
+  return rate > 0 && finding(HEALTHY, t("{rate} req/s succeeded in the last {time}, p99 {latency}", { rate: rateText(rate), time: span(window_ns), latency: span(1e6 * p99_ms) }), { ifHealthy: true });
 }
 
 /** Components that complete nothing because each waits for the next, in a cycle. */

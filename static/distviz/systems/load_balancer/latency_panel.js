@@ -6,6 +6,7 @@ import { t } from "../../lib/text.js";
 import { useWidth } from "../../lib/width.js";
 import { approximate } from "./marks/text.js";
 import { p99Text } from "./pictures/figures.js";
+import { RATE_WINDOWS } from "./trace/flow.js";
 import { responsesUpTo } from "./trace/responses.js";
 
 const BAR_PX = 12;
@@ -53,7 +54,7 @@ export function LatencyPanel({ desk }) {
           <span>${t("p99 {time}", { time: p99Text(all[index]) })}</span></b>`}
       </div></div>`)}
     <div class="latency-axis" ref=${box} aria-hidden="true">${ticks.map((ns) => html`<span key=${ns} style=${at(ns)}>${span(ns)}</span>`)}</div>
-    <${Legend} />
+    <${Legend} desk=${desk} />
   </section>`;
 }
 
@@ -70,8 +71,11 @@ function barsOf(counts, tallest) {
   return counts.map((count, bin) => (count ? `M${bin + 0.06},1v${-Math.max(0.05, Math.sqrt(count / tallest)).toFixed(3)}h0.88V1z` : "")).join("");
 }
 
-/** The marks of a load balancer's picture. */
-export function Legend() {
+/** The marks of a load balancer's picture, and the time windows of its rates. */
+export function Legend({ desk }) {
+  const [{ store }] = desk.lanes.value;
+  store.revision.value;
+  const windows = { time: span(RATE_WINDOWS * store.window_ns), arrivals: span(desk.kernel.frame(store, desk.readout.value)?.rate_over_ns) };
   const marks = [
     ["request", t("request")], ["response", t("response")], ["failure", t("failed")],
     ["idle", t("server idle")], ["partly-busy", t("partly busy")], ["busy", t("fully busy")],
@@ -79,5 +83,5 @@ export function Legend() {
   ];
   return html`<ul class="fan-legend" aria-label=${t("Legend")}>
     ${marks.map(([name, title]) => html`<li key=${name}><i class=${`fan-${name}`} aria-hidden="true"></i>${title}</li>`)}
-    <li>${t("/s = requests per second")}</li></ul>`;
+    <li>${t("requests/s: last {time} (clients: {arrivals})", windows)}</li></ul>`;
 }

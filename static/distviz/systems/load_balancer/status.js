@@ -1,6 +1,6 @@
 // The status line of a load balancer: failing or hanging requests, growing queues, and the servers that cause them.
 
-import { number, three } from "../../lib/format.js";
+import { number, span, three } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, quoted, sentences, statusOf } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { lastSample } from "../../trace/gauges.js";
@@ -33,7 +33,7 @@ export function statusLine(lane, t_ns, { duration_ns }) {
   const symptoms = [...unavailable(now, byAction), ...serviceFindings(store, t_ns, progress, faults.length > 0, REQUESTS), backlog(store, now)].filter(Boolean);
   const status = statusOf([
     ...symptoms, ...(symptoms.length ? faultsOf(now, () => true) : faults),
-    finding(HEALTHY, t("{rate} requests/s, {count} queued", { rate: three(now.rate_per_s), count: number(now.queued) }), { ifHealthy: symptoms.length > 0 }),
+    finding(HEALTHY, t("{rate} requests/s ({time} average), {count} queued", { rate: three(now.rate_per_s), time: span(now.rate_over_ns), count: number(now.queued) }), { ifHealthy: symptoms.length > 0 }),
     fewFailures(progress, REQUESTS),
   ]);
   if (t_ns < duration_ns || !summary || status.level > (isServed(summary) ? HEALTHY : FAILED)) return { ...status, symptoms, now };

@@ -48,7 +48,7 @@ export function outsideLoad(store, t_ns) {
 /** The timeline's metric for a network without latency, in which no message is ever in flight. See `keyMeasure` in stage/adapters.js. */
 export function throughputMeasure() {
   return {
-    name: "ok", title: t("Successful operations"), say: (rate) => (rate === null ? "–" : t("{rate}/s", { rate: number(rate) })),
+    name: "ok", title: t("{title}, last {time}", { title: t("Successful operations"), time: span(WINDOW_NS) }), say: (rate) => (rate === null ? "–" : t("{rate}/s", { rate: number(rate) })),
     read: ({ t_ns }, store) => recentOutcomes(store, t_ns, WINDOW_NS).filter((outcome) => outcome === "ok").length,
   };
 }

@@ -111,9 +111,9 @@ export function gaugeOf({ part, reading: { errors, utilisation, resource }, bott
   };
 }
 
-/** The number of requests that wait at the component; for a message queue, its backlog. */
-export function queuedOf({ part, reading }) {
-  return part.kind === "clients" ? 0 : Math.round((part.kind === "queue" ? reading.backlog : null) ?? reading.queued ?? 0);
+/** The number of requests or messages that wait at the component. Those that are being processed do not count. */
+export function queuedOf({ reading }) {
+  return Math.round(reading.queued ?? 0);
 }
 
 /** Whether calls to the component are lost in the network. They hang at their callers and are in none of its queues. */

@@ -5,7 +5,7 @@ import { CARD, FUNCTION_CARDS, Layouts, completed, layered, plannedSize, zoomOf 
 import { boundsOf, overlap, padded } from "./geometry.js";
 
 const MARGIN = { side: 14, top: 24, bottom: 30 }; // on the screen; badges and footers need some room
-const PANEL = { x: 14, y: 14, width: 252, height: 112 };
+const PANEL = { x: 14, y: 14, width: 252, height: 128 };
 const STRIP_HEIGHT = 34;
 const STEADY_PX = 64;
 

@@ -6,7 +6,7 @@
 import { number } from "../../../lib/format.js";
 import { t, tn } from "../../../lib/text.js";
 import { RADIUS, drawGauge } from "./card.js";
-import { isUnreachable, queuedOf, queuedText } from "./card_model.js";
+import { gaugeOf, isUnreachable, queuedOf, queuedText } from "./card_model.js";
 import { drawCells, drawSwatch, inCells, perCell } from "./cells.js";
 import { durationText, emphasised, known, perSecond, rateText, shareText } from "./figures.js";
 import { SIGNS } from "./icons.js";
@@ -22,6 +22,7 @@ export function explanationsOf(pen, card) {
   card.notes.push(...card.harms.map((text) => note(text, "failed")));
   if (kind === "attacker" || tone === "down") return [];
   if (reading.dead_letters > 0) card.notes.push(note(tn("{count} dead letter", "{count} dead letters", reading.dead_letters, { count: number(reading.dead_letters) }), "failed"));
+  if (reading.backlog > reading.queued) card.notes.push(note(t("{count} in progress", { count: number(reading.backlog - reading.queued) }), "ink2"));
   const { demand, capacity } = card.bottleneck ?? {};
   return [
     reading.exhausted?.limit > 0 && exhaustedOf(card),
@@ -145,7 +146,7 @@ function exhaustedOf(card) {
   const form = (rows, width) => ({
     width, style: width && { fill: "raised", stroke: "wireBad" }, height: 88 + 12 * rows + (dropping ? 60 : 0), draw: (pen, size) => drawExhausted(pen, size, title, exhausted, width ? 0 : 1, rows),
   });
-  const held = shareText(Math.min(1, (exhausted.attacker + exhausted.users) / exhausted.limit));
+  const held = exhausted.resource === "cpu" ? gaugeOf(card).value : shareText(Math.min(1, (exhausted.attacker + exhausted.users) / exhausted.limit));
   const slim = (pen, size) => {
     drawRow(pen, size, 7, [[title, "ink", true]], [[held, "failed", true]]);
     pen.bar({ x: 12, y: 12, width: size.width - 24, height: 7 }, [[exhausted.users / exhausted.limit, "ok"], [exhausted.attacker / exhausted.limit, "attack"]], { radius: 2 });

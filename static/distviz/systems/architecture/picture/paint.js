@@ -48,5 +48,5 @@ export function paintCards(pen, { scene, transform, panel, readings, key }, mark
     pen.pill(badge.pill, x, y + height / 2, { size: badge.size * transform.zoom, width });
   }
   if (key) drawInstanceKey(pen, key);
-  if (readings && cards.length) drawGoodput(pen, panel, readings.goodput, [...scene.cards.values()].some(({ kind }) => kind === "attacker"));
+  if (readings && cards.length) drawGoodput(pen, panel, readings, [...scene.cards.values()].some(({ kind }) => kind === "attacker"));
 }

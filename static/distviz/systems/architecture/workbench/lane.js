@@ -5,6 +5,7 @@ import { t } from "../../../lib/text.js";
 import { unattended } from "../../../lib/unattended.js";
 import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";
+import { Ahead } from "../../../stage/lane.js";
 import { CutChip, Stroke } from "../../../stage/partition_drawing.js";
 import { useHands } from "../../../stage/pointer_input.js";
 import { Mirror } from "../../../stage/screen_reader_text.js";
@@ -52,6 +53,7 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
     ${(run.error || run.unattended) && html`<p class="note warning lane-error" role="status">${run.error || unattended()}</p>`}
     <${Surface} editor=${editor} live=${live} note=${html`<${Change} workbench=${workbench} />`}>
       ${!editor.diagram.value.parts.length && html`<${Guard} View=${Start} given=${{ workbench }} title=${t("Templates")} />`}
+      <${Ahead} desk=${desk} index=${index} />
       <${Tip} tip=${tip} editor=${editor} />
       <${Stroke} stroke=${stroke} />
       <${Notes} desk=${desk} />

@@ -1,6 +1,6 @@
 // The inspector's first page of a load balancer: counters of all lanes at the cursor, what to look for, the servers that stand out.
 
-import { number, percent, three } from "../../../lib/format.js";
+import { number, percent, span, three } from "../../../lib/format.js";
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
 import { carriedText, frontCondition } from "../marks/balancer.js";
@@ -10,7 +10,7 @@ import { frontsOf } from "../pictures/front_tier.js";
 import { LaneTable } from "../../../inspector/lane_table.js";
 import { about } from "../../../inspector/about.js";
 import { isStandby } from "../../../trace/servers.js";
-import { Linked } from "../../../stage/concepts.js";
+import { WatchFor } from "../../../stage/concepts.js";
 
 const STANDING_OUT = 6;
 
@@ -28,13 +28,13 @@ export function Overview({ desk, node }) {
   const rows = [
     each(t("queued"), (one) => about(number(one.queued), one.steady)), each(t("in service"), (one) => about(number(one.busy_total), one.steady)),
     each(t("slots in use"), (one) => about(percent(one.busy_total / slotsOf(one)).replace(" ", "\u00a0"), one.steady)),
-    each(t("arrivals"), (one) => t("{rate}/s", { rate: three(one.rate_per_s) })),
+    each(frames[0] ? t("arrivals, {time} average", { time: span(frames[0].rate_over_ns) }) : t("arrivals"), (one) => t("{rate}/s", { rate: three(one.rate_per_s) })),
   ];
   return html`<section class="requests-so-far"><h3>${t("Requests so far")}</h3><${LaneTable} lanes=${lanes} rows=${soFar} caption=${t("Requests so far")} /></section>
     <section class="requests-now"><h3>${t("Right now")}</h3><${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Current counters")} /></section>
     ${node === "balancer" && html`<${Strategy} lanes=${lanes} />`}
     ${node === "balancer" && lanes.map((lane, index) => frames[index]?.balancers.length > 1 && html`<${Balancers} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}
-    ${node === null && desk.scenario && !desk.story.written.value.length && html`<${Scenario} desk=${desk} />`}
+    ${node === null && desk.scenario && !desk.story.written.value.length && html`<${WatchFor} desk=${desk} />`}
     ${lanes.map((lane, index) => frames[index] && html`<${StandingOut} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}`;
 }
 
@@ -53,13 +53,6 @@ function Balancers({ desk, lane, frame, many }) {
   return html`<section><h3>${many ? t("Balancers: {lane}", { lane: lane.title }) : t("Balancers")}</h3>
     <ul class="plain pick">${frontsOf(lane.store, frame).map((front) => html`<li key=${front.balancer.id}><button type="button" onClick=${() => desk.select({ node: front.balancer.id })}>
       <span>${front.balancer.id}</span><span class="quiet-text">${frontCondition(front.balancer)}</span><b>${carriedText(front)}</b></button></li>`)}</ul></section>`;
-}
-
-function Scenario({ desk }) {
-  const { scenario } = desk;
-  const watch = scenario.watch_for ?? [];
-  return html`<section class="inspector-text"><h3>${t("What to look for")}</h3>
-    ${watch.length ? html`<ul>${watch.map((sentence) => html`<li key=${sentence}><${Linked} desk=${desk} text=${sentence} /></li>`)}</ul>` : html`<p><${Linked} desk=${desk} text=${scenario.text} /></p>`}</section>`;
 }
 
 /** The servers in trouble and those with the longest queues. */

@@ -16,13 +16,14 @@ export function Server({ desk, id, t_ns }) {
   const lanes = desk.lanes.value;
   const views = lanes.map((lane, index) => viewOf(desk, lane, index, id, t_ns));
   const each = (name, value) => ({ name, values: views.map((view) => (view ? value(view) : null)) });
+  const recently = (title) => t("{title}, last {time}", { title, time: span(views.find(Boolean)?.recent.span_ns) });
   const rows = [
     each(t("state"), ({ server }) => condition(server)),
     each(t("queued"), ({ queue, server }) => (server.queue_limit === null ? number(queue) : t("{queue} of {limit}", { queue: number(queue), limit: number(server.queue_limit) }))),
     each(t("in service"), ({ busy, server }) => t("{busy} of {slots}", { busy: number(busy), slots: number(server.slots) })),
     each(t("in flight, by the balancer's count"), ({ flying }) => number(flying)),
-    each(t("recent utilisation"), ({ recent }) => percent(recent.utilisation)),
-    each(t("recent mean queue length"), ({ recent }) => number(recent.mean, 1)),
+    each(recently(t("utilisation")), ({ recent }) => percent(recent.utilisation)),
+    each(recently(t("mean queue length")), ({ recent }) => number(recent.mean, 1)),
     each(t("speed"), ({ server }) => number(server.speed / (server.slow || 1), 3)),
   ];
   return html`<${ActionsButton} desk=${desk} target=${{ node: id }} row />

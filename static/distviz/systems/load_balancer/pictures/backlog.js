@@ -173,7 +173,7 @@ function captionOf(scene, unit, size, width, theme) {
   if (isAtBalancer(scene)) {
     return [{ ...title, text: t("{count} queued", { count: approximate(number(held.count), held.exact) }) }, { ...plain, weight: 600, text: t("at the balancer") }, ...failures];
   }
-  if (kind === "none" && !isFailing(shown, flow)) return [{ ...title, colour: theme.ok, text: shown.queued < LONG ? t("No backlog") : t("No long queue") }];
+  if (kind === "none" && !isFailing(shown, flow)) return [{ ...title, colour: theme.ok, text: t("No long queue") }];
   if (kind === "none" || total < LONG) return failures;
   const server = shown.servers[longest];
   const state = stateOf(server, shown.queue[longest]);

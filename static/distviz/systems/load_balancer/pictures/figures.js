@@ -19,7 +19,7 @@ export function drawFigures(context, box, { shown, responses, backlog }, theme) 
   const figures = [
     { labels: [t("p99 latency of responses so far"), t("p99 latency so far"), t("p99 so far")], values: [p99Text(responses)], colour: longTail ? theme.failed : theme.ink },
     { labels: [t("queued")], values: counts(shown.queued, shown.steady), colour: backlog.kind === "none" ? theme.ink : theme.failed },
-    { labels: [t("failed")], values: counts(failed, shown.exact), colour: failed ? theme.failed : theme.ink },
+    { labels: [t("failed so far"), t("failed")], values: counts(failed, shown.exact), colour: failed ? theme.failed : theme.ink },
   ];
   const [large, inset] = [box.height > 50, box.width >= 300 ? 12 : 5];
   const edges = [0, 0.42, 0.72, 1].map((share) => Math.round(share * box.width));

@@ -1,7 +1,7 @@
 // The tier in front of the servers: the clients, the balancers, and the requests that wait or fail at the balancers.
 
 import { roundRect } from "../../../lib/canvas.js";
-import { number, percent } from "../../../lib/format.js";
+import { number, percent, span } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { carried, hitsAround } from "../../../trace/balancers.js";
 import { frontAt } from "../layouts/fan.js";
@@ -64,7 +64,7 @@ function drawUnder(context, { under, balancer, stacked, scale }, scene, theme) {
   const bad = { size, weight: 650, colour: theme.failed };
   const queued = held.count > 0;
   const colour = held.count >= LONG ? theme.failed : theme.unknown;
-  const hits = shown.number > 0 ? hitsAround(store, shown.from_ns - 1, 0)?.share : null;
+  const hits = shown.number > 0 && hitsAround(store, shown.from_ns - 1, 0);
   const down = shown.balancers.filter(({ state }) => state === "down").length;
   const crashed = shown.balancers.length > 1 ? t("{count} crashed", { count: number(down) }) : run?.config?.balancers?.kind?.standby ? t("crashed, failing over") : t("crashed");
   const failures = failuresAt("balancer", scene, { size, titleSize: stacked ? size : 1.2 * size, width: under.width }, theme);
@@ -76,7 +76,7 @@ function drawUnder(context, { under, balancer, stacked, scale }, scene, theme) {
     down > 0 && { ...bad, text: crashed },
     queued && { ...bad, colour, text: t("{count} waiting at the balancer", { count: approximate(number(held.count), held.exact) }) },
     ...failures,
-    !down && hits >= 0 && hits !== null && { size, weight: 600, colour: hits < 0.3 ? theme.unknown : theme.ink2, text: t("{share} from cache", { share: percent(hits) }) },
+    !down && hits && { size, weight: 600, colour: hits.share < 0.3 ? theme.unknown : theme.ink2, text: t("{share} from cache ({time} average)", { share: percent(hits.share), time: span(hits.until_ns - hits.from_ns) }) },
     !troubled && run && !stacked && { size, weight: 600, colour: theme.ink2, text: strategyTitle(run) },
     !troubled && run && !stacked && { size: size - 0.5, colour: theme.ink3, text: strategyHint(run) },
   ], { ...under, width }, theme);

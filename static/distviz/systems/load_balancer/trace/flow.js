@@ -4,7 +4,7 @@ import { NO_SERVER, OUTCOMES, upTo } from "../../../trace/flight.js";
 import { frame } from "../../../trace/frame.js";
 import { LONG } from "../marks/heap.js";
 
-const RATE_WINDOWS = 3;
+export const RATE_WINDOWS = 3;
 const DRAIN_WINDOWS = 30;
 const FEW_DEPARTURES = 5;
 const MOST = 0.8; // the share of failures that makes one place their origin
