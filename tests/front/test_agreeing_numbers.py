@@ -56,6 +56,10 @@ def test_cursor_and_story_stop_where_the_data_ends(page, site, state):
     expect(page.locator(".story-title").last).to_be_disabled()
     expect(next_button(page)).to_be_disabled()
     expect(page.locator(".lane-hint")).to_have_count(0)
+    page.get_by_role("button", name="Previous beat").click()
+    page.get_by_role("button", name="Play", exact=True).click()
+    expect(page.locator(".transport-waiting")).to_have_text("stopped")
+    expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
 
 
 @pytest.mark.proof

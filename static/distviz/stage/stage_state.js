@@ -6,7 +6,6 @@ import { AUTO, Clock, SPEEDS, defaultSpeed } from "../trace/clock.js";
 import { highlights } from "../trace/highlights.js";
 import { pacing } from "../trace/pacing.js";
 import { TraceStore } from "../trace/store.js";
-import { isGoing } from "./run_progress.js";
 import { wholeOf } from "./timeline_span.js";
 import { statusAt } from "./status_line.js";
 
@@ -116,15 +115,9 @@ export class Desk {
     this.#repace(wall_ms);
     const held = this.acting.peek() ? this.cursor.peek() : this.heldUntil();
     this.clock.advance(wall_ms, held);
-    if (this.clock.waiting && !this.acting.peek() && this.#over()) this.clock.pause();
+    if (this.clock.t_ns >= this.end_ns && !this.acting.peek()) this.clock.pause();
     this.readout_age_ms += wall_ms;
     this.#show(!this.clock.playing || this.readout_age_ms >= readout_ms);
-  }
-
-  /** True where nothing more is to come after the cursor: some lane ended early, and all of it is here. */
-  #over() {
-    const endsEarly = (store) => store.heldUntil(this.cursor.peek()) < this.duration_ns; // a complete lane may just be waiting for another
-    return this.lanes.peek().some(({ run, store }) => !isGoing(run) && run.segments <= store.contiguous + 1 && endsEarly(store));
   }
 
   /** The time up to which every lane can be shown without a gap, from the cursor on. */

@@ -12,11 +12,11 @@ import { strategyHint, strategyTitle } from "../marks/strategy.js";
 import { approximate, block, perSecond, rateText, write, writeBlock } from "../marks/text.js";
 import { failuresAt } from "./backlog.js";
 
-/** What the picture tells of each balancer: [{balancer, carried: requests or null, exact, hits: share or null}]. */
+/** What the picture tells of each balancer: [{balancer, carried: requests or null, exact}]. */
 export function frontsOf(store, { t_ns, balancers }) {
   const now = carried(store, t_ns, balancers.length);
   return balancers.map((balancer, index) => ({
-    balancer, carried: now && now.counts[index], exact: now?.exact ?? true, hits: hitsAround(store, t_ns, index)?.share ?? null,
+    balancer, carried: now && now.counts[index], exact: now?.exact ?? true,
   }));
 }
 
