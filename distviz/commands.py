@@ -1,4 +1,4 @@
-"""Runs a management command. Those that need no database start without Django's setup, the settings and Celery."""
+"""Runs a command. Those that need no database do not import Django."""
 
 import gc
 import os
@@ -6,12 +6,8 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from importlib import import_module
-from importlib.util import find_spec
-from types import ModuleType
 
 STANDALONE = ("simulate", "hunt", "judge", "import", "list", "compare", "experiment", "check-system", "maelstrom")
-APPS = ("simulator.terminal", "simulator.runs")
-"""The apps that define these commands, in the order of INSTALLED_APPS: the first that has a command wins."""
 
 GC_THRESHOLD = 50_000
 """New objects between garbage collections. Imports create many objects and almost no garbage."""
@@ -36,16 +32,16 @@ def quiet_interrupt() -> Iterator[None]:
 @quiet_interrupt()
 def execute(argv: list[str]) -> None:
     """Like Django's `execute_from_command_line`."""
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     if argv[1:2] and argv[1] in STANDALONE and not _needs_settings(argv[2:]):
         os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # as in distviz/celery.py; NumPy also loads faster
         os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")  # looking for them reads the metadata of every package
         _tune_garbage_collection()
-        if argv[1] == "simulate" and _simulated_directly(argv[2:]):
-            return
-        if module := _module_of(argv[1]):
-            _run_standalone(module, argv)
-            return
+        try:
+            import_module(f"simulator.terminal.commands.{argv[1]}").Command().run_from_argv(argv)
+        finally:
+            gc.freeze()  # the interpreter then exits without collecting every module
+        return
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     from django.core.management import execute_from_command_line
 
     execute_from_command_line(argv)
@@ -69,36 +65,3 @@ def _needs_settings(words: list[str]) -> bool:
 
 def _settings_are_loaded() -> bool:
     return "django.conf" in sys.modules and sys.modules["django.conf"].settings.configured
-
-
-def _simulated_directly(words: list[str]) -> bool:
-    from simulator.terminal.direct_simulate import simulate
-
-    try:
-        with quiet_interrupt():
-            return simulate(words)
-    except Exception:  # runs are deterministic, so the management command gets the same error, and reports it
-        return False
-    finally:
-        gc.freeze()  # the interpreter then exits without collecting every module
-
-
-def _module_of(command: str) -> ModuleType | None:
-    names = (f"{app}.management.commands.{command}" for app in APPS)
-    return next((import_module(name) for name in names if find_spec(name)), None)
-
-
-def _run_standalone(module: ModuleType, argv: list[str]) -> None:
-    command = module.Command()
-    execute_command = command.execute
-
-    def execute_and_finish(*args: object, **options: object) -> object:
-        try:
-            return execute_command(*args, **options)
-        finally:
-            if not _settings_are_loaded():  # Django would now load them, only to find that no connection needs closing
-                os.environ.pop("DJANGO_SETTINGS_MODULE", None)
-            gc.freeze()  # the interpreter then exits without collecting every module
-
-    command.execute = execute_and_finish
-    command.run_from_argv(argv)

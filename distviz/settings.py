@@ -41,7 +41,7 @@ INSTALLED_APPS = [
     "django_filters",
     "knox",
     "drf_spectacular",
-    "simulator.terminal",  # before simulator.runs, whose commands it extends
+    "simulator.terminal",
     "simulator.runs",
     "simulator.web",
     "simulator.web.accounts",

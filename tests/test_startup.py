@@ -6,6 +6,7 @@ import subprocess
 import sys
 
 import pytest
+from django.core.management import get_commands
 
 from distviz import commands
 from tests.scenarios import digests
@@ -94,11 +95,11 @@ def test_a_custom_protocol_loads_no_built_in_system(tmp_path):
 @pytest.mark.parametrize("name", commands.STANDALONE)
 def test_help_needs_no_settings(name):
     output, modules = command(name, "--help")
-    assert f"usage: distviz {name}" in output and not systems_in(modules) and not modules & {*SERVER_ONLY, "numpy"}
+    assert f"usage: distviz {name}" in output and not systems_in(modules) and not modules & {*SERVER_ONLY, "numpy", "django"}
 
 
-def test_standalone_commands_are_those_that_django_finds(settings):
-    assert [app for app in settings.INSTALLED_APPS if app in commands.APPS] == list(commands.APPS)
+def test_standalone_commands_are_those_that_django_finds():
+    assert {name for name, app in get_commands().items() if app == "simulator.terminal"} == set(commands.STANDALONE)
 
 
 @pytest.mark.proof

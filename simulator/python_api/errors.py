@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from simulator.scenarios.mistake import Mistake
+from simulator.standalone.inputs.errors import InputError
 
 _ARGUMENTS = {
     "--set": "options",
@@ -42,12 +43,8 @@ def user_errors() -> Iterator[None]:
         yield
     except Mistake as error:
         raise DistvizError(f"{_for_python(error.sentence)} {_HINTS.get(error.field, '')}".strip(), error.field) from None
-    except Exception as error:
-        from django.core.management.base import CommandError  # imported late, because it is slow
-
-        if isinstance(error, CommandError):
-            raise DistvizError(_for_python(str(error))) from None
-        raise
+    except InputError as error:
+        raise DistvizError(_for_python(str(error))) from None
 
 
 def _for_python(message: str) -> str:

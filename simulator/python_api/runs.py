@@ -14,11 +14,11 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
-from simulator.runs.management.commands.simulate import read_as
 from simulator.scenarios import play
 from simulator.scenarios.hunts.unchecked import has_invariants
 from simulator.scenarios.mistake import counted
 from simulator.standalone.advice.simulation_advice import advice_for
+from simulator.standalone.inputs.simulation_inputs import read_as
 from simulator.standalone.kernels import compile_on_demand
 from simulator.standalone.told import told
 
@@ -236,11 +236,10 @@ def simulate(
     with user_errors(), compile_on_demand():
         playing = _prepare(loaded)
         summary = play.finish(playing, progress and (lambda: progress(playing.now_ns, loaded.document.duration_ns)))
-        playing.close()
         summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
-        advice = advice_for(inputs)
-    skipped = [f"The action {action.kind} at {display.seconds(action.at_ns)} was skipped: {reason}" for action, reason in playing.skipped]
-    return Run(loaded, summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)), [*advice.warnings, *skipped])
+        advice = advice_for(inputs, playing)
+        playing.close()
+    return Run(loaded, summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)), advice.warnings)
 
 
 def _prepare(scenario: Scenario) -> play.Playing:

@@ -5,9 +5,11 @@ import os
 import re
 from argparse import ArgumentParser
 from collections.abc import Mapping
+from importlib import import_module
 from pathlib import Path
 
-from django.core.management.base import CommandError
+from simulator.terminal.command import CommandError
+from simulator.terminal.screen import Output
 
 TOKEN_VARIABLE = "DISTVIZ_TOKEN"
 _TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|.', re.DOTALL)
@@ -34,6 +36,27 @@ def add_inputs(parser: ArgumentParser) -> None:
     group.add_argument("--today", type=int, metavar="SERVERS", help="the number of servers that handled the logged traffic")
     group.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
     group.add_argument("--today-strategy", metavar="NAME", help="the strategy that balanced the logged traffic")
+
+
+def add_systems(parser: ArgumentParser) -> None:
+    """Let the command take --systems DIR."""
+    parser.add_argument("--systems", metavar="DIR", type=Path, help="folder of custom systems and strategies")
+
+
+def use_systems(path: Path | None, stderr: Output) -> None:
+    """Load the folder and print its errors. Files without errors remain usable."""
+    if path is None:
+        return
+    if not path.is_dir():
+        raise CommandError(
+            f"{path} is a file: pass its folder, with --systems {path.parent}" if path.exists() else f"the folder {path} does not exist"
+        )
+    import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
+    from simulator.standalone.custom_systems import folder
+
+    folder.refresh(path)
+    for error in folder.load_errors():
+        stderr.write(error.sentence())
 
 
 def add_workers(parser: ArgumentParser) -> None:

@@ -3,9 +3,7 @@
 from argparse import ArgumentParser
 from collections.abc import Callable
 
-from django.core.management.base import CommandError
-
-from simulator.terminal.command import TerminalCommand
+from simulator.terminal.command import CommandError, TerminalCommand
 
 
 def add_open(parser: ArgumentParser, what: str) -> None:

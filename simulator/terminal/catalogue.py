@@ -5,12 +5,11 @@ from collections.abc import Iterator, Sequence
 from math import inf
 from typing import TYPE_CHECKING
 
-from django.core.management.base import CommandError
-
 from simulator.engine.system import System, find_system, registered, system_keys
 from simulator.scenarios.files import BUILTIN, builtin_files
 from simulator.scenarios.spelling import did_you_mean
 from simulator.standalone.custom_systems import folder
+from simulator.terminal.command import CommandError
 from simulator.terminal.fields import Fields
 
 if TYPE_CHECKING:

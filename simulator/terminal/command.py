@@ -1,16 +1,19 @@
 """What the terminal's commands share: screens, the progress bar, Ctrl-C, error messages and the commands that they suggest."""
 
+import os
 import re
+import sys
+from argparse import ArgumentParser
 from collections.abc import Mapping
 from contextlib import AbstractContextManager, nullcontext
-from typing import NoReturn
-
-from django.core.management.base import BaseCommand, CommandError, CommandParser, DjangoHelpFormatter
+from typing import TextIO
 
 from simulator.scenarios.spelling import did_you_mean
+from simulator.standalone.inputs.errors import InputError
+from simulator.terminal.parser import EpilogFormatter, add_standard_options, parser_class
 from simulator.terminal.process import command_line, flags, quiet_exit
 from simulator.terminal.progress import Progress
-from simulator.terminal.screen import Screen, wants_no_color
+from simulator.terminal.screen import Output, Screen, wants_no_color
 
 EXIT_CODES = """exit codes:
   0    finished, whatever the result
@@ -18,60 +21,92 @@ EXIT_CODES = """exit codes:
   2    invalid command line
   130  interrupted"""
 _ALL_KEYS = re.compile(r"(?P<sentence>(?P<name>.*) is neither a file nor the key of a built-in scenario\.) The keys are: (?P<keys>.*)\.")
-_INVALID_CHOICE = re.compile(r"invalid choice: '?(?P<name>.*?)'? \(choose from (?P<choices>.*)\)")
-_UNKNOWN_FLAG = re.compile(r"unrecognized arguments: .*?(?P<name>--[\w-]+)")
 
 
-class TerminalCommand(BaseCommand):
-    """The base of every command here. While it runs, `options` has its command line and `progress` its bar."""
+class CommandError(InputError):
+    """Ends a command with a message and the exit code `returncode`."""
 
-    requires_system_checks = []
+    def __init__(self, message: str, returncode: int = 1) -> None:
+        super().__init__(message)
+        self.returncode = returncode
+
+
+class TerminalCommand:
+    """The base of every command here. While it runs, `options` has its command line and `progress` its bar.
+
+    Its methods are those that Django calls on a management command, so that management/bridge.py can offer it as one.
+    """
+
+    help = ""
     epilog = ""
     """The end of --help, with its line breaks. A command that has one is new, and also takes options between its arguments."""
+    unknown_hint = ""
+    """Follows the error about an unknown argument."""
+    error_class = CommandError
+    version = ""
+    """`distviz` and manage.py answer --version before they load a command."""
     options: Mapping[str, object]
     screen: Screen
     progress: Progress
 
-    def create_parser(self, prog_name: str, subcommand: str, **keywords: object) -> CommandParser:
-        """A parser that suggests the nearest option or choice."""
-        parser = super().create_parser(prog_name, subcommand, **keywords)
+    def __init__(self, stdout: TextIO | None = None, stderr: TextIO | None = None) -> None:
+        self.stdout, self.stderr = Output(stdout or sys.stdout), Output(stderr or sys.stderr)
+        self._called_from_command_line = False
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """Declare the command's own arguments."""
+        raise NotImplementedError
+
+    def handle(self, *args: object, **options: object) -> None:
+        """Do the command's work."""
+        raise NotImplementedError
+
+    def create_parser(self, prog_name: str, subcommand: str) -> ArgumentParser:
+        """The command's parser. Inside another program, it raises `error_class` instead of exiting."""
+        kind = parser_class(None if self._called_from_command_line else self.error_class, self.unknown_hint)
+        parser = kind(f"{os.path.basename(prog_name)} {subcommand}", None, self.help, self.epilog or None, formatter_class=EpilogFormatter)
+        self.add_arguments(parser)
+        add_standard_options(parser, self.version)
         if self.epilog:
-            parser.epilog, parser.formatter_class, parser.parse_args = self.epilog, _HelpFormatter, parser.parse_intermixed_args
-        fail = parser.error
-
-        def error(message: str) -> NoReturn:
-            if found := _INVALID_CHOICE.search(message):
-                hint = did_you_mean(found["name"], re.findall(r"[\w-]+", found["choices"]))
-            else:
-                found = _UNKNOWN_FLAG.search(message)
-                hint = did_you_mean(found["name"], re.findall(r"--[\w-]+", parser.format_usage())) if found else ""
-            raise fail(f"{message}. {hint}" if hint else message)
-
-        parser.error = error
+            parser.parse_args = parser.parse_intermixed_args  # type: ignore[method-assign]
         return parser
 
     def run_from_argv(self, argv: list[str]) -> None:
-        """End without a traceback on Ctrl-C, and when the reader of a pipe has gone."""
+        """Run as a process. It ends without a traceback on invalid input, on Ctrl-C, and when the reader of a pipe has gone."""
+        self._called_from_command_line = True
         with quiet_exit():
-            super().run_from_argv(argv)
+            options = vars(self.create_parser(argv[0], argv[1]).parse_args(argv[2:]))
+            try:
+                self.execute(**options)
+            except self.error_class as error:
+                if options["traceback"]:
+                    raise
+                self.stderr.write(f"CommandError: {error}")
+                sys.exit(error.returncode)
 
-    def execute(self, *args: object, **options: object) -> object:
-        """Run the command. On a terminal, an error is shortened and made safe to show."""
-        self.options = options | {"no_color": options.get("no_color") or (wants_no_color() and not options.get("force_color"))}
+    def execute(self, *args: object, stdout: TextIO | None = None, stderr: TextIO | None = None, **options: object) -> None:
+        """Run the command. Invalid input raises `error_class`, with a message that is shortened and made safe for a terminal."""
+        if options.get("no_color") and options.get("force_color"):
+            raise self.error_class("The --no-color and --force-color options can't be used together.")
+        no_color = options.get("no_color") or (wants_no_color() and not options.get("force_color"))
+        self.options = options | {"no_color": no_color}
+        self.stdout, errors = Output(stdout or self.stdout.stream), stderr or self.stderr.stream
+        has_colours = not (no_color or stderr or os.environ.get("DJANGO_COLORS") == "nocolor")
+        self.stderr = Output(errors, has_colours and errors.isatty() and self.stdout.stream.isatty())
         try:
             with self._watching():
-                return super().execute(*args, **self.options)
-        except CommandError as error:
-            error.args = (_with_fix(str(error)),)
-            screen = Screen.of(self.stderr)
+                self.handle(*args, **self.options)
+        except InputError as error:
+            message, screen = _with_fix(str(error)), Screen.of(errors)
             if screen.is_terminal:
-                error.args = ("\n".join(map(screen.safe, self._shortened(str(error)).split("\n"))),)
-            raise
+                message = "\n".join(map(screen.safe, self._shortened(message).split("\n")))
+            returncode = error.returncode if isinstance(error, CommandError) else 1
+            raise self.error_class(message, returncode=returncode).with_traceback(error.__traceback__) from None
 
     def start(self) -> Progress:
         """Look at the streams, which `execute` has set by now. Returns the progress bar to enter."""
         no_color = bool(self.options["no_color"])
-        self.screen, self.progress = Screen.of(self.stdout, no_color), Progress(self.stderr, no_color)
+        self.screen, self.progress = Screen.of(self.stdout.stream, no_color), Progress(self.stderr.stream, no_color)
         return self.progress
 
     def forking(self) -> AbstractContextManager[None]:
@@ -84,7 +119,7 @@ class TerminalCommand(BaseCommand):
         """Write a line that is no error to standard error."""
         if hasattr(self, "progress"):  # an error can come before `start`
             self.progress.close()
-        self.stderr.write(Screen.of(self.stderr).safe(line), style_func=str)
+        print(Screen.of(self.stderr.stream).safe(line), file=self.stderr.stream)
 
     def flags(self, *names: str) -> list[str]:
         """The words that repeat those of the options `names` that were given."""
@@ -104,11 +139,6 @@ class TerminalCommand(BaseCommand):
             return message
         hint = did_you_mean(found["name"], found["keys"].split(", "), partial=True)
         return "\n".join(filter(None, [found["sentence"], hint, f"To see all keys: {command_line(['list', *self.flags('systems')])}"]))
-
-
-class _HelpFormatter(DjangoHelpFormatter):
-    def _fill_text(self, text: str, width: int, indent: str) -> str:
-        return text if "\n" in text else super()._fill_text(text, width, indent)
 
 
 def _with_fix(message: str) -> str:

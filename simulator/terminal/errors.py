@@ -4,11 +4,22 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from django.core.management.base import CommandError
-
 from simulator.scenarios.mistake import Mistake
-from simulator.terminal.command import TerminalCommand
+from simulator.standalone.inputs.errors import InputError
+from simulator.terminal.command import CommandError, TerminalCommand
 
+ANSWERS = {
+    "upstream": "Add --upstream NAME.",
+    "mapping.time_unit": """Add --mapping '{"time_unit": "dmy"}' if the day comes first, or "mdy" if the month does.""",
+    "mapping.duration_factor": (
+        """Add --mapping '{"duration_factor": 0.001}' for milliseconds, or 1 for seconds (1e-6: microseconds, 1e-9: nanoseconds)."""
+    ),
+    "mapping.pattern": (
+        """If it is a log, specify its line format: --mapping '{"pattern": "..."}', with log_format, log-format, LogFormat or """
+        "Envoy's format string."
+    ),
+}
+"""The option that supplies what a file leaves open, by the field of the error."""
 _FLAGS = {
     "seeds": "--seeds",
     "first_seed": "--first-seed",
@@ -39,7 +50,6 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
     from simulator.engine.checked_node import NodeError
     from simulator.engine.failure import place_of
     from simulator.python_api.errors import DistvizError
-    from simulator.runs.management.commands.simulate import ANSWERS
     from simulator.standalone.custom_systems import folder
 
     try:
@@ -50,7 +60,7 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
         raise CommandError(with_flag(str(error))) from None
     except NodeError as error:
         raise CommandError(str(folder.custom_error_message(error) or error)) from None
-    except BrokenPipeError:
+    except (InputError, BrokenPipeError):
         raise
     except OSError as error:
         raise CommandError(f"{error.filename}: {error.strerror}." if error.filename else str(error)) from None

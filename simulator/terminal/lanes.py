@@ -4,12 +4,11 @@ from collections.abc import Mapping, Sequence
 from itertools import product
 from math import prod
 
-from django.core.management.base import CommandError
-
 from simulator.python_api.comparisons import CURRENT, named_lane
 from simulator.python_api.experiment_axes import expanded_axis
 from simulator.scenarios.document import ScenarioDocument
 from simulator.terminal.arguments import split_commas, value_of
+from simulator.terminal.command import CommandError
 
 MAX_LANES = 4
 Options = dict[str, object]

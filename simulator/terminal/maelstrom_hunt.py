@@ -17,7 +17,7 @@ from simulator.terminal.page import Page, Tone
 from simulator.terminal.units import percent
 
 if TYPE_CHECKING:
-    from simulator.terminal.management.commands.maelstrom import Command
+    from simulator.terminal.commands.maelstrom import Command
 
 MAX_SEEDS = 1_000_000
 

@@ -22,7 +22,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.terminal.maelstrom_report import Preface, results_document
 
 if TYPE_CHECKING:
-    from simulator.terminal.management.commands.maelstrom import Command
+    from simulator.terminal.commands.maelstrom import Command
 
 VIEWER_S = 30
 """A real-time test waits at most this long for the viewer to start and report on the page."""

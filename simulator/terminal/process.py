@@ -1,4 +1,4 @@
-"""A command as a process: how it ends, and the command lines that start it again. Does not import Django."""
+"""A command as a process: how it ends, and the command lines that start it again."""
 
 import os
 import shlex

@@ -4,12 +4,9 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Protocol, TextIO, cast
+from typing import Protocol, TextIO
 
 from simulator.terminal.screen import Screen, is_dumb
-
-if TYPE_CHECKING:
-    from django.core.management.base import OutputWrapper
 
 DELAY_S = 0.7
 REDRAW_S = 0.1
@@ -25,7 +22,7 @@ class Update(Protocol):
 class Progress:
     """A context manager. A thread draws the bar, so that it also moves while a step reports nothing."""
 
-    def __init__(self, stream: "OutputWrapper | TextIO", no_color: bool = False) -> None:
+    def __init__(self, stream: TextIO, no_color: bool = False) -> None:
         self._stream, self._screen = stream, Screen.of(stream, no_color)
         self._step = ("Loading", "")
         self._count: tuple[int, int | None] = (0, None)
@@ -75,9 +72,8 @@ class Progress:
         from rich import progress
         from rich.console import Console
 
-        file = cast(TextIO, _Raw(self._stream) if hasattr(self._stream, "style_func") else self._stream)
         console = Console(
-            file=file,
+            file=self._stream,
             force_terminal=True,
             force_jupyter=False,
             force_interactive=True,
@@ -103,16 +99,6 @@ class Progress:
                 clock = f"{_clock(left_s)} left" if left_s else _clock(elapsed_s)
                 bar.update(task, total=total, completed=done, count=_count(done, total, step[1]), time=clock, refresh=True)
                 self._over.wait(REDRAW_S)
-
-
-class _Raw:
-    """A command's stream without the line ending and the colour that Django adds to each write."""
-
-    def __init__(self, stream: "OutputWrapper") -> None:
-        self._stream, self.flush, self.encoding = stream, stream.flush, getattr(stream, "encoding", None)
-
-    def write(self, text: str) -> None:
-        self._stream.write(text, style_func=str, ending="")
 
 
 def _clock(seconds: float) -> str:

@@ -6,11 +6,11 @@ from simulator.maelstrom.recording import ProgramRecording
 from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import Replayed
 from simulator.standalone.histories.program_verdicts import UNFINISHED
-from simulator.standalone.simulation_text import Summary
 from simulator.terminal.maelstrom_report import results_document, write_test
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.run_report import write_ending
 from simulator.terminal.run_verdict import Finding
+from simulator.terminal.simulation_text import Summary
 
 
 def write_recorded(

@@ -63,6 +63,23 @@ class Screen:
         return character if self.can_show(character) else _ASCII.get(character, "?")
 
 
+@dataclass(frozen=True)
+class Output:
+    """A command's standard output or standard error. is_red: whether what is written is shown as an error."""
+
+    stream: TextIO
+    is_red: bool = False
+
+    def write(self, text: str, ending: str = "\n") -> None:
+        """Write `text`, and `ending` unless it has that already."""
+        text = text if text.endswith(ending) else text + ending
+        self.stream.write(f"\x1b[31;1m{text}\x1b[0m" if self.is_red else text)
+
+    def flush(self) -> None:
+        """Flush the stream."""
+        self.stream.flush()
+
+
 def is_dumb() -> bool:
     """Whether the terminal understands no escape sequences."""
     return os.environ.get("TERM", "").lower() in ("dumb", "unknown")

@@ -1,12 +1,12 @@
-"""The run of `simulate` with its progress bar, and its report for terminals. Does not import Django."""
+"""The run of `simulate` with its progress bar, and its report for terminals."""
 
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
-from simulator.standalone.simulation_text import Summary
 from simulator.terminal.process import INPUT_OPTIONS, command_line, flags
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
+from simulator.terminal.simulation_text import Summary
 
 if TYPE_CHECKING:
     from simulator.engine.action import Action
@@ -21,19 +21,23 @@ class Details(NamedTuple):
     history: list[dict[str, object]]
 
 
-def run(inputs: "Inputs", progress: Progress) -> tuple[Summary, Details]:
+def run(inputs: "Inputs", progress: Progress) -> tuple[Summary, "Advice", Details]:
     """Run the scenario to its end."""
     from simulator.scenarios import play
+    from simulator.standalone.advice.simulation_advice import advice_for
+    from simulator.standalone.inputs.simulation_inputs import read_as
 
     playing = play.prepare(inputs.document, inputs.seed, inputs.journal, inputs.replayed)
     update = progress.step("Simulating")
     summary = play.finish(playing, (lambda: update(playing.now_ns, playing.plan.duration_ns)) if update else None)
     progress.step("Computing intervals")
-    return summary, Details(playing.skipped, playing.told if inputs.programs else [])
+    summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
+    return summary, advice_for(inputs, playing), Details(playing.skipped, playing.told if inputs.programs else [])
 
 
 def report(screen: Screen, options: Mapping[str, object], inputs: "Inputs", summary: Summary, advice: "Advice", details: Details) -> str:
     """The verdict, the tables, and the commands to try next. `options` is the command line."""
+    from simulator.standalone.advice.warnings import SKIPPED
     from simulator.terminal.fields import Fields
     from simulator.terminal.page import Page
     from simulator.terminal.run_report import write_ending, write_run
@@ -44,7 +48,8 @@ def report(screen: Screen, options: Mapping[str, object], inputs: "Inputs", summ
 
         write_recorded(page, recording, summary, details.history, _next(options, inputs, bool(summary.get("breaches"))))
         return page.render()
-    notes = Fields(vars(advice) | {"overridden": inputs.overridden})
+    warnings = [warning for warning in advice.warnings if warning.template != SKIPPED]  # skipped actions have their own table
+    notes = Fields(vars(advice) | {"warnings": warnings, "overridden": inputs.overridden})
     verdict = write_run(page, inputs.document, seed, Fields(summary), notes, details.refused)
     write_ending(page, verdict, _next(options, inputs, bool(summary.get("breaches"))))
     return page.render()

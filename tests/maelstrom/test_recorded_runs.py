@@ -12,7 +12,6 @@ from simulator.judges.consistency.history import of_rows
 from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.recording import FIXED
 from simulator.scenarios.program_replay import NOT_INCLUDED
-from simulator.standalone.advice.simulation_advice import advice_for
 from simulator.standalone.histories.program_verdicts import UNFINISHED, program_flags, program_verdicts
 from simulator.standalone.histories.verdicts import verdicts_on
 from simulator.standalone.inputs.simulation_inputs import named_inputs
@@ -89,8 +88,8 @@ def test_the_html_file_has_the_checks_and_explains_the_violation():
 def test_the_terminal_report_is_that_of_the_test():
     inputs = named_inputs(path_of("lost_element"))
     with Progress(StringIO()) as progress:
-        summary, details = simulate_report.run(inputs, progress)
-    text = simulate_report.report(Screen.of(StringIO()), {"scenario": "run.json"}, inputs, summary, advice_for(inputs), details)
+        summary, advice, details = simulate_report.run(inputs, progress)
+    text = simulate_report.report(Screen.of(StringIO()), {"scenario": "run.json"}, inputs, summary, advice, details)
     assert "Invalid: the check “No lost elements” failed." in text and "Counterexample" in text and "again --run run.json" in text
     assert "Output" not in text
 

@@ -16,7 +16,7 @@ import runpy, signal, sys
 
 class Finder:
     def find_spec(self, name, path=None, target=None):
-        if name == "django.core.management":
+        if name == "simulator.terminal.command":
             try:
                 signal.raise_signal(signal.SIGINT)
             except KeyboardInterrupt:
@@ -24,7 +24,7 @@ class Finder:
 
 signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell ignores it in background jobs
 sys.meta_path.insert(0, Finder())
-sys.argv[1:] = ["hunt", "raft"]
+sys.argv[1:] = ["hunt", "raft", "--seeds", "1"]
 runpy.run_module({module!r}, run_name="__main__")
 """
 

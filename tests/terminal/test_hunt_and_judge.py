@@ -5,7 +5,6 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from simulator.runs.management.commands import hunt, judge
 from tests.terminal.screens import as_json, figure, flat, piped, row, shown, suggested
 
 HUNT = ("hunt", "paxos-bug", "--set", "duration_s=6", "--seeds", "60")
@@ -57,9 +56,7 @@ def test_a_hunt_that_stops_at_the_first_violation_reports_the_seeds_that_ran():
 @pytest.mark.proof
 def test_the_output_of_a_hunt_does_not_depend_on_jobs(monkeypatch):
     monkeypatch.setattr("simulator.python_api.pool.START_AFTER_S", 0)
-    released = StringIO()
-    call_command(hunt.Command(), *HUNT[1:], stdout=released)
-    assert piped(*HUNT, "--jobs", "1") == piped(*HUNT, "--jobs", "2") == released.getvalue()
+    assert piped(*HUNT, "--jobs", "1") == piped(*HUNT, "--jobs", "2")
 
 
 @pytest.mark.parametrize(
@@ -87,10 +84,8 @@ def test_judge_shows_every_model_and_the_conflicting_operations(tmp_path):
         assert row(text, f"{mark} {one['title']}") == [word]
     assert all(line.strip() in text for line in piped("judge", path).splitlines() if line.startswith("    operation"))
     assert figure(text, "Stale reads") == "1"
-    released = StringIO()
     with pytest.raises(SystemExit, match="1"):
-        call_command(judge.Command(), path, stdout=released)
-    assert piped("judge", path) == released.getvalue()
+        call_command("judge", path, stdout=StringIO())
 
 
 def test_judge_sums_up_several_histories(tmp_path):

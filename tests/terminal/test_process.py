@@ -34,7 +34,7 @@ def test_a_pipe_needs_no_rich_and_list_needs_no_system():
 )
 def test_simulate_without_django_prints_what_the_management_command_prints(words, terminal):
     direct = run("simulate", *words, terminal=terminal, python=["-X", "importtime"])
-    managed = run("simulate", *words, "--verbosity", "1", terminal=terminal)
+    managed = run("simulate", *words, "--settings", "tests.settings", terminal=terminal)
     assert " simulator.scenarios.play\n" in direct.out + direct.err and " django\n" not in direct.out + direct.err
     assert (direct.code, re.sub(r"import time:.*\n", "", direct.out)) == (0, managed.out)
 

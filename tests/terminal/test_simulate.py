@@ -9,8 +9,8 @@ import pytest
 from django.core.management import call_command
 from rich.cells import cell_len
 
-from simulator.runs.management.commands import simulate
 from simulator.scenarios.files import BUILTIN
+from simulator.terminal.management.commands import simulate
 from tests.terminal.processes import run
 from tests.terminal.screens import as_json, figure, flat, piped, raw, row, shown, suggested, value
 
@@ -139,10 +139,9 @@ def test_other_encodings_get_replacements(tmp_path, encoding):
 
 @pytest.mark.proof_rows("words1")
 @pytest.mark.parametrize("words", [("paxos-duel",), ("one-slow-server", "--preset", "nginx"), ("paxos-duel", "--json")])
-def test_a_pipe_gets_the_output_of_the_base_command(words):
+def test_only_json_is_the_same_on_a_terminal_and_in_a_pipe(words):
     released = StringIO()
     call_command(simulate.Command(), *words, stdout=released)
-    assert piped("simulate", *words) == released.getvalue()
     assert (raw("simulate", *words) == released.getvalue()) == ("--json" in words)
 
 

@@ -1,18 +1,14 @@
-"""The shared option --systems: a folder of custom systems and strategies."""
+"""The option --systems of the commands that write a custom system or strategy."""
 
 import sys
 from argparse import ArgumentParser
-from importlib import import_module
 from pathlib import Path
 
-from django.core.management.base import CommandError, OutputWrapper
+from simulator.moved import forward
+
+forward(__name__, "simulator.terminal.arguments")
 
 MANAGE = ".venv/bin/python manage.py"
-
-
-def add_systems(parser: ArgumentParser) -> None:
-    """Let the command take --systems DIR."""
-    parser.add_argument("--systems", metavar="DIR", type=Path, help="folder of custom systems and strategies")
 
 
 def add_own_folder(parser: ArgumentParser) -> None:
@@ -33,19 +29,3 @@ def command_hints(path: Path | None) -> tuple[str, str, str]:
     installed = Path(sys.argv[0]).name == "distviz"
     start = f"distviz run --systems {shown}" if installed else f"make run SYSTEMS={shown}"
     return "distviz" if installed else MANAGE, f" --systems {shown}", start
-
-
-def use_systems(path: Path | None, stderr: OutputWrapper) -> None:
-    """Load the folder and print its errors. Files without errors remain usable."""
-    if path is None:
-        return
-    if not path.is_dir():
-        raise CommandError(
-            f"{path} is a file: pass its folder, with --systems {path.parent}" if path.exists() else f"the folder {path} does not exist"
-        )
-    import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
-    from simulator.standalone.custom_systems import folder
-
-    folder.refresh(path)
-    for error in folder.load_errors():
-        stderr.write(error.sentence())

@@ -1,27 +1,34 @@
-"""What `simulate` reports besides the summary: warnings, the prediction, the measured error, directives and lines to change."""
+"""What accompanies a run's summary everywhere: warnings, the prediction, the measured error, directives and lines to change."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, cast
 
+from simulator.engine.words import N_
+from simulator.reports.language import LANGUAGES, override
+from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.trace_calibration import calibration_report
 from simulator.scenarios.warnings import setup_warnings
+from simulator.standalone.advice.warnings import as_phrase, change_warnings, execution_warnings, reading_warnings, scenario_warnings
 from simulator.standalone.inputs.simulation_inputs import LOAD_BALANCER, Inputs
+from simulator.standalone.told import ADVICE, said
 
 if TYPE_CHECKING:  # only a load balancer's advice needs these, and they load NumPy and two systems
     from simulator.importers import logs, proxies
+    from simulator.scenarios.play import Playing
     from simulator.scenarios.recordings.prediction import Prediction
     from simulator.systems.load_balancer.config import Config
 
-REFUSED_SHOWN = 3
-UNUSED_LOG = (
+UNUSED_LOG = N_(
     "The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
     """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded."""
 )
 NOT_VALIDATED = "Not validated: the model of this product follows its documentation and was never measured against it."
-ONE_GROUP = "--set changed only one group of servers, so there are now {total} in total. To set the size of the whole pool, use --servers."
+ONE_GROUP = N_(
+    "--set changed only one group of servers, so there are now {total} in total. To set the size of the whole pool, use --servers."
+)
 FLAGS = {
     "servers_from": "--today N for the number of servers",
     "workers_from": "--workers N for the workers per server",
@@ -32,9 +39,12 @@ FIGURES = ("p50_ms", "p99_ms", "mean_ms", "failed")
 
 @dataclass(frozen=True)
 class Advice:
-    """The parts that do not apply are empty. `sections` are for the end of the text output."""
+    """The parts that do not apply are empty, and sentences are Phrases. `sections` are for the end of the text output.
 
-    warnings: list[str]
+    `of_sources` are those `warnings` that concern a replayed log or imported traces.
+    """
+
+    warnings: list[Phrase]
     calibration: str | None
     prediction: dict[str, object] | None
     validation: dict[str, object] | None
@@ -44,6 +54,7 @@ class Advice:
     setup: str | None = None
     hint: str | None = None
     traces: dict[str, object] | None = None
+    of_sources: list[Phrase] = field(default_factory=list)
 
     def document(self, always_warnings: bool) -> dict[str, object]:
         """The keys that --json adds to the summary."""
@@ -55,7 +66,20 @@ class Advice:
             "changes": self.changes,
             "calibration": self.traces,
         }
-        return {name: part for name, part in parts.items() if part or (name == "warnings" and always_warnings)}
+        return {name: _rendered(part, str) for name, part in parts.items() if part or (name == "warnings" and always_warnings)}
+
+    def stored(self) -> dict[str, object]:
+        """{ADVICE: {language: {"warnings", "changes", "prediction"}}} for a stage's summary, without the parts that do not apply.
+
+        Runs of different owners share a summary but not their sources, so stage/run_json.py adds `of_sources` when it shows one.
+        """
+        warnings = [warning for warning in self.warnings if warning not in self.of_sources]
+        parts = {name: part for name, part in (("warnings", warnings), ("changes", self.changes), ("prediction", self.prediction)) if part}
+        by_language = {}
+        for language in LANGUAGES if parts else ():
+            with override(language):
+                by_language[language] = _rendered(parts, said)
+        return {ADVICE: by_language} if by_language else {}
 
     def beside_verdicts(self) -> Iterator[str]:
         """`key: value` lines."""
@@ -74,30 +98,43 @@ class Advice:
             yield f"validation: {self.validation['sentence']}"
 
 
-def advice_for(inputs: Inputs) -> Advice:
-    """The advice for a run. A prediction describes the scenario, so an exported run with further actions has none."""
+def advice_for(inputs: Inputs, playing: Playing | None = None) -> Advice:
+    """The advice for `inputs` and their execution. A prediction describes the scenario, so a run with further actions has none."""
     document = inputs.document
     replayed = [inputs.recordings[key] for key in document.recordings() if key in inputs.recordings]
-    warnings = [warning for log in replayed for warning in log_warnings(log)]
+    if document.system == LOAD_BALANCER and (document.proxy or inputs.setup or inputs.preset or inputs.log or replayed):
+        advice = _load_balancer_advice(inputs, replayed)
+    else:  # nothing for the importers to report
+        advice = Advice(setup_warnings(document), None, None, None, None, None, [])
+    of_sources = [warning for log in replayed for warning in log_warnings(log)]
+    unused = []
     if inputs.log and inputs.log.key not in document.recordings():
-        warnings += [UNUSED_LOG.format(key=inputs.log.key), *log_warnings(inputs.log)]
+        unused = [Phrase(UNUSED_LOG, key=inputs.log.key), *log_warnings(inputs.log)]
     calibration = next((str(log.calibration.document(str)["sentence"]) for log in replayed if log.calibration), None)
-    if document.system != LOAD_BALANCER:
-        traces = calibration_report(document.document(), str) if document.calibration else None
-        if traces:
-            calibration = str(traces["sentence"])
-            warnings += [calibration] * (not traces["trusted"])
-        return Advice(warnings, calibration, None, None, None, None, [], traces=traces)
-    if not (document.proxy or inputs.setup or inputs.preset or inputs.log or replayed):  # nothing for the importers to report
-        return Advice(list(dict.fromkeys(map(str, setup_warnings(document)))), None, None, None, None, None, [])
-    return _load_balancer_advice(inputs, replayed, warnings, calibration)
+    traces = calibration_report(document.document(), as_phrase) if document.calibration else None
+    if traces:
+        calibration = str(traces["sentence"])
+        of_sources += [] if traces["trusted"] else [cast(Phrase, traces["sentence"])]
+    warnings = list(dict.fromkeys([*of_sources, *unused, *advice.warnings, *(execution_warnings(playing) if playing else ())]))
+    sections = advice.sections
+    if advice.prediction and warnings:
+        sections = [*sections[:-1], f"{sections[-1]}\nWarnings at the top of this output: {len(warnings)}."]
+    return replace(advice, warnings=warnings, calibration=calibration, sections=sections, traces=traces, of_sources=of_sources)
 
 
-def _load_balancer_advice(inputs: Inputs, replayed: list[logs.Recording], warnings: list[str], calibration: str | None) -> Advice:
+def _rendered(value: object, render: Callable[[str], str]) -> object:
+    """JSON with `render` applied to its Phrases."""
+    if isinstance(value, dict):
+        return {name: _rendered(inner, render) for name, inner in value.items()}
+    if isinstance(value, list):
+        return [_rendered(inner, render) for inner in value]
+    return render(value) if isinstance(value, Phrase) else value
+
+
+def _load_balancer_advice(inputs: Inputs, replayed: list[logs.Recording]) -> Advice:
     from simulator.importers import proxies
     from simulator.importers.proxies.scenario import config_of
     from simulator.scenarios.recordings.prediction import predict
-    from simulator.standalone.advice.warnings import change_warnings, scenario_warnings
 
     document = inputs.document
     prediction = predict(document, inputs.recordings, seed=inputs.seed) if replayed and not inputs.journal else None
@@ -106,18 +143,17 @@ def _load_balancer_advice(inputs: Inputs, replayed: list[logs.Recording], warnin
     if changes and (changes.edits or inputs.overridden):
         sections.append(f"Lines to change:\n{changes.text().rstrip()}")
     config = config_of(document.config)
-    warnings += [ONE_GROUP.format(total=sum(group.count for group in config.servers))] * inputs.one_group
-    warnings = list(dict.fromkeys(map(str, [*warnings, *scenario_warnings(document), *change_warnings(changes)])))
+    one_group = [Phrase(ONE_GROUP, total=sum(group.count for group in config.servers))] if inputs.one_group else []
     if prediction:
-        sections.append(_summary_section(prediction, config, len(warnings)))
+        sections.append(_summary_section(prediction, config))
     product = report["product"] if report else inputs.preset
     return Advice(
-        warnings,
-        calibration,
-        prediction.document() if prediction else None,
+        [*one_group, *scenario_warnings(document), *change_warnings(changes)],
+        None,
+        prediction.document(as_phrase) if prediction else None,
         _validation(str(product).lower()) if product else None,
         dict(report) if report else None,
-        dict(changes.document(str)) if changes else None,
+        dict(changes.document(as_phrase)) if changes else None,
         sections,
         _setup(config) if product or prediction else None,
         _hint(replayed) if prediction else None,
@@ -136,13 +172,13 @@ def _hint(replayed: list[logs.Recording]) -> str | None:
     return f"To describe the setup that wrote the log, add {'; '.join(dict.fromkeys(open_parts))}." if open_parts else None
 
 
-def _summary_section(prediction: Prediction, config: Config, warnings: int) -> str:
+def _summary_section(prediction: Prediction, config: Config) -> str:
     """The result once more, because a terminal shows the end of a long output."""
     active = sum(group.count for group in config.servers if not (group.backup or group.disabled))
     lines = [f"Summary (strategy {config.strategy.name}, active servers: {active}):", prediction.sentence, *prediction.notes]
     if prediction.logged:
         lines.append(f"The log has p50 {_number(prediction.logged['p50_ms'])} ms and p99 {_number(prediction.logged['p99_ms'])} ms.")
-    return "\n".join(lines + [f"Warnings at the top of this output: {warnings}."] * bool(warnings))
+    return "\n".join(lines)
 
 
 def _setup(config: Config) -> str:
@@ -157,14 +193,16 @@ def _setup(config: Config) -> str:
     return f"strategy {config.strategy.name}; servers in total: {sum(group.count for group in config.servers)} ({groups})"
 
 
-def log_warnings(log: logs.Recording) -> Iterator[str]:
+def log_warnings(log: logs.Recording) -> list[Phrase]:
     """The reasons to distrust a replay of `log`."""
-    if log.calibration and not (verdict := log.calibration.document(str))["trusted"]:
-        yield str(verdict["sentence"])
-    if log.refused_total:
-        examples = " ".join(f"Line {line:,}: {reason}" for line, reason in log.refused[:REFUSED_SHOWN])
-        yield f"Rows of the log that were rejected and not replayed: {log.refused_total:,} (accepted: {log.rows:,}). {examples}".strip()
-    yield from map(str, log.warnings)
+    reading = {
+        "calibration": log.calibration and log.calibration.document(as_phrase),
+        "rows": log.rows,
+        "refused": log.refused_total,
+        "refused_rows": [{"line": line, "reason": reason} for line, reason in log.refused],
+        "warnings": log.warnings,
+    }
+    return reading_warnings(reading)
 
 
 def _report_section(report: proxies.Report[str]) -> str:

@@ -1,27 +1,63 @@
 """Collects the warnings that are shown beside a result: of its log, its proxy configuration and its options."""
 
-from collections.abc import Sequence
+from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, cast
+
+from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.importers import proxies
-from simulator.importers.proxies.changes import Changes
 from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.plan import cell_document, load_axis
-from simulator.scenarios.experiments.results import Plan
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.warnings import setup_warnings
 from simulator.standalone.advice.imported import calibration_warnings
 from simulator.standalone.told import said
 
+if TYPE_CHECKING:  # the importers load NumPy and two systems, which a protocol's run does not need
+    from simulator.importers.proxies.changes import Changes
+    from simulator.scenarios.experiments.results import Plan
+    from simulator.scenarios.play import Playing
+
+REFUSED_SHOWN = 3
 MAX_VALUES = 30
 """How many values of each axis of an experiment are checked."""
 
+SKIPPED = N_("The action {kind} at {seconds} s was skipped: {reason}")
+_REJECTED = N_("Rows of the log that were rejected and not replayed: {refused:,} (accepted: {rows:,}).")
 _INEXACT = N_("The lines to change do not give exactly the simulated setup, so these figures may not apply to them. {reason}")
+
+
+def reading_warnings(reading: Mapping[str, object]) -> list[Phrase]:
+    """The reasons to distrust the replay of a log, from its provenance. Rejected rows are quoted only if `reading` has them."""
+    calibration = cast(Mapping[str, str] | None, reading["calibration"])
+    found = [calibration["sentence"]] if calibration and not calibration["trusted"] else []
+    if reading.get("refused"):
+        rejected = Phrase(_REJECTED, refused=reading["refused"], rows=reading["rows"])
+        rows = cast(Sequence[Mapping[str, object]], reading.get("refused_rows", ()))[:REFUSED_SHOWN]
+        examples = " ".join(f"Line {row['line']:,}: {row['reason']}" for row in rows)
+        found.append(Phrase("{rejected} {examples}", rejected=rejected, examples=examples) if examples else rejected)
+    return [*map(as_phrase, [*found, *cast(Sequence[str], reading["warnings"])])]
+
+
+def execution_warnings(playing: Playing) -> list[Phrase]:
+    """The rules of the node API that a custom system has broken, and the actions that were skipped."""
+    skipped = (
+        Phrase(SKIPPED, kind=action.kind, seconds=f"{action.at_ns / S:,.6f}".rstrip("0").rstrip("."), reason=as_phrase(reason))
+        for action, reason in playing.skipped
+    )
+    return [*playing.warnings, *skipped]
+
+
+def as_phrase(sentence: str) -> Phrase:
+    """`sentence`, with its template if it has one."""
+    return sentence if isinstance(sentence, Phrase) else Phrase(sentence)
 
 
 def scenario_warnings(document: ScenarioDocument) -> list[Phrase]:
     """The warnings of a scenario's proxy configuration, and the settings that its strategy ignores."""
+    from simulator.importers import proxies
+
     return list(dict.fromkeys([*proxies.warnings_of(document), *setup_warnings(document)]))
 
 
@@ -32,12 +68,16 @@ def change_warnings(changes: Changes | None) -> list[Phrase]:
 
 def scenario_notes(document: ScenarioDocument) -> dict[str, object]:
     """{"warnings", "proxy": the directive report or null}, translated."""
+    from simulator.importers import proxies
+
     imported = calibration_warnings(document.document()) if document.calibration else []
     return {"warnings": [*imported, *map(said, scenario_warnings(document))], "proxy": proxies.report_of(document, said)}
 
 
 def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:
     """The warnings of an experiment's configurations. The axes are varied one at a time."""
+    from simulator.scenarios.experiments.plan import cell_document, load_axis
+
     if document.facts.kernel != "traffic":
         return []
     axes, load = plan["axes"], load_axis(document, plan)

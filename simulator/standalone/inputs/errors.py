@@ -1,9 +1,5 @@
-"""Django's CommandError, for modules that must not import Django until there is an error."""
+"""The error for inputs that only the command line and the Python API take."""
 
 
-def command_error(message: str) -> Exception:
-    """A CommandError to raise."""
-    from django.core.management.base import CommandError
-
-    error: Exception = CommandError(message)
-    return error
+class InputError(Exception):
+    """An invalid file name or option. Unlike a Mistake, it has no field and is only in English."""

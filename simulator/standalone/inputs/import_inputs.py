@@ -9,17 +9,16 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import BinaryIO
 
-from django.core.management.base import CommandError
-
 from simulator.importers import archives, deployments
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.uploads import kind_of_file
 from simulator.standalone.inputs.architectures import read_architecture, with_remarks
+from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.wrong_files import NOUNS, explain_failure, reject_other_kind
 
 
 def imported(names: list[str], cores: str | None, sampling_rate: str | None, rate: float | None) -> ImportedScenario:
-    """The scenario for the named files. Raises CommandError, Mistake or OSError."""
+    """The scenario for the named files. Raises InputError, Mistake or OSError."""
     if len(names) == 1:
         reject_other_kind(names[0], "architecture")
     with _opened(names) as file, explain_failure(names[0], "architecture"):
@@ -28,11 +27,11 @@ def imported(names: list[str], cores: str | None, sampling_rate: str | None, rat
             filename = Path(os.path.commonpath([os.path.abspath(name) for name in names])).name
         kind = kind_of_file(file, filename)
         if kind is None and Path(names[0]).is_dir():
-            raise CommandError(f"{names[0]} contains no traces, Compose file or Kubernetes manifests.")
+            raise InputError(f"{names[0]} contains no traces, Compose file or Kubernetes manifests.")
         if kind and kind != "traces" and sampling_rate is not None:
-            raise CommandError(f"--sampling-rate applies only to traces, and this is {NOUNS[kind]}. Set the load with --rate.")
+            raise InputError(f"--sampling-rate applies only to traces, and this is {NOUNS[kind]}. Set the load with --rate.")
         if kind == "traces" and rate is not None:
-            raise CommandError("--rate does not apply to traces, which have their own rate. If they are sampled, add --sampling-rate.")
+            raise InputError("--rate does not apply to traces, which have their own rate. If they are sampled, add --sampling-rate.")
         _kind, document, remarks = read_architecture(file, filename, cores, sampling_rate, rate)
     return with_remarks(document, remarks)
 
@@ -48,7 +47,7 @@ def _opened(names: list[str]) -> BinaryIO:
         listed = "; ".join(
             f"{path} is {NOUNS[kind] if kind else 'not recognised'}" for kind, path in {kind: path for path, kind in kinds.items()}.items()
         )
-        raise CommandError(f"The files must all be traces, all Compose files or all Kubernetes manifests: {listed}.")
+        raise InputError(f"The files must all be traces, all Compose files or all Kubernetes manifests: {listed}.")
     if "compose" in kinds.values():
         return deployments.joined([path.read_bytes() for path in paths])
     return _packed(paths)
@@ -57,7 +56,7 @@ def _opened(names: list[str]) -> BinaryIO:
 def _kind(path: Path) -> str | None:
     with path.open("rb") as file:
         if archives.is_archive(file):
-            raise CommandError(f"{path} is an archive. Import it on its own, or unpack it.")
+            raise InputError(f"{path} is an archive. Import it on its own, or unpack it.")
         return kind_of_file(file, "") or kind_of_file(file, path.name)
 
 

@@ -4,11 +4,10 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 
-from django.core.management.base import CommandError
-
 from simulator.importers.proxies.derivation import Json
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.scenarios.document import ScenarioDocument, with_config
+from simulator.standalone.inputs.errors import InputError
 from simulator.systems.load_balancer.config import Config
 
 STRATEGY_KEYS = ("strategy", "strategy.name", "config.strategy", "config.strategy.name")
@@ -36,14 +35,14 @@ def resized(document: ScenarioDocument, wanted: str) -> ScenarioDocument:
     """`document` with N, +N or -N active servers. They are removed from the end, and added to the largest group."""
     config = document.options
     if not isinstance(config, Config):
-        raise CommandError(f"--servers applies to load balancer scenarios, and this one is of the system {document.system}.")
+        raise InputError(f"--servers applies to load balancer scenarios, and this one is of the system {document.system}.")
     if not re.fullmatch(r"[+-]?[0-9]{1,9}", wanted):
-        raise CommandError(f"--servers expects a number of servers or a change, such as 5, +2 or -1, not {wanted}.")
+        raise InputError(f"--servers expects a number of servers or a change, such as 5, +2 or -1, not {wanted}.")
     counts = {index: group.count for index, group in enumerate(config.servers) if not (group.backup or group.disabled)}
     today = sum(counts.values())
     change = int(wanted) - (0 if wanted[0] in "+-" else today)
     if today + change < 1 or not counts:
-        raise CommandError(f"--servers {wanted} leaves no server: the scenario has {today} that are neither backup nor disabled.")
+        raise InputError(f"--servers {wanted} leaves no server: the scenario has {today} that are neither backup nor disabled.")
     counts[max(reversed(counts), key=counts.__getitem__)] += max(change, 0)
     for index in reversed(counts):
         removed = min(counts[index], max(-change, 0))

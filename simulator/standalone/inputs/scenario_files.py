@@ -10,7 +10,7 @@ from pkgutil import iter_modules
 
 from simulator.parts.plugins import SYSTEMS, plugins
 from simulator.scenarios.files import builtin_files
-from simulator.standalone.inputs.errors import command_error
+from simulator.standalone.inputs.errors import InputError
 
 
 def installed_systems() -> list[str]:
@@ -24,7 +24,7 @@ def installed_systems() -> list[str]:
 
 
 def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
-    """Raise CommandError, with the keys that exist, if `name` looks like a key but is neither one nor a file."""
+    """Raise InputError, with the keys that exist, if `name` looks like a key but is neither one nor a file."""
     if name == "-" or "/" in name or name.endswith(".json") or Path(name).exists():
         return
     keys = sorted({*builtin_files(), *own_keys})
@@ -32,7 +32,7 @@ def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
         keys += [key for key in systems if key not in keys]
         similar = get_close_matches(name, keys)
         hint = f"\nDid you mean {' or '.join(similar)}?" if similar else ""
-        raise command_error(f"{name} is neither a file nor the key of a built-in scenario. The keys are: {', '.join(keys)}.{hint}")
+        raise InputError(f"{name} is neither a file nor the key of a built-in scenario. The keys are: {', '.join(keys)}.{hint}")
 
 
 def _is_unlisted(name: str) -> bool:
@@ -59,7 +59,7 @@ def document_in(name: str) -> dict[str, object]:
         return {"scenario": default_scenario(system).document()}
     check_name(name, folder.scenarios())
     if name.endswith(".py") and Path(name).is_file():
-        raise command_error(
+        raise InputError(
             f"{name} is a Python file, not a scenario. To run its system, pass its key and folder: "
             f"{Path(name).stem} --systems {Path(name).parent}"
         )
@@ -69,4 +69,4 @@ def document_in(name: str) -> dict[str, object]:
     try:
         return check_document(json.loads(text))  # with recordings it is larger than a Scenario may be
     except (json.JSONDecodeError, UnicodeDecodeError) as trouble:
-        raise command_error(f"{name} is not valid JSON: {trouble}.") from None
+        raise InputError(f"{name} is not valid JSON: {trouble}.") from None

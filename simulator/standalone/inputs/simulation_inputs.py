@@ -16,7 +16,7 @@ from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, 
 from simulator.scenarios.slo_text import parse_slo
 from simulator.scenarios.spelling import did_you_mean
 from simulator.standalone.inputs.documents import checked_journal, recordings_in
-from simulator.standalone.inputs.errors import command_error
+from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.overrides import overridden
 from simulator.standalone.inputs.scenario_files import document_in
 from simulator.standalone.inputs.wrong_files import explain_failure, reject_other_kind
@@ -73,7 +73,7 @@ class Inputs:
 
 
 def read_inputs(options: Options) -> Inputs:
-    """Read every file that `options` names. Raises CommandError or Mistake with one sentence for the user."""
+    """Read every file that `options` names. Raises InputError or Mistake with one sentence for the user."""
     _check(options)
     setup = read_proxy_setup(options.proxy_config, options.upstream) if options.proxy_config else None
     log = read_log(options.recording, options, setup) if options.recording else None
@@ -98,7 +98,7 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
         replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
         document = parse(dict(apply(setup, document.document() if document else None, next(iter(replayed), None))))
     if document is None:
-        raise command_error("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
+        raise InputError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
     before = base or Inputs(document)
     log, setup = log or before.log, setup or before.setup
     counted = {found[1] for pair in options.pairs if (found := re.match(r"(?:config\.)?servers\.([0-9]+)\.count=", pair))}
@@ -134,7 +134,7 @@ def inputs_of(exported: dict[str, object]) -> Inputs:
     assert isinstance(scenario, dict)
     document = parse(scenario)
     if not isinstance(seed, int | None):
-        raise command_error("seed must be an integer.")
+        raise InputError("seed must be an integer.")
     if document.facts.replays_program:
         return _of_program(exported, document, checked_journal(document, journal if isinstance(journal, list) else []), seed)
     return Inputs(document, recordings_in(exported), checked_journal(document, journal if isinstance(journal, list) else []), seed)
@@ -158,15 +158,15 @@ def _overridden(document: ScenarioDocument, options: Options) -> ScenarioDocumen
 
 def _check(options: Options) -> None:
     if options.upstream is not None and not options.proxy_config:
-        raise command_error("--upstream chooses among the upstreams of a configuration. Add --proxy-config FILE.")
+        raise InputError("--upstream chooses among the upstreams of a configuration. Add --proxy-config FILE.")
     for flag, value in (("--workers", options.workers), ("--today-strategy", options.today_strategy)):
         if value is not None and not options.recording:
-            raise command_error(
+            raise InputError(
                 f"{flag} describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
                 "--set, such as --set servers.0.slots=4 or --set strategy.name=least_connections."
             )
     if options.scenario == options.proxy_config == "-":
-        raise command_error("Only one of SCENARIO and --proxy-config can be read from standard input.")
+        raise InputError("Only one of SCENARIO and --proxy-config can be read from standard input.")
 
 
 def read_proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
@@ -200,6 +200,15 @@ def read_log(name: str, options: Options, setup: proxies.ProxySetup | None) -> l
         return logs.read(file, Path(name).name, mapping, servers=options.today, current=current)
 
 
+def read_as(read: logs.Recording, document: ScenarioDocument) -> dict[str, object]:
+    """How the log was read. If the scenario draws service times from a distribution, their mean is that distribution's."""
+    from simulator.importers import logs
+
+    reading, service = logs.provenance(read), document.config.get("service", {})
+    drawn = service.get("law") != "recorded" and service.get("mean_ms")
+    return reading | ({"mean_demand_s": drawn / 1000} if drawn else {})
+
+
 def _replaying(document: ScenarioDocument, key: str) -> ScenarioDocument:
     """`document` with the given log in place of the recording that it names. With several, it is not clear which is meant."""
     named = document.recordings()
@@ -217,7 +226,7 @@ def _replaying(document: ScenarioDocument, key: str) -> ScenarioDocument:
 def _with_preset(document: ScenarioDocument, key: str) -> ScenarioDocument:
     presets = {preset.key: preset for preset in document.facts.presets if not preset.option}
     if not presets:
-        raise command_error(f"--preset applies to load balancer scenarios, and this one is of the system {document.system}.")
+        raise InputError(f"--preset applies to load balancer scenarios, and this one is of the system {document.system}.")
     if key.lower() not in presets:
-        raise command_error(f"There is no preset {key}. The presets are: {', '.join(presets)}. {did_you_mean(key, presets)}".rstrip())
+        raise InputError(f"There is no preset {key}. The presets are: {', '.join(presets)}. {did_you_mean(key, presets)}".rstrip())
     return with_config(document, presets[key.lower()].config)

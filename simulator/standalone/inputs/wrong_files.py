@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.inputs.errors import command_error
+from simulator.standalone.inputs.errors import InputError
 
 _ARCHITECTURES = ("traces", "compose", "kubernetes")
 NOUNS = {
@@ -28,9 +28,9 @@ _HEAD_BYTES = 4096
 
 
 def reject_other_kind(name: str, expected: str) -> None:
-    """Raise CommandError if the file is recognisably of another kind than `expected`: "log", "proxy", "scenario" or "architecture"."""
+    """Raise InputError if the file is recognisably of another kind than `expected`: "log", "proxy", "scenario" or "architecture"."""
     if expected == "log" and Path(name).is_dir():
-        raise command_error(
+        raise InputError(
             f"{name} is a folder, not a request log. If it holds traces, a Compose file or Kubernetes manifests, turn it "
             f"into a scenario with: distviz import {shlex.quote(name)} -o scenario.json"
         )
@@ -51,7 +51,7 @@ def explain_failure(name: str, expected: str) -> Iterator[None]:
 
 def _reject(name: str, kind: str | None, expected: str) -> None:
     if kind and kind != expected and not (expected == "architecture" and kind in _ARCHITECTURES):
-        raise command_error(f"{name} looks like {NOUNS[kind]}, not {NOUNS[expected]}. {_RIGHT_WAY[kind].format(name=shlex.quote(name))}")
+        raise InputError(f"{name} looks like {NOUNS[kind]}, not {NOUNS[expected]}. {_RIGHT_WAY[kind].format(name=shlex.quote(name))}")
 
 
 def _kind(path: Path) -> str | None:

@@ -5,19 +5,17 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import cast
 
-from django.core.management.base import BaseCommand, CommandError
-
-from simulator.runs import Mistake
+from simulator.scenarios.mistake import Mistake
 from simulator.standalone.kernels import compile_on_demand
+from simulator.terminal.command import CommandError, TerminalCommand
 
 _OPTIONS = {"cores": "--cores", "sampling_rate": "--sampling-rate", "rate": "--rate"}
 
 
-class Command(BaseCommand):
+class Command(TerminalCommand):
     """The command-line counterpart of POST /api/recordings/architecture/."""
 
     help = "Create a scenario from traces, a Compose file or Kubernetes manifests. Needs no running server."
-    requires_system_checks = ()
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -44,8 +42,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: object, **options: object) -> None:
         """Write the scenario and print the report, to standard error if the scenario goes to standard output."""
-        from simulator.runs.management.import_report import report
         from simulator.standalone.inputs.import_inputs import imported  # not for --help: these load every system
+        from simulator.terminal.import_report import report
 
         output = None if options["output"] in (None, "-") else Path(str(options["output"]))
         if output and output.exists() and not options["force"]:
@@ -70,4 +68,4 @@ class Command(BaseCommand):
             self.stdout.write(report(document, output))
         else:
             self.stdout.write(text)
-            self.stderr.write(report(document, None), style_func=str)
+            print(report(document, None), file=self.stderr.stream)

@@ -1,0 +1,1 @@
+"""The commands that need no database, one module for each. They do not import Django."""

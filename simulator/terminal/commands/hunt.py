@@ -1,0 +1,233 @@
+"""Searches many seeds for a violation, on all cores or on a server, and shrinks the fault schedule of a failing one."""
+
+import json
+from argparse import ArgumentParser
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from simulator.judges.consistency.verdict import MODELS
+from simulator.standalone.inputs.scenario_files import check_name, document_in
+from simulator.standalone.kernels import compile_at_once
+from simulator.terminal import hunt_text
+from simulator.terminal.arguments import add_output, add_systems, add_workers, output_path, texts, use_systems, workers
+from simulator.terminal.browser import add_open, show
+from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.errors import reported_errors
+from simulator.terminal.fields import Fields
+from simulator.terminal.process import command_line
+
+if TYPE_CHECKING:
+    from simulator.python_api.pool import Pool
+    from simulator.scenarios.document import ScenarioDocument
+
+Result = dict[str, object]
+
+
+class Command(TerminalCommand):
+    """Searches seeds for a violation."""
+
+    help = (
+        "Run a scenario with many seeds under random fault injection. "
+        "Report how often an invariant is violated, and a minimal fault schedule."
+    )
+    _seeds: range
+    _cleanup: ExitStack
+    _pool: "Pool"
+    _from_server: tuple[Result | None] | None
+    _failing: "ScenarioDocument | None"
+    _violation_ns: int
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        parser.add_argument(
+            "scenario",
+            metavar="SCENARIO",
+            help="a scenario's JSON file, an exported run, - for standard input, or the key of a scenario or system",
+        )
+        parser.add_argument("--seeds", type=int, default=1000, help="number of seeds (default: 1000)")
+        parser.add_argument("--first-seed", type=int, default=1, help="first seed (default: 1)")
+        parser.add_argument(
+            "--set",
+            action="append",
+            default=[],
+            metavar="KEY=VALUE",
+            dest="pairs",
+            help=("override an option, e.g. faulty=promise_is_not_persisted, nemesis.rate_per_s=5, duration_s=10"),
+        )
+        parser.add_argument(
+            "--model",
+            choices=MODELS,
+            default="",
+            help="search for histories that violate this consistency model, instead of invariant violations",
+        )
+        add_systems(parser)
+        parser.add_argument("--json", action="store_true", help="print the full result as JSON")
+        parser.add_argument(
+            "--stop-at-first",
+            action="store_true",
+            help=("end with the first seed that has a violation; the rate is then that of the seeds that ran, and tends to be too high"),
+        )
+        add_workers(parser)
+        add_output(parser, "save the scenario with the minimal fault schedule, for simulate and as a regression test")
+        add_open(parser, "the minimal failing run")
+
+    def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
+        """Print the result, then save and open the failing run."""
+        path = output_path(options)
+        if options.get("stop_at_first") and options.get("server") is not None:
+            raise CommandError("A server always runs all seeds, so --stop-at-first cannot be combined with --server.")
+        if systems is None:
+            check_name(str(options["scenario"]))
+        with compile_at_once(), self.start(), self.forking(), ExitStack() as self._cleanup, reported_errors(self):
+            use_systems(systems, self.stderr)
+            document, found = self._hunt(cast(int, options["first_seed"]), cast(int, options["seeds"]), str(options["model"]))
+        self.stdout.write(self._output(found, document))
+        if self._failing is None:
+            if path or options.get("open"):
+                self.say(f"No seed failed, so there is no run to {'save' if path else 'open'}.")
+            return
+        if path:
+            self._save(path, self._failing)
+        if options.get("open"):
+            show(self, self._stage, self._failing.system)
+
+    def _hunt(self, first_seed: int, seeds: int, model: str) -> tuple["ScenarioDocument", Result]:
+        from simulator.scenarios.document import parse  # not for --help or a mistyped key: these load the systems
+        from simulator.scenarios.hunts import search
+        from simulator.scenarios.hunts.rejection import check_model
+        from simulator.standalone.inputs.overrides import overridden
+
+        search.check_seeds(first_seed, seeds, search.MAX_SEED)
+        scenario, pairs = cast(Result, document_in(str(self.options["scenario"]))["scenario"]), texts(self.options, "pairs")
+        document = search.hunted(overridden(parse(scenario), pairs), pairs=pairs)
+        check_model(model, document.facts)
+        tally = self._search(document, range(first_seed, first_seed + seeds), model)
+        violations, done = Fields(tally).count("violations"), Fields(tally).count("done")
+        rate = {"model": model, "rate": violations / done, "interval": search.interval(violations, done)}
+        return document, tally | rate | {"shrunk": self._shrink(document, tally)}
+
+    def _save(self, path: Path, document: "ScenarioDocument") -> None:
+        try:
+            path.write_text(json.dumps(document.document(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+        except OSError as error:
+            raise CommandError(f"{path}: {error.strerror}.") from None
+        self.say(f"Saved the failing scenario as {path}.")
+
+    def _report_exception(self, error: BaseException, document: "ScenarioDocument", shrinking: bool = False) -> None:
+        """Save the seed that raised `error`. On a terminal, an exception in custom code becomes a short CommandError."""
+        from simulator.scenarios.hunts.seed_note import seed_of
+        from simulator.scenarios.mistake import Mistake
+        from simulator.terminal.custom_traceback import custom_traceback
+
+        self.progress.close()
+        seed = seed_of(error)
+        if seed is None or isinstance(error, Mistake):
+            return
+        path = None if shrinking else output_path(self.options)  # while shrinking, it is not the seed's own faults that raise it
+        if path:
+            self._save(path, document.model_copy(update={"seed": seed}))
+        lines = custom_traceback(error)
+        if not lines or self.options.get("traceback") or not self.stderr.stream.isatty():
+            return
+        again = (
+            ["simulate", str(self.options["output"]), *self.flags("systems")]
+            if path
+            else [*self._same(), "--first-seed", str(seed), "--seeds", "1"]
+        )
+        when = f"while shrinking the fault schedule of seed {seed}" if shrinking else f"with seed {seed}"
+        lines += [f"It was raised {when}. To repeat it (add --traceback for all frames):", f"  {command_line(again)}"]
+        raise CommandError("\n".join(lines)) from None
+
+    def _same(self) -> list[str]:
+        return ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]
+
+    def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> Result:
+        from simulator.python_api.errors import DistvizError
+        from simulator.python_api.hunt_search import pool_for, search_with
+
+        jobs, server, token = workers(self.options)
+        self._seeds, self._from_server, update = seeds, None, self.progress.step("Searching", "seeds")
+        try:
+            if server is None:
+                stop_at_first = bool(self.options.get("stop_at_first"))
+                self._pool = self._cleanup.enter_context(pool_for(seeds, jobs, stop_at_first))
+                tally = search_with(self._pool, document, seeds, model, update, stop_at_first)
+                self._seeds = seeds[: Fields(tally).count("done")]
+                return tally
+            from simulator.python_api.remote import remote_hunt
+
+            tally, shrinking, _url = remote_hunt(server, token, document, seeds[0], len(seeds), model, update)
+            self._from_server = (shrinking,)
+            return tally
+        except DistvizError:
+            raise
+        except BaseException as error:
+            self._report_exception(error, document)
+            raise
+
+    def _shrink(self, document: "ScenarioDocument", tally: Result) -> Result | None:
+        from simulator.python_api.hunt_search import shrink_with
+
+        try:
+            if self._from_server:
+                return self._from_server[0]
+            return shrink_with(self._pool, document, tally, self.progress.step("Shrinking", "attempts"))
+        except Exception as error:
+            self._report_exception(error, document, shrinking=True)
+            raise
+        finally:
+            self._cleanup.close()
+            self.progress.close()
+
+    def _output(self, found: Result, document: "ScenarioDocument") -> str:
+        result = Fields(found)
+        self._failing, self._violation_ns = _failing_run(document, result) if result.part("shrunk") else (None, 0)
+        if self.options["json"]:
+            return json.dumps(found, indent=1, ensure_ascii=False, allow_nan=False)
+        if not self.screen.is_terminal:
+            return "\n".join(hunt_text.lines(found, document, self._stops_at_first()))
+        from simulator.terminal.hunt_report import checked_nothing, write_hunt
+        from simulator.terminal.page import Page
+        from simulator.terminal.run_report import write_ending
+
+        page = Page(self.screen)
+        verdict = write_hunt(page, document, self._seeds, result, self._stops_at_first())
+        write_ending(page, verdict, () if checked_nothing(result) else self._next())
+        return page.render()
+
+    def _stops_at_first(self) -> bool:
+        return bool(self.options.get("stop_at_first"))
+
+    def _next(self) -> Iterator[tuple[str, str]]:
+        same = self._same()
+        if self._failing is None:
+            more = ["--first-seed", str(self._seeds.stop), "--seeds", str(10 * len(self._seeds)), *self.flags("jobs", "server")]
+            more += ["--stop-at-first"] * bool(self.options.get("stop_at_first"))
+            yield "Search further seeds:", command_line([*same, *more])
+        elif self.options["output"]:
+            replay = ["simulate", str(self.options["output"]), *self.flags("systems")]
+            yield "Replay the saved scenario; add --open to see it in the browser:", command_line(replay)
+        else:
+            one_seed = [*same, "--first-seed", str(self._failing.seed), "--seeds", "1"]
+            yield "Replay the failing seed and see it in the browser:", command_line([*one_seed, "--open"])
+            yield "Save it as a scenario, for simulate:", command_line([*one_seed, "--output", "minimal.json"])
+
+    def _stage(self) -> str:
+        from simulator.python_api.scenarios import Scenario
+        from simulator.python_api.stage import stage_html
+        from simulator.standalone.inputs.simulation_inputs import Inputs
+
+        assert self._failing is not None
+        return stage_html([Scenario(Inputs(self._failing))], at_ns=self._violation_ns)
+
+
+def _failing_run(document: "ScenarioDocument", found: Fields) -> tuple["ScenarioDocument", int]:
+    """The minimal scenario and the time of its violation. If the violation needs the nemesis itself, the whole failing seed."""
+    from simulator.scenarios.hunts import minimization
+
+    shrunk = found.part("shrunk")
+    if shrunk.part("breach"):
+        return minimization.scheduled(document, dict(shrunk.raw)), shrunk.count("breach.at_ns")
+    return document.model_copy(update={"seed": shrunk.count("seed")}), found.rows("earliest")[0].count("at_ns")

@@ -1,0 +1,89 @@
+"""Checks histories of client operations against consistency models and isolation levels."""
+
+import sys
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import cast
+
+from simulator.judges.consistency.objects.kind import KINDS
+from simulator.judges.consistency.verdict import MODELS
+from simulator.judges.delivery.judging import GUARANTEES
+from simulator.scenarios.mistake import Mistake
+from simulator.standalone.histories import files, verdicts
+from simulator.standalone.histories.isolation import LEVELS
+from simulator.standalone.histories.uploads import Hints, histories, parse_value
+from simulator.terminal import judge_text
+from simulator.terminal.arguments import texts
+from simulator.terminal.command import CommandError, TerminalCommand
+
+TEXT_BYTES = 1024 * 1024 * 1024
+"""The limit for all histories in one archive."""
+CODES = {"yes": 0, "no": 1, "unknown": 2}
+
+
+class Command(TerminalCommand):
+    """Checks histories."""
+
+    help = (
+        "Check a history of client operations against every consistency model, or a transaction history against every isolation level. "
+        "Accepts Jepsen's EDN, JSON, history.txt or log, a Jepsen store as a folder or archive, a run's exported rows, "
+        "or one event per line. "
+        "The exit code covers all checked models: 0 if all hold, 1 if one is violated, 2 if one is undecided "
+        "or the file cannot be read. With several histories, 1 takes precedence over 2, and 2 over 0."
+    )
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        parser.add_argument("file", metavar="FILE", help="a history file or a folder of histories; - for standard input")
+        parser.add_argument(
+            "--model",
+            action="append",
+            choices=(*MODELS, *LEVELS, *GUARANTEES),
+            dest="models",
+            help="check only this model; may be repeated",
+        )
+        parser.add_argument(
+            "--initial",
+            metavar="VALUE",
+            help="the initial value, as JSON or text (default: null, unless only one other value is consistent with the history)",
+        )
+        parser.add_argument("--object", choices=KINDS, help="the data type that the operations act on (default: inferred from their names)")
+        parser.add_argument("--json", action="store_true", help="print the full result as JSON, including witness orders")
+
+    def handle(self, *args: object, file: str = "-", initial: str | None = None, **options: object) -> None:
+        """Print the verdicts and exit with their code."""
+        hints = Hints(None if initial is None else (parse_value(initial),), cast(str | None, options["object"]))
+        with self.start() as progress:
+            progress.step("Checking")
+            try:
+                found = histories(_texts(file), hints)
+            except Mistake as error:
+                raise CommandError(str(error.sentence), returncode=2) from None
+            except OSError as error:
+                raise CommandError(f"{error.filename}: {error.strerror}.", returncode=2) from None
+            answers = [verdicts.shown(one) | verdicts.judgement(one, texts(options, "models")) for one in found]
+        self.stdout.write(self._output(answers))
+        codes = [CODES[answer["verdict"]] for answer in answers]
+        if any(codes):
+            self.stdout.flush()
+            sys.exit(1 if 1 in codes else 2)
+
+    def _output(self, answers: list[dict[str, object]]) -> str:
+        if self.options["json"]:
+            return judge_text.as_json(answers)
+        if not self.screen.is_terminal:
+            return "\n".join(line for answer in answers for line in judge_text.lines(answer))
+        from simulator.terminal.fields import Fields
+        from simulator.terminal.judge_report import write_histories
+        from simulator.terminal.page import Page
+        from simulator.terminal.run_report import write_ending
+
+        page = Page(self.screen)
+        write_ending(page, write_histories(page, [*map(Fields, answers)], judge_text.ANOMALIES, judge_text.operation_line), ())
+        return page.render()
+
+
+def _texts(file: str) -> list[files.Text]:
+    if file != "-" and Path(file).is_dir():
+        return files.of_folder(Path(file))
+    return files.texts(sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes(), TEXT_BYTES)

@@ -1,0 +1,152 @@
+"""Lists scenarios, systems, strategies, planted bugs, invariants and options."""
+
+import json
+import re
+from argparse import ArgumentParser
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.spelling import did_you_mean
+from simulator.terminal.arguments import add_systems, texts, use_systems
+from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.fields import Fields
+from simulator.terminal.process import command_line
+
+KINDS = ("scenarios", "systems", "strategies", "bugs", "invariants", "options")
+SINGULARS = dict(zip(("scenario", "system", "strategy", "bug", "invariant", "option"), KINDS, strict=True))
+Row = dict[str, object]
+
+
+class Command(TerminalCommand):
+    """Prints a catalogue."""
+
+    help = "List the scenarios by system, or the systems, load-balancing strategies, planted bugs, invariants or options."
+    epilog = """examples:
+  distviz list                    all scenarios
+  distviz list raft election      those that mention both words
+  distviz list systems
+  distviz list strategies hash
+  distviz list bugs raft          the values for --set faulty=...
+  distviz list invariants paxos
+  distviz list options raft       the keys for --set, with defaults and units
+  distviz list options calm retr  a scenario's values, filtered
+
+exit codes:
+  0  something was listed
+  1  nothing matches, or invalid input
+  2  invalid command line"""
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        parser.add_argument(
+            "what",
+            nargs="?",
+            metavar="WHAT",
+            help=(
+                "scenarios (the default), systems, strategies, bugs [SYSTEM], invariants [SYSTEM] or options SYSTEM; "
+                "a scenario can stand for its system"
+            ),
+        )
+        parser.add_argument("words", nargs="*", metavar="FILTER", help="list only the entries that contain all of these words")
+        parser.add_argument(
+            "--set",
+            action="append",
+            default=[],
+            metavar="KEY=VALUE",
+            dest="pairs",
+            help=("with options: change one first, to see those that depend on it, e.g. strategy.name=ring_hash"),
+        )
+        add_systems(parser)
+        parser.add_argument("--json", action="store_true", help="print the entries with all fields as JSON")
+
+    def handle(self, *args: object, what: str | None = None, systems: Path | None = None, **options: object) -> None:
+        """Print the entries that match."""
+        use_systems(systems, self.stderr)
+        words, what = texts(options, "words"), SINGULARS.get(what or "", what)
+        kind, words = (what, words) if what in KINDS else ("scenarios", [what, *words] if what else words)
+        if options["pairs"] and kind != "options":
+            raise CommandError("--set applies only to `list options`.")
+        with self.start():
+            try:
+                subject, rows = self._rows(kind, words)
+            except Mistake as error:
+                raise CommandError(str(error.sentence)) from None
+            except OSError as error:
+                raise CommandError(f"{error.filename}: {error.strerror}.") from None
+        found = _matching(kind, rows, words[bool(subject) :], subject)
+        self.stdout.write(json.dumps(found, indent=1, ensure_ascii=False) if options["json"] else self._text(kind, subject, found))
+
+    def _rows(self, kind: str, words: Sequence[str]) -> tuple[str, list[Row]]:
+        """The system or scenario that the first word names, if `kind` takes one, and the rows."""
+        from simulator.terminal import catalogue
+
+        if kind in ("bugs", "invariants"):
+            return "".join(words[:1]), getattr(catalogue, kind)([catalogue.system_named(word) for word in words[:1]])
+        if kind != "options":
+            return "", getattr(catalogue, kind)()
+        if not words:
+            raise CommandError("Name a system or a scenario, such as `list options raft`. `list systems` shows the systems.")
+        from simulator.standalone.inputs.overrides import overridden
+
+        return words[0], list(catalogue.options(overridden(catalogue.document_named(words[0]), texts(self.options, "pairs"))))
+
+    def _text(self, kind: str, subject: str, rows: Sequence[Row]) -> str:
+        from simulator.engine.system import system_keys
+        from simulator.terminal.list_report import write_list
+        from simulator.terminal.page import Page
+
+        page = Page(self.screen)
+        write_list(page, kind, [Fields(row) for row in rows], subject.replace("-", "_") in system_keys() and not self.options["pairs"])
+        if self.screen.is_terminal:
+            page.section("Next")
+            for purpose, words in _next(kind, Fields(rows[0])):
+                page.command(purpose, command_line([*words, *self.flags("systems")]))
+        return page.render()
+
+
+def _matching(kind: str, rows: Sequence[Row], words: Sequence[str], subject: str) -> list[Row]:
+    """The rows that contain every word. A system's key selects exactly its scenarios."""
+    from simulator.terminal.catalogue import search_terms
+
+    terms = search_terms() if words and kind == "scenarios" else {}
+    systems = {_folded(str(row["system"])) for row in rows if kind == "scenarios"}
+    searched = [
+        [row["key"], row["title"]] if kind == "options" else [*row.values(), *(terms.get(key, "") for key in Fields(row).texts("concepts"))]
+        for row in rows
+    ]
+    contents = [_folded(" ".join(map(str, values))) for values in searched]
+    found = [
+        row
+        for row, content in zip(rows, contents, strict=True)
+        if all(word == _folded(str(row["system"])) if word in systems else word in content for word in map(_folded, words))
+    ]
+    if found:
+        return found
+    if not rows:
+        raise CommandError(f"{subject} has no {'planted bugs' if kind == 'bugs' else kind}.")
+    missing = next((word for word in words if not any(_folded(word) in content for content in contents)), "")
+    keys = [*(KINDS if kind == "scenarios" else ()), *(str(row[name]) for name in ("system", "key") for row in rows if name in row)]
+    hint = missing and (did_you_mean(missing, keys) or did_you_mean(missing, sorted(set(re.findall(r"\w{3,}", " ".join(contents))))))
+    raise CommandError(f"No {kind} match {' '.join(words)}. {hint}".rstrip())
+
+
+def _folded(text: str) -> str:
+    return re.sub(r"[-_]", " ", text.casefold())
+
+
+def _next(kind: str, first: Fields) -> Iterator[tuple[str, list[str]]]:
+    key = first.text("key")
+    if kind == "scenarios":
+        yield "Run a scenario:", ["simulate", key]
+        yield "See what --set can change in it:", ["list", "options", key]
+    elif kind == "systems":
+        yield "List a system's scenarios:", ["list", key]
+    elif kind == "strategies":
+        yield "Compare a strategy with a scenario's own:", ["compare", "one-slow-server", key]
+    elif kind == "bugs":
+        from simulator.terminal.catalogue import scenarios
+
+        keys = [str(row["key"]) for row in scenarios() if row["system"] == first.text("system")]
+        if keys:
+            yield "Hunt for a planted bug:", ["hunt", min(keys, key=lambda name: "bug" not in name), "--set", f"faulty={key}"]

@@ -1,0 +1,276 @@
+"""`maelstrom`: tests the user's own program with Maelstrom's protocol, workloads and flags."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from argparse import ArgumentParser, RawDescriptionHelpFormatter
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from simulator.engine.action import Action, ActionRefused
+from simulator.engine.clock import S
+from simulator.programs.command import ProgramError
+from simulator.programs.host import Logging
+from simulator.python_api.errors import DistvizError
+from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, write_kit
+from simulator.scenarios.mistake import Mistake
+from simulator.terminal import maelstrom_options as flags
+from simulator.terminal.browser import show
+from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.page import Page
+from simulator.terminal.process import command_line
+from simulator.terminal.progress import Progress
+
+if TYPE_CHECKING:  # these load the systems, which --help does not need, so the methods import them
+    from simulator.programs.recorded_run import RecordedRun
+    from simulator.programs.replay import Replayed
+    from simulator.programs.runner import Trial
+
+NO_VERDICT = 2
+EPILOG = """exit codes:
+  0    the test is valid
+  1    it is invalid, or the program broke the protocol
+  2    there is no verdict, or the command line is invalid
+  130  interrupted"""
+
+
+class Command(TerminalCommand):
+    """Runs programs. No other command does."""
+
+    help = "Test your own program, in any language, with Maelstrom's workloads."
+    unknown_hint = " (put -- before arguments that are for the program)"
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        verbs = parser.add_subparsers(dest="verb", required=True, metavar="COMMAND")
+
+        def verb(name: str, purpose: str, epilog: str = EPILOG) -> ArgumentParser:
+            return verbs.add_parser(
+                name,
+                help=purpose,
+                description=f"{purpose[0].upper()}{purpose[1:]}.",
+                epilog=epilog,
+                formatter_class=RawDescriptionHelpFormatter,
+            )
+
+        test = verb("test", "run a program under a workload, and check it")
+        _add_common(test)
+        test.add_argument("--deterministic", action="store_true", help="run in virtual time; the program must use the protocol extension")
+        test.add_argument("--seed", type=int, help="for requests, latencies and faults (default: random)")
+        test.add_argument("--test-count", type=int, default=1, metavar="N", help="repeat with the next seeds until a test is not valid")
+        flags.add_test(test, flags.TEST_DEFAULTS)
+        hunt = verb("hunt", "search seeds for a failing test of a deterministic program, and shrink it")
+        _add_common(hunt)
+        hunt.add_argument("--seeds", type=int, default=100, metavar="N", help="(default: %(default)s)")
+        hunt.add_argument("--first-seed", type=int, default=1, metavar="N", help="(default: %(default)s)")
+        hunt.add_argument("--all-seeds", action="store_true", help="go on after the first failing seed, to estimate the failure rate")
+        hunt.add_argument("--jobs", type=int, metavar="N", help="number of tests at a time (default: one per core)")
+        flags.add_test(hunt, flags.HUNT_DEFAULTS)
+        again = verb("again", "run a program with the options, seed and faults of a saved test")
+        _add_common(again)
+        again.add_argument("--run", metavar="PATH", help="the test's folder or run.json (default: the latest)")
+        serve = verb("serve", "show a saved test in the browser", "")
+        serve.add_argument("run", nargs="?", metavar="PATH", help="the test's folder or run.json (default: the latest)")
+        serve.add_argument("--store", default="store", metavar="DIR", help="the folder of results (default: %(default)s)")
+        new = verb("new", "write a starter node, an adapter and examples into a folder", "")
+        new.add_argument("folder", metavar="DIR")
+        new.add_argument("--language", choices=LANGUAGES, default="python", help="(default: %(default)s)")
+
+    def handle(self, *args: object, **options: object) -> None:
+        """Run the subcommand, and exit with its verdict."""
+        from simulator.terminal.maelstrom_live import LivePage
+        from simulator.terminal.maelstrom_report import Preface
+
+        self.live, self.preface = LivePage(self), Preface(lambda _page: None, {})
+        try:
+            with closing(self.live):
+                code = getattr(self, f"_{options['verb']}")()
+                self.live.serve()
+        except (ProgramError, DistvizError, Mistake) as error:
+            raise CommandError(str(error), returncode=NO_VERDICT) from None
+        except BrokenPipeError:
+            raise
+        except OSError as error:
+            raise CommandError(f"{error.filename}: {error.strerror}." if error.filename else str(error), returncode=NO_VERDICT) from None
+        if code:
+            self.stdout.flush()
+            raise SystemExit(code)
+
+    def run_and_report(self, trial: Trial) -> int:
+        """Run one test, save and print its results, and return the exit code."""
+        from simulator.programs.runner import run_test
+        from simulator.terminal.maelstrom_report import EXIT_CODES
+
+        folder = self.new_folder(trial)
+        trial = replace(trial, logging=self.logging(folder))
+        if self.options["open"]:
+            self.live.begin(trial)
+        with self.start() as progress:
+            recorded = (self.live.run if self.options["open"] else run_test)(trial, _Bar(progress, trial))
+            replayed, results = self.check_and_save(recorded, folder)
+        self.report(replayed, results, folder)
+        if self.options["open"]:
+            self.live.finish(replayed, folder)
+        self.save_page(replayed, folder)
+        return EXIT_CODES[cast(bool | str, results["valid"])]
+
+    def new_folder(self, trial: Trial) -> Path | None:
+        """The folder for a test's results, unless none is wanted."""
+        from simulator.programs import store
+
+        return None if self.options["no_store"] else store.new_folder(Path(str(self.options["store"])), trial.config.workload)
+
+    def logging(self, folder: Path | None) -> Logging:
+        """What the --log options ask for."""
+        from simulator.programs import store
+
+        switches = (bool(self.options[name]) for name in ("log_stderr", "log_net_send", "log_net_recv"))
+        return Logging(folder and folder / store.LOGS, self.say, *switches)
+
+    def check_and_save(self, recorded: RecordedRun, folder: Path | None) -> tuple[Replayed, dict[str, object]]:
+        """The replay and its results, which are also written into `folder`."""
+        from simulator.programs import store
+        from simulator.programs.replay import replay
+        from simulator.terminal.maelstrom_report import results_document
+
+        self.progress.step("Checking")
+        replayed = replay(recorded, with_trace=bool(folder or self.options["open"]))
+        results = results_document(replayed, folder) | dict(self.preface.fields)
+        if folder:
+            store.save(folder, replayed, results)
+        return replayed, results
+
+    def save_page(self, replayed: Replayed, folder: Path | None) -> None:
+        """Write the HTML file. That takes a few seconds, so it comes after the report."""
+        from simulator.programs import store
+
+        if folder is None:
+            return
+        self.stdout.flush()
+        try:
+            with self.start() as progress:
+                progress.step(f"Writing {store.PAGE}")
+                (folder / store.PAGE).write_text(replayed.html(), encoding="utf-8")
+        except DistvizError as error:
+            self.say(f"{store.PAGE} was not written: {error}")
+
+    def report(self, replayed: Replayed, results: Mapping[str, object], folder: Path | None) -> None:
+        """Print the results."""
+        from simulator.terminal.maelstrom_report import write_test
+        from simulator.terminal.run_report import write_ending
+
+        if self.options["json"]:
+            self.stdout.write(json.dumps(results, ensure_ascii=not self.screen.can_show("…“")))
+            return
+        page = Page(self.screen)
+        self.preface.write(page)
+        verdict = write_test(page, replayed, results)
+        write_ending(page, verdict, self.next_steps(replayed, folder))
+        self.stdout.write(page.render(), ending="")
+
+    def next_steps(self, replayed: Replayed, folder: Path | None) -> Iterator[tuple[str, str]]:
+        """Commands to type next, each with its purpose."""
+        from simulator.programs import store
+
+        header = replayed.recorded.recording.header
+        if folder is None or header.start_ns is None:
+            return
+        yield f"Watch the run; {folder / store.PAGE} is the same page as a file:", command_line(["maelstrom", "serve", str(folder)])
+        arguments = cast(list[str], self.options["arguments"])
+        again = ["maelstrom", "again", "--run", str(folder), "--bin", str(self.options["bin"]), *(["--", *arguments] if arguments else [])]
+        exact = "Repeat it exactly, for example after a fix:"
+        yield exact if header.repeatable else "Run again with the same faults; the timing will differ:", command_line(again)
+
+    def _test(self) -> int:
+        from simulator.programs.runner import Trial
+
+        options = self.options
+        count = cast(int, options["test_count"])
+        if not 1 <= count <= 10**6:
+            raise ProgramError("--test-count must be from 1 to 1,000,000.")
+        config = flags.config_of(options, bool(options["deterministic"]))
+        trial = Trial(flags.command_of(options), config, flags.seed_of(options))
+        for warning in flags.mistyped_flags(options):
+            self.say(warning)
+        codes = (self.run_and_report(replace(trial, seed=trial.seed + number)) for number in range(count))
+        return next(filter(None, codes), 0)
+
+    def _hunt(self) -> int:
+        from simulator.terminal.maelstrom_hunt import run_hunt
+
+        return run_hunt(self)
+
+    def _again(self) -> int:
+        from simulator.programs import store
+        from simulator.programs.runner import same_faults
+
+        return self.run_and_report(same_faults(store.load(self._saved_run()), flags.command_of(self.options)))
+
+    def _serve(self) -> int:
+        from simulator.programs import store
+        from simulator.programs.replay import replay
+
+        recorded = store.load(self._saved_run())
+        show(self, lambda: replay(recorded, with_trace=True).html(), recorded.recording.header.config.workload)
+        return 0
+
+    def _new(self) -> int:
+        folder, language = Path(str(self.options["folder"])), str(self.options["language"])
+        files = write_kit(folder, language)
+        with self.start():
+            page = Page(self.screen)
+        page.prose(f"Wrote {len(files)} files into {folder}. Its README.md says what to try.")
+        page.section("Next")
+        page.command("Go there:", " && ".join([shlex.join(["cd", str(folder)]), *filter(None, [BUILD.get(language)])]))
+        page.command(
+            "Test the starter node:",
+            f"distviz maelstrom test -w echo --bin {PROGRAM[language].format('starter')} --node-count 1 --time-limit 5",
+        )
+        self.stdout.write(page.render(), ending="")
+        return 0
+
+    def _saved_run(self) -> Path:
+        from simulator.programs import store
+
+        return Path(str(self.options["run"] or Path(str(self.options["store"])) / store.LATEST))
+
+
+class _Bar:
+    """An Observer that moves the progress bar."""
+
+    def __init__(self, progress: Progress, trial: Trial) -> None:
+        self._progress, self._config, self._phase = progress, trial.config, "setup"
+        self._update = progress.step("Starting the nodes")
+
+    def recorded(self, line: bytes) -> None:
+        pass
+
+    def injected(self, action: Action, refusal: ActionRefused | None) -> None:
+        pass
+
+    def progress(self, now_ns: int, start_ns: int | None, phase: str) -> Iterable[Action]:
+        if phase != self._phase:
+            titles = {"load": "Sending requests", "draining": "Waiting for replies", "recovery": "Waiting for recovery"}
+            self._phase, self._update = phase, self._progress.step(titles.get(phase, "Finishing"))
+        if self._update and start_ns is not None and phase in ("load", "recovery"):
+            limit_ns = round(self._config.time_limit_s * S)
+            done_ns, total_ns = (
+                (now_ns - start_ns, limit_ns) if phase == "load" else (now_ns - start_ns - limit_ns, round(self._config.recovery_s * S))
+            )
+            self._update(max(0, done_ns), total_ns)
+        return ()
+
+
+def _add_common(parser: ArgumentParser) -> None:
+    flags.add_program(parser)
+    parser.add_argument("--open", action="store_true", help="watch the test in the browser, and inject faults by clicking")
+    parser.add_argument("--json", action="store_true", help="print the results as one line of JSON")
+    parser.add_argument("--store", default="store", metavar="DIR", help="the folder of results (default: %(default)s)")
+    parser.add_argument("--no-store", action="store_true", help="write no files")
+    parser.add_argument("--log-stderr", action="store_true", help="print the nodes' standard error")
+    parser.add_argument("--log-net-send", action="store_true", help="print the messages that nodes send")
+    parser.add_argument("--log-net-recv", action="store_true", help="print the messages that nodes receive")

@@ -1,0 +1,121 @@
+"""Runs one scenario, and prints a report for a terminal, `key: value` lines for a pipe, or JSON."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.slo_text import EXAMPLE
+from simulator.standalone.inputs.errors import InputError
+from simulator.standalone.inputs.scenario_files import check_name
+from simulator.standalone.kernels import compile_on_demand
+from simulator.terminal import simulation_text
+from simulator.terminal.arguments import add_systems, use_systems
+from simulator.terminal.browser import add_open, show
+from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.errors import reported_errors
+from simulator.terminal.process import INPUT_OPTIONS
+from simulator.terminal.simulate_report import report, run
+
+if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
+    from simulator.standalone.inputs.simulation_inputs import Inputs
+
+
+class Command(TerminalCommand):
+    """Runs one scenario."""
+
+    help = "Simulate a scenario and print its summary and digest. Needs no running server."
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        parser.add_argument(
+            "scenario",
+            nargs="?",
+            metavar="SCENARIO",
+            help=(
+                "a scenario's JSON file, an exported run, - for standard input, or the key of a scenario or system; "
+                "optional with --recording, --proxy-config or --preset"
+            ),
+        )
+        parser.add_argument("--seed", type=int, help="override the scenario's seed")
+        parser.add_argument(
+            "--set",
+            action="append",
+            default=[],
+            metavar="KEY=VALUE",
+            dest="pairs",
+            help=("override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10"),
+        )
+        parser.add_argument("--servers", metavar="N", help="simulate N servers behind the load balancer; +N adds some and -N removes some")
+        parser.add_argument(
+            "--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)"
+        )
+        parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
+        parser.add_argument(
+            "--today",
+            type=int,
+            metavar="SERVERS",
+            help=("the number of servers that handled the logged traffic; used to separate service time from queueing time"),
+        )
+        parser.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
+        parser.add_argument(
+            "--today-strategy",
+            metavar="NAME",
+            help=("the strategy that balanced the logged traffic, e.g. round_robin or least_conn (default: that of --proxy-config)"),
+        )
+        parser.add_argument(
+            "--proxy-config",
+            metavar="FILE",
+            help=("take the load balancer from nginx.conf, the output of nginx -T, haproxy.cfg or Envoy YAML; - for standard input"),
+        )
+        parser.add_argument("--upstream", metavar="NAME", help="the upstream, backend or cluster to simulate, if the file has several")
+        parser.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")
+        parser.add_argument("--objective", metavar="SLO", help=(f'override the SLO of the scenario, e.g. "{EXAMPLE}"'.replace("%", "%%")))
+        add_systems(parser)
+        parser.add_argument("--json", action="store_true", help="print the full summary as JSON")
+        add_open(parser, "the run")
+
+    def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
+        """Print the result, then open the stage, paused at the first violation."""
+        with self.start():
+            if options["scenario"] is not None and systems is None:
+                check_name(str(options["scenario"]))
+            with reported_errors(self), compile_on_demand():
+                use_systems(systems, self.stderr)
+                try:
+                    inputs, summary, text = self._simulate()
+                except (Mistake, InputError, OSError):
+                    raise  # each becomes one sentence
+                except Exception as error:
+                    self._shorten_traceback(error)
+                    raise
+        self.stdout.write(text)
+        if options["open"]:
+            show(self, lambda: _stage(inputs, summary), inputs.document.system)
+
+    def _simulate(self) -> tuple["Inputs", simulation_text.Summary, str]:
+        from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
+
+        inputs = read_inputs(Options(**{name: self.options[name] for name in ("scenario", "seed", *INPUT_OPTIONS)}))  # type: ignore[arg-type]
+        summary, advice, details = run(inputs, self.progress)
+        if self.options["json"]:
+            return inputs, summary, simulation_text.as_json(inputs, summary, advice)
+        if self.screen.is_terminal:
+            return inputs, summary, report(self.screen, self.options, inputs, summary, advice, details)
+        return inputs, summary, simulation_text.as_lines(summary, advice)
+
+    def _shorten_traceback(self, error: Exception) -> None:
+        """On a terminal, an exception in custom code becomes a CommandError with only that code's frames."""
+        from simulator.terminal.custom_traceback import custom_traceback
+
+        if self.stderr.stream.isatty() and not self.options["traceback"] and (lines := custom_traceback(error)):
+            raise CommandError("\n".join([*lines, "Add --traceback for all frames."])) from None
+
+
+def _stage(inputs: "Inputs", summary: simulation_text.Summary) -> str:
+    from simulator.python_api.scenarios import Scenario
+    from simulator.python_api.stage import stage_html
+    from simulator.terminal.fields import Fields
+
+    violations_ns = [violation.count("at_ns") for violation in Fields(summary).rows("breaches")]
+    return stage_html([Scenario(inputs)], at_ns=min(violations_ns, default=0))
