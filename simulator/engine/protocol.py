@@ -3,6 +3,7 @@
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.agenda import Interrupted
 from simulator.engine.faults import perform, specs
+from simulator.engine.actor_probe import ActorProbe
 from simulator.engine.checked_cluster import CheckedCluster
 from simulator.engine.checked_declarations import check_messages, check_unchecked_nodes, check_watches, name_fields, with_distinct_keys
 from simulator.engine.checked_telling import tolerant_lines
@@ -171,6 +172,10 @@ class Protocol:
         assert table == "events"
         self.cluster.settle()
         return self.recording.unfinished()
+
+    def probe(self) -> ActorProbe:
+        """A new probe for the run's timeline."""
+        return ActorProbe(self.cluster, self.trace, self.cut.window_ns)
 
     def open_and_failed(self) -> tuple[int, int]:
         """(operations that wait for their answer, operations that have failed so far, or of which nobody knows)."""

@@ -57,6 +57,7 @@ class Trace:
         self._rows = defaultdict(list)
         self._hashed = {}  # how many of those rows are in the hashes
         self._watchers = {}
+        self._health = []  # the rows of that table that have been taken
         self.rows_total = 0
         self.older: dict | None = None
         self.settle = lambda: None
@@ -91,7 +92,12 @@ class Trace:
         """The rows added by `row` since the last take, by table."""
         self._settle()
         rows, self._rows, self._hashed = self._rows, defaultdict(list), {}
+        self._health += rows.get("health", ())
         return dict(rows)
+
+    def health(self) -> list[dict]:
+        """Every row of the table `health` so far, taken or not."""
+        return [*self._health, *self._rows.get("health", ())]
 
     def digest(self, header: dict | None = None) -> str:
         """64 hex digits over everything so far; the Trace can go on afterwards. header: as an older engine began it, for `older`."""

@@ -37,10 +37,11 @@ TOO_SHORT_IN_FLIGHT = N_(
 )
 NOTHING = N_("Nothing was measured: no legitimate request was sent after the warm-up.")
 NONE_SUCCEEDED = N_("Load not sustained: no request succeeded. Unsuccessful requests: {count}.")
-FAILED = N_("Load not sustained: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
+FAILED = N_("Error limit exceeded: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
 GROWS = N_("Load not sustained: a queue keeps growing.")
 HANGING = N_("Load not sustained: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
 STORED = N_("Load not sustained: a queue keeps growing, so queueing delay keeps rising.")
+STORED_FAILED = N_("Load not sustained: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
 STORED_NOTHING = N_("No load: no requests were sent.")
 """Templates that stored summaries may contain."""
 

@@ -8,10 +8,12 @@ from simulator.engine.chronicle import Chronicle
 from simulator.engine.garbage import GARBAGE_AFTER as GARBAGE_AFTER, rare_collections
 from simulator.engine.rows import FATES, IN_FLIGHT, OUTSIDE, WAITING
 from simulator.engine.simulation import Measuring, Plan, Segment, Simulation, plan, record
+from simulator.engine.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.document import FORMAT, MAX_SEED, ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.probing import Probing
 from simulator.scenarios.program_replay import check_unchanged, recording_of
 from simulator.scenarios.replayed import replayed
 from simulator.scenarios.size import check_size
@@ -32,6 +34,7 @@ class Playing:
         self._chancy = chancy
         self._simulation = simulation
         self._done = 0
+        self._probing = Probing(simulation, cut.duration_ns)
         self.refused: list[Action] = []
         self.skipped: list[tuple[Action, str]] = []  # what `segments` recorded as refused, with the reason
 
@@ -84,7 +87,7 @@ class Playing:
         made meaningless (a scheduled crash of a server that is down already) is a row in the Trace instead.
         """
         try:
-            yield from record(_Counting(self._simulation, self), self.actions, self.plan, first, lived)
+            yield from record(_Counting(self._simulation, self, self._probing), self.actions, self.plan, first, lived)
         except ActionRefused as refused:
             field = f"{self._deeds[self._done][0]}.{refused.field}"
             raise Mistake(field, Phrase("{field}: {said}", field=field, said=str(refused))) from None
@@ -182,6 +185,11 @@ class Playing:
         return self._simulation.summary() | {
             "events": self.events, "engine_version": ENGINE_VERSION, "digest": self.digest()}
 
+    def timeline(self) -> Timeline | None:
+        """What a report needs besides the summary, of what `segments` has run so far; None if the system has no probe."""
+        skipped = [index for index, action in enumerate(self.actions) if any(action is one for one, _reason in self.skipped)]
+        return self._probing.timeline(skipped, lambda: [] if self._simulation.facts.unjudged else self.told)
+
     def check_only(self) -> None:
         """Before anything is computed: `summary` will not be asked, so a system may skip what only the summary needs."""
         if hasattr(self._simulation, "check_only"):
@@ -195,7 +203,7 @@ class Playing:
         """Free the run's memory now instead of leaving it to the cycle collector. Nothing can be asked afterwards."""
         if hasattr(self._simulation, "close"):
             self._simulation.close()
-        del self._simulation
+        del self._simulation, self._probing
 
     def count(self) -> None:
         """One more of the Actions has been done."""
@@ -214,9 +222,9 @@ class Playing:
 class _Counting:
     """A Simulation that tells its Playing of every Action done, so that a refused one can be named or noted."""
 
-    def __init__(self, simulation: Simulation, playing: Playing):
+    def __init__(self, simulation: Simulation, playing: Playing, probing: Probing):
         self._simulation, self._playing = simulation, playing
-        self.advance, self.keyframe, self.tables = simulation.advance, simulation.keyframe, simulation.tables
+        self.advance, self.keyframe, self.tables = probing.advance, simulation.keyframe, simulation.tables
         self.pass_over = getattr(simulation, "pass_over", None)
 
     def apply(self, action: Action) -> None:

@@ -15,11 +15,16 @@ def flags(history: History) -> list[dict]:
 
     A stale read is flagged where it was answered, a write that was lost or duplicated where it was acknowledged.
     """
+    rows = every_flag(history)
+    kept = min(len(rows), FLAGS_AT_MOST)
+    return [rows[place * len(rows) // kept] for place in range(kept)]
+
+
+def every_flag(history: History) -> list[dict]:
+    """The same without thinning."""
     if len(history.operations) > OPERATIONS_AT_MOST:
         return []
     wrong = {"lost": lost(history)} if recognised(history.operations) == LOG else witnesses(history)
     rows = [{"kind": kind, "operation": number, "at_ns": history.by_id[number].completed_ns, "witness": shown}
             for kind, found in wrong.items() for number, shown in found.items()]
-    rows = sorted((row for row in rows if row["at_ns"] is not None), key=lambda row: (row["at_ns"], row["operation"]))
-    kept = min(len(rows), FLAGS_AT_MOST)
-    return [rows[place * len(rows) // kept] for place in range(kept)]
+    return sorted((row for row in rows if row["at_ns"] is not None), key=lambda row: (row["at_ns"], row["operation"]))

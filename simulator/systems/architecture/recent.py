@@ -35,7 +35,7 @@ NONE = Bottleneck(-1, RESOURCES[0], nan, False)
 class Recent:
     """A sliding window over a run. backlog: at the last sample. utilisation: of each component; NaN for clients.
 
-    highest: the highest of those.
+    highest: the highest of those. bottleneck: that of the last diagnosis.
     """
 
     def __init__(self, run: Run) -> None:
@@ -43,7 +43,7 @@ class Recent:
         self.utilisation, self.highest = [nan] * len(run.config.parts), nan
         self.has_queue = any(part.kind == "queue" for part in run.config.parts)
         self._snapshots = deque([snapshot(run.state, self.backlog)])
-        self._bottleneck, self._samples, self._last_action_ns = NONE, 0, -1
+        self.bottleneck, self._samples, self._last_action_ns = NONE, 0, -1
         self._rows: list[tuple[float, ...]] = []
         self._utilisations: list[list[float]] = []
 
@@ -53,7 +53,7 @@ class Recent:
         if self._samples % SAMPLES_PER_DIAGNOSIS == 0 or run.state.cells["last_action"][0] != self._last_action_ns:
             self._diagnose()
         self._samples += 1
-        bottleneck = self._bottleneck
+        bottleneck = self.bottleneck
         queued = int(backlog.total[nodes_of(run.state, bottleneck.queued_at)].sum()) if bottleneck.queued_at >= 0 else 0
         self._rows.append(
             (
@@ -81,11 +81,11 @@ class Recent:
             earlier.popleft()
         run, last_action_ns, calm = self._run, int(self._run.state.cells["last_action"][0]), None
         is_due = self._samples % SAMPLES_PER_CALM_DIAGNOSIS == 0 or last_action_ns != self._last_action_ns
-        if not is_due and self._bottleneck is not NONE and not self._bottleneck.saturated:
+        if not is_due and self.bottleneck is not NONE and not self.bottleneck.saturated:
             calm = calm_utilisations(run.state, run.config.parts, earlier[0], now)
         if calm is None:
             components, diagnosis = diagnose(run, earlier[0], now)
-            self._bottleneck, self._last_action_ns = diagnosis.bottleneck() or NONE, last_action_ns
+            self.bottleneck, self._last_action_ns = diagnosis.bottleneck() or NONE, last_action_ns
         earlier.append(now)
         shares = [used.utilisation for used in components] if calm is None else calm.tolist()
         self.utilisation = [nan if part.kind == "clients" else share for part, share in zip(run.config.parts, shares, strict=True)]

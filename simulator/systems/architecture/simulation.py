@@ -35,6 +35,7 @@ from simulator.systems.architecture.result_types import SpanSummary, Summary
 from simulator.systems.architecture.segment_writer import SegmentWriter
 from simulator.systems.architecture.state import new_state, with_eligible, with_larger_heap, with_more_tasks
 from simulator.systems.architecture.summary import summary
+from simulator.systems.architecture.timeline_probe import TimelineProbe
 from simulator.systems.architecture.usage import billed, lifetime_ns
 from simulator.systems.architecture.verdicts import take_account
 from simulator.systems.architecture.world import Instance, World
@@ -293,6 +294,10 @@ class Architecture:
         """The results so far."""
         self.recording.drain()
         return summary(self)
+
+    def probe(self) -> TimelineProbe:
+        """A new probe for the run's timeline."""
+        return TimelineProbe(self, self.cut)
 
     def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for a response, requests that have failed so far)."""

@@ -28,6 +28,7 @@ from simulator.systems.load_balancer.layout import (
 )
 from simulator.systems.load_balancer.recorder import Recorder
 from simulator.systems.load_balancer.summary import over_time, summary
+from simulator.systems.load_balancer.timeline_probe import TimelineProbe
 
 TABLES = ("changes", "actions", "rates", "balancer_changes")
 EXACT = 2**53
@@ -273,6 +274,10 @@ class LoadBalancer:
         """The Run's numbers so far, as JSON."""
         self.drain_rows()
         return summary(self)
+
+    def probe(self) -> TimelineProbe:
+        """A new probe for the run's timeline."""
+        return TimelineProbe(self, self.cut)
 
     def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for their answer, requests that have failed so far)."""

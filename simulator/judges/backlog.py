@@ -1,0 +1,30 @@
+"""When a queue is long, and the periods in which it was. The status line in the browser uses the same thresholds."""
+
+from collections.abc import Sequence
+
+from simulator.engine.timeline import Backlog
+
+LONG_PER_SLOT = 10
+"""Queued requests for each slot of a server. Over all servers, half as many are a long queue."""
+LONG_AT_COMPONENT, LONG_PER_CORE = 20, 3
+OVERLOADED = 3
+"""A queue that reaches this multiple of a long one is an overload. Shorter ones occur by chance at high utilisation."""
+MAX_BACKLOGS = 5
+
+
+def backlogs(times_ns: Sequence[int], lengths: Sequence[int], long: int) -> list[Backlog]:
+    """The largest overloads of a queue, in order of time. Each lasts while the queue has more than half of the length `long`."""
+    found: list[Backlog] = []
+    current: Backlog | None = None
+    for at_ns, length in zip(times_ns, lengths, strict=True):
+        if 2 * length <= long:
+            if current:
+                current["until_ns"], current = at_ns, None
+            continue
+        if current is None:
+            found.append(current := Backlog(from_ns=at_ns, until_ns=None, peak_ns=at_ns, peak=length))
+        if length > current["peak"]:
+            current["peak_ns"], current["peak"] = at_ns, length
+    large = [backlog for backlog in found if backlog["peak"] >= OVERLOADED * long]
+    largest = sorted(large, key=lambda backlog: -backlog["peak"])[:MAX_BACKLOGS]
+    return [backlog for backlog in large if backlog in largest or backlog["until_ns"] is None]

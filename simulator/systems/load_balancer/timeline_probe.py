@@ -1,0 +1,58 @@
+"""The probe of a load balancer: its requests at every sample, and the queues that matter most."""
+
+from bisect import bisect_left
+
+import numpy as np
+from numpy.typing import NDArray
+
+from simulator.engine.simulation import Plan
+from simulator.engine.timeline import START, Counts, Queue, Timeline, from_counts
+from simulator.judges.backlog import LONG_PER_SLOT, backlogs
+from simulator.systems.load_balancer.actions import STATES
+from simulator.systems.load_balancer.judgement import Judged, departure_ns
+from simulator.systems.load_balancer.layout import COUNTED, OK, TOTAL
+
+MAX_SERVERS = 3
+
+
+class TimelineProbe:
+    """A timeline.Probe. Failures of requests that were sent during the warm-up do not count."""
+
+    def __init__(self, run: Judged, cut: Plan) -> None:
+        self._run, self._cut, self.step_ns = run, cut, cut.sample_ns
+        self._counts = [START]
+        self._servers: list[NDArray[np.int64]] = []  # by window: [sent or ok, server]
+        self._slots_up: list[int] = []
+
+    def read(self) -> None:
+        """Count the requests. The recorder samples the queues."""
+        state, now_ns = self._run.state, self._run.now_ns
+        outcomes = state.outcomes.tolist()
+        failed, pending = sum(outcomes[COUNTED][OK + 1 :]), int(state.cells["in_system"][0])
+        self._counts.append(Counts(now_ns, self._counts[-1].at_ns, outcomes[TOTAL][OK], failed, pending))
+        if now_ns % self._cut.window_ns == 0 or now_ns == self._cut.duration_ns:
+            self._servers.append(np.stack([state.nodes["sent"], state.nodes["ok"]]))
+            self._slots_up.append(int(state.nodes["slots"][state.nodes["state"] == STATES.index("up")].sum()))
+
+    def timeline(self) -> Timeline:
+        """The timeline so far, with all queues together, and those of the servers at which requests waited longest."""
+        timeline, recorder, nodes = from_counts(self._counts, self._cut.window_ns), self._run.recorder, self._run.state.nodes
+        if not self._servers:
+            return timeline
+        waiting = recorder.waiting(0, len(nodes))
+        rows = [bisect_left(recorder.times, at_ns) for at_ns in timeline["t_ns"]]
+
+        def queue(name: str, lengths: NDArray[np.int64], long: int) -> Queue:
+            return Queue(name=name, long=long, lengths=lengths[rows].tolist(), backlogs=backlogs(recorder.times, lengths.tolist(), long))
+
+        total = waiting.sum(axis=1) + (np.array(recorder.inside).sum(axis=1) if recorder.inside else 0)
+        slots = self._slots_up[min(len(rows) - 1, bisect_left(rows, int(total.argmax())))] or int(nodes["slots"].max())
+        queues = [queue("", total, slots * LONG_PER_SLOT // 2)]
+        waits = (waiting.max(axis=0) + waiting[-1] + 1) * departure_ns(self._run)
+        deepest = int((waiting.max(axis=0) / nodes["slots"]).argmax())
+        for server in dict.fromkeys([*np.argsort(-waits, kind="stable")[:MAX_SERVERS].tolist(), deepest]):
+            sent, ok = np.array([row[:, server] if server < row.shape[1] else (0, 0) for row in self._servers]).T.tolist()
+            found = queue(f"server-{server}", waiting[:, server], LONG_PER_SLOT * int(nodes["slots"][server]))
+            queues.append(found | {"sent": sent, "ok": ok, "pauses": bool(nodes["stops"][server])})
+        timeline["queues"] = queues
+        return timeline
