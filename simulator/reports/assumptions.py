@@ -1,0 +1,212 @@
+"""The faults, changes and guesses that a verdict rests on, as noun phrases for its headline."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+
+from simulator.engine.action import Action
+from simulator.engine.words import N_
+from simulator.reports.model import Mark
+from simulator.reports.result import Result
+from simulator.reports.sentences import capitalised, counted, listed, sentence
+from simulator.reports.units import interval, number, time
+from simulator.scenarios.mistake import Phrase
+
+MAX_IN_HEADLINE, MAX_LISTED, MAX_NAMED = 2, 12, 3
+STATES = {
+    "crash": N_("{target} down"),
+    "shut_down": N_("{target} shut down"),
+    "pause": N_("{target} paused"),
+    "isolate": N_("{target} isolated"),
+    "drain": N_("{target} draining"),
+    "slow": N_("{target} slowed down"),
+    "slower": N_("{target} {factor}× slower"),
+    "slow_disk": N_("a slow disk on {target}"),
+    "partition": N_("a network partition"),
+    "cut": N_("{target} down"),
+    "delay_link": N_("{target} delayed"),
+    "lose": N_("{target} losing messages"),
+    "duplicate_link": N_("{target} duplicating messages"),
+    "cut_uplink": N_("the uplink of {target} down"),
+    "zone_fails": N_("zone {zone} down"),
+    "lose_rack": N_("rack {rack} down"),
+    "rate": N_("{factor}× the load"),
+    "attack": N_("{factor}× the attack traffic"),
+    "poison": N_("{target} sending poisoned updates"),
+}
+"""Actions whose effect lasts until another one ends it."""
+EVENTS = {
+    "remove": N_("{target} removed"),
+    "restart_wiped": N_("the disk of {target} wiped"),
+    "skew": N_("a clock jump on {target}"),
+    "drift": N_("a drifting clock on {target}"),
+    "drop": N_("a message dropped"),
+    "duplicate": N_("a message duplicated"),
+    "delay": N_("a message delayed"),
+    "flush": N_("the caches flushed"),
+    "deploy": N_("a deploy"),
+    "add_server": N_("a server added"),
+    "crash_at": N_("a crash point set on {target}"),
+    "restart": N_("{target} restarted"),
+    "stand": N_("an election started by {target}"),
+    "reset": N_("all connections of {target} closed"),
+    "throttle": N_("the uplink of {target} set to {rate_kb_s} kB/s"),
+    "move": N_("{target} moved to another site"),
+    "roll_out": N_("an update rolled out"),
+    "corrupt": N_("a replica on {target} corrupted"),
+    "add_consumer": N_("a consumer added"),
+    "add_producer": N_("a producer added"),
+    **dict.fromkeys(("add_worker", "add_data_node"), N_("a node added")),
+}
+LINK_FAULTS = ("cut", "delay_link", "lose", "duplicate_link")
+RESTARTS = ("restart", "restart_wiped")
+ENDS = {
+    **dict.fromkeys(RESTARTS, ("crash", "crash_at", "shut_down")),
+    "resume": ("pause",),
+    "crash": ("pause", "drain"),
+    "remove": ("pause", "drain"),
+    "undrain": ("drain",),
+    "mend": LINK_FAULTS,
+    "mend_uplink": ("cut_uplink",),
+    "zone_returns": ("zone_fails",),
+    "restore_rack": ("lose_rack",),
+    "heal": (*LINK_FAULTS, "isolate", "partition", "cut_uplink"),
+    **{kind: (kind,) for kind in ("slow", "slower", "slow_disk", "rate", "attack", "poison", "partition", *LINK_FAULTS[1:])},
+}
+"""The states that an action ends: those of its target, or all if it has none."""
+NORMAL = {"factor": 1, "handling_ms": 0, "share": 0, "how": "none"}
+"""With one of these values, an action restores the normal state."""
+WORKLOAD = ("write", "read", "append", "create", "delete", "send", "request", "propose", "submit", "set_value", "train", "stand")
+"""If a scenario schedules these, they are what is being tested or they set the scene. They are not assumptions."""
+
+
+@dataclass(frozen=True, slots=True)
+class Fault:
+    """An action, or several of one kind at one time. until_ns: when its effect ended, if it did."""
+
+    action: Action
+    kind: str
+    targets: tuple[str, ...]
+    title: str
+    by_user: bool
+    until_ns: int | None = None
+
+    @property
+    def name(self) -> Phrase:
+        """Without its time, such as "server-2 down"."""
+        params = {name: value if isinstance(value, str) else number(value) for name, value in self.action.params.items()}
+        generic = N_("“{title}” on {target}") if self.action.target else N_("“{title}”")
+        is_restart = self.kind == "crash" and self.until_ns == self.action.at_ns
+        template = EVENTS["restart"] if is_restart else STATES.get(self.kind) or EVENTS.get(self.kind) or generic
+        defaults = dict.fromkeys(("factor", "zone", "rack", "rate_kb_s"), "?")
+        return Phrase(template, **defaults | params | {"title": Phrase(self.title), "target": self._target()})
+
+    @property
+    def text(self) -> Phrase:
+        """With its time."""
+        at_ns = self.action.at_ns
+        if self.kind not in STATES or self.until_ns == at_ns:
+            return Phrase(N_("{fault} at {start}"), fault=self.name, start=time(at_ns))
+        if self.until_ns is not None:
+            return Phrase(N_("{fault} from {start} to {end}"), fault=self.name, **interval(at_ns, self.until_ns))
+        return Phrase(N_("{fault} from {start}"), fault=self.name, start=time(at_ns)) if at_ns else self.name
+
+    def _target(self) -> str:
+        if self.kind in LINK_FAULTS:
+            return counted(len(self.targets), (N_("link {name}"), N_("{count} links")), name=self.targets[0].replace("->", " → "))
+        return listed(self.targets) if len(self.targets) <= MAX_NAMED else Phrase(N_("{count} nodes"), count=number(len(self.targets)))
+
+
+def faults_of(result: Result) -> list[Fault]:
+    """What was done to the system, in order of time."""
+    specs = {spec.kind: spec for spec in result.document.facts.actions}
+    faults: list[Fault] = []
+    for given in result.actions:
+        spec = specs.get(given.kind)
+        action = replace(given, params={param.name: param.default for param in spec.params} | given.params) if spec else given
+        fault = Fault(action, _kind(action), (action.target,), spec.title if spec else action.kind, given in result.journal)
+        ended = [index for index, earlier in enumerate(faults) if _ends(fault, earlier)]
+        for index in ended:
+            faults[index] = replace(faults[index], until_ns=action.at_ns)
+        if (fault.by_user or fault.kind not in WORKLOAD) and not _only_repairs(fault, bool(ended)):
+            faults.append(fault)
+    ordered = sorted((_as_it_happened(fault, result) for fault in faults), key=lambda fault: (fault.action.at_ns, fault.kind))
+    groups = groupby(ordered, lambda fault: (fault.action.at_ns, fault.kind, fault.until_ns, fault.action.params))
+    return [_merged([*group]) for _key, group in groups]
+
+
+def lasting(faults: Iterable[Fault]) -> list[Fault]:
+    """The faults whose effect has not ended."""
+    return [fault for fault in faults if fault.until_ns is None and fault.kind in STATES]
+
+
+def marks(faults: Sequence[Fault]) -> tuple[Mark, ...]:
+    """The times at which the faults began."""
+    return tuple(Mark(fault.action.at_ns, fault.name) for fault in faults[:MAX_LISTED] if fault.action.at_ns)
+
+
+def conditions(result: Result) -> list[str]:
+    """What holds for the whole run."""
+    config, found = result.document.config, []
+    if config.get("faulty", "none") != "none":
+        found.append(N_("a planted bug"))  # unnamed, because a challenge may ask for it
+    if (config.get("nemesis") or {}).get("rate_per_s"):
+        found.append(N_("random faults"))
+    if result.raw.get("guess_note"):
+        found.append(N_("guessed values"))
+    stopped = [] if result.stopped_ns is None else [Phrase(N_("the run stopped early at {time}"), time=time(result.stopped_ns))]
+    return [*map(Phrase, found), *stopped]
+
+
+def main_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:
+    """Those that fit into a headline. If there are too many faults, the user's latest one is named, or else one that lasts."""
+    if len(faults) <= MAX_IN_HEADLINE:
+        return [*general, *(fault.text for fault in faults)]
+    named = next((fault for fault in reversed(faults) if fault.by_user), None) or next(iter(lasting(faults)), None)
+    named = named or next((fault for fault in faults if fault.kind in STATES), faults[0])
+    return [*general, named.text, Phrase(N_("{count} other faults or changes"), count=number(len(faults) - 1))]
+
+
+def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:
+    """For the list beside the headline."""
+    more = [Phrase(N_("{count} other faults or changes"), count=number(len(faults) - MAX_LISTED))] if faults[MAX_LISTED + 1 :] else []
+    return [capitalised(text) for text in (*general, *(fault.text for fault in (faults[:MAX_LISTED] if more else faults)), *more)]
+
+
+def headline(assumptions: Sequence[str], claim: str) -> Phrase:
+    """The sentence that makes `claim` under the assumptions."""
+    return sentence(Phrase(N_("with {assumptions}, {claim}"), assumptions=listed(assumptions), claim=claim) if assumptions else claim)
+
+
+def _kind(action: Action) -> str:
+    """Systems use different names for the same fault, and one name for different ones."""
+    if action.kind in ("slow", "pace") and "factor" in action.params:
+        return "slower"
+    return "poison" if action.kind == "attack" and "how" in action.params else action.kind
+
+
+def _ends(fault: Fault, earlier: Fault) -> bool:
+    place = ("zone", "rack")
+    is_same_place = all(fault.action.params.get(name) == earlier.action.params.get(name) for name in place)
+    is_affected = fault.action.target in ("", earlier.action.target) and is_same_place
+    return earlier.until_ns is None and earlier.kind in ENDS.get(fault.kind, ()) and is_affected
+
+
+def _only_repairs(fault: Fault, has_ended: bool) -> bool:
+    if fault.kind in STATES:
+        return any(fault.action.params.get(name) == value for name, value in NORMAL.items())
+    return has_ended and fault.kind not in ("remove", "restart_wiped")
+
+
+def _as_it_happened(fault: Fault, result: Result) -> Fault:
+    """A crash point takes effect later or never, and a node may be restarted by something other than an action."""
+    outages = result.timeline.get("outages", ()) if result.timeline and fault.kind in ("crash", "crash_at") else ()
+    for node, from_ns, until_ns in outages:
+        if node == fault.action.target and from_ns >= fault.action.at_ns:
+            return replace(fault, kind="crash", action=replace(fault.action, at_ns=from_ns, params={}), until_ns=until_ns)
+    return fault
+
+
+def _merged(group: list[Fault]) -> Fault:
+    targets = tuple(dict.fromkeys(fault.action.target for fault in group))
+    return replace(group[0], targets=targets, by_user=any(fault.by_user for fault in group))

@@ -1,0 +1,244 @@
+"""Facts about what clients got: failures, periods without a success, operations that hang, and wrong results."""
+
+from collections.abc import Iterator
+from math import ceil, floor, log10
+
+from simulator.engine.timeline import BURST_GAP_WINDOWS, Burst, Stall
+from simulator.engine.words import N_
+from simulator.reports import quantities
+from simulator.reports.columns import FAILURE_REASONS, column
+from simulator.reports.facts import LASTING, Fact
+from simulator.reports.model import Severity
+from simulator.reports.result import Result
+from simulator.reports.sentences import counted, joined, listed
+from simulator.reports.units import interval, number, percent, time
+from simulator.scenarios.mistake import Phrase
+
+SERIOUS = {True: 0.01, False: 0.1}
+"""The share of all requests (True) or operations (False) from which failures are a failure of the run, and not a warning."""
+LONG_OUTAGE = 0.1
+"""Of the run. A protocol may pause for less, for example during an election."""
+MIN_FAILURES = 3
+"""Fewer failures in a row may be chance."""
+CRASH_REASONS = {"crashed", "refused", "lost", "no_server", "no_instance"}
+LONG_OPERATIONS = ("federated_learning", "sharded_files", "edge")
+"""In these systems an operation may take far longer than the others, so only failures show that there is no progress."""
+NOUNS = {
+    "request": (N_("request"), (N_("{count} request"), N_("{count} requests"))),
+    "write": (N_("write"), (N_("{count} write"), N_("{count} writes"))),
+    "round": (N_("round"), (N_("{count} round"), N_("{count} rounds"))),
+    "task": (N_("task"), (N_("{count} task"), N_("{count} tasks"))),
+    "job": (N_("job"), (N_("{count} job"), N_("{count} jobs"))),
+    "transaction": (N_("transaction"), (N_("{count} transaction"), N_("{count} transactions"))),
+    "operation": (N_("operation"), (N_("{count} operation"), N_("{count} operations"))),
+}
+NOUN_OF_SYSTEM = {
+    "replicated_log": "write",
+    "federated_learning": "round",
+    "edge": "task",
+    "map_reduce": "job",
+    "two_phase_commit": "transaction",
+}
+ANOMALIES = {
+    "lost": (Severity.FAILURE, N_("Lost writes"), (N_("{count} lost write"), N_("{count} lost writes"))),
+    "duplicated": (Severity.FAILURE, N_("Duplicated writes"), (N_("{count} duplicated write"), N_("{count} duplicated writes"))),
+    "stale": (Severity.WARNING, N_("Stale reads"), (N_("{count} stale read"), N_("{count} stale reads"))),
+}
+THERE_WERE = (N_("there was {what}"), N_("there were {what}"))
+
+
+def units(result: Result, count: int | None = None) -> Phrase:
+    """What the clients of the system send, in the singular or with a count."""
+    single, forms = NOUNS["request" if result.is_load else NOUN_OF_SYSTEM.get(result.document.system, "operation")]
+    return Phrase(single) if count is None else counted(count, forms)
+
+
+def attempted(result: Result) -> int:
+    """The number of requests or operations, without a consumer's polls."""
+    return result.timeline.get("operations", result.totals.sent) if result.timeline else result.totals.sent
+
+
+def client_facts(result: Result) -> Iterator[Fact]:
+    """The facts, most telling first."""
+    yield from _anomalies(result)
+    if result.document.system == "map_reduce":  # its only operation is the job
+        return
+    if stall := _stall(result):
+        yield _outage(result, stall)
+    if failed := int(quantities.failures([result]).value(result) or 0):
+        yield _crash_losses(result, failed) or _failures(result, failed, is_down=bool(stall and not stall["ended"]))
+    if not stall or stall["ended"]:
+        yield from _hanging(result)
+
+
+def _stall(result: Result) -> Stall | None:
+    """The period without a success that lasts to the end, or else the longest."""
+
+    def counts(stall: Stall) -> bool:
+        length_ns, limit_ns = stall["until_ns"] - stall["from_ns"], result.latency_limit_ns
+        if length_ns < limit_ns or stall["until_ns"] <= result.start_ns:
+            return False
+        is_faulty = any(action.at_ns <= stall["until_ns"] for action in result.actions)
+        if result.document.system in LONG_OPERATIONS:
+            return stall["failed"] >= MIN_FAILURES or (is_faulty and not stall["ended"] and length_ns >= 3 * limit_ns)
+        return stall["failed"] >= MIN_FAILURES or (stall["pending_ns"] >= limit_ns * (1 if is_faulty else 3))
+
+    stalls = filter(counts, result.timeline["stalls"] if result.timeline else ())
+    return max(stalls, key=lambda stall: (not stall["ended"], stall["until_ns"] - stall["from_ns"]), default=None)
+
+
+def _outage(result: Result, stall: Stall) -> Fact:
+    from_ns, until_ns = stall["from_ns"], stall["until_ns"] if stall["ended"] else result.end_ns
+    values = {"unit": units(result), **interval(from_ns, until_ns)}
+    if stall["ended"]:
+        claim = Phrase(N_("no {unit} succeeded from {start} to {end}"), **values)
+    else:
+        has_succeeded = result.timeline and result.timeline["ok"][-1]
+        claim = Phrase(N_("no {unit} succeeded after {start}") if has_succeeded else N_("no {unit} succeeded"), **values)
+    failed = Phrase(N_("In that time, {units} failed or timed out."), units=units(result, stall["failed"])) if stall["failed"] else ""
+    is_brief = stall["ended"] and not result.is_load and until_ns - from_ns < LONG_OUTAGE * result.end_ns
+    return Fact(
+        "outage",
+        Severity.WARNING if is_brief else Severity.FAILURE,
+        claim,
+        quantities.successes(result.is_load),
+        Phrase(N_("an outage of {time}") if stall["ended"] else N_("an outage that does not end"), time=time(until_ns - from_ns)),
+        (until_ns - from_ns) * (1 if stall["ended"] else LASTING),
+        joined(failed, Phrase(N_("Service resumed afterwards.") if stall["ended"] else N_("Service had not resumed when the run ended."))),
+        {"failed": stall["failed"], "ended": stall["ended"]},
+        (from_ns, until_ns),
+        (from_ns + stall["until_ns"]) // 2 if stall["ended"] else stall["until_ns"],
+    )
+
+
+def _crash_losses(result: Result, failed: int) -> Fact | None:
+    """Failures that are all due to one crash, and stop soon after it."""
+    bursts = result.timeline["bursts"] if result.timeline and result.is_load else []
+    reasons = {reason for reason, count in result.summary.get("outcomes", {}).items() if count}
+    if len(bursts) != 1 or not reasons <= CRASH_REASONS or _is_ongoing(result, bursts[0]):
+        return None
+    first_ns, last_ns = bursts[0]["from_ns"], bursts[0]["until_ns"]
+    crashes = {action.at_ns for action in result.actions if action.kind in ("crash", "zone_fails") and action.at_ns <= last_ns}
+    if len(crashes) != 1 or not -result.window_ns <= first_ns - (at_ns := crashes.pop()) <= BURST_GAP_WINDOWS * result.window_ns:
+        return None
+    within_ns = _rounded_up(max(1, last_ns - at_ns))
+    return Fact(
+        "crash_losses",
+        _severity(result, failed),
+        Phrase(N_("the crash cost {units}, all within {time}"), units=units(result, failed), time=time(within_ns)),
+        quantities.failures,
+        _label(result, failed),
+        failed,
+        joined(_reasons(result), Phrase(N_("No request failed after that."))),
+        {"failed": failed, "within_ns": within_ns},
+        (at_ns, last_ns),
+        last_ns,
+        topic="failures",
+    )
+
+
+def _failures(result: Result, failed: int, is_down: bool) -> Fact:
+    """is_down: nothing succeeds at the end, which is a finding of its own."""
+    bursts, sent = result.timeline["bursts"] if result.timeline else [], attempted(result)
+    template = N_("{count} of {units} failed or timed out") if result.totals.unknown else N_("{count} of {units} failed")
+    claim = total = Phrase(template, count=number(failed), units=units(result, sent))
+    severity, detail = _severity(result, failed), _reasons(result)
+    evidence: dict[str, float] = {"failed": failed, "sent": sent}
+    window = (bursts[0]["from_ns"], bursts[-1]["until_ns"]) if bursts else None
+    main = max(bursts, key=lambda burst: burst["failed"], default=None)
+    if window and main and window[1] - window[0] < 0.8 * (result.end_ns - result.start_ns):
+        if _is_ongoing(result, main) and main["failed"] == failed and result.is_load and not is_down:
+            evidence["share"] = share = failed / (failed + main["ok"])
+            claim = Phrase(N_("{share} of requests failed from {start} on"), share=percent(share, 0), start=time(window[0]))
+            detail = joined(Phrase(N_("Over the whole run, {total}."), total=total), detail)
+            severity = Severity.FAILURE if share >= SERIOUS[True] else severity
+        elif window[0] == window[1]:
+            claim = Phrase(N_("{total}, at {time}"), total=total, time=time(window[0]))
+        else:
+            template = N_("{total}, between {start} and {end}") if failed == 1 else N_("{total}, all between {start} and {end}")
+            claim = Phrase(template, total=total, **interval(*window))
+    at_ns = main and (main["until_ns"] if failed < 2 * MIN_FAILURES else (main["from_ns"] + main["until_ns"]) // 2)
+    return Fact("failures", severity, claim, quantities.failures, _label(result, failed), failed, detail, evidence, window, at_ns)
+
+
+def _is_ongoing(result: Result, burst: Burst) -> bool:
+    return burst["until_ns"] > result.end_ns - result.window_ns and burst["failed"] >= 2 * MIN_FAILURES
+
+
+def _severity(result: Result, failed: int) -> Severity:
+    return Severity.FAILURE if failed >= max(MIN_FAILURES, SERIOUS[result.is_load] * attempted(result)) else Severity.WARNING
+
+
+def _label(result: Result, failed: int) -> Phrase:
+    if result.is_load:
+        return counted(failed, (N_("{count} failed request"), N_("{count} failed requests")))
+    return counted(failed, (N_("{count} failed operation"), N_("{count} failed operations")))
+
+
+def _reasons(result: Result) -> str:
+    """Why they failed. The outcomes of an architecture include those of attackers, and are then left out."""
+    if result.totals.unknown and attempted(result) == result.totals.sent:
+        forms = (
+            N_("The outcome of {count} is unknown: it may have taken effect."),
+            N_("The outcome of {count} is unknown: they may have taken effect."),
+        )
+        return counted(result.totals.unknown, forms)
+    outcomes = {} if "users" in result.summary else result.summary.get("outcomes", {})
+    parts = [
+        Phrase(N_("{count} {reason}"), count=number(count), reason=Phrase(FAILURE_REASONS.get(reason, reason)))
+        for reason, count in sorted(outcomes.items(), key=lambda item: -item[1])
+        if count
+    ]
+    return joined(Phrase(N_("Failures: {reasons}."), reasons=listed(parts)) if parts else "", result.sentence("failures"))
+
+
+def _hanging(result: Result) -> Iterator[Fact]:
+    since_ns = result.timeline.get("oldest_pending_ns") if result.timeline else None
+    if since_ns is None or result.document.system in LONG_OPERATIONS or result.end_ns - since_ns < 3 * result.latency_limit_ns:
+        return
+    age = time(result.end_ns - since_ns)
+    yield Fact(
+        "hanging",
+        Severity.WARNING,
+        Phrase(N_("{units} had been pending for {time} when the run ended"), units=units(result, 1), time=age),
+        quantities.successes(result.is_load),
+        Phrase(N_("an operation that hangs")),
+        detail=Phrase(N_("That is the oldest of those that are still pending.")) if result.totals.pending > 1 else "",
+        window=(since_ns, result.end_ns),
+    )
+
+
+def _anomalies(result: Result) -> Iterator[Fact]:
+    """What the history proves. Where the system counts the same thing itself, system_facts.py reports its count."""
+    for kind, anomaly in (result.timeline.get("anomalies", {}) if result.timeline else {}).items():
+        if result.metric(kind) or (kind == "duplicated" and result.metric("stale")):  # a stale read also looks like a write that came back
+            continue
+        (severity, title, forms), count, first_ns = ANOMALIES[kind], anomaly["count"], anomaly["times_ns"][0]
+
+        def times_ns(lane: Result, kind: str = kind) -> list[int]:
+            found = lane.timeline.get("anomalies", {}).get(kind) if lane.timeline else None
+            return found["times_ns"] if found else []
+
+        def total(lane: Result, kind: str = kind) -> float:
+            found = lane.timeline.get("anomalies", {}).get(kind) if lane.timeline else None
+            return found["count"] if found else 0
+
+        yield Fact(
+            "anomaly",
+            severity,
+            Phrase(THERE_WERE[count != 1], what=counted(count, forms)),
+            quantities.moments(column(kind, title, "", -1), times_ns, total),
+            counted(count, forms),
+            count,
+            Phrase(N_("The clients' history shows the first at {time}."), time=time(first_ns)),
+            {"anomaly": kind, "count": count},
+            (first_ns, result.end_ns),
+            first_ns,
+            topic=kind,
+        )
+
+
+def _rounded_up(ns: int) -> int:
+    """To two significant digits."""
+    step = 10 ** max(0, floor(log10(ns)) - 1)
+    return int(ceil(ns / step) * step)

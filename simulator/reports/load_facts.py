@@ -1,0 +1,294 @@
+"""Facts about a system under load: queues that keep growing, overloads that pass, unprocessed work, the SLO and the bottleneck."""
+
+from bisect import bisect_left
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from simulator.engine.clock import S
+from simulator.engine.timeline import Backlog, Queue
+from simulator.engine.words import N_
+from simulator.judges import messages, objective, service, stability
+from simulator.reports import quantities
+from simulator.reports.client_facts import SERIOUS, THERE_WERE, units
+from simulator.reports.columns import UTILISATION, column
+from simulator.reports.facts import Fact
+from simulator.reports.model import Column, Severity
+from simulator.reports.quantities import Points, Quantity
+from simulator.reports.result import Result
+from simulator.reports.sentences import counted, joined
+from simulator.reports.units import interval, number, percent, time
+from simulator.scenarios.mistake import Phrase, restored
+
+MIN_TREND = 0.15
+"""The share of a run over which a queue's growth is measured at least."""
+UNSETTLED = 0.05
+"""If this share of all requests is queued at the end, the run does not show that the system keeps up."""
+STALLS = ("paused", "unreachable", "down", "deadlock", "slow", "errors", "network", "single_flight")
+"""Causes of a queue other than a lack of capacity."""
+REQUESTS = (N_("{count} request"), N_("{count} requests"))
+MESSAGES = (N_("{count} message"), N_("{count} messages"))
+
+
+class Growth(NamedTuple):
+    """A queue from one window, `first`, to the end of the run."""
+
+    queue: Queue
+    first: int
+    from_ns: int
+    until_ns: int
+
+    def per_s(self, totals: list[int]) -> float:
+        """The mean increase of a series of the queue."""
+        return (totals[-1] - totals[self.first]) * S / (self.until_ns - self.from_ns)
+
+
+def load_facts(result: Result) -> Iterator[Fact]:
+    """The facts that come before those about clients, most telling first."""
+    growing = None if result.summary["stable"] else growth(result)
+    if not result.summary["stable"]:
+        yield _growing(result, growing)
+    backlogs = [(queue, backlog) for queue in result.queues for backlog in queue["backlogs"] if backlog["peak_ns"] > result.start_ns]
+    ongoing = [pair for pair in backlogs if pair[1]["until_ns"] is None]
+    if ongoing and result.summary["stable"]:
+        yield _still_queued(result, *_worst(ongoing))
+    if passed := [pair for pair in backlogs if pair not in ongoing]:
+        yield _overload(result, *_worst(passed))
+
+
+def further_load_facts(result: Result) -> Iterator[Fact]:
+    """The facts that come after those about clients."""
+    yield from _unanswered(result)
+    yield from _dead_letters(result)
+    yield from _slo(result)
+    yield from _bottleneck(result)
+    yield from _too_little_evidence(result)
+
+
+def growth(result: Result) -> Growth | None:
+    """The queue that the checker found to grow, since it last was short or since the last action; None if no growth is visible."""
+    values, details = result.summary.get("stability_values", {}), result.summary.get("bottleneck_details")
+    name = details["queued_at"] if details else values.get("server", "") if "count" not in values else ""
+    longest = max(result.queues, key=lambda queue: queue["lengths"][-1] / queue["long"], default=None)
+    queue = result.queue(name or "") or longest
+    if queue is None or result.timeline is None:
+        return None
+    times, lengths = result.timeline["t_ns"], queue["lengths"]
+    latest = bisect_left(times, (1 - MIN_TREND) * result.end_ns)
+    first = max((index for index, length in enumerate(lengths) if length <= lengths[-1] / 50), default=0)
+    first = max([first, *(index for action in result.actions if (index := bisect_left(times, action.at_ns)) <= latest)])
+    is_visible = first < len(times) - 1 and lengths[-1] > max(lengths[first], queue["long"] / 2)
+    return Growth(queue, first, times[first], times[-1]) if is_visible else None
+
+
+def failed_during(result: Result, from_ns: int, until_ns: int) -> int:
+    """The requests that failed in the windows that overlap a period; all of them, if that is not known."""
+    if result.timeline is None:
+        return result.totals.failed
+    times, totals = result.timeline["t_ns"], [0, *result.timeline["failed"]]
+    return totals[min(len(times), bisect_left(times, until_ns) + 1)] - totals[bisect_left(times, from_ns)]
+
+
+def _growing(result: Result, found: Growth | None) -> Fact:
+    if found is None:
+        exceeds = result.timeline and result.summary.get("stability_template") in (stability.OVERLOAD, stability.ONE_SERVER)
+        claim = Phrase(N_("the load exceeds the capacity") if exceeds else N_("a queue keeps growing"))
+        quantity = quantities.queue_length(result.queues[0]["name"], result.end_ns) if result.queues else quantities.successes(True)
+        return Fact("growing", Severity.FAILURE, claim, quantity, Phrase(N_("a growing queue")), detail=result.sentence("stability") or "")
+    queue, name = found.queue, found.queue["name"]
+    rate, length = found.per_s(queue["lengths"]), queue["lengths"][-1]
+    template = (
+        N_("the queue at {place} grows by about {rate} a second") if name else N_("the queues grow by about {rate} requests a second")
+    )
+    served = found.per_s(queue["ok"]) if "ok" in queue else 0
+    return Fact(
+        "growing",
+        Severity.FAILURE,
+        Phrase(template, place=name, rate=number(rate, 2 if rate < 5 else 1)),
+        _length(result, queue),
+        Phrase(N_("a growing queue at {place}") if name else N_("a growing queue"), place=name),
+        detail=joined(
+            Phrase(N_("That is the mean from {start} to {end}."), **interval(found.from_ns, found.until_ns)),
+            Phrase(N_("At the end, {held} queued."), held=_held(queue, length, True)),
+            Phrase(N_("Serving them would take {time}."), time=time(length / served * S)) if served else "",
+            result.sentence("bottleneck_sentence") or (result.sentence("stability") if not name else ""),
+        ),
+        evidence={"place": name, "per_s": rate, "queued": length},
+        window=(found.from_ns, found.until_ns),
+    )
+
+
+def _held(queue: Queue, count: int, with_verb: bool = False) -> Phrase:
+    items = counted(count, MESSAGES if queue.get("holds_messages") else REQUESTS)
+    return Phrase(N_("{items} was") if count == 1 else N_("{items} were"), items=items) if with_verb else items
+
+
+def _length(result: Result, queue: Queue, at_peak: bool = False) -> Quantity:
+    return quantities.queue_length(queue["name"], result.end_ns, queue.get("holds_messages", False), at_peak)
+
+
+def _worst(backlogs: list[tuple[Queue, Backlog]]) -> tuple[Queue, Backlog]:
+    """The largest. All queues together count only if no single one holds more than half of their requests."""
+    return max(backlogs, key=lambda pair: pair[1]["peak"] * (1 if pair[0]["name"] else 0.5))
+
+
+def _place(queue: Queue) -> str:
+    return queue["name"] or Phrase(N_("the load balancer and its servers"))
+
+
+def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
+    from_ns, until_ns, peak = backlog["from_ns"], backlog["until_ns"] or result.end_ns, backlog["peak"]
+    cause, resource = backlog.get("cause", (queue["name"], "cores" if "sent" in result.summary else "slow"))
+    is_paused = queue.get("pauses") or any(action.kind == "pause" and action.at_ns <= backlog["peak_ns"] for action in result.actions)
+    if resource in STALLS or (is_paused and "cause" not in backlog):
+        template, cause = N_("a backlog built up at {place} at {start} and lasted until {end}"), _place(queue)
+    else:
+        template = N_("{place} was overloaded from {start} to {end}") if cause else N_("the system was overloaded from {start} to {end}")
+    is_serious = failed_during(result, from_ns, until_ns) >= max(SERIOUS[True] * result.totals.sent, result.totals.failed / 2)
+    values = {"held": _held(queue, peak, True), "place": _place(queue), "time": time(backlog["peak_ns"])}
+    return Fact(
+        "overload",
+        Severity.FAILURE if is_serious else Severity.WARNING,
+        Phrase(template, place=cause, **interval(from_ns, until_ns)),
+        _length(result, queue, at_peak=True),
+        Phrase(N_("a backlog of up to {held}"), held=_held(queue, peak)),
+        peak,
+        Phrase(N_("At the peak, at {time}, {held} queued at {place}."), **values),
+        {"place": queue["name"], "peak": peak},
+        (from_ns, until_ns),
+        backlog["peak_ns"],
+    )
+
+
+def _still_queued(result: Result, queue: Queue, backlog: Backlog) -> Fact:
+    """A long queue at the end, which the checker does not find to grow steadily."""
+    length, peak = queue["lengths"][-1], backlog["peak"]
+    values = {"held": _held(queue, length, True), "place": _place(queue)}
+    detail = N_("The backlog began at {start}. Its peak was {peak}, at {end}. Only a longer run can show when it drains, if ever.")
+    return Fact(
+        "backlog",
+        Severity.FAILURE if 2 * length >= peak else Severity.WARNING,
+        Phrase(N_("{held} still queued at {place} when the run ended"), **values),
+        _length(result, queue),
+        Phrase(N_("a backlog of {held} at the end"), held=_held(queue, length)),
+        length,
+        Phrase(detail, peak=number(peak), **interval(backlog["from_ns"], backlog["peak_ns"])),
+        {"place": queue["name"], "queued": length, "peak": peak},
+        (backlog["from_ns"], result.end_ns),
+    )
+
+
+def _unanswered(result: Result) -> Iterator[Fact]:
+    """Work that hangs although no queue keeps growing."""
+    template, values = result.summary.get("service_template"), result.summary.get("service_values", {})
+    counted_as_failed = int(values.get("failed", "0").replace(",", "")) if template in (service.FAILED, service.STORED_FAILED) else 0
+    overdue = result.summary.get("overdue") or max(0, counted_as_failed - result.totals.failed)
+    if not result.summary["stable"]:
+        return
+    if template == service.HANGING:
+        claim, count = (
+            Phrase(N_("{hanging} of {users} users are stuck waiting for a response"), **values),
+            int(values["hanging"].replace(",", "")),
+        )
+    elif template == messages.OVERDUE:
+        claim = Phrase(N_("{missed} of {messages} messages in {queue} are overdue, dead-lettered or lost"), **values)
+        count = int(values["missed"].replace(",", ""))
+    elif overdue:
+        claim, count = Phrase(N_("the run ended with {units} overdue"), units=units(result, overdue)), overdue
+    else:
+        return
+    detail = Phrase(N_("They have waited far longer than usual, and count as unsuccessful."))
+    label = Phrase(N_("{count} overdue at the end"), count=number(count))
+    yield Fact("overdue", Severity.FAILURE, claim, quantities.successes(True), label, count, detail, {"count": count})
+
+
+def _dead_letters(result: Result) -> Iterator[Fact]:
+    def missed(lane: Result) -> int:
+        return sum(queue["dead_letters"] + queue["lost"] for queue in lane.summary.get("queues", ()))
+
+    if not (count := missed(result)):
+        return
+    queues = [queue for queue in result.summary["queues"] if queue["dead_letters"] + queue["lost"]]
+    label = counted(count, (N_("{count} dead-lettered or lost message"), N_("{count} dead-lettered or lost messages")))
+    template = N_("In {name}: {dead_letters:,} dead-lettered and {lost:,} lost, of {accepted:,}.")
+    is_serious = any(queue["dead_letters"] + queue["lost"] > SERIOUS[True] * queue["accepted"] for queue in queues)
+    yield Fact(
+        "dead_letters",
+        Severity.FAILURE if is_serious else Severity.WARNING,
+        Phrase(THERE_WERE[count != 1], what=label),
+        Quantity(column("dead_letters", N_("Dead-lettered or lost messages"), "", -1), missed),
+        label,
+        count,
+        joined(*(Phrase(template, **queue) for queue in queues)),
+        {"count": count},
+        (0, result.end_ns),
+    )
+
+
+def _slo(result: Result) -> Iterator[Fact]:
+    slo = result.summary.get("objective")
+    if not slo or slo["template"] == objective.NOTHING:
+        return
+    is_latency = (slo["late_budget"] or 0) >= (slo["failure_budget"] or 0) and slo["late_budget"] is not None
+
+    def used(lane: Result) -> float | None:
+        other = lane.summary.get("objective")
+        return other and (other["late_budget"] if is_latency else other["failure_budget"])
+
+    def points(lane: Result) -> Points | None:
+        spent = other["spent"] if (other := lane.summary.get("objective")) else {}
+        shares = spent.get("late" if is_latency else "failures")
+        return [(0, 0), *zip(map(int, spent["t_ns"]), shares, strict=True)] if shares else None
+
+    title = Phrase(N_("Error budget used: latency") if is_latency else N_("Error budget used: errors"))
+    quantity = Quantity(Column("budget", title, "share", -1), used, title, "share", points, limit=(1, Phrase(N_("the whole budget"))))
+    yield Fact(
+        "slo",
+        Severity.OK if slo["met"] else Severity.FAILURE,
+        Phrase(N_("the SLO is met") if slo["met"] else N_("the SLO is missed")),
+        quantity,
+        Phrase(N_("a missed SLO")),
+        detail=restored(dict(slo)),
+        evidence={"met": slo["met"]},
+    )
+
+
+def _bottleneck(result: Result) -> Iterator[Fact]:
+    """The diagnosis of the whole run. An average says nothing about an overload that came and went, so it is then left out."""
+    found, diagnosis = result.summary.get("bottleneck_details"), result.sentence("bottleneck_sentence")
+    if not (found and diagnosis and result.summary["stable"]):
+        return
+    if not found["saturated"] and (result.totals.failed or any(queue["backlogs"] for queue in result.queues)):
+        return
+    name = found["component"]
+
+    def utilisation(lane: Result) -> float | None:
+        other = lane.summary.get("bottleneck_details")
+        return other["utilisation"] if other and other["component"] == name else None
+
+    title = Phrase(N_("Utilisation of {component}"), component=name)
+    claim = (
+        N_("{component} is the bottleneck") if found["saturated"] else N_("{component} would saturate first, at {share} utilisation now")
+    )
+    yield Fact(
+        "bottleneck",
+        Severity.WARNING if found["saturated"] else Severity.NOTE,
+        Phrase(claim, component=name, share=percent(found["utilisation"], 0)),
+        Quantity(Column(UTILISATION.key, title, "share"), utilisation, limit=(1, Phrase(N_("saturated")))),
+        Phrase(N_("a bottleneck at {component}"), component=name),
+        detail=diagnosis,
+        evidence={"component": name, "saturated": found["saturated"], "utilisation": found["utilisation"]},
+    )
+
+
+def _too_little_evidence(result: Result) -> Iterator[Fact]:
+    totals, queued = result.totals, max((queue["lengths"][-1] for queue in result.queues), default=0)
+    if not result.summary["stable"] or any(backlog["until_ns"] is None for queue in result.queues for backlog in queue["backlogs"]):
+        return
+    if not totals.ok + totals.failed:
+        claim, detail = N_("nothing was measured"), N_("No legitimate request was both sent after the warm-up and finished.")
+    elif result.summary.get("stability_template") == stability.TOO_SHORT or queued >= max(10, UNSETTLED * totals.sent):
+        claim, detail = N_("the run is too short to tell whether the system keeps up"), N_("Queued at the end: {count}. Run it for longer.")
+    else:
+        return
+    quantity = _length(result, result.queues[0]) if result.queues else quantities.successes(True)
+    yield Fact("undecided", Severity.UNDECIDED, Phrase(claim), quantity, detail=Phrase(detail, count=number(queued)))

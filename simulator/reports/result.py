@@ -1,0 +1,196 @@
+"""What the report of a run is made from, with types for the parts of a summary that it reads."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import NamedTuple, TypedDict, cast
+
+from simulator.engine.action import Action
+from simulator.engine.clock import MS, S
+from simulator.engine.timeline import Queue, Timeline
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase, restored
+
+Values = dict[str, object]
+HANGING_LATENCIES = 5
+"""An operation hangs once it has taken this many times the median latency, and at least a second or an eighth of the run."""
+
+
+class Violation(TypedDict):
+    """A row of `breaches`."""
+
+    property: str
+    at_ns: int
+    template: str
+    values: Values
+
+
+class Metric(TypedDict):
+    """A figure that a system declares."""
+
+    key: str
+    title: str
+    value: float | str | None
+    unit: str
+
+
+class Slo(TypedDict):
+    """The SLO with its outcome. spent: the error budgets over time."""
+
+    met: bool
+    template: str
+    values: Values
+    late_budget: float | None
+    failure_budget: float | None
+    spent: dict[str, list[float]]
+
+
+class Bottleneck(TypedDict):
+    """The component that limits an architecture, and the one at which requests queue for it."""
+
+    component: str
+    saturated: bool
+    utilisation: float
+    queued_at: str | None
+
+
+class Messages(TypedDict):
+    """The messages of an architecture's queue."""
+
+    name: str
+    accepted: int
+    dead_letters: int
+    lost: int
+    pending: int
+
+
+class Summary(TypedDict, total=False):
+    """Each kernel has some of these fields, and earlier releases stored fewer."""
+
+    events: int
+    span_s: float
+    sent: int
+    ok: int
+    failed: int
+    in_system: int
+    operations: dict[str, int]
+    users: dict[str, int]
+    outcomes: dict[str, int]
+    overdue: int
+    latency_ms: dict[str, float | None]
+    stable: bool
+    stability_template: str
+    stability_values: dict[str, str]
+    service_template: str
+    service_values: dict[str, str]
+    objective: Slo | None
+    bottleneck_details: Bottleneck | None
+    queues: list[Messages]
+    breaches: list[Violation]
+    promises: list[str]
+    reached: dict[str, int | None]
+    metrics: list[Metric]
+    prediction: dict[str, str]
+
+
+class Totals(NamedTuple):
+    """The outcomes of the clients' requests or operations; those of attackers do not count. rejected: see Timeline."""
+
+    ok: int
+    failed: int
+    pending: int
+    unknown: int = 0
+    rejected: int = 0
+
+    @property
+    def sent(self) -> int:
+        """All of them."""
+        return sum(self)
+
+
+@dataclass(frozen=True)
+class Result:
+    """A run that has ended. timeline: None if an earlier release stored it. stopped_ns: where a limit ended it early."""
+
+    document: ScenarioDocument
+    raw: Mapping[str, object]
+    timeline: Timeline | None = None
+    journal: Sequence[Action] = ()
+    warnings: Sequence[str] = ()
+    stopped_ns: int | None = None
+
+    @property
+    def summary(self) -> Summary:
+        """`raw`, with types."""
+        return cast(Summary, self.raw)
+
+    @property
+    def start_ns(self) -> int:
+        """The end of the warm-up, which only systems under load have."""
+        return min(self.document.warm_up_ns, self.end_ns) if self.is_load else 0
+
+    @property
+    def end_ns(self) -> int:
+        """The end of what was simulated."""
+        return self.document.duration_ns if self.stopped_ns is None else self.stopped_ns
+
+    @property
+    def window_ns(self) -> int:
+        """The resolution of the timeline's series."""
+        return self.timeline["t_ns"][0] if self.timeline else self.end_ns
+
+    @property
+    def is_load(self) -> bool:
+        """Whether the system serves a load of requests, rather than running a protocol."""
+        return "stable" in self.summary
+
+    @property
+    def latency_limit_ns(self) -> float:
+        """How long an operation may take before it hangs."""
+        median_ms = self.summary.get("latency_ms", {}).get("p50")
+        if median_ms is None:
+            return min(10 * S, max(self.end_ns / 10, min(2 * S, self.end_ns / 3)))
+        return max(min(S, self.end_ns / 8), HANGING_LATENCIES * median_ms * MS)
+
+    @cached_property
+    def totals(self) -> Totals:
+        """The totals of the measured part of the run."""
+        summary = self.summary
+        if "sent" in summary:
+            return Totals(summary["ok"], summary["failed"], summary["in_system"])
+        if users := summary.get("users"):
+            return Totals(users["ok"], users["fail"], self.timeline["pending"] if self.timeline else 0)
+        counts, rejected = summary.get("operations", {}), self.timeline.get("rejected", 0) if self.timeline else 0
+        return Totals(counts.get("ok", 0), counts.get("fail", 0) - rejected, counts.get("open", 0), counts.get("info", 0), rejected)
+
+    @cached_property
+    def actions(self) -> list[Action]:
+        """The scheduled actions and those of the journal that were performed, in order of time."""
+        skipped = self.timeline.get("skipped", ()) if self.timeline else ()
+        ordered = sorted([*self.document.deeds(), *self.journal], key=lambda action: action.at_ns)
+        return [action for index, action in enumerate(ordered) if index not in skipped and action.at_ns < self.end_ns]
+
+    @property
+    def queues(self) -> list[Queue]:
+        """The queues of the timeline."""
+        return self.timeline.get("queues", []) if self.timeline else []
+
+    def queue(self, name: str) -> Queue | None:
+        """The queue called `name`, if the timeline has it."""
+        return next((queue for queue in self.queues if queue["name"] == name), None)
+
+    def metric(self, key: str) -> float | None:
+        """A numeric metric of the system; None if it has none, or it is unknown."""
+        value = next((metric["value"] for metric in self.summary.get("metrics", ()) if metric["key"] == key), None)
+        return value if isinstance(value, int | float) else None
+
+    def gauge(self, name: str) -> list[tuple[int, float]]:
+        """The known values of a gauge, with their times. Empty if it was never above 0."""
+        values = self.timeline.get("gauges", {}).get(name, ()) if self.timeline else ()
+        times = self.timeline["t_ns"] if self.timeline else ()
+        return [(at_ns, value) for at_ns, value in zip(times, values, strict=False) if value is not None]
+
+    def sentence(self, key: str) -> Phrase | None:
+        """A sentence of a checker, which the summary stores with its template and values."""
+        template = self.raw.get(f"{key}_template")
+        return restored({"template": template, "values": self.raw.get(f"{key}_values") or {}}) if template else None

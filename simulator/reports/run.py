@@ -1,0 +1,166 @@
+"""The report of one run."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from simulator.engine.words import N_
+from simulator.reports import assumptions, quantities
+from simulator.reports.client_facts import attempted, client_facts, units
+from simulator.reports.columns import P99, VIOLATED, value_at
+from simulator.reports.facts import Fact
+from simulator.reports.load_facts import failed_during, further_load_facts, load_facts
+from simulator.reports.model import Report, Severity
+from simulator.reports.result import Result
+from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted, sentence
+from simulator.reports.system_facts import system_facts
+from simulator.reports.tables import invariants, run_tables
+from simulator.reports.units import duration, number, time
+from simulator.scenarios.mistake import Phrase, restored
+
+QUEUE_PROBLEMS = ("growing", "backlog", "overload")
+KEEPS_UP = N_("A system keeps up when none of its queues keeps growing.")
+NO_TIMELINE = N_("An earlier version stored only this run's totals, so episodes such as an overload that passed are not reported.")
+
+
+def run_report(result: Result) -> Report:
+    """The verdict on a run. A recorded test of a program has its own; see program.py."""
+    facts, faults, general = facts_of(result), assumptions.faults_of(result), assumptions.conditions(result)
+    main = assumptions.main_assumptions(general, faults)
+    return Report(
+        "run",
+        facts[0].severity,
+        sentence(facts[0].title) if facts[0].title and not main else assumptions.headline(main, _claim(result, facts)),
+        basis([result]),
+        tuple(assumptions.all_assumptions(general, faults)),
+        tuple(fact.finding([result]) for fact in facts),
+        tuple(run_tables(result)),
+        warnings_of(result),
+        f"{facts[0].subject} {'holds' if facts[0].severity is Severity.OK else 'fails'}",
+        marks=assumptions.marks(faults),
+    )
+
+
+def facts_of(result: Result) -> list[Fact]:
+    """Everything worth saying about a run, worst first. There is at least one fact."""
+    facts = [*_violations(result), *(load_facts(result) if result.is_load else ()), *system_facts(result), *client_facts(result)]
+    facts += further_load_facts(result) if result.is_load else ()
+    passed = _keeps_up(result, facts) if result.is_load else _no_violation(result, facts)
+    return sorted([*passed, *facts], key=lambda fact: fact.severity.rank)
+
+
+def keeps_up(facts: Sequence[Fact]) -> bool:
+    """Whether the facts of a run show that it keeps up with its load."""
+    return any(fact.kind == "keeps_up" for fact in facts)
+
+
+def warnings_of(result: Result) -> tuple[str, ...]:
+    """The caveats of the run's inputs, and those in its summary."""
+    own = [result.sentence("guess_note"), result.sentence("unused_link"), None if result.timeline else Phrase(NO_TIMELINE)]
+    return tuple(dict.fromkeys([*result.warnings, *filter(None, own)]))
+
+
+def basis(results: Sequence[Result]) -> str:
+    """How much was checked, in one run or in the lanes of a comparison."""
+    first, counts = results[0], sorted({attempted(result) for result in results})
+    amount = (
+        units(first, counts[0])
+        if len(counts) == 1
+        else Phrase(N_("{least} to {most}"), least=number(counts[0]), most=units(first, counts[-1]))
+    )
+    span = time(first.end_ns - first.start_ns)
+    span = Phrase(N_("{time} after a warm-up of {warm_up}"), time=span, warm_up=time(first.start_ns)) if first.start_ns else span
+    if first.is_load:
+        same = N_("Each lane received the same {units} in {time}.") if len(counts) == 1 else N_("The lanes received {units} in {time}.")
+        sent = Phrase(same if results[1:] else N_("The system received {units} in {time}."), units=amount, time=span)
+        return joined(sent, Phrase(N_("Attack traffic is not counted.")) if "users" in first.summary else "", Phrase(KEEPS_UP))
+    checked = counted(len(invariants(first)), (N_("{count} invariant was checked"), N_("{count} invariants were checked")))
+    events = counted(sum(result.summary["events"] for result in results), (N_("{count} event"), N_("{count} events")))
+    ran = (
+        Phrase(N_("Clients sent {units} in each lane.") if results[1:] else N_("Clients sent {units}."), units=amount) if counts[-1] else ""
+    )
+    return joined(Phrase(N_("{checked} over {events} in {time}."), checked=checked, events=events, time=span), ran)
+
+
+def corrected_sentences(report: Report) -> dict[str, object]:
+    """Replacements for those sentences of the summary that describe the run's average, where the report has found an episode."""
+    found = {finding.kind: sentence(finding.title) for finding in report.findings}
+    episode = found.get("overload") if "bottleneck" not in found and "growing" not in found else None
+    open_end = found.get("backlog") or found.get("undecided")
+    replaced = {"bottleneck_sentence": episode or (None if "bottleneck" in found else found.get("backlog")), "stability": open_end}
+    return {key: text for key, text in (replaced | {"service": open_end}).items() if text}
+
+
+def _claim(result: Result, facts: Sequence[Fact]) -> str:
+    """The worst fact, with the failures that an overload caused, or with the reassurance that a minor problem allows."""
+    worst = facts[0]
+    claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
+    failed = next((fact for fact in facts if fact.subject == "failures" and fact.severity is Severity.FAILURE), None)
+    if worst.kind in QUEUE_PROBLEMS and failed and 2 * failed_during(result, *worst.window or (0, result.end_ns)) >= failed.amount:
+        return clauses(claim, Phrase(N_("{units} failed"), units=units(result, int(failed.amount))))
+    if worst.severity is Severity.WARNING and keeps_up(facts) and worst.kind != "bottleneck":
+        return Phrase(N_("{claim}; otherwise the system keeps up"), claim=claim)
+    return claim
+
+
+def _violations(result: Result) -> Iterator[Fact]:
+    statements = {check.key: check.sentence for check in result.document.facts.properties}
+
+    def times_ns(lane: Result) -> list[int]:
+        return sorted(row["at_ns"] for row in lane.summary.get("breaches", ()))
+
+    for row in sorted(result.summary.get("breaches", ()), key=lambda row: row["at_ns"]):
+        values = {"time": time(row["at_ns"]), "invariant": quoted(Statement(statements.get(row["property"], row["property"])))}
+        yield Fact(
+            "violation",
+            Severity.VIOLATION,
+            Phrase(N_("an invariant was violated at {time}: {invariant}"), **values),
+            quantities.moments(VIOLATED, times_ns, lambda lane: len(times_ns(lane))),
+            Phrase(N_("a violation of {invariant}"), **values),
+            detail=restored(dict(row)),
+            evidence={"invariant": row["property"]},
+            window=(row["at_ns"], row["at_ns"]),
+            topic=f"invariant {row['property']}",
+            title=Phrase(N_("Invariant violated at {time}: {invariant}"), **values),
+        )
+
+
+def _keeps_up(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
+    """Queues also stay short if requests fail or hang, so a run with such a failure gets no credit for them."""
+    doubts = (Severity.FAILURE, Severity.UNDECIDED)
+    if any(fact.kind == "backlog" or (fact.severity in doubts and fact.kind not in ("slo", "count")) for fact in facts):
+        return
+    p99 = value_at(result.raw, "users.p99" if "users" in result.summary else P99.key)
+    yield Fact(
+        "keeps_up",
+        Severity.OK,
+        Phrase(N_("no queue keeps growing") if result.totals.failed else N_("the system keeps up and no request failed")),
+        quantities.successes(True),
+        detail=Phrase(N_("The p99 latency is {time}."), time=duration(p99)) if isinstance(p99, int | float) else "",
+        evidence={"failed": result.totals.failed, "p99_ms": p99},
+    )
+
+
+def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
+    if result.summary.get("breaches"):
+        return
+    checked, totals = invariants(result), result.totals
+    achieved = next((fact for fact in facts if fact.severity is Severity.OK), None)
+    quantity = achieved.quantity if achieved and not attempted(result) > 1 else quantities.successes(False)
+    if not checked:
+        yield Fact("unchecked", Severity.NOTE, Phrase(N_("the run finished, and has no invariants to check")), quantity)
+        return
+    more = ""
+    if not any(fact.severity.is_problem for fact in facts):
+        more = achieved.claim if achieved else Phrase(N_("no {unit} failed"), unit=units(result)) if totals.ok else ""
+    reached = result.summary.get("reached", {})
+    missed = sum(at_ns is None for at_ns in reached.values())
+    template = N_("This run did not reach {count} of {all} coverage checks, so a bug in those cases would not have shown.")
+    fact = Fact(
+        "no_violation",
+        Severity.OK,
+        clauses(Phrase(N_("no invariant was violated")), more),
+        quantity,
+        detail=Phrase(template, count=number(missed), all=number(len(reached))) if missed else "",
+        evidence={"invariants": len(checked), "events": result.summary["events"]},
+    )
+    yield replace(fact, title=capitalised(clauses(Phrase(N_("No invariant violated in {time}"), time=time(result.end_ns)), more)))

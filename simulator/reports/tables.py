@@ -1,0 +1,240 @@
+"""The tables of a run, and the one that sets the totals of several lanes side by side."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from operator import attrgetter
+from typing import NamedTuple, cast
+
+from simulator.engine.properties import Property
+from simulator.engine.words import N_
+from simulator.reports import columns
+from simulator.reports.columns import FAILURE_ORIGINS, FAILURE_REASONS, LATENCIES, P99, cell, column, value_at
+from simulator.reports.model import Cell, Column, Row, Severity, Table, Value
+from simulator.reports.result import Result
+from simulator.reports.system_facts import COUNTS, metric_column
+from simulator.reports.units import interval, moment, titled
+from simulator.scenarios.mistake import Phrase
+
+MAX_MAIN_METRICS = 5
+OUTCOME = column("outcome", N_("Outcome"), "text")
+Data = Mapping[str, object]
+
+
+class Figure(NamedTuple):
+    """A column of the totals, and how to read it from a lane."""
+
+    column: Column
+    read: Callable[[Result], Value]
+
+
+def invariants(result: Result) -> list[Property]:
+    """The invariants that the run was checked against."""
+    facts, applicable = result.document.facts, result.summary.get("promises")
+    if applicable is not None:
+        return [check for check in facts.properties if check.key in applicable]
+    return [check for check in facts.properties if check.always and check.applies(result.document.options)]
+
+
+def run_tables(result: Result) -> list[Table]:
+    """The totals, then the details."""
+    tables = [totals_table([result], [""], [True]), *_checks(result), *_parts(result), _output(result)]
+    return [table for table in tables if table.rows]
+
+
+def totals_table(results: Sequence[Result], titles: Sequence[str], is_sound: Sequence[bool]) -> Table:
+    """A row for each lane. Fast responses to fewer requests are no better, so only lanes that are sound can have the best latency."""
+    first, (main, more) = results[0], _figures(results)
+    figures = [figure for figure in more if figure.column not in [other.column for other in main]]
+    figures = _distinct([*main, *figures])
+    by_column = [_ranked(figure.column, [_cell(figure, result) for result in results], is_sound) for figure in figures]
+    template = N_("After the warm-up, {start} to {end}") if first.start_ns else N_("The whole run, {start} to {end}")
+    return Table(
+        "totals",
+        Phrase(template, **interval(first.start_ns, first.end_ns)),
+        tuple(figure.column for figure in figures),
+        tuple(Row(title, tuple(cells[lane] for cells in by_column)) for lane, title in enumerate(titles)),
+        note=Phrase(N_("Attack traffic is left out.")) if "users" in first.summary else "",
+        transposed=True,
+        main=len(main),
+    )
+
+
+def latency_of(result: Result, of: Column) -> float | None:
+    """A latency of the successful requests. It is unknown if a queue keeps growing: it would only say when the run ended."""
+    path = of.key.replace("latency_ms", "users") if "users" in result.summary else of.key
+    value = value_at(result.raw, path) if result.summary.get("stable", True) else None
+    return value if isinstance(value, int | float) else None
+
+
+def is_chance(first: float, second: float) -> bool:
+    """Whether these are counts that differ by at most two standard deviations, if they are Poisson."""
+    return first == int(first) and second == int(second) and (first - second) ** 2 <= 4 * (first + second)
+
+
+def _figures(results: Sequence[Result]) -> tuple[list[Figure], list[Figure]]:
+    """(the main ones, the others)."""
+    first = results[0]
+
+    def used(figures: Iterable[Figure], empty: tuple[object, ...] = (None, 0)) -> list[Figure]:
+        return [figure for figure in figures if any(figure.read(result) not in empty for result in results)]
+
+    def at_path(of: Column) -> Figure:
+        return Figure(of, lambda result: value_at(result.raw, of.key))
+
+    def latency(of: Column) -> Figure:
+        return Figure(of, lambda result: latency_of(result, of))
+
+    owners = {row["key"]: result for result in reversed(results) for row in result.summary.get("metrics", ())}
+    metrics = {key: _metric(metric_column(owner, key)) for key, owner in owners.items()}
+    wrong = used(metrics[count.metric] for count in COUNTS.get(first.document.system, ()) if count.metric in metrics)
+    own = used((metrics[key] for key in first.document.facts.experiment_metrics if key in metrics), (None,))[:MAX_MAIN_METRICS]
+    clients = [*_outcomes(results), Figure(columns.THROUGHPUT, _throughput), latency(P99)] if any(r.totals.sent for r in results) else []
+    violated = used([Figure(columns.VIOLATED, lambda result: len(result.summary.get("breaches", ())))])
+    main = list({figure.column: figure for figure in (*violated, *wrong, *(own or clients))}.values())
+    more = [
+        *clients,
+        *used(map(_reason, () if "users" in first.summary else FAILURE_REASONS)),
+        *used(map(latency, LATENCIES.values()), (None,)),
+        *used(map(at_path, columns.SLO), (None,)),
+        *used(metrics.values(), (None,)),
+        *used(map(at_path, columns.FURTHER)),
+    ]
+    more = list({figure.column: figure for figure in more}.values())
+    return (main, more) if main else (more[:MAX_MAIN_METRICS], more)
+
+
+def _outcomes(results: Sequence[Result]) -> Iterator[Figure]:
+    """Counts that add up to the last of them."""
+    for of in (columns.SUCCEEDED, columns.REJECTED, columns.FAILED, columns.UNKNOWN_OUTCOME, columns.PENDING, columns.SENT):
+        if of not in (columns.REJECTED, columns.UNKNOWN_OUTCOME) or any(getattr(result.totals, of.key) for result in results):
+            yield Figure(of, attrgetter(f"totals.{of.key}"))
+
+
+def _throughput(result: Result) -> float | None:
+    span_s = result.summary.get("span_s")
+    return result.totals.ok / span_s if span_s else None
+
+
+def _metric(of: Column) -> Figure:
+    def read(result: Result) -> Value:
+        return next((value_at(row, "value") for row in result.summary.get("metrics", ()) if row["key"] == of.key), None)
+
+    return Figure(replace(of, key=f"metrics.{of.key}"), read)
+
+
+def _reason(name: str) -> Figure:
+    title = Phrase(N_("Failed: {reason}"), reason=Phrase(FAILURE_REASONS[name]))
+    return Figure(Column(f"outcomes.{name}", title, "", -1), lambda result: result.summary.get("outcomes", {}).get(name, 0))
+
+
+def _distinct(figures: list[Figure]) -> list[Figure]:
+    """Metrics that share a title are told apart by their keys."""
+    titles = [figure.column.title for figure in figures]
+
+    def named(of: Column) -> Column:
+        key = of.key.removeprefix("metrics.")
+        return (
+            replace(of, title=Phrase(N_("{title} ({key})"), title=of.title, key=key))
+            if key != of.key and titles.count(of.title) > 1
+            else of
+        )
+
+    return [figure._replace(column=named(figure.column)) for figure in figures]
+
+
+def _cell(figure: Figure, result: Result) -> Cell:
+    if figure.column in LATENCIES.values() and result.summary.get("stable") is False:
+        return Cell(None, Phrase(N_("keeps rising")))
+    return cell(figure.column, figure.read(result))
+
+
+def _ranked(of: Column, cells: list[Cell], is_sound: Sequence[bool]) -> list[Cell]:
+    """Marks the best cells, if their text differs from that of another. A few failures more or less are chance."""
+    rivals = [
+        (of.better * one.value, one.text)
+        for one, sound in zip(cells, is_sound, strict=True)
+        if isinstance(one.value, int | float) and (sound or of.unit != "ms")
+    ]
+    if not of.better or of.unit == "yes" or len({text for _score, text in rivals}) < 2:
+        return cells
+    best = max(rivals)
+    texts = {text for score, text in rivals if text == best[1] or (not of.unit and is_chance(abs(best[0]), abs(score)))}
+    if texts == {text for _score, text in rivals}:
+        return cells
+    return [replace(one, best=one.text in texts and (sound or of.unit != "ms")) for one, sound in zip(cells, is_sound, strict=True)]
+
+
+def _checks(result: Result) -> Iterator[Table]:
+    violated = {row["property"]: row["at_ns"] for row in result.summary.get("breaches", ())}
+    reached = result.summary.get("reached", {})
+
+    def row(check: Property, at_ns: int | None, text: str, severity: Severity) -> Row:
+        return Row(Phrase(check.sentence), (Cell(at_ns, Phrase(text, time=moment(at_ns)), severity=severity),))
+
+    rows = [
+        row(check, violated[check.key], N_("violated at {time}"), Severity.VIOLATION)
+        if check.key in violated
+        else row(check, None, N_("holds"), Severity.OK)
+        for check in sorted(invariants(result), key=lambda check: check.key not in violated)
+    ]
+    yield Table("invariants", Phrase(N_("Invariants")), (OUTCOME,), tuple(rows))
+    rows = [
+        row(check, None, N_("not reached"), Severity.NOTE)
+        if reached[check.key] is None
+        else row(check, reached[check.key], N_("reached at {time}"), Severity.OK)
+        for check in result.document.facts.properties
+        if check.key in reached
+    ]
+    yield Table("coverage", Phrase(N_("Coverage checks")), (OUTCOME,), tuple(rows))
+
+
+def _parts(result: Result) -> Iterator[Table]:
+    def rows(key: str) -> list[Data]:
+        found = result.raw.get(key)
+        return found if isinstance(found, list) else []
+
+    def table(key: str, title: str, head: str, wanted: Sequence[Column], data: Sequence[Data], note: str = "") -> Table:
+        shown = tuple(of for of in wanted if any(value_at(row, of.key) is not None for row in data))
+        lines = tuple(Row(_name(row), tuple(cell(of, value_at(row, of.key)) for of in shown)) for row in data)
+        return Table(key, Phrase(title), shown, lines, Phrase(head), Phrase(note) if note else "")
+
+    by_type = (columns.SENT, columns.SUCCEEDED, columns.FAILED, *(columns.BRIEF_LATENCIES if result.summary.get("stable") else ()))
+    yield table("classes", N_("By request class"), N_("Class"), by_type, rows("classes"))
+    yield table("requests", N_("By request type"), N_("Request"), by_type, rows("requests") if rows("requests")[1:] else [])
+    yield table("servers", N_("By server"), N_("Server"), columns.SERVERS, rows("servers"), N_("Counts include every attempt."))
+    hours = result.summary.get("span_s", 0) / 3600
+    components = [
+        {**row, "cost_per_h": cast(float, row["cost"]) / hours if row.get("cost") and hours else None}
+        for row in rows("parts")
+        if row["kind"] != "clients"
+    ]
+    note = N_("Times are means over successful requests. Calls and queues count every attempt, including retries.")
+    yield table("components", N_("By component"), N_("Component"), columns.COMPONENTS, components, note)
+    origins = [
+        {"name": row["component"], "reason": Phrase(FAILURE_ORIGINS.get(str(row["reason"]), str(row["reason"]))), "failed": row["count"]}
+        for row in rows("failure_origins")
+    ]
+    yield table("origins", N_("Failures by origin"), N_("Component"), (column("reason", N_("Reason"), "text"), columns.FAILED), origins)
+    yield table("queues", N_("Messages by queue"), N_("Queue"), columns.QUEUES, rows("queues"))
+
+
+def _name(row: Data) -> str:
+    name = str(row.get("name") or row.get("id"))
+    if row.get("backup") or row.get("disabled"):
+        return Phrase(N_("{name} (backup)") if row.get("backup") else N_("{name} (disabled)"), name=name)
+    return name
+
+
+def _output(result: Result) -> Table:
+    """What a system computed. A list is shown by its length."""
+
+    def leaves(value: object, path: str) -> Iterator[tuple[str, Value]]:
+        if isinstance(value, Mapping):
+            for name, inner in value.items():
+                yield from leaves(inner, f"{path}.{name}" if path else str(name))
+        elif path:
+            yield path, len(value) if isinstance(value, list) else value_at({"value": value}, "value")
+
+    of = column("value", N_("Value"))
+    rows = tuple(Row(titled(path), (cell(of, value),)) for path, value in leaves(result.raw.get("output"), ""))
+    return Table("output", Phrase(N_("Output")), (of,), rows)

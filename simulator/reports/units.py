@@ -1,0 +1,102 @@
+"""Formats numbers for people. An unknown value is always UNKNOWN, and rounding never turns "almost" into 0 or 100 %."""
+
+from math import floor, isfinite, log10
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Phrase
+
+UNKNOWN = Phrase(N_("n/a"))
+_TIME_UNITS = ((3_600_000, 2, "h"), (60_000, 10, "min"), (1000, 1, "s"), (1, 0.1, "ms"))
+"""The unit in ms, how many of it a duration must reach to use it, and its symbol."""
+_BYTE_PREFIXES = ("", "k", "M", "G", "T", "P")
+
+
+def number(value: float | None, digits: int = 3) -> str:
+    """An integer in full, anything else to `digits` significant digits, with thousands separators."""
+    if value is None or not isfinite(value):
+        return UNKNOWN
+    if value == int(value):
+        return f"{int(value):,}"
+    if abs(value) < 1e-6:
+        return f"{value:.{digits}g}"
+    decimals = max(0, digits - 1 - floor(log10(abs(value))))
+    while abs(value) < 1 and abs(round(value, decimals)) == 1:  # an availability of 0.9999 is not 1
+        decimals += 1
+    text = f"{value:,.{decimals}f}"
+    return text.rstrip("0").rstrip(".") if decimals else text
+
+
+def percent(share: float | None, decimals: int = 1) -> str:
+    """A fraction as a percentage, with more decimals where it is close to 0 or 100 %."""
+    if share is None or not isfinite(share):
+        return UNKNOWN
+    if share in (0, 1):
+        return f"{100 * share:.0f} %"
+    decimals = next((count for count in range(decimals, 10) if round(100 * share, count) not in (0, 100)), decimals)
+    return f"{100 * share:,.{decimals}f} %"
+
+
+def share_of(part: float | None, whole: float | None) -> str:
+    """`part` as a percentage of `whole`; empty if either is 0 or unknown."""
+    return percent(part / whole) if part and whole else ""
+
+
+def duration(ms: float | None, digits: int = 3) -> str:
+    """A duration in the unit that suits it, from µs to hours."""
+    if ms is None or not isfinite(ms):
+        return UNKNOWN
+    for size, least, symbol in _TIME_UNITS:
+        if abs(ms) >= size * least:
+            return f"{number(ms / size, digits)} {symbol}"
+    return f"{number(ms * 1000, digits)} µs" if ms else "0 ms"
+
+
+def moment(at_ns: float | None) -> str:
+    """A point in simulated time, to the millisecond."""
+    if at_ns is None:
+        return UNKNOWN
+    return f"{at_ns / 1e9:,.3f} s" if at_ns >= 1e9 else duration(at_ns / 1e6)
+
+
+def time(ns: float, digits: int = 3) -> str:
+    """A point or a span of simulated time, for a sentence."""
+    return duration(ns / 1e6, digits) if ns else "0 s"
+
+
+def interval(from_ns: int, until_ns: int) -> dict[str, str]:
+    """The placeholders {start} and {end}, with as many digits as it takes to tell them apart."""
+    digits = next((count for count in range(3, 7) if time(from_ns, count) != time(until_ns, count)), 3)
+    return {"start": time(from_ns, digits), "end": time(until_ns, digits)}
+
+
+def quantity(value: object, unit: str = "") -> str:
+    """Any metric with its unit, which is one of those of `Measure` or a suffix."""
+    if value is None:
+        return UNKNOWN
+    if isinstance(value, bool) or unit == "yes":
+        return Phrase(N_("yes") if value else N_("no"))
+    if not isinstance(value, int | float):
+        return value if isinstance(value, str) else str(value)
+    if not isfinite(value):
+        return UNKNOWN
+    if unit == "share":
+        return percent(value)
+    if unit in ("ns", "ms", "s"):
+        return duration(value * {"ns": 1e-6, "ms": 1, "s": 1000}[unit])
+    if unit in ("B", "B/s", "kB", "MB"):
+        return _bytes(value, unit)
+    return f"{number(value)}/s" if unit == "1/s" else f"{number(value)} {unit}".rstrip()
+
+
+def titled(key: str) -> str:
+    """A title for a key that has none."""
+    words = key.replace("_", " ").replace(".", ": ")
+    return words[:1].upper() + words[1:]
+
+
+def _bytes(value: float, unit: str) -> str:
+    prefix, _, rest = unit.partition("B")
+    index = _BYTE_PREFIXES.index(prefix)
+    while abs(value) >= 1000 and index < len(_BYTE_PREFIXES) - 1:
+        value, index = value / 1000, index + 1
+    return f"{number(value)} {_BYTE_PREFIXES[index]}B{rest}"
