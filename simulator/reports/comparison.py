@@ -61,7 +61,7 @@ class Problem(NamedTuple):
 class Price(NamedTuple):
     """The other side of a trade-off."""
 
-    claim: str
+    clauses: Sequence[str]
     subject: str
     lanes: Sequence[int]
 
@@ -180,7 +180,7 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
     outcome = f"{problem.worst.subject} in {sorted(problem.affected)}"
     spared = free or problem.spared
     if problem.worst.severity is not Severity.VIOLATION and (prices := [*_prices(lanes, problem, spared, decisive[1:])]):
-        sides = clauses(affected, listed(price.claim for price in prices))
+        sides = clauses(affected, listed(clause for price in prices for clause in price.clauses))
         if others := [lane for lane in spared if not any(lane in price.lanes for price in prices)]:
             template = N_("{sides}; {lanes} have none of these") if others[1:] else N_("{sides}; {lanes} has none of these")
             claim: str = Phrase(template, sides=sides, lanes=lanes.named(others)) if free else sides
@@ -202,13 +202,13 @@ def _prices(lanes: Lanes, problem: Problem, spared: Sequence[int], others: Seque
         is_milder_form = problem.worst.kind == "growing" and other.worst.kind in SYMPTOMS
         if not is_milder_form and (paying := [lane for lane in other.facts if lane in left and other.is_worse(lane, problem.lane)]):
             left = [lane for lane in left if lane not in paying]
-            yield Price(_have(lanes, other, paying), other.worst.subject, paying)
+            yield Price(_each_has(lanes, other, paying), other.worst.subject, paying)
     ranking = next(iter(lanes.rankings), None)
     if not (ranking and left == list(spared) and problem.lane in ranking.best):
         return
     if all(lane not in ranking.best and ranking.values[lane] is not None for lane in spared):
         claim = Phrase(N_("{lane} has {what}"), lane=lanes.names[spared[0]], what=ranking.drawback(spared[0], problem.lane))
-        yield Price(claim, ranking.quantity.column.key, spared)
+        yield Price([claim], ranking.quantity.column.key, spared)
 
 
 def _by_figures(lanes: Lanes) -> Conclusion | None:
@@ -224,6 +224,10 @@ def _by_figures(lanes: Lanes) -> Conclusion | None:
 
 
 def _have(lanes: Lanes, problem: Problem, which: Sequence[int]) -> str:
+    return listed(_each_has(lanes, problem, which))
+
+
+def _each_has(lanes: Lanes, problem: Problem, which: Sequence[int]) -> list[str]:
     """What each of these lanes has. Lanes that have about the same are named together."""
     groups: list[list[int]] = []
     for lane in which:
@@ -238,7 +242,7 @@ def _have(lanes: Lanes, problem: Problem, which: Sequence[int]) -> str:
             return Phrase(N_("{lane} has {what} (much like {others})"), lane=lanes.names[first], what=label, others=lanes.named(others))
         return Phrase(N_("{lane} have {what}") if others else N_("{lane} has {what}"), lane=lanes.named([first, *others]), what=label)
 
-    return listed(clause(*group) for group in groups)
+    return [clause(*group) for group in groups]
 
 
 def _do_not(lanes: Lanes, which: Sequence[int]) -> Phrase:
