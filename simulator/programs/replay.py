@@ -1,19 +1,17 @@
 """Replays a recorded test. The replay is the run: its verdict, trace and history are what every view shows."""
 
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import cast
 
 from simulator.engine.garbage import rare_collections
-from simulator.maelstrom.system import KEY
 from simulator.programs.recorded_run import RecordedRun
-from simulator.python_api import stage_process
-from simulator.python_api.errors import DistvizError
-from simulator.python_api.notebook_systems import export_systems
-from simulator.python_api.scenarios import Scenario
-from simulator.python_api.stage import play_lane
-from simulator.python_api.stage_request import JsonObject, Lane, Request
+from simulator.python_api.errors import DistvizError, user_errors
 from simulator.scenarios import play
+from simulator.scenarios.mistake import Mistake
 from simulator.standalone.inputs.simulation_inputs import Inputs
+from simulator.standalone.stage.data import JsonObject
+from simulator.standalone.stage.lanes import Lane, play_lane, stage_file
 
 
 @dataclass(frozen=True)
@@ -34,7 +32,8 @@ class Replayed:
         """The run's HTML file. Raises DistvizError if the run is too large for one."""
         if self.lane is None:
             raise DistvizError("This run is too large for the stage. Lower --rate or --time-limit.")
-        return stage_process.render(Request([self.lane], 0, None, export_systems(KEY)))
+        with user_errors(), rare_collections():
+            return stage_file([self.lane])
 
 
 def replay(recorded: RecordedRun, with_trace: bool) -> Replayed:
@@ -42,11 +41,8 @@ def replay(recorded: RecordedRun, with_trace: bool) -> Replayed:
     document, recordings = recorded.document, {recorded.recording.key: recorded.recording}
     with rare_collections():
         if with_trace:
-            stage_process.start()  # it loads Django meanwhile
-            try:
-                lane = play_lane(Scenario(Inputs(document, programs=recordings)))
-                return Replayed(recorded, lane.summary, lane.told or [], lane)
-            except DistvizError:
-                pass
+            with suppress(Mistake):  # the trace is too large; any other error recurs below
+                lane = play_lane(Inputs(document, programs=recordings))
+                return Replayed(recorded, lane.summary, lane.history or [], lane)
         playing = play.prepare(document, inputs=recordings)
         return Replayed(recorded, play.finish(playing), playing.told, None)

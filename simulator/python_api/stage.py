@@ -1,30 +1,21 @@
-"""The playable stage of a run or a comparison as one HTML file, for a notebook's output or the browser.
-
-The lanes are simulated here. The page around them needs Django, so another process renders it (stage_process.py).
-"""
+"""The playable stage of a run or a comparison as one HTML file, for a notebook's output or the browser."""
 
 import os
 import re
 import tempfile
 import webbrowser
 from collections.abc import Sequence
-from dataclasses import replace
 from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from simulator.python_api import stage_process
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.python_api.notebook_systems import export_systems
-from simulator.python_api.stage_request import Lane, Request
-from simulator.standalone.custom_systems import folder
+from simulator.standalone.stage.lanes import MAX_TRACE_BYTES, play_lane, stage_file
 
 if TYPE_CHECKING:
     from simulator.python_api.scenarios import Scenario
 
 MAX_LANES = 4
-MAX_TRACE_BYTES = 200_000_000
-"""The limit for the traces before they are sampled. It bounds memory and time for a run that would not fit into a file anyway."""
 MAX_INLINE_BYTES = 4_000_000
 MAX_INLINE_EVENTS = {"actors": 200_000, "traffic": 50_000_000}
 """The limits for one output of a notebook. That on events, by kernel, keeps a cell from waiting long for a stage."""
@@ -52,19 +43,17 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
     first = lanes[0].document
     if any((lane.document.system, lane.document.duration_ns) != (first.system, first.duration_ns) for lane in lanes):
         raise DistvizError("The lanes of a stage must have the same system and duration.", "lanes")
-    loaded = folder.current()
-    systems = export_systems(first.system)
-    stage_process.start()  # it loads Django meanwhile
     with user_errors():
         max_bytes = MAX_TRACE_BYTES // len(lanes)
-        played = [play_lane(lane, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
+        played = [play_lane(lane.inputs, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
         raise DistvizError(
             "The stage cannot show this run, because the system's code has changed or is not deterministic. Simulate it again.", "system"
         )
     if len(lanes) == 1 and lanes[0].changes:
-        played = [replace(played[0], document={**played[0].document, "title": lanes[0].heading})]
-    return stage_process.render(Request(played, max(0, min(at_ns, first.duration_ns)), loaded.path if loaded else None, systems))
+        played[0].run.document = played[0].run.document | {"title": lanes[0].heading}
+    with user_errors():
+        return stage_file(played, max(0, min(at_ns, first.duration_ns)))
 
 
 def inline(html: str) -> str:
@@ -101,43 +90,3 @@ def _not_shown(size: str, limit: str) -> str:
 
 def _labels(lanes: Sequence["Scenario"]) -> list[str]:
     return [f"Lane {number + 1}" for number in range(len(lanes))] if len(lanes) > 1 else [""]
-
-
-def play_lane(scenario: "Scenario", label: str = "", max_bytes: int = MAX_TRACE_BYTES) -> Lane:
-    """Simulate `scenario` for a stage. Raises DistvizError if its trace is larger than `max_bytes`."""
-    from simulator.scenarios import play
-    from simulator.standalone import codec
-    from simulator.standalone.kernels import compile_on_demand
-
-    document = scenario.document
-    with compile_on_demand():
-        playing = play.prepare(document, scenario.seed, scenario.journal, scenario.inputs.replayed)
-    payloads, size = [], 0
-    for segment in playing.segments():
-        payloads.append(codec.pack(segment))
-        size += len(payloads[-1])
-        if size > max_bytes:
-            raise DistvizError("This run is too long for the stage. Reduce duration_s.", "duration_s")
-    checked = document.facts.kernel == "actors" and not document.facts.unjudged
-    return Lane(
-        document=document.document(),
-        seed=scenario.seed,
-        journal=[action.document() for action in scenario.journal],
-        label=label,
-        plan=playing.plan,
-        payloads=payloads,
-        summary=playing.summary() | _provenance(scenario),
-        told=playing.told if checked else None,
-        quorums=playing.quorums if checked else None,
-        programs=scenario.inputs.replayed if document.facts.replays_program else {},
-    )
-
-
-def _provenance(scenario: "Scenario") -> dict[str, object]:
-    """How the replayed log was read, without the fields that quote its lines: the file may be shared."""
-    for key in () if scenario.document.facts.replays_program else scenario.document.recordings():
-        from simulator.importers import logs
-
-        reading = logs.provenance(scenario.recordings[key])
-        return {"recording": {name: value for name, value in reading.items() if name not in logs.OF_LINES}}
-    return {}

@@ -28,13 +28,15 @@ from simulator.runs.recordings.uploads import preview_recording, store_architect
 from simulator.runs.owners.retention import last_days, set_kept
 from simulator.runs.runs.bundle import bundle_of
 from simulator.runs.runs.creation import branch_comparison, cancel, change_lanes, create_comparison, create_run
-from simulator.runs.runs.explanation import explained, in_words
+from simulator.runs.runs.explanation import explained
+from simulator.standalone.stage.explanation import in_words
 from simulator.runs.runs.exports import (
     document_parts, engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text,
     import_document,
 )
 from simulator.runs.runs.await_compiler import status_key
-from simulator.runs.runs.presentation import run_json, segment_payload, summary
+from simulator.runs.runs.presentation import run_json, segment_payload
+from simulator.standalone.stage.run_json import summary
 from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, parsed_scenario, save_scenario, set_visibility
 from simulator.standalone.systems import system, systems
 

@@ -12,7 +12,7 @@ STORED_ONLY = (N_("Time limit reached: {most} s of compute time."), N_("The run 
 
 
 ADVICE = "advice"
-"""The key under which a Run's summary holds its warnings, prediction and lines to change, by language (advice/summary.py)."""
+"""The key under which a Run's summary holds its warnings, prediction and lines to change, by language (advice/simulation_advice.py)."""
 
 
 def said(sentence: str) -> str:
@@ -39,8 +39,6 @@ def told_summary(summary: dict | None) -> dict | None:
         summary = {**summary, "recording": told_reading(summary["recording"])}
     if summary and ADVICE in summary:
         summary = {name: value for name, value in summary.items() if name != ADVICE} | in_language(summary[ADVICE])
-    if summary and (warnings := with_log_warnings(summary.get("recording"), summary.get("warnings", []))):
-        summary = {**summary, "warnings": warnings}
     if summary and "metrics" in summary:
         summary = {**summary, "metrics": [{**metric, "title": gettext(metric["title"])} for metric in summary["metrics"]]}
     if summary and isinstance(output := summary.get("output"), dict) and output.keys() >= {"workload", "checks", "warnings"}:

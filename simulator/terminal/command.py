@@ -4,7 +4,7 @@ import os
 import re
 import sys
 from argparse import ArgumentParser
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
 from typing import TextIO
 
@@ -45,6 +45,8 @@ class TerminalCommand:
     error_class = CommandError
     version = ""
     """`distviz` and manage.py answer --version before they load a command."""
+    handle: Callable[..., None]
+    """Does the work. It gets every option as a keyword."""
     options: Mapping[str, object]
     screen: Screen
     progress: Progress
@@ -55,10 +57,6 @@ class TerminalCommand:
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """Declare the command's own arguments."""
-        raise NotImplementedError
-
-    def handle(self, *args: object, **options: object) -> None:
-        """Do the command's work."""
         raise NotImplementedError
 
     def create_parser(self, prog_name: str, subcommand: str) -> ArgumentParser:

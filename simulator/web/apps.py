@@ -1,6 +1,9 @@
 """The Django app of the top floor: pages, REST, the socket and the admin."""
 
 from django.apps import AppConfig
+from django.contrib.staticfiles import finders
+
+from simulator.standalone.stage import static_files
 
 
 class WebConfig(AppConfig):
@@ -9,3 +12,7 @@ class WebConfig(AppConfig):
     name = "simulator.web"
     label = "web"
     verbose_name = "distviz"
+
+    def ready(self):
+        """Shared code finds the same static files as Django."""
+        static_files.use_finder(finders.find)

@@ -2,6 +2,7 @@
 
 from django.http import HttpRequest
 
+from simulator.standalone.stage.page_data import STRANGER
 from simulator.web.load_errors import current_errors
 from simulator.web.who import who_of
 
@@ -22,7 +23,3 @@ def describe(request: HttpRequest) -> dict:
         "open_mode": who.open_mode, "may_create": who.may_create, "signed_in": user.is_authenticated,
         "name": user.get_username() if user.is_authenticated else "", "staff": user.is_staff,
     }
-
-
-STRANGER = {"open_mode": False, "may_create": False, "signed_in": False, "name": "", "staff": False}
-"""The visitor as a page sees them when nothing can be asked of the database."""

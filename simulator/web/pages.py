@@ -88,7 +88,7 @@ Shapes (texts already in the page's language):
     RECORDING   {"key", "name", "rows", "span_ns", "demand" (bool), "mean_demand_ms", "endpoints": [name, ...], "warnings": [...], "refused_total",
                  "visibility", "mine", "created", "url"}
     RUN         as in the socket's contract, plus "url" and "scenario" (key or null)
-    COMPARISON  {"id", "title", "parent": id | null, "branch_at_ns", "visibility", "mine", "can_act", "created", "url"}
+    COMPARISON  {"id", "title", "parent": id | null, "branch_at_ns", "visibility", "mine", "can_act", "created", "url", "warnings"}
     ROW         {"is": "run" | "comparison" | "experiment", "id", "title", "state", "created", "url", "runs": [RUN, ...],
                  "goes": when it is deleted unless somebody keeps it | null}
     SEGMENT     {"number", "payload": as REST gives it, in base64}
@@ -112,7 +112,8 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
 from simulator.standalone.stage.concept_links import with_concepts
-from simulator.standalone.stage.reworded import reworded_sentences
+from simulator.standalone.stage.page_data import description, stage_data
+from simulator.standalone.stage.system_modules import system_file
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
@@ -125,11 +126,10 @@ from simulator.web.context import describe
 from simulator.web.course import next_step
 from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.page import page, start_ns
-from simulator.web.runs.beats import stage_beats
 from simulator.web.runs.comparison_lanes import LANES_AT_MOST, proposed, trial
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters
-from simulator.web.system_modules import system_file, system_module
+from simulator.web.system_modules import system_module
 from simulator.web.who import remembered
 
 RUNS_A_PAGE = 50
@@ -233,10 +233,11 @@ def compare(request: HttpRequest, id):
 
 
 def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
-    lanes = [shown.run(row, who) for row in rows]
+    rows, visitor = list(rows), shown.Visitor(who)
+    data = stage_data(rows, comparison, visitor)
+    lanes, together = data["runs"], data["comparison"]
     scenario = (comparison or rows[0]).scenario
     known = scenario is None or access.can_see(who, scenario)  # who may see a run need not know what it was made from
-    together = shown.brief_comparison(comparison, who) if comparison else None
     system = shown.system(lanes[0]["system"])
     if system is None:
         raise Mistake("system", custom_systems.unknown(lanes[0]["system"]), status=409)
@@ -247,10 +248,10 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "title": (together or lanes[0])["title"], "runs": lanes, "editable": editable,
         "drawn": editable and scenario is None and system_file(lanes[0]["system"], "workbench.js"),
         "page_data": with_concepts(rows[0], data_of(
-            request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
+            request, **data, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            challenge=challenge, reworded=reworded_sentences(lanes[0]["system"]), **next_step.stage_data(request, scenario, who),
-            scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if any(lane["outdated"] for lane in lanes) else stage_beats(list(rows), comparison, who))),
+            challenge=challenge, **next_step.stage_data(request, scenario, who),
+            scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else description(rows[0], visitor))),
     })
 
 

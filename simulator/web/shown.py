@@ -2,7 +2,7 @@
 
 import logging
 from base64 import b64encode
-from functools import cache
+from collections.abc import Sequence
 from typing import Any
 
 from django.urls import reverse
@@ -11,10 +11,13 @@ from django.utils.translation import get_language
 from simulator.runs import Mistake, access, service
 from simulator.standalone import told
 from simulator.standalone.advice.changes import comparison_changes
-from simulator.standalone.advice.warnings import lane_warnings, scenario_notes
+from simulator.standalone.advice.warnings import scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
 from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
-from simulator.standalone.systems import chosen_of, derived, nodes_of, with_validation
+from simulator.standalone.systems import chosen_of, nodes_of
+from simulator.runs.runs.presentation import ownership
+from simulator.standalone.stage.page_data import Viewer
+from simulator.standalone.stage.run_json import comparison_json, system_json
 from simulator.standalone.words import translated
 
 log = logging.getLogger(__name__)
@@ -30,20 +33,13 @@ def language() -> str:
 
 def systems() -> list[dict]:
     """Every SYSTEM (see pages.py)."""
-    return [_system(found["key"], language()) for found in service.systems()]
+    return [system(found["key"]) for found in service.systems()]
 
 
 def system(key: str) -> dict | None:
     """The SYSTEM called `key`; None where there is none."""
-    return _system(key, language()) if service.system(key) else None
-
-
-@derived
-@cache
-def _system(key: str, _language: str) -> dict:
-    """The same for all who read this language, so it is translated once: that takes longer than the rest of a stage's page."""
-    found = service.system(key)
-    return {**with_validation(translated(found)), "url": reverse("system", args=[key])}
+    found = system_json(key)
+    return found and {**found, "url": reverse("system", args=[key])}
 
 
 def card(scenario: Scenario, who) -> dict:
@@ -110,21 +106,6 @@ def scenario_card(thing, who) -> dict | None:
     return next(iter(cards([scenario] if scenario else [], who)), None)
 
 
-def story(run: Run) -> list[dict[str, Any]]:
-    """The BEATs (see pages.py) of a Run: none where its seed is not the one that they tell of."""
-    told_of = run.document.get("beats") and run.seed == run.document["seed"]
-    return service.parsed(run.document).story(language()) if told_of else []
-
-
-def told_by(run: Run, who) -> dict[str, Any] | None:
-    """What a Run itself says of what there is to see: {"text", "watch_for"}. Its scenario may have changed, or be nobody's business."""
-    try:
-        told = service.parsed(run.document).told(language())
-    except Mistake:  # an older version made it, and today's no longer understands it
-        return None
-    return {name: service.redact(told[name], run, who) for name in ("text", "watch_for")}
-
-
 def segments(run: Run) -> list[dict]:
     """Where each stored Segment of a Run lies, the shared ones included."""
     return [{
@@ -148,20 +129,33 @@ def comparison(comparison: Comparison, who) -> dict:
     """A COMPARISON (see pages.py) with its "runs", by lane, their "warnings", and the "changes" to its proxy configuration."""
     runs = [run(lane, who) for lane in sorted(comparison.runs.all(), key=lambda lane: lane.lane)]
     summaries = [(lane["lane_title"], lane["summary"]) for lane in runs]
-    warnings = lane_warnings([(title, summary.get("warnings", [])) for title, summary in summaries if summary])
-    return {**brief_comparison(comparison, who), "runs": runs, "warnings": warnings, "changes": comparison_changes(summaries)}
+    return {**brief_comparison(comparison, who, runs), "runs": runs, "changes": comparison_changes(summaries)}
 
 
-def brief_comparison(comparison: Comparison, who) -> dict:
-    """A COMPARISON (see pages.py)."""
-    return {
-        "id": str(comparison.pk), "title": service.redact(told.in_language(comparison.title), comparison, who),
-        "parent": str(comparison.parent_id) if comparison.parent_id else None,
-        "branch_at_ns": comparison.branch_at_ns, "visibility": comparison.visibility, "kept": comparison.kept is not None,
-        "mine": access.can_change(who, comparison),
-        "can_act": access.may_create(who) and access.can_see(who, comparison),
-        "created": comparison.created.isoformat(), "url": reverse("compare", args=[comparison.pk]),
-    }
+def brief_comparison(comparison: Comparison, who, runs: Sequence[dict] = ()) -> dict:
+    """A COMPARISON (see pages.py) whose lanes are the RUNs `runs`."""
+    found = comparison_json(comparison, runs)
+    return found | ownership(comparison, who) | {
+        "title": service.redact(found["title"], comparison, who), "url": reverse("compare", args=[comparison.pk])}
+
+
+class Visitor(Viewer):
+    """`who` as the viewer of stored runs."""
+
+    def __init__(self, who):
+        self.who = who
+
+    def run(self, row: Run) -> dict:
+        """See Viewer."""
+        return run(row, self.who)
+
+    def comparison(self, row: Comparison, runs: Sequence[dict]) -> dict:
+        """See Viewer."""
+        return brief_comparison(row, self.who, runs)
+
+    def redact(self, value, item):
+        """See Viewer."""
+        return service.redact(value, item, self.who)
 
 
 def recording(recording: Recording, who) -> dict:

@@ -5,7 +5,7 @@ import threading
 import uuid
 from functools import cache
 
-from simulator.web.system_modules import system_file
+from simulator.standalone.stage.system_modules import system_file
 from tests.front.pages import WHO, module_of, system
 from tests.front.site import Answer, told
 from tests.front.synthetic import S, Traffic

@@ -7,7 +7,6 @@ import pytest
 from playwright.sync_api import expect
 
 import distviz
-from simulator.python_api import stage_process
 from tests.python_api.example_notebooks import executed
 
 FRAMES = "count => new Promise((done) => { const next = () => (count-- ? requestAnimationFrame(next) : done()); next(); })"
@@ -49,7 +48,6 @@ def test_executed_output_plays_inline(browser):
 @pytest.mark.proof
 def test_comparison_starts_although_one_lane_is_decoded_first(browser):
     output = distviz.compare("one-slow-server", ["round_robin", "least_connections"])._repr_html_()
-    stage_process.stop()
     with browser.new_context(viewport={"width": 1200, "height": 1400}, offline=True, reduced_motion="no-preference") as context:
         page = context.new_page()
         page.set_content(f"<!doctype html>{output}")

@@ -12,9 +12,8 @@ from simulator.maelstrom.config import WORKLOADS
 from simulator.maelstrom.workloads import workload_class
 from simulator.maelstrom.workloads.topologies import neighbours
 from simulator.programs.runner import run_test
-from simulator.python_api.scenarios import Scenario
-from simulator.python_api.stage import play_lane
 from simulator.standalone.inputs.simulation_inputs import Inputs
+from simulator.standalone.stage.lanes import play_lane
 from simulator.standalone.systems import nodes_of, system
 from simulator.standalone.told import told_summary
 from tests.front.fake_stage import FakeStage
@@ -53,7 +52,7 @@ def lane(tmp_path_factory):
             nemesis={"faults": ("partition",), "rate_per_s": 2},
         )
     )
-    return play_lane(Scenario(Inputs(recorded.document, programs={recorded.recording.key: recorded.recording})))
+    return play_lane(Inputs(recorded.document, programs={recorded.recording.key: recorded.recording}))
 
 
 class RecordedStage(FakeStage):
@@ -64,7 +63,7 @@ class RecordedStage(FakeStage):
         super().__init__([("", {})])
 
     def _run(self, options, **more):
-        document, plan = self.lane.document, self.lane.plan
+        document, plan = self.lane.run.document, self.lane.run
         return super()._run(options, **more) | {
             "id": str(uuid.uuid4()),
             "title": "node: broadcast",
@@ -196,8 +195,8 @@ def test_only_workloads_with_final_reads_recover(page, site):
 
 @pytest.mark.proof
 def test_status_line_agrees_with_the_history(page, site, lane):
-    start_ns, final_ns = lane.told[0]["invoked_ns"], lane.told[-1]["invoked_ns"]
-    times = [start_ns - 1, start_ns + 1000, start_ns + 3 * S // 2, start_ns + 4 * S, final_ns, lane.plan.duration_ns]
+    start_ns, final_ns = lane.history[0]["invoked_ns"], lane.history[-1]["invoked_ns"]
+    times = [start_ns - 1, start_ns + 1000, start_ns + 3 * S // 2, start_ns + 4 * S, final_ns, lane.run.duration_ns]
     given = {"data": RecordedStage(lane).data(), "payloads": [b64encode(payload).decode() for payload in lane.payloads], "times": times}
     lines, unrepeatable, offered = evaluate(
         page,
@@ -221,7 +220,7 @@ def test_status_line_agrees_with_the_history(page, site, lane):
             kernel.offers(desk, { node: "c1" }), frame.partitionable]];""",
         given,
     )
-    recent = sum(times[2] - S <= operation["completed_ns"] <= times[2] for operation in lane.told)
+    recent = sum(times[2] - S <= operation["completed_ns"] <= times[2] for operation in lane.history)
     assert lines[0] == "ok Starting: the nodes are being initialised."
     assert lines[1] == "unknown Load: there is a network partition; no operation has completed yet."
     assert lines[2].endswith(f" {recent} operations succeeded in the last 1 s.") and recent > 5
@@ -236,7 +235,7 @@ def test_status_line_agrees_with_the_history(page, site, lane):
 
 @pytest.mark.proof
 def test_recording_on_a_server_shows_its_evidence_and_offers_no_faults(page, site, lane):
-    written = [operation for operation in lane.told if operation["f"] == "broadcast" and operation["client"] == "c1"]
+    written = [operation for operation in lane.history if operation["f"] == "broadcast" and operation["client"] == "c1"]
     RecordedStage(lane).open(page, site, t_ns=written[1]["completed_ns"])
     inspector = page.locator(".inspector")
     expect(inspector).to_contain_text("distviz maelstrom again")

@@ -3,6 +3,7 @@
 import importlib
 import subprocess
 import sys
+import warnings
 
 import pytest
 
@@ -11,10 +12,10 @@ from simulator.engine import ENGINE_VERSION
 from simulator.engine.checked_node import NodeError
 from simulator.engine.node_warnings import NodeWarning
 from simulator.engine.system import system_named
-from simulator.python_api import stage_process
 from simulator.python_api.notebook_systems import engine_version, export_systems, system_key
 from tests.own_folder import example, opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
+from tests.web.test_html_file import content_of
 
 # ruff: noqa: F811
 
@@ -131,16 +132,23 @@ def test_system_in_an_imported_module(cell, tmp_path, monkeypatch, name, key):
 
 
 @pytest.mark.proof
-def test_rendering_the_stage_does_not_repeat_a_warning(cell, capfd):
-    stage_process.stop()  # a new one writes to the captured standard error
+def test_the_stage_shows_a_warning_without_repeating_it(cell, capfd):
     with pytest.warns(NodeWarning, match="index is reserved"):
         run = distviz.simulate(cell(RING.replace("self.working = True", "self.working = self.index = True")).cast, BUGGY)
-    assert run.html() and capfd.readouterr().err == ""
-    stage_process.stop()
+    with warnings.catch_warnings(action="error", category=NodeWarning):
+        [shown] = content_of(run.html())["languages"]["en"]["page_data"]["runs"]
+    assert shown["summary"]["warnings"] == run.warnings != [] and capfd.readouterr().err == ""
+
+
+@pytest.mark.proof
+def test_a_system_with_a_cached_property_has_a_stage(cell):
+    cached = "    @cached_property\n    def label(self):\n        return self.id.upper()\n\n    def begin("
+    source = f"from functools import cached_property\n{RING}".replace("    def begin(", cached, 1)
+    assert "def label" in source and content_of(distviz.simulate(cell(source).cast, BUGGY).html())["languages"]["en"]["explanations"][0]
 
 
 def test_global_that_cannot_be_pickled_is_named(cell):
     cell("import threading\nLOCK = threading.Lock()\n" + RING.replace("self.working = True", "self.working = bool(LOCK)"))
-    assert "cannot be sent to another process" in distviz.simulate("token_ring", BUGGY)._repr_html_()
+    assert "<iframe" in distviz.simulate("token_ring", BUGGY)._repr_html_()
     with pytest.warns(RuntimeWarning, match="token_ring"):
         export_systems()

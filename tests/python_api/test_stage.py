@@ -5,15 +5,20 @@ import os
 import stat
 import subprocess
 import sys
+from dataclasses import fields
 from html.parser import HTMLParser
 
 import pytest
 
 import distviz
-from simulator.python_api import stage, stage_process
+from simulator.python_api import stage
 from simulator.runs import service
 from simulator.runs.access import Who
+from simulator.runs.models import Comparison, Run
 from simulator.runs.runs import worker
+from simulator.standalone.stage.data import ComparisonData, RunData
+from simulator.standalone.stage.lanes import play_lane
+from simulator.standalone.stage.run_json import run_json
 from simulator.web.sharing import html_file
 from tests.own_folder import opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
@@ -32,10 +37,9 @@ print(json.dumps([page[:15], apps.ready, settings.configured, environment == dic
 """
 
 
-@pytest.fixture(scope="module", autouse=True)
-def renderer():
-    yield
-    stage_process.stop()
+def without_server(page_data: dict) -> dict:
+    own = dict.fromkeys(("id", "created", "url", "system_module"))
+    return page_data | own | {"runs": [run | own for run in page_data["runs"]], "system": page_data["system"] | own}
 
 
 def english(page: str) -> dict:
@@ -54,11 +58,28 @@ def test_file_equals_the_servers_export(monkeypatch):
     assert repr(segments_of(ours)) == repr(segments_of(theirs))
     for language, expected in content_of(theirs)["languages"].items():
         found = content_of(ours)["languages"][language]
-        assert found["page_data"]["runs"][0]["summary"] == expected["page_data"]["runs"][0]["summary"]
-        assert found["page_data"]["beats"] == expected["page_data"]["beats"] != []
+        assert without_server(found["page_data"]) == without_server(expected["page_data"]) and found["page_data"]["beats"]
         assert all(found[part] == expected[part] for part in ("explanations", "verdicts", "texts"))
         assert found["explanations"][0] and found["verdicts"][0]
     assert run.html() == ours
+
+
+@pytest.mark.django_db
+def test_every_interface_warns_of_a_skipped_action(monkeypatch):
+    monkeypatch.setattr("simulator.runs.runs.worker.announce", lambda *what: None)
+    run = distviz.simulate("paxos-one-proposer", actions=[(0.5, "crash", "proposer-0"), (0.6, "crash", "proposer-0")])
+    stored = service.create_run(run.scenario.to_dict(), Who(session_key="a" * 32, open_mode=True))
+    worker.execute(stored.pk, "here")
+    stored.refresh_from_db()
+    [warning] = run.warnings
+    assert warning.startswith("The action crash at 0.6 s was skipped: ")
+    assert run.summary["warnings"] == service.summary(stored)["warnings"] == [warning]
+    assert run_json(play_lane(run.scenario.inputs).run)["summary"]["warnings"] == [warning]
+
+
+@pytest.mark.parametrize(("model", "plain"), [(Run, RunData), (Comparison, ComparisonData)])
+def test_the_models_can_be_passed_as_plain_data(model, plain):
+    assert [field.name for field in fields(plain) if not hasattr(model, field.name)] == []
 
 
 @pytest.mark.proof
@@ -113,14 +134,6 @@ def test_comparison_has_its_labels_and_moment():
     for wrong, message in (([], "1 to 4"), (lanes * 3, "1 to 4"), ([lanes[0], distviz.load_scenario("calm")], "same system and duration")):
         with pytest.raises(distviz.DistvizError, match=message):
             stage.stage_html(wrong)
-
-
-@pytest.mark.proof
-def test_renderer_is_restarted_after_it_has_exited():
-    run = distviz.simulate("calm", SHORT)
-    page = run.html()
-    stage_process.start().kill()
-    assert run.html() == page
 
 
 @pytest.mark.proof

@@ -11,7 +11,7 @@ from simulator.engine.trace import canonical
 class Playing:
     """Like play.Playing: Segments that follow from document, seed and journal alone, 1,000 events each."""
 
-    warnings = ()
+    warnings = skipped = ()
 
     def __init__(self, document, seed, journal):
         self.plan = plan(document.duration_ns)

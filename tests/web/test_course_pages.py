@@ -89,7 +89,7 @@ def test_a_live_picture_that_fails_is_not_cached(client, monkeypatch):
     monkeypatch.setattr(live, "_traces", SingleFlight(1))
     url = data_of(client.get("/learn/leader-election/"))["traces"][0]
     with monkeypatch.context() as broken:
-        broken.setattr(live.worker, "prepare", not_compiled)
+        broken.setattr(live, "prepare", not_compiled)
         response = client.get(url)
     assert (response.status_code, response.get("Cache-Control")) == (503, None)
     assert client.get(url).status_code == 200

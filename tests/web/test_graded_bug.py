@@ -12,7 +12,6 @@ from simulator.runs.runs.worker import prepare
 from simulator.scenarios.challenges.library import challenges
 from tests.web.conftest import who_of
 from tests.web.every_route import addresses, read
-from tests.web.test_html_file import texts_once  # noqa: F401  (a fixture)
 from tests.web.test_redaction import _watched
 
 KEY = "raft-bug"

@@ -7,13 +7,13 @@ from base64 import b64decode
 
 import msgpack
 import pytest
-from django.utils.translation import get_language
 
 from simulator.runs import service
 from simulator.runs.models import Run, State
-from simulator.runs.runs import bundle, worker
+from simulator.runs.runs import worker
 from simulator.scenarios.library import builtin
 from simulator.standalone import codec
+from simulator.standalone.stage import bundle
 from simulator.web.sharing import html_file
 from tests.builtin import builtin as built_in
 from tests.web.conftest import who_of
@@ -22,21 +22,6 @@ pytestmark = pytest.mark.django_db
 MOST = 3_000_000
 BLOCK = re.compile(r'<script type="application/octet-stream">([^<]*)</script>')
 END = "</script><script>alert(1)</script>"
-TEXTS = {}
-
-
-@pytest.fixture(autouse=True)
-def texts_once(monkeypatch):
-    """Cache the lookup of the translations that the modules use: it dominates export time and is the same for the same modules."""
-    find = html_file._texts
-
-    def texts(modules: str) -> dict:
-        key = get_language(), modules
-        if key not in TEXTS:
-            TEXTS[key] = find(modules)
-        return TEXTS[key]
-
-    monkeypatch.setattr(html_file, "_texts", texts)
 
 
 @pytest.fixture

@@ -10,6 +10,7 @@ from simulator.judges.telling import jepsen
 from simulator.runs import access, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.histories import verdicts
+from simulator.standalone.stage.summary import has_history
 from simulator.runs.models import Run, State
 from simulator.runs.runs import worker as run_worker
 from simulator.web.bodies import JSON_BYTES, JUDGED_BYTES
@@ -115,7 +116,7 @@ def test_a_run_of_requests_has_no_history_of_clients(visitor, run_of):
 def test_files_are_no_registers_and_nobody_says_that_a_read_of_one_is_stale(visitor):
     run = service.create_run({"format": "distviz-scenario/1", "system": "sharded_files", "duration_s": 60}, who_of(visitor))
     Run.objects.filter(pk=run.pk).update(state=State.DONE)
-    assert run_worker.flagged(run, None) == {}
+    assert not has_history(service.parsed(run.document))
     answer = visitor.get(f"/api/runs/{run.pk}/verdicts/")
     assert answer.status_code == 409 and answer.json()["error"].startswith("Clients see files and their sizes")
 

@@ -17,7 +17,6 @@ from tests.scenarios.questions import single
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.every_route import addresses, read
 from tests.web.test_experiments import finish
-from tests.web.test_html_file import texts_once  # noqa: F401  (a fixture)
 
 NAME, ENDPOINTS = "Payments of ACME", ("/basket", "/refunds")
 SECRETS = (NAME, "payments-of-acme", "hush-hush", *ENDPOINTS)

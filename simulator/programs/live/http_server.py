@@ -22,15 +22,13 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import cast
 from urllib.parse import parse_qsl
 
-from django.conf import settings
-from django.utils import translation
-
 from simulator.engine.words import N_
 from simulator.maelstrom.system import KEY
 from simulator.programs.live.messages import Verb
 from simulator.programs.live.session import Session
+from simulator.reports.language import ENGLISH, LANGUAGES, gettext, override
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.web.sharing import html_file
+from simulator.standalone.stage import html_file
 
 ENTRY, STYLE = "distviz/live/opened_test.js", "distviz/live/live.css"
 MAX_BODY_BYTES = 16_384
@@ -76,8 +74,8 @@ class _Handler(BaseHTTPRequestHandler):
         path, _mark, query = self.path.partition("?")
         token, slash, route = path.removeprefix("/").partition("/")
         parameters = dict(parse_qsl(query))
-        language = parameters.get("lang")
-        with translation.override(language if language in dict(settings.LANGUAGES) else "en"):
+        language = parameters.get("lang", "")
+        with override(language if language in LANGUAGES else ENGLISH):
             try:
                 self._check_sender(token if slash else "")
                 if self.command == "POST":
@@ -85,7 +83,7 @@ class _Handler(BaseHTTPRequestHandler):
                 else:
                     self._get(route, parameters)
             except Mistake as error:
-                self._send_json({"error": error.say(translation.gettext)}, error.status)
+                self._send_json({"error": error.say(gettext)}, error.status)
 
     do_POST = do_GET
 
@@ -118,7 +116,7 @@ class _Handler(BaseHTTPRequestHandler):
         test = session.test(int(number))
         response = session.request(cast(Verb, verb), int(number), test.checked_action(body) if verb in ("fault", "branch") else None)
         refusal = response.error if isinstance(response.error, Phrase) else Phrase(response.error)
-        self._send_json({"refused": refusal.say(translation.gettext)} if refusal else {"test": response.test, "at_ns": response.at_ns})
+        self._send_json({"refused": refusal.say(gettext)} if refusal else {"test": response.test, "at_ns": response.at_ns})
 
     def _body(self) -> Mapping[str, object]:
         length = _number({"Content-Length": self.headers.get("Content-Length", "")}, "Content-Length")

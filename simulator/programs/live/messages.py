@@ -8,7 +8,7 @@ from typing import Generic, Literal, TypeVar
 
 from simulator.engine.action import Action
 from simulator.maelstrom.config import Config
-from simulator.python_api.stage_request import Lane
+from simulator.standalone.stage.lanes import Lane
 
 LENGTH_BYTES = 8
 CHUNK = 1 << 18

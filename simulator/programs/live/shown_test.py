@@ -1,33 +1,30 @@
 """One test as the page sees it: a live run while it is being recorded in real time, and the finished run afterwards."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
+from dataclasses import replace
 from functools import cached_property
 from math import ceil
 from threading import Lock
 from typing import cast
 
 from simulator.engine.action import Action
+from simulator.engine.causality import Causality
 from simulator.engine.clock import S
 from simulator.engine.simulation import Plan
 from simulator.engine.words import N_
 from simulator.maelstrom.faults import ACTIONS
 from simulator.maelstrom.phases import longest_ns
-from simulator.maelstrom.system import KEY
 from simulator.maelstrom.workloads import workload_class
 from simulator.programs.live.messages import Began, Finished, Progressed
 from simulator.programs.recorded_run import scenario_of
-from simulator.python_api import stage_page
-from simulator.python_api.notebook_systems import export_systems
-from simulator.python_api.stage_request import JsonObject, Lane, Request
-from simulator.runs.course.live import EPOCH
-from simulator.runs.models import Run, State
-from simulator.runs.runs.explanation import explainer_of_unsaved, in_words
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
-from simulator.standalone.custom_systems import folder
 from simulator.standalone.histories.translation import translated_verdicts
-from simulator.web.sharing import display
+from simulator.standalone.stage.data import JsonObject, RunData
+from simulator.standalone.stage.explanation import explanation, in_words
+from simulator.standalone.stage.lanes import Lane, stage_file
+from simulator.standalone.stage.page_data import read_only_data
 
 GROWTH_NS = 2 * S
 SINGLE_MESSAGE = N_("In real time, a single message has arrived before a click can reach it. Act on its link instead.")
@@ -82,18 +79,20 @@ class ShownTest:
 
     def page_data(self, view: str) -> JsonObject:
         """The stage's data in the active language, as in an HTML file, with what makes the run a branch."""
-        began, run = self._began, self._live_run() if view == "live" else self._run
-        data = display.data(run, [run])
-        data["runs"][0] |= {
+        began, run = self._began, self._live_run() if view == "live" else self._lane.run
+        journal = [action.document() for action in began.journal]
+        data = read_only_data([run])
+        shown = cast(list[JsonObject], data["runs"])[0]
+        shown |= {
             "id": f"{began.number}/{view}",
             "can_act": True,
             "parent": began.parent and f"{began.parent}/finished",
-            "journal": [action.document() for action in began.journal],
+            "journal": journal,
             "branch_at_ns": began.journal[-1].at_ns if began.journal else None,
         }
         if began.journal:
-            data["runs"][0]["actions"] = [action for action in run.document["actions"] if action not in data["runs"][0]["journal"]]
-        return data | {"judged": view != "live" and self._lane.told is not None}
+            shown["actions"] = [action for action in cast(list[JsonObject], run.document["actions"]) if action not in journal]
+        return data | {"judged": view != "live" and self._lane.history is not None}
 
     def checked_action(self, raw: Mapping[str, object]) -> Action:
         """A click's action. Raises Mistake."""
@@ -106,17 +105,17 @@ class ShownTest:
 
     def verdicts(self) -> JsonObject | None:
         """What the checkers say about the history."""
-        found = stage_page.lane_verdicts(self._run, self._lane)
+        found = self._lane.verdicts()
         return found and translated_verdicts(found)
 
     def why(self, event: int) -> JsonObject:
         """The causes of an event. The first call simulates the run again."""
         with self._explaining:
-            return cast(JsonObject, in_words(self._explainer(event)))
+            return in_words(explanation(self._lane.run, self._causality, event))
 
     def html(self) -> str:
         """The run's HTML file."""
-        return stage_page.page(Request([self._lane], 0, None, export_systems(KEY)))
+        return stage_file([self._lane])
 
     @property
     def _lane(self) -> Lane:
@@ -125,12 +124,8 @@ class ShownTest:
         return self._finished.lane
 
     @cached_property
-    def _run(self) -> Run:
-        return stage_page.unsaved_run(self._lane, 0)
-
-    @cached_property
-    def _explainer(self) -> Callable[[int], JsonObject]:
-        return explainer_of_unsaved(self._run, self._lane.programs)
+    def _causality(self) -> Causality:
+        return self._lane.causality()
 
     @cached_property
     def _scenario(self) -> ScenarioDocument:
@@ -146,19 +141,15 @@ class ShownTest:
         late_ns = max((self.progress.start_ns or 0) - S, self.progress.now_ns + S // 2 - planned_ns, 0)
         return planned_ns + -(-late_ns // GROWTH_NS) * GROWTH_NS
 
-    def _live_run(self) -> Run:
+    def _live_run(self) -> RunData:
         if self._live_plan is None:
             raise Mistake("test", N_("A deterministic test has no live run."), status=404)
-        document = self._scenario.document()
-        run = Run(
-            created=EPOCH,
-            state=State.RUNNING,
-            document=document,
-            seed=self._began.seed,
-            engine_version=folder.engine_of(document),
+        return replace(
+            RunData.of(self._scenario),
+            state="running",
             duration_ns=self._expected_ns,
             window_ns=self._live_plan.window_ns,
             sample_ns=self._live_plan.sample_ns,
+            segment_count=0,
+            progress_ns=0,
         )
-        stage_page.unredacted(run)
-        return run

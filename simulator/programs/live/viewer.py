@@ -7,7 +7,6 @@ import webbrowser
 from threading import Thread, Timer
 
 from simulator.programs.live.messages import Channel, ToCommand, ToViewer
-from simulator.python_api.stage_process import set_up_django
 
 BROWSER_S = 6
 """Once the page can be served, a real-time test waits at most this long for it to open."""
@@ -25,7 +24,6 @@ def main(channel_descriptor: int, listener_descriptor: int) -> None:
     opened: list[bool] = []
     url = f"http://127.0.0.1:{listener.getsockname()[1]}/{token}/"
     Thread(target=lambda: opened.append(webbrowser.open(url)), daemon=True).start()  # some browsers block until they exit
-    set_up_django()
     from simulator.programs.live.http_server import PageServer
     from simulator.programs.live.session import Session
 

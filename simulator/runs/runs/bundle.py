@@ -1,63 +1,21 @@
-"""Packs the segments of a run into one block, for playback without a server.
+"""Packs the stored segments of a run into one block, in a job."""
 
-The block is a zlib stream of all segments in order. Each is in the format of codec.py, uncompressed, and prefixed with its length in four
-bytes (little-endian).
-"""
-
-import zlib
-from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
+from collections.abc import Iterator
 
 from simulator.engine.words import N_
+from simulator.moved import forward
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import segment_payload
-from simulator.standalone import codec
+from simulator.standalone.stage.bundle import Bundle, bundle_payloads
 
-STEPS = ((1, 1), (2, 1), (4, 1), (8, 1), (16, 1), (64, 1), (64, 8), (64, 64))
-"""Sampling strides for (requests or messages, timers). The first pair that makes the block small enough is used."""
-
-LONGEST = 12_000_000
-"""The hard limit in bytes for a block that exceeds the target size at every stride."""
-
-LEVEL = 9
-LENGTH = 4
-
-
-class Bundle(NamedTuple):
-    """A block, and the stride at which its requests or messages were sampled."""
-
-    block: bytes
-    stride: int
+forward(__name__, "simulator.standalone.stage.bundle")
 
 
 def bundle_of(run: Run, bytes_at_most: int) -> Bundle:
     """Pack `run`, sampling its requests or messages to fit `bytes_at_most` if possible. Raises Mistake above the hard limit."""
     return web_jobs.call(_bundle_of, run, bytes_at_most)
-
-
-def bundle_payloads(payloads: Callable[[], Iterable[bytes]], bytes_at_most: int, level: int = LEVEL) -> Bundle:
-    """Like `bundle_of`, for the segments that each call of `payloads` returns. `level` is zlib's."""
-    whole = _packed(payloads(), STEPS[0], bytes_at_most, level)
-    if whole is not None:
-        return Bundle(whole, 1)
-    found, first, last = None, 1, len(STEPS) - 1
-    while first < last:  # binary search: later steps give smaller blocks
-        middle = (first + last) // 2
-        block = _packed(payloads(), STEPS[middle], bytes_at_most, level)
-        if block is None:
-            first = middle + 1
-        else:
-            found, last = block, middle
-    found = found or _packed(payloads(), STEPS[-1], LONGEST, level)
-    if found is None:
-        sentence = N_(
-            "This run is too long to export as a single file, even if only some of its requests or messages are included. "
-            "Reduce duration_s."
-        )
-        raise Mistake("run", sentence, status=413)
-    return Bundle(found, STEPS[first][0])
 
 
 def _bundle_of(run: Run, bytes_at_most: int) -> Bundle:
@@ -70,16 +28,3 @@ def _stored(run: Run) -> Iterator[bytes]:
         if payload is None:
             raise Mistake("", N_("This run was deleted while it was being read."), status=404)
         yield payload
-
-
-def _packed(payloads: Iterable[bytes], step: tuple[int, int], bytes_at_most: int, level: int) -> bytes | None:
-    """The block at one sampling step, or None if it exceeds `bytes_at_most`."""
-    every = {"requests": step[0], "messages": step[0], "timers": step[1]}
-    compressor, block = zlib.compressobj(level), bytearray()
-    for payload in payloads:
-        content = codec.thinned(payload, every)
-        block += compressor.compress(len(content).to_bytes(LENGTH, "little") + content)
-        if len(block) > bytes_at_most:
-            return None
-    block += compressor.flush()
-    return bytes(block) if len(block) <= bytes_at_most else None

@@ -29,9 +29,7 @@ from simulator.importers import logs
 from simulator.importers.logs.hashes import source_role
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import sealed
-
-STORY_EVENTS_AT_MOST = 1_000_000
-"""Events of a Run whose causes are held in memory together."""
+from simulator.standalone.stage.explanation import STORY_EVENTS_AT_MOST
 
 COMPUTED_ANEW = ("requests", "messages", "shiviz", "chrome-trace")
 """Exports that hold more than what is stored of a Run."""

@@ -20,28 +20,27 @@ from django.utils import timezone
 from simulator.engine.action import Action
 from simulator.engine.system import system_named
 from simulator.engine.words import N_
-from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
-from simulator.judges.consistency.history import of_rows
-from simulator.judges.consistency.staleness import staleness
 from simulator.runs import Phrase
 from simulator.standalone import codec
-from simulator.runs.advice.summary import advice_for, node_advice, predicted
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
 from simulator.runs.models import Run, Segment, State
 from simulator.standalone.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.program_runs import storage as program_storage
-from simulator.standalone.histories.program_verdicts import program_flags
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.runs.await_compiler import requeue_while_compiling
-from simulator.runs.runs.presentation import CHANGE
 from simulator.runs.runs.recompute import renew
 from simulator.runs.runs.sharing import advance, borrow, end, followers, summary_for, share
 from simulator.standalone.told import kept
+from simulator.runs.privacy.private_sources import recording_keys
+from simulator.standalone.advice.simulation_advice import advice_for
+from simulator.standalone.inputs.simulation_inputs import LOAD_BALANCER, Inputs
+from simulator.standalone.stage.run_json import CHANGE
+from simulator.standalone.stage.summary import stage_summary
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.document import parse
@@ -136,11 +135,12 @@ def _computed(run: Run, store: "Store") -> Callable[[], None]:
         store.flush()
     except Limit as limit:
         store.flush()
-        return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary() | advice_for(run)), error=kept(limit.sentence))
-    summary = _measured(run, playing)
+        advice = advice_for(_inputs(run), playing).stored()
+        return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary() | advice), error=kept(limit.sentence))
+    summary = summary_for(run, stage_summary(_inputs(run), playing, playing.summary()))
     done = partial(_finish, run, State.DONE, digest=playing.digest(), older=_judged(run.older, playing))
     notes.on_limit(partial(_without_change, partial(done, summary=summary)), _time_is_up())
-    return partial(done, summary=summary | predicted(run) | acted(run, playing, store, until))
+    return partial(done, summary=summary | _predicted(run, playing) | acted(run, playing, store, until))
 
 
 def _without_change(done: Callable[[], None], _limit: Phrase) -> None:
@@ -170,27 +170,16 @@ def prepare(run: Run, inputs: Mapping[str, object] | None = None) -> play.Playin
     return playing
 
 
-def final_summary(run: Run, playing: play.Playing) -> dict:
-    """The summary of a finished run that is not a branch."""
-    return _measured(run, playing) | predicted(run)
+def _inputs(run: Run, recordings: Mapping | None = None) -> Inputs:
+    """Without `recordings`, the advice has no prediction, and needs no further simulation."""
+    return Inputs(parse(run.document), recordings or {}, [Action(**action) for action in run.journal], run.seed)
 
 
-def _measured(run: Run, playing: play.Playing) -> dict:
-    """The part of a finished run's summary that needs no further simulation."""
-    summary = playing.summary()
-    return summary_for(run, summary | flagged(run, playing, summary) | advice_for(run) | node_advice(playing.warnings))
-
-
-def flagged(run: Run, playing: play.Playing, summary: dict | None = None) -> dict:
-    """What the judges say of a Run whose clients have a history: {"flags", "staleness" where theory has something to say of it}."""
-    facts = system_named(run.document["system"])
-    if facts.kernel != "actors" or facts.unjudged:
+def _predicted(run: Run, playing: play.Playing) -> dict:
+    """The advice with a prediction, which replays a fitted log several times. Empty where there is none, as after further actions."""
+    if run.document["system"] != LOAD_BALANCER or run.journal or not recording_keys(run):
         return {}
-    if facts.replays_program:
-        return {"flags": program_flags(run.document["config"]["workload"], summary or playing.summary(), lambda: playing.told)}
-    history = of_rows(playing.told)
-    known = playing.quorums and len(history.operations) <= OPERATIONS_AT_MOST
-    return {"flags": flags(history)} | ({"staleness": staleness(history, playing.quorums)} if known else {})
+    return advice_for(_inputs(run, inputs_of(parse(run.document), run)), playing).stored()
 
 
 def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict:

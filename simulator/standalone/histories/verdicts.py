@@ -1,6 +1,7 @@
 """Judges Histories: of a file that somebody brings, or of what the clients of a Run saw."""
 
 from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING
 
 from simulator.engine.system import system_named
 from simulator.judges.consistency.anomalies import anomalies
@@ -17,6 +18,9 @@ from simulator.standalone.histories.files import Text
 from simulator.standalone.histories.isolation import LEVELS, levels
 from simulator.standalone.histories.overall import overall
 from simulator.standalone.histories.sentences import sentence
+
+if TYPE_CHECKING:
+    from simulator.standalone.stage.data import RunData
 
 
 def judgement(one: Read, models: Sequence[str] = (), share: int = 1) -> dict:
@@ -70,7 +74,7 @@ def _row(verdict: Verdict, titles: dict[str, str]) -> dict:
     return {"model": row["model"], "title": Phrase(titles[row["model"]]), "verdict": row["verdict"], "sentence": text} | row
 
 
-def verdicts_of(run, operations: Callable[[], list[dict]]) -> dict:
+def verdicts_of(run: "RunData", operations: Callable[[], list[dict]]) -> dict:
     """What the checkers say about the history of a finished run. A program is held to its workload's checks, not to every model."""
     if not system_named(run.document["system"]).replays_program:
         return verdicts_on(of_rows(operations()))

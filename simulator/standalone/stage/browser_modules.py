@@ -2,10 +2,9 @@
 
 import re
 from functools import cache
-from pathlib import Path
 from posixpath import dirname, join, normpath
 
-from django.contrib.staticfiles import finders
+from simulator.standalone.stage import static_files
 
 IMPORT = re.compile(
     r"""^[ \t]*(?:import|export)\b(?:[\s{*][^'"`;=()]*?\bfrom)?\s*(?P<quote>['"])(?P<target>[^'"\n]+)(?P=quote)[ \t]*(?P<end>;?)""",
@@ -31,7 +30,7 @@ def with_imports(*names: str, dynamic: bool = False) -> list[str]:
 
     With `dynamic`, the modules that they load on demand are included.
     """
-    found = [name for name in dict.fromkeys(names) if finders.find(name)]
+    found = [name for name in dict.fromkeys(names) if static_files.exists(name)]
     for name in found:  # the list grows during the loop
         found += [target for target in _imported(name, dynamic) if target not in found]
     return found
@@ -52,18 +51,14 @@ def _matches(text: str, dynamic: bool) -> list[re.Match[str]]:
 
 @cache
 def _imported(name: str, dynamic: bool) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(normpath(join(dirname(name), match["target"])) for match in _matches(_text(name), dynamic)))
+    return tuple(dict.fromkeys(normpath(join(dirname(name), match["target"])) for match in _matches(static_files.read(name), dynamic)))
 
 
 @cache
 def _with_bare_imports(name: str) -> str:
-    text = _text(name)
+    text = static_files.read(name)
     pieces, offset = [], 0
     for match in _matches(text, dynamic=True):
         pieces += [text[offset : match.start("target")], normpath(join(dirname(name), match["target"]))]
         offset = match.end("target")
     return _COMMENT_LINES.sub("", "".join([*pieces, text[offset:]]))
-
-
-def _text(name: str) -> str:
-    return Path(str(finders.find(name))).read_text(encoding="utf-8")

@@ -1,13 +1,14 @@
 """The concepts that a page links to: those of its scenario or challenge, and the terms in its texts."""
 
 from collections.abc import Iterable, Mapping
-from typing import Any, TypedDict, cast
+from typing import TypedDict, cast
 
 from simulator.reports.language import get_language
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
 from simulator.scenarios.mentions import Piece, pieces
+from simulator.standalone.stage.data import RunData
 
 __all__ = ["entry", "is_concept", "leading_to", "pieces", "with_concepts"]
 
@@ -44,9 +45,9 @@ def leading_to(challenge: str) -> list[str]:
     return [key for key in dict.fromkeys((*order, *library.chapter_keys())) if library.page(key).challenge == challenge]
 
 
-def with_concepts(run: Any, data: Mapping[str, object]) -> dict[str, object]:
+def with_concepts(run: RunData, data: Mapping[str, object]) -> dict[str, object]:
     """The page data of a stage with "concepts" added. During a challenge the scenario's concepts are left out: they may name the answer."""
-    tags = [] if data.get("challenge") else [tag for tag in run.document.get("concepts") or () if is_concept(tag)]
+    tags = [] if data.get("challenge") else [tag for tag in cast(list[str], run.document.get("concepts") or []) if is_concept(tag)]
     split = (pieces(text, tags) for text in dict.fromkeys(_texts(data)))
     texts = [parts for parts in split if any(key for _text, key in parts)]
     keys = [*tags, *(key for parts in texts for _text, key in parts if key)]

@@ -6,6 +6,7 @@ from datetime import date
 from simulator.runs.course import content, exercise_content, live
 from simulator.runs.course.content import Entry, Term
 from simulator.runs.course.service import Outline, OutlineChapter, is_past_due
+from simulator.standalone.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.course.links import ServerLinks
 from simulator.web.sharing import display
@@ -56,7 +57,7 @@ def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
     page = content.page(key)
     chapters = _chapters(outline, links)
     runs = live.question_runs(key, shown.language())
-    data = display.data(runs[0], runs) | {
+    data = display.with_urls(read_only_data(runs)) | {
         "concept": key,
         "question": page.question,
         "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)],

@@ -5,6 +5,8 @@ from simulator.runs.course import content
 from simulator.runs.course.live import Recorded
 from simulator.runs.course.sequence import Step, next_step, opens
 from simulator.runs.course.service import builtin_outline
+from simulator.standalone.stage.page_data import read_only_data
+from simulator.standalone.words import in_language
 from simulator.web import shown
 from simulator.web.course.contexts import Context, Link
 from simulator.web.course.links import SiteLinks
@@ -31,8 +33,8 @@ def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Con
     run = recorded.run
     concepts = ["", *(concept for concept in (*content.concept_keys(), *content.exercise_keys()) if opens(concept, key))]
     return {
-        "title": display.title_of(run),
-        "page_data": display.data(run, [run])
+        "title": in_language(run.document["title"]),
+        "page_data": display.with_urls(read_only_data([run]))
         | {
             "trace": trace_url,
             "original": "server.html",
@@ -40,7 +42,7 @@ def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Con
             "story_of": key,
             "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
             "verdicts": recorded.verdicts and told_verdicts(recorded.verdicts),
-            "offers": {concept: _offer(key, run.document["system"], concept, links) for concept in concepts},
+            "offers": {concept: _offer(key, str(run.document["system"]), concept, links) for concept in concepts},
         },
     }
 

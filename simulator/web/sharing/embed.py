@@ -53,6 +53,7 @@ def compare(request: HttpRequest, id: UUID) -> HttpResponse:
 
 
 def _stage(request: HttpRequest, item: Run | Comparison, address: str) -> HttpResponse:
-    data = display.data(item, display.lanes_of(item))
-    data |= {"socket": "/ws/", "t_ns": start_ns(request.GET.get("t"), data["runs"][0]["duration_ns"]), "original": address}
+    lanes = display.lanes_of(item)
+    data = display.data(item, lanes)
+    data |= {"socket": "/ws/", "t_ns": start_ns(request.GET.get("t"), lanes[0].duration_ns), "original": address}
     return HttpResponse(render_to_string("embed.html", {"title": display.title_of(item), "page_data": data}))

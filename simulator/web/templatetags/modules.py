@@ -9,7 +9,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
 from simulator.standalone.stage.browser_modules import with_imports
-from simulator.web.system_modules import STAGES, system_entry, system_file
+from simulator.standalone.stage.system_modules import STAGES, system_entry, system_file
 
 register = template.Library()
 MAIN = "distviz/main.js"

@@ -1,0 +1,32 @@
+"""The summary that a stage gets of a finished run, on a server and without one."""
+
+from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
+from simulator.judges.consistency.history import of_rows
+from simulator.judges.consistency.staleness import staleness
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.play import Playing
+from simulator.standalone.advice.simulation_advice import advice_for
+from simulator.standalone.histories.program_verdicts import program_flags
+from simulator.standalone.inputs.simulation_inputs import Inputs
+from simulator.standalone.stage.data import JsonObject
+
+
+def stage_summary(inputs: Inputs, playing: Playing, summary: JsonObject) -> JsonObject:
+    """`summary`, which is that of `playing`, with the flags of the history and the advice in every language."""
+    return summary | _flagged(inputs.document, playing, summary) | advice_for(inputs, playing).stored()
+
+
+def has_history(document: ScenarioDocument) -> bool:
+    """Whether a checker applies to the operations of this scenario's clients."""
+    return document.facts.kernel == "actors" and not document.facts.unjudged
+
+
+def _flagged(document: ScenarioDocument, playing: Playing, summary: JsonObject) -> JsonObject:
+    """{"flags", and "staleness" if theory predicts it}, or nothing for a run without a history."""
+    if not has_history(document):
+        return {}
+    if document.facts.replays_program:
+        return {"flags": program_flags(document.config["workload"], summary, lambda: playing.told)}
+    history = of_rows(playing.told)
+    known = playing.quorums and len(history.operations) <= OPERATIONS_AT_MOST
+    return {"flags": flags(history)} | ({"staleness": staleness(history, playing.quorums)} if known else {})
