@@ -44,7 +44,9 @@ def house(tmp_path):
     write("simulator/systems/paxos/__init__.py", "from simulator.engine import chance\n")
     write("simulator/systems/ring.py", "import numpy\n")
     write("simulator/runs/service.py", "import django\nfrom simulator import scenarios, systems\n")
-    write("simulator/web/views.py", "import django\nfrom simulator.runs import service\n")
+    write("simulator/web/views.py", "import django\nfrom simulator.runs import service\nimport simulator.standalone\n")
+    write("simulator/terminal/management/__init__.py", "")
+    write("simulator/terminal/management/bridge.py", "import django\n")
     return write
 
 
@@ -73,6 +75,14 @@ def test_a_sound_house_passes(house):
     ("simulator/scenarios/web_like.py", "from django.conf import settings\n", "Below runs"),
     ("simulator/engine/queue.py", "import celery\n", "Below runs"),
     ("simulator/judges/cache.py", "import redis.asyncio\n", "Below runs"),
+    ("simulator/standalone/page.py", "def late():\n    import django.utils.html\n", "Below runs"),
+    ("simulator/standalone/rows.py", "from simulator.runs import service\n", "Imports point down only"),
+    ("simulator/reports/up.py", "import simulator.standalone\n", "Imports point down only"),
+    ("simulator/python_api/errors.py", "from django.core.management import CommandError\n", "Below runs"),
+    ("simulator/terminal/simulate.py", "import django\n", "Below runs"),
+    ("simulator/terminal/simulate.py", "from simulator.terminal.management import bridge\n", "Only Django uses the bridge"),
+    ("simulator/python_api/rows.py", "import simulator.runs\n", "The terminal and the Python API"),
+    ("simulator/programs/page.py", "import simulator.web\n", "The terminal and the Python API"),
     ("simulator/parts/clock.py", "import time\n", "Time and chance"),
     ("simulator/systems/dated.py", "from datetime import datetime\n", "Time and chance"),
     ("simulator/judges/files.py", "import os.path\n", "Time and chance"),
