@@ -47,24 +47,33 @@ def with_flag(message: str) -> str:
 @contextmanager
 def reported_errors(command: TerminalCommand) -> Iterator[None]:
     """Raise CommandError for invalid input. An exception in a custom system keeps its traceback, after a line that says where it is."""
-    from simulator.engine.checked_node import NodeError
-    from simulator.engine.failure import place_of
-    from simulator.python_api.errors import DistvizError
-    from simulator.standalone.custom_systems import folder
-
     try:
         yield
-    except Mistake as error:
-        raise CommandError(f"{error.sentence} {ANSWERS.get(error.field, '')}".strip()) from None
-    except DistvizError as error:
-        raise CommandError(with_flag(str(error))) from None
-    except NodeError as error:
-        raise CommandError(str(folder.custom_error_message(error) or error)) from None
     except (InputError, BrokenPipeError):
         raise
-    except OSError as error:
-        raise CommandError(f"{error.filename}: {error.strerror}." if error.filename else str(error)) from None
     except Exception as error:
+        from simulator.engine.failure import place_of  # these are imported late, for a quicker start
+        from simulator.standalone.custom_systems import folder
+
+        if message := _sentence(error):
+            raise CommandError(message) from None
         if place := folder.custom_error_message(error) or place_of(error):
             command.say(str(place))
         raise
+
+
+def _sentence(error: Exception) -> str | None:
+    """The message for an error that invalid input caused."""
+    from simulator.engine.checked_node import NodeError
+    from simulator.python_api.errors import DistvizError
+    from simulator.standalone.custom_systems import folder
+
+    if isinstance(error, Mistake):
+        return f"{error.sentence} {ANSWERS.get(error.field, '')}".strip()
+    if isinstance(error, DistvizError):
+        return with_flag(str(error))
+    if isinstance(error, NodeError):
+        return str(folder.custom_error_message(error) or error)
+    if isinstance(error, OSError):
+        return f"{error.filename}: {error.strerror}." if error.filename else str(error)
+    return None

@@ -51,11 +51,11 @@ def _judge(found: list[UploadedHistory], models: Sequence[str]) -> list[JsonObje
     if len(found) > HISTORIES_AT_MOST:
         template = N_("Too many histories to check at once: {count:,} (the limit is {most:,}).")
         raise Mistake("history", Phrase(template, count=len(found), most=HISTORIES_AT_MOST), status=413)
-    count = sum(len(one.history.operations) for one in found)
+    count = sum(len(parsed.history.operations) for parsed in found)
     if count > OPERATIONS_AT_MOST:
         template = N_("Too many operations to check here: {count:,} (the limit is {most:,}). Use manage.py judge for larger histories.")
         raise Mistake("history", Phrase(template, count=count, most=OPERATIONS_AT_MOST), status=413)
-    return [shown(one) | judgement(one, models, len(found)) for one in found]
+    return [shown(parsed) | judgement(parsed, models, len(found)) for parsed in found]
 
 
 def verdicts(run: Run) -> JsonObject:

@@ -21,10 +21,8 @@ if TYPE_CHECKING:  # only a load balancer's advice needs these, and they load Nu
     from simulator.scenarios.recordings.prediction import Prediction
     from simulator.systems.load_balancer.config import Config
 
-UNUSED_LOG = N_(
-    "The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
-    """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded."""
-)
+UNUSED_LOG = N_("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add {options}.")
+REPLAY_OPTIONS = """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded"""
 NOT_VALIDATED = "Not validated: the model of this product follows its documentation and was never measured against it."
 ONE_GROUP = N_(
     "--set changed only one group of servers, so there are now {total} in total. To set the size of the whole pool, use --servers."
@@ -109,7 +107,7 @@ def advice_for(inputs: Inputs, playing: Playing | None = None) -> Advice:
     of_sources = [warning for log in replayed for warning in log_warnings(log)]
     unused = []
     if inputs.log and inputs.log.key not in document.recordings():
-        unused = [Phrase(UNUSED_LOG, key=inputs.log.key), *log_warnings(inputs.log)]
+        unused = [Phrase(UNUSED_LOG, options=REPLAY_OPTIONS.format(key=inputs.log.key)), *log_warnings(inputs.log)]
     calibration = next((str(log.calibration.document(str)["sentence"]) for log in replayed if log.calibration), None)
     traces = calibration_report(document.document(), as_phrase) if document.calibration else None
     if traces:

@@ -80,7 +80,7 @@ def assemble(page_data: Callable[[], JsonObject], blocks: Sequence[bytes], analy
     shown = page_data()
     first = cast(list[JsonObject], shown["runs"])[0]
     modules = _modules(str(first["system"]))
-    languages = {}
+    languages: dict[str, JsonObject] = {}
     for language in LANGUAGES:
         is_shown = language == get_language()
         with override(language):

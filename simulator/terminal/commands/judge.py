@@ -61,7 +61,7 @@ class Command(TerminalCommand):
                 raise CommandError(str(error.sentence), returncode=2) from None
             except OSError as error:
                 raise CommandError(f"{error.filename}: {error.strerror}.", returncode=2) from None
-            answers = [verdicts.shown(one) | verdicts.judgement(one, texts(options, "models")) for one in found]
+            answers = [verdicts.shown(parsed) | verdicts.judgement(parsed, texts(options, "models")) for parsed in found]
         self.stdout.write(self._output(answers))
         codes = [CODES[answer["verdict"]] for answer in answers]
         if any(codes):
