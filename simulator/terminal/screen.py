@@ -63,12 +63,11 @@ class Screen:
         return character if self.can_show(character) else _ASCII.get(character, "?")
 
 
-@dataclass(frozen=True)
 class Output:
     """A command's standard output or standard error. is_red: whether what is written is shown as an error."""
 
-    stream: TextIO
-    is_red: bool = False
+    def __init__(self, stream: TextIO, is_red: bool = False) -> None:
+        self.stream, self.is_red = stream, is_red
 
     def write(self, text: str, ending: str = "\n") -> None:
         """Write `text`, and `ending` unless it has that already."""

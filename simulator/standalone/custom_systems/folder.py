@@ -12,15 +12,21 @@ from simulator.engine.checked_node import NodeError
 from simulator.engine.hot_reload import clear_derived
 from simulator.scenarios.mistake import Phrase
 from simulator.standalone.custom_systems import files
-from simulator.standalone.custom_systems.found import FolderContents
-from simulator.standalone.custom_systems.load_errors import LoadError, distinct_errors, error_message, locate_error
 
-if TYPE_CHECKING:
+if TYPE_CHECKING:  # most commands have no folder, and start more quickly without its modules
     from simulator.scenarios.document import ScenarioDocument
+    from simulator.standalone.custom_systems.found import FolderContents
+    from simulator.standalone.custom_systems.load_errors import LoadError
 
 MAX_LOADED = 3
 MAX_VERSION_LENGTH = 8
 """The length of the engine version column in the database."""
+
+
+def _nothing_found() -> "FolderContents":
+    from simulator.standalone.custom_systems.found import FolderContents
+
+    return FolderContents()
 
 
 @dataclass
@@ -33,7 +39,7 @@ class Folder:
 
     path: Path
     stamp: str = ""
-    found: FolderContents = field(default_factory=FolderContents)
+    found: "FolderContents" = field(default_factory=_nothing_found)
     codes: dict[str, str] = field(default_factory=dict)
     scenarios: dict[str, "ScenarioDocument"] = field(default_factory=dict)
     stored: bool = False
@@ -91,8 +97,10 @@ def scenarios() -> dict[str, "ScenarioDocument"]:
     return _current[0].scenarios if _current else {}
 
 
-def load_errors() -> list[LoadError]:
+def load_errors() -> list["LoadError"]:
     """The folder's load errors."""
+    from simulator.standalone.custom_systems.load_errors import distinct_errors
+
     return list(distinct_errors(_current[0].found.errors)) if _current else []
 
 
@@ -122,6 +130,8 @@ def folder_of(document: Mapping[str, object]) -> Path | None:
 
 def custom_error_message(error: BaseException) -> Phrase | None:
     """A message for an error raised by custom code, or for a node that misuses the node API. None for all other errors."""
+    from simulator.standalone.custom_systems.load_errors import error_message, locate_error
+
     problem = locate_error(error, _current[0].path, _current[0].found.sources) if _current else None
     if problem is None and isinstance(error, NodeError):
         return error_message(error)
