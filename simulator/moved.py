@@ -180,6 +180,7 @@ MOVED: dict[str, str] = {
     "systems.replicated_log.groups.consumer.questions": "systems.replicated_log.groups.consumer.requests",
     "systems.replicated_log.quiet": "systems.replicated_log.elision",
     "systems.replicated_log.start": "systems.replicated_log.bootstrap",
+    "terminal.units": "reports.units",
     "web.admin_accounts": "web.admin.accounts",
     "web.admin_challenges": "web.admin.challenges",
     "web.admin_editor": "web.admin.editor",

@@ -12,6 +12,9 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.tables import Table
+from simulator.reports.comparison import comparison_report
+from simulator.reports.model import Report
+from simulator.reports.sentences import by_lanes
 from simulator.scenarios.document import ScenarioDocument
 
 if TYPE_CHECKING:
@@ -20,7 +23,6 @@ if TYPE_CHECKING:
 MAX_LANES_ON_STAGE = 4
 CURRENT = "current"
 """The lane with the unchanged scenario."""
-P99 = "latency_ms.p99"
 
 
 class Comparison:
@@ -52,34 +54,20 @@ class Comparison:
             }
         )
 
+    @cached_property
+    def report(self) -> Report:
+        """The verdict with its assumptions and findings, and the lanes' totals."""
+        return comparison_report({label: run.result for label, run in self.runs.items()})
+
     @property
     def verdict(self) -> str:
-        """The lanes that violate an invariant or do not sustain the load, and the lowest p99 latency among the others."""
-        violating = [label for label, run in self.runs.items() if run.violations]
-        failing = [label for label, run in self.runs.items() if run.summary.get("served") is False]
-        groups = {"Invariant violated": violating, "Load not sustained": failing}
-        sentences = [f"{what}: {', '.join(labels)}." for what, labels in groups.items() if labels]
-        others = {label: _figures(run).get(P99) for label, run in self.runs.items() if label not in violating + failing}
-        ranked = sorted(((label, p99) for label, p99 in others.items() if p99 is not None), key=lambda lane: lane[1])
-        shown = [(label, display.milliseconds(p99)) for label, p99 in ranked]
-        if len(shown) == 1:
-            sentences.append(f"{shown[0][0]} has a p99 latency of {shown[0][1]}.")
-        elif shown and shown[0][1] == shown[-1][1]:
-            sentences.append(f"The p99 latency is {shown[0][1]} for {', '.join(label for label, _ in shown)}.")
-        elif shown:
-            best = ", ".join(label for label, p99 in shown if p99 == shown[0][1])
-            sentences.append(f"Lowest p99 latency: {best}, with {shown[0][1]} against {shown[-1][1]} for {shown[-1][0]}.")
-        return " ".join(sentences) or "No invariant violated in any lane."
+        """The headline of the report: the worst difference between the lanes, or their trade-off."""
+        return str(self.report.headline)
 
     @property
     def warnings(self) -> list[str]:
         """The warnings of all lanes. One that concerns only some of them names those."""
-        lanes = {
-            warning: [label for label, run in self.runs.items() if warning in run.warnings]
-            for run in self.runs.values()
-            for warning in run.warnings
-        }
-        return [warning if len(labels) == len(self.runs) else f"{', '.join(labels)}: {warning}" for warning, labels in lanes.items()]
+        return [*map(str, by_lanes([(label, run.warnings) for label, run in self.runs.items()]))]
 
     def html(self) -> str:
         """The lanes side by side, as one HTML page that plays offline."""
@@ -107,20 +95,17 @@ class Comparison:
         return self.runs[label]
 
     def __repr__(self) -> str:
-        return display.as_text(self.verdict, self._details())
+        return display.report_text(self.report, tables=True)
 
     def _repr_html_(self) -> str:
         runs = list(self.runs.values())
         events = sum(cast(int, run.summary["events"]) for run in runs)
         stage = display.inline_stage(self.html, runs[0].scenario.document.facts.kernel, events)
-        return display.as_html(self.verdict, self._details()) + stage
+        return display.report_html(self.report, tables=True) + stage
 
     def _metric_rows(self) -> dict[str, dict[str, object]]:
         fullest_first = sorted((run.metrics for run in self.runs.values()), key=len, reverse=True)
         return {str(row["key"]): row for metrics in fullest_first for row in metrics}
-
-    def _details(self) -> list[str | Table]:
-        return [*(f"Warning: {warning}" for warning in self.warnings), Table.from_rows(map(_readable, self.metrics))]
 
 
 def compare(
@@ -186,11 +171,3 @@ def _lane(base: Scenario, label: str, changes: Options) -> Scenario:
 
 def _figures(run: Run) -> dict[str, float | None]:
     return {str(row["key"]): cast(float | None, row["value"]) for row in run.metrics}
-
-
-def _readable(row: dict[str, object]) -> dict[str, object]:
-    """A row of `Comparison.metrics` for people: fractions become percentages, and truth values words."""
-    values = {lane: cast(float, value) for lane, value in row.items() if lane not in ("metric", "unit") and value is not None}
-    if row["unit"] == "yes":
-        return row | {"unit": ""} | {lane: "yes" if value else "no" for lane, value in values.items()}
-    return row | {"unit": "%"} | {lane: 100 * value for lane, value in values.items()} if row["unit"] == "share" else row

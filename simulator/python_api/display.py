@@ -1,13 +1,14 @@
 """Small pieces of text and HTML that the result objects share."""
 
 import os
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from html import escape
 from pathlib import Path
 
 from simulator.python_api.arguments import file_name
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table, printable
+from simulator.reports.model import Report
 
 
 def seconds(at_ns: int) -> str:
@@ -30,6 +31,35 @@ def as_html(verdict: str, parts: Iterable[str | Table]) -> str:
     """The same for a notebook. The classes keep MathJax away from dollar signs in users' text."""
     rest = "".join(part._repr_html_() if isinstance(part, Table) else f"<p>{escape(part)}</p>" for part in parts)
     return f'<div class="tex2jax_ignore mathjax_ignore"><p><strong>{escape(verdict)}</strong></p>{rest}</div>'
+
+
+def report_text(report: Report, tables: bool = False) -> str:
+    """A report for `repr`, with its main table if that is wanted."""
+    return as_text(report.headline, _parts(report, tables))
+
+
+def report_html(report: Report, tables: bool = False) -> str:
+    """The same for a notebook."""
+    return as_html(report.headline, _parts(report, tables))
+
+
+def _parts(report: Report, tables: bool) -> Iterator[str | Table]:
+    yield from filter(None, [report.basis])
+    for finding in report.findings:
+        yield f"- {finding.title}{'' if finding.title.endswith('.') else '.'} {finding.detail}".rstrip()
+        yield from (f"    {step}" for step in finding.steps)
+    if unnamed := [text for text in report.assumptions if text.lower() not in report.headline.lower()]:
+        yield f"Assumptions: {'; '.join(text.rstrip('.') for text in unnamed)}."
+    yield from (f"Warning: {warning}" for warning in report.warnings)
+    for table in report.tables[:1] if tables else ():
+        head, rows = (
+            [table.head, *(column.title for column in table.columns)],
+            [[row.name, *(cell.text for cell in row.cells)] for row in table.rows],
+        )
+        lines = [*zip(["Metric", *head[1:]], *rows, strict=True)] if table.transposed else [head, *rows]
+        yield Table(
+            {" " * [*lines[0][:index]].count(name) + name: [line[index] for line in lines[1:]] for index, name in enumerate(lines[0])}
+        )
 
 
 def inline_stage(page: Callable[[], str], kernel: str, events: int) -> str:

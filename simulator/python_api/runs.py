@@ -8,15 +8,17 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Self, cast
 
 from simulator.engine.measure import compared
+from simulator.engine.timeline import Timeline
 from simulator.python_api import display, run_tables
 from simulator.python_api.arguments import ActionLike, Options, check_progress, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
+from simulator.reports.model import Report
+from simulator.reports.result import Result
+from simulator.reports.run import corrected_sentences, run_report
 from simulator.scenarios import play
-from simulator.scenarios.hunts.unchecked import has_invariants
-from simulator.scenarios.mistake import counted
 from simulator.standalone.advice.simulation_advice import advice_for
 from simulator.standalone.inputs.simulation_inputs import read_as
 from simulator.standalone.kernels import compile_on_demand
@@ -57,11 +59,14 @@ class Violation:
 
 
 class Run(Outcome):
-    """A finished simulation. In Jupyter it displays the stage. `summary` is what `distviz simulate --json` prints."""
+    """A finished simulation. In Jupyter it displays the stage. `distviz simulate --json` prints its `summary` and `report`."""
 
-    def __init__(self, scenario: Scenario, summary: dict[str, object], warnings: Iterable[str] = ()) -> None:
-        self.scenario, self.summary = scenario, summary
-        self.warnings = [*map(str, warnings)]
+    def __init__(
+        self, scenario: Scenario, summary: dict[str, object], warnings: Iterable[str] = (), timeline: Timeline | None = None
+    ) -> None:
+        self.result = Result(scenario.document, summary, timeline, scenario.journal, [*warnings])
+        self.scenario, self.summary = scenario, summary | corrected_sentences(self.result)
+        self.warnings = [*map(str, self.result.warnings)]
         self._tables: dict[str, Table] = {}
 
     @property
@@ -90,20 +95,15 @@ class Run(Outcome):
         slo = cast(Row | None, self.summary.get("objective"))
         return not self.violations and self.summary.get("served") is not False and (slo is None or slo["met"] is True)
 
+    @cached_property
+    def report(self) -> Report:
+        """The verdict with its assumptions, findings and tables."""
+        return run_report(self.result)
+
     @property
     def verdict(self) -> str:
-        """The result in one to three sentences."""
-        summary, slo = self.summary, cast(Row | None, self.summary.get("objective"))
-        sentences = [f"Invariant {violation}" for violation in self.violations[:1]]
-        sentences += self._undecided()
-        if "service" in summary:
-            sentences.append(str(summary["stability" if summary["stable"] is False else "service"]))
-        if slo:
-            sentences.append(str(slo["sentence"]))
-        if not sentences and not has_invariants(self.scenario.document):
-            return "The run finished. It has no invariants."
-        events = counted(cast(int, summary["events"]), "event")
-        return " ".join(sentences) or f"No invariant violated in {display.seconds(self.scenario.document.duration_ns)} ({events})."
+        """The headline of the report."""
+        return str(self.report.headline)
 
     @cached_property
     def metrics(self) -> Table:
@@ -185,11 +185,11 @@ class Run(Outcome):
         return open_in_browser(self.html(), self.scenario.system)
 
     def __repr__(self) -> str:
-        return display.as_text(f"{self.scenario.heading}, seed {self.seed}: {self.verdict}", self._notes())
+        return f"{display.printable(self.scenario.heading)}, seed {self.seed}: {display.report_text(self.report)}"
 
     def _repr_html_(self) -> str:
         stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.summary["events"]))
-        return display.as_html(self.verdict, self._notes()) + stage
+        return display.report_html(self.report) + stage
 
     def _undecided(self) -> list[str]:
         """The reason, if this is the test of a program and it has no verdict."""
@@ -199,14 +199,6 @@ class Run(Outcome):
 
         reason = undecided_reason(self.summary)
         return [str(reason)] if reason else []
-
-    def _notes(self) -> list[str]:
-        prediction = cast(Row | None, self.summary.get("prediction"))
-        return [
-            *(f"Invariant {violation}" for violation in self.violations[1:]),
-            *([str(prediction["sentence"])] if prediction else []),
-            *(f"Warning: {warning}" for warning in self.warnings),
-        ]
 
     def _again(self, read: run_tables.Reader) -> Table:
         with user_errors():
@@ -237,9 +229,9 @@ def simulate(
         playing = _prepare(loaded)
         summary = play.finish(playing, progress and (lambda: progress(playing.now_ns, loaded.document.duration_ns)))
         summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
-        advice = advice_for(inputs, playing)
+        advice, timeline = advice_for(inputs, playing), playing.timeline()
         playing.close()
-    return Run(loaded, summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)), advice.warnings)
+    return Run(loaded, summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)), advice.warnings, timeline)
 
 
 def _prepare(scenario: Scenario) -> play.Playing:

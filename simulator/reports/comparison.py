@@ -15,7 +15,7 @@ from simulator.reports.quantities import Quantity
 from simulator.reports.ranking import Ranking, differ, rankings
 from simulator.reports.result import Result
 from simulator.reports.run import basis, facts_of, keeps_up, warnings_of
-from simulator.reports.sentences import capitalised, clauses, joined, listed, quoted, sentence
+from simulator.reports.sentences import by_lanes, capitalised, clauses, joined, listed, quoted, sentence
 from simulator.reports.tables import totals_table
 from simulator.reports.units import interval, number, time
 from simulator.scenarios.mistake import Phrase
@@ -128,18 +128,11 @@ def comparison_report(results: Mapping[str, Result] | Lanes) -> Report:
         tuple(assumptions.all_assumptions(general, faults)),
         findings,
         (totals_table(lanes.results, lanes.titles, is_sound),),
-        tuple(lane_warnings([(title, warnings_of(result)) for title, result in zip(lanes.titles, lanes.results, strict=True)])),
+        tuple(by_lanes([(title, warnings_of(result)) for title, result in zip(lanes.titles, lanes.results, strict=True)])),
         conclusion.outcome,
         tuple(lanes.titles),
         assumptions.marks(faults),
     )
-
-
-def lane_warnings(lanes: Sequence[tuple[str, Sequence[str]]]) -> Iterator[str]:
-    """The warnings of (title, warnings) of each lane. One that applies to only some lanes names them."""
-    for warning in dict.fromkeys(warning for _title, warnings in lanes for warning in warnings):
-        titles = [title for title, warnings in lanes if warning in warnings]
-        yield warning if len(titles) == len(lanes) else Phrase(N_("{lanes}: {warning}"), lanes=listed(titles), warning=warning)
 
 
 def _shared_assumptions(results: Sequence[Result]) -> tuple[list[str], list[assumptions.Fault]]:

@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.judges import messages, objective, service, stability
 from simulator.reports import quantities
 from simulator.reports.client_facts import SERIOUS, THERE_WERE, units
-from simulator.reports.columns import UTILISATION, column
+from simulator.reports.columns import UTILISATION, column, value_at
 from simulator.reports.facts import Fact
 from simulator.reports.model import Column, Severity
 from simulator.reports.quantities import Points, Quantity
@@ -21,8 +21,8 @@ from simulator.scenarios.mistake import Phrase, restored
 
 MIN_TREND = 0.15
 """The share of a run over which a queue's growth is measured at least."""
-UNSETTLED = 0.05
-"""If this share of all requests is queued at the end, the run does not show that the system keeps up."""
+UNSETTLED, MIN_UNSETTLED = 0.05, 10
+"""If this share of all requests, and at least this many, are queued at the end, the run does not show that the system keeps up."""
 STALLS = ("paused", "unreachable", "down", "deadlock", "slow", "errors", "network", "single_flight")
 """Causes of a queue other than a lack of capacity."""
 REQUESTS = (N_("{count} request"), N_("{count} requests"))
@@ -62,6 +62,7 @@ def further_load_facts(result: Result) -> Iterator[Fact]:
     yield from _slo(result)
     yield from _bottleneck(result)
     yield from _too_little_evidence(result)
+    yield from _prediction(result)
 
 
 def growth(result: Result) -> Growth | None:
@@ -150,9 +151,9 @@ def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
         Severity.FAILURE if is_serious else Severity.WARNING,
         Phrase(template, place=cause, **interval(from_ns, until_ns)),
         _length(result, queue, at_peak=True),
-        Phrase(N_("a backlog of up to {held}"), held=_held(queue, peak)),
+        Phrase(N_("a backlog of {held}"), held=_held(queue, peak)),
         peak,
-        Phrase(N_("At the peak, at {time}, {held} queued at {place}."), **values),
+        Phrase(N_("At {time}, {held} queued at {place}."), **values),
         {"place": queue["name"], "peak": peak},
         (from_ns, until_ns),
         backlog["peak_ns"],
@@ -286,9 +287,22 @@ def _too_little_evidence(result: Result) -> Iterator[Fact]:
         return
     if not totals.ok + totals.failed:
         claim, detail = N_("nothing was measured"), N_("No legitimate request was both sent after the warm-up and finished.")
-    elif result.summary.get("stability_template") == stability.TOO_SHORT or queued >= max(10, UNSETTLED * totals.sent):
+    elif result.summary.get("stability_template") == stability.TOO_SHORT or queued >= max(MIN_UNSETTLED, UNSETTLED * totals.sent):
         claim, detail = N_("the run is too short to tell whether the system keeps up"), N_("Queued at the end: {count}. Run it for longer.")
     else:
         return
     quantity = _length(result, result.queues[0]) if result.queues else quantities.successes(True)
     yield Fact("undecided", Severity.UNDECIDED, Phrase(claim), quantity, detail=Phrase(detail, count=number(queued)))
+
+
+def _prediction(result: Result) -> Iterator[Fact]:
+    """What several replays of a fitted log predict for the real system."""
+
+    def p99_ms(lane: Result) -> float | None:
+        value = value_at(lane.raw, "prediction.p99_ms.value")
+        return value if isinstance(value, int | float) else None
+
+    if prediction := result.summary.get("prediction"):
+        quantity = Quantity(column("prediction", N_("Predicted p99 latency"), "ms", -1), p99_ms)
+        claim = Phrase(N_("the prediction for the real system"))
+        yield Fact("prediction", Severity.NOTE, claim, quantity, detail=prediction["sentence"], evidence={"p99_ms": p99_ms(result)})

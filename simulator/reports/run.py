@@ -1,14 +1,15 @@
 """The report of one run."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from simulator.engine.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.reports import assumptions, quantities
 from simulator.reports.client_facts import attempted, client_facts, units
 from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.facts import Fact
-from simulator.reports.load_facts import failed_during, further_load_facts, load_facts
+from simulator.reports.load_facts import MIN_UNSETTLED, failed_during, further_load_facts, load_facts
 from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted, sentence
@@ -81,13 +82,21 @@ def basis(results: Sequence[Result]) -> str:
     return joined(Phrase(N_("{checked} over {events} in {time}."), checked=checked, events=events, time=span), ran)
 
 
-def corrected_sentences(report: Report) -> dict[str, object]:
-    """Replacements for those sentences of the summary that describe the run's average, where the report has found an episode."""
-    found = {finding.kind: sentence(finding.title) for finding in report.findings}
-    episode = found.get("overload") if "bottleneck" not in found and "growing" not in found else None
+def has_episode(summary: Mapping[str, object], timeline: Timeline | None) -> bool:
+    """Whether a run whose queues are stable had a long one. Its summary's sentences, which are about averages, may then mislead."""
+    queues = timeline.get("queues", ()) if timeline and summary.get("stable") else ()
+    return any(queue["backlogs"] or queue["lengths"][-1] >= MIN_UNSETTLED for queue in queues)
+
+
+def corrected_sentences(result: Result) -> dict[str, str]:
+    """Replacements for those sentences of the summary that its report contradicts, by key."""
+    if not has_episode(result.raw, result.timeline):
+        return {}
+    found = {fact.kind: sentence(fact.claim) for fact in facts_of(result)}
     open_end = found.get("backlog") or found.get("undecided")
-    replaced = {"bottleneck_sentence": episode or (None if "bottleneck" in found else found.get("backlog")), "stability": open_end}
-    return {key: text for key, text in (replaced | {"service": open_end}).items() if text}
+    episode = None if "bottleneck" in found else found.get("overload") or found.get("backlog")
+    replaced = {"bottleneck_sentence": episode, "stability": open_end, "service": open_end if result.raw.get("served") else None}
+    return {key: text for key, text in replaced.items() if text and result.raw.get(key)}
 
 
 def _claim(result: Result, facts: Sequence[Fact]) -> str:

@@ -1,6 +1,6 @@
 """Builds translatable sentences from clauses. A clause begins in lower case and has no full stop, so that it can follow an assumption."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial, reduce
 from typing import Self
 
@@ -83,6 +83,17 @@ def counted(count: float, forms: Forms, **values: object) -> Phrase:
 def quoted(text: str) -> Phrase:
     """A title or a statement in quotation marks."""
     return Phrase(N_("“{title}”"), title=text)
+
+
+def by_lanes(lanes: Sequence[tuple[str, Sequence[str]]]) -> Iterator[str]:
+    """The distinct sentences of (title, sentences) of each lane. One that applies to only some lanes names them."""
+    for text in dict.fromkeys(text for _title, texts in lanes for text in texts):
+        titles = [title for title, texts in lanes if text in texts]
+        yield (
+            text
+            if len(titles) == len(lanes)
+            else Phrase(N_("{lanes}: {warning}"), lanes=_folded(N_("{first}, {second}"), titles), warning=text)
+        )
 
 
 def _folded(template: str, items: Sequence[str]) -> str:

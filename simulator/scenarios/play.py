@@ -235,7 +235,7 @@ class _Counting:
                 raise
             self._simulation.trace.row("actions", action.document() | {
                 "refused": True, "said": str(refused), "values": refused.values})
-            self._playing.skipped.append((action, str(refused)))
+            self._playing.skipped.append((action, Phrase(refused.template, **refused.values)))
         self._playing.count()
 
 

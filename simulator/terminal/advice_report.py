@@ -1,11 +1,11 @@
-"""What a report says about its inputs: warnings, the log, the calibration, the prediction and the proxy configuration."""
+"""What a report says about its inputs: the log, the calibration, the prediction and the proxy configuration."""
 
 from collections.abc import Iterator
 
+from simulator.reports.units import UNKNOWN, duration, number, quantity, titled
 from simulator.scenarios.mistake import counted
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Cell, Figure, Page, Styled, Tone
-from simulator.terminal.units import UNKNOWN, duration, number, quantity, titled
 
 _LATENCIES = {"p50_ms": "p50", "p90_ms": "p90", "p99_ms": "p99", "mean_ms": "Mean"}
 _COLUMNS = {
@@ -22,21 +22,6 @@ _SOURCES = {"log": "inferred from the log", "given": "as given", "guessed": "gue
 _DIFF_STYLES = {"+": "green", "-": "red", "#": "dim"}
 
 
-def write_verdict(page: Page, advice: Fields) -> None:
-    """The prediction, which belongs to the verdict."""
-    if prediction := advice.part("prediction"):
-        page.item(Tone.GOOD if prediction.get("trusted") else Tone.WARNING, prediction.text("sentence"))
-
-
-def write_warnings(page: Page, advice: Fields) -> None:
-    """The warnings, and the options that would remove some."""
-    page.section("Warnings")
-    for warning in advice.texts("warnings"):
-        page.item(Tone.WARNING, warning)
-    if advice.get("hint"):
-        page.item(Tone.NOTE, advice.text("hint"))
-
-
 def write(page: Page, recording: Fields, advice: Fields) -> None:
     """The sections that apply. advice: the fields of `Advice`."""
     if recording:
@@ -44,7 +29,7 @@ def write(page: Page, recording: Fields, advice: Fields) -> None:
     _calibration(page, recording.part("calibration"), advice)
     _directives(page, advice.part("proxy_config"))
     page.section("Simulated setup")
-    for name in ("setup", "validation.sentence"):
+    for name in ("setup", "hint", "validation.sentence"):
         if text := advice.text(name):
             page.item(Tone.NOTE, text[:1].upper() + text[1:])
     _prediction(page, advice.part("prediction"))

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 
 from simulator.python_api.experiment_results import Experiment
 from simulator.python_api.experiment_tables import POOLED
+from simulator.reports.units import UNKNOWN, number
 from simulator.scenarios.mistake import counted
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Cell, Page, Styled, Tone
 from simulator.terminal.run_report import write_context
 from simulator.terminal.run_verdict import Finding
-from simulator.terminal.units import UNKNOWN, number
 
 _GOOD_RESULTS = ("sustained", "SLO met", 0)
 

@@ -1,5 +1,6 @@
 """The report of `hunt` on a terminal."""
 
+from simulator.reports.units import moment, number, percent, quantity
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.verdict import hunt_verdict, schedule_advice
 from simulator.scenarios.mistake import counted
@@ -7,7 +8,6 @@ from simulator.terminal.fields import Fields
 from simulator.terminal.page import Figure, Page, Styled, Tone
 from simulator.terminal.run_report import action_text, write_context, write_findings
 from simulator.terminal.run_verdict import Finding, invariant_sentence, violation_detail
-from simulator.terminal.units import moment, number, percent, quantity
 
 
 def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fields, stop_at_first: bool = False) -> Finding:

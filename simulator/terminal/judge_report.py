@@ -3,11 +3,11 @@
 import json
 from collections.abc import Callable, Mapping, Sequence
 
+from simulator.reports.units import number, titled
 from simulator.scenarios.mistake import counted
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Figure, Page, Styled, Tone
 from simulator.terminal.run_verdict import Finding
-from simulator.terminal.units import number, titled
 
 IDS_SHOWN = 10
 _TONES = {"yes": Tone.GOOD, "no": Tone.BAD, "unknown": Tone.WARNING}

@@ -8,13 +8,13 @@ from simulator.programs.hunt import Found, hunt
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
 from simulator.python_api.pool import MAX_JOBS
+from simulator.reports.units import percent
 from simulator.scenarios.hunts.search import check_seeds, interval
 from simulator.scenarios.mistake import Mistake, counted
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.fields import Fields
 from simulator.terminal.maelstrom_report import EXIT_CODES, Preface, results_document, write_actions
 from simulator.terminal.page import Page, Tone
-from simulator.terminal.units import percent
 
 if TYPE_CHECKING:
     from simulator.terminal.commands.maelstrom import Command

@@ -8,12 +8,12 @@ from simulator.maelstrom.problems import STDERR
 from simulator.maelstrom.results import PROGRESS, PROTOCOL
 from simulator.maelstrom.values import Json, excerpt
 from simulator.programs.replay import Replayed
+from simulator.reports.units import moment, number, percent, quantity
 from simulator.scenarios.mistake import counted, restored
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Figure, Page, Styled, Tone
 from simulator.terminal.run_report import action_text
 from simulator.terminal.run_verdict import Finding
-from simulator.terminal.units import moment, number, percent, quantity
 
 MAX_ROWS = 12
 _TONES = {"yes": Tone.GOOD, "no": Tone.BAD, "unknown": Tone.WARNING}

@@ -9,20 +9,25 @@ from simulator.terminal.screen import Screen
 from simulator.terminal.simulation_text import Summary
 
 if TYPE_CHECKING:
-    from simulator.engine.action import Action
+    from simulator.reports.model import Report
     from simulator.standalone.advice.simulation_advice import Advice
     from simulator.standalone.inputs.simulation_inputs import Inputs
 
 
-class Details(NamedTuple):
-    """What the report shows besides the summary: the actions that were not performed, with the reasons, and a program's history."""
+class Finished(NamedTuple):
+    """A run with what its output needs. history: the operations of a recorded program."""
 
-    refused: list[tuple["Action", str]]
+    inputs: "Inputs"
+    summary: Summary
+    advice: "Advice"
+    report: "Report"
     history: list[dict[str, object]]
 
 
-def run(inputs: "Inputs", progress: Progress) -> tuple[Summary, "Advice", Details]:
+def run(inputs: "Inputs", progress: Progress) -> Finished:
     """Run the scenario to its end."""
+    from simulator.reports.result import Result
+    from simulator.reports.run import corrected_sentences, run_report
     from simulator.scenarios import play
     from simulator.standalone.advice.simulation_advice import advice_for
     from simulator.standalone.inputs.simulation_inputs import read_as
@@ -32,26 +37,32 @@ def run(inputs: "Inputs", progress: Progress) -> tuple[Summary, "Advice", Detail
     summary = play.finish(playing, (lambda: update(playing.now_ns, playing.plan.duration_ns)) if update else None)
     progress.step("Computing intervals")
     summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
-    return summary, advice_for(inputs, playing), Details(playing.skipped, playing.told if inputs.programs else [])
+    advice = advice_for(inputs, playing)
+    result = Result(inputs.document, summary | advice.document(False), playing.timeline(), inputs.journal, advice.warnings)
+    return Finished(inputs, summary | corrected_sentences(result), advice, run_report(result), playing.told if inputs.programs else [])
 
 
-def report(screen: Screen, options: Mapping[str, object], inputs: "Inputs", summary: Summary, advice: "Advice", details: Details) -> str:
-    """The verdict, the tables, and the commands to try next. `options` is the command line."""
-    from simulator.standalone.advice.warnings import SKIPPED
+def report(screen: Screen, options: Mapping[str, object], finished: Finished) -> str:
+    """The report, what the inputs were, and the commands to try next. `options` is the command line."""
+    from simulator.terminal import advice_report
     from simulator.terminal.fields import Fields
-    from simulator.terminal.page import Page
-    from simulator.terminal.run_report import write_ending, write_run
+    from simulator.terminal.page import Page, Styled
+    from simulator.terminal.report_page import described, write_ending, write_report
 
-    page, seed = Page(screen), inputs.document.seed if inputs.seed is None else inputs.seed
+    inputs, summary, page = finished.inputs, finished.summary, Page(screen)
+    commands = _next(options, inputs, bool(summary.get("breaches")))
     for recording in inputs.programs.values():
         from simulator.terminal.recorded_program_report import write_recorded
 
-        write_recorded(page, recording, summary, details.history, _next(options, inputs, bool(summary.get("breaches"))))
+        write_recorded(page, recording, summary, finished.history, commands)
         return page.render()
-    warnings = [warning for warning in advice.warnings if warning.template != SKIPPED]  # skipped actions have their own table
-    notes = Fields(vars(advice) | {"warnings": warnings, "overridden": inputs.overridden})
-    verdict = write_run(page, inputs.document, seed, Fields(summary), notes, details.refused)
-    write_ending(page, verdict, _next(options, inputs, bool(summary.get("breaches"))))
+    seed = inputs.document.seed if inputs.seed is None else inputs.seed
+    write_report(page, finished.report, [*described(inputs.document), f"seed {seed}"])
+    advice_report.write(page, Fields(summary.get("recording")), Fields(vars(finished.advice) | {"overridden": inputs.overridden}))
+    page.section()
+    page.prose(Styled(f"{summary['events']:,} events, engine {summary['engine_version']}", "dim"))
+    page.prose(Styled(f"Digest {summary['digest']}", "dim"))
+    write_ending(page, finished.report, commands)
     return page.render()
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, cast
 
 if TYPE_CHECKING:
+    from simulator.reports.model import Report
     from simulator.standalone.advice.simulation_advice import Advice
     from simulator.standalone.inputs.simulation_inputs import Inputs
 
@@ -14,15 +15,17 @@ VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentenc
 """The verdicts on a load. They come first, one sentence each."""
 
 
-def as_json(inputs: "Inputs", summary: Summary, advice: "Advice") -> str:
-    """The complete summary and the advice."""
+def as_json(inputs: "Inputs", summary: Summary, advice: "Advice", report: "Report | None" = None) -> str:
+    """The complete summary, the advice and the report."""
     document = summary | advice.document(always_warnings=bool(inputs.log or inputs.setup))
+    document |= {"report": report.document(str)} if report else {}
     return json.dumps(document, indent=1, ensure_ascii=False, allow_nan=False)
 
 
-def as_lines(summary: Summary, advice: "Advice") -> str:
+def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None) -> str:
     """The verdicts and single figures. Tables are only in the JSON."""
-    lines = [*_verdicts(summary), *advice.beside_verdicts(), *_classes(summary), *_found(summary), *_lines(summary)]
+    reported = [f"verdict: {report.headline}", *(f"finding: {finding.title}" for finding in report.findings)] if report else []
+    lines = [*_verdicts(summary), *advice.beside_verdicts(), *reported, *_classes(summary), *_found(summary), *_lines(summary)]
     return "\n\n".join(["\n".join(lines), *advice.sections])
 
 

@@ -15,6 +15,7 @@ from simulator.standalone.advice.warnings import scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
 from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
 from simulator.standalone.systems import chosen_of, nodes_of
+from simulator.runs.runs import timelines
 from simulator.runs.runs.presentation import ownership
 from simulator.standalone.stage.page_data import Viewer
 from simulator.standalone.stage.run_json import comparison_json, system_json
@@ -152,6 +153,12 @@ class Visitor(Viewer):
     def comparison(self, row: Comparison, runs: Sequence[dict]) -> dict:
         """See Viewer."""
         return brief_comparison(row, self.who, runs)
+
+    def report(self, rows: Sequence[Run]) -> dict | None:
+        """See Viewer."""
+        for row in rows:
+            timelines.complete(row)
+        return super().report(rows)
 
     def redact(self, value, item):
         """See Viewer."""

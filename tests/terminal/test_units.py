@@ -1,6 +1,6 @@
 """Numbers in human units."""
 
-from simulator.terminal import units
+from simulator.reports import units
 
 
 def test_values_get_the_unit_that_suits_them():

@@ -40,6 +40,7 @@ from simulator.runs.privacy.private_sources import recording_keys
 from simulator.standalone.advice.simulation_advice import advice_for
 from simulator.standalone.inputs.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.standalone.stage.run_json import CHANGE
+from simulator.standalone.stage.run_reports import TIMELINE
 from simulator.standalone.stage.summary import stage_summary
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
@@ -135,7 +136,7 @@ def _computed(run: Run, store: "Store") -> Callable[[], None]:
         store.flush()
     except Limit as limit:
         store.flush()
-        advice = advice_for(_inputs(run), playing).stored()
+        advice = advice_for(_inputs(run), playing).stored() | {TIMELINE: playing.timeline()}
         return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary() | advice), error=kept(limit.sentence))
     summary = summary_for(run, stage_summary(_inputs(run), playing, playing.summary()))
     done = partial(_finish, run, State.DONE, digest=playing.digest(), older=_judged(run.older, playing))

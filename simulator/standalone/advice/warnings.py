@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, cast
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.reports.language import gettext
+from simulator.reports.sentences import by_lanes
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.warnings import setup_warnings
@@ -91,10 +91,5 @@ def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:
 
 
 def lane_warnings(lanes: Sequence[tuple[str, Sequence[str]]]) -> list[str]:
-    """The warnings of a comparison from (title, warnings) of each lane. One that applies to only some lanes names them."""
-    found = []
-    for warning in dict.fromkeys(warning for _title, warnings in lanes for warning in warnings):
-        titles = [title for title, warnings in lanes if warning in warnings]
-        named = gettext("{lanes}: {warning}").format(lanes=gettext(", ").join(titles), warning=warning)
-        found.append(warning if len(titles) == len(lanes) else named)
-    return found
+    """The warnings of a comparison from (title, warnings) of each lane, translated."""
+    return [*map(said, by_lanes(lanes))]

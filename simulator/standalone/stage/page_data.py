@@ -10,6 +10,7 @@ from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.data import ComparisonData, JsonObject, RunData
 from simulator.standalone.stage.reworded import reworded_sentences
 from simulator.standalone.stage.run_json import comparison_json, run_json, system_json
+from simulator.standalone.stage.run_reports import report_of
 
 Value = TypeVar("Value")
 
@@ -32,6 +33,11 @@ class Viewer:
     def comparison(self, comparison: ComparisonData, runs: Sequence[JsonObject]) -> JsonObject:
         """A COMPARISON, whose lanes are `runs`."""
         return comparison_json(comparison, runs) | {"url": None}
+
+    def report(self, runs: Sequence[RunData]) -> JsonObject | None:
+        """The REPORT of one run or of the lanes of a comparison; None until all have ended."""
+        report = report_of(runs, [self.run(run) for run in runs])
+        return report and report.document()
 
     def redact(self, value: Value, item: RunData | ComparisonData) -> Value:
         """The part of `value`, a text or JSON about `item`, that this viewer may see."""
@@ -64,6 +70,8 @@ def read_only_data(lanes: Sequence[RunData], comparison: ComparisonData | None =
         "system": system and {name: value for name, value in system.items() if name not in UNSEEN} | {"url": None},
         "system_module": None,
         "scenario": description(lanes[0], viewer),
+        "reports": {str(run.id): viewer.report([run]) for run in lanes}
+        | ({str(comparison.id): viewer.report(lanes)} if comparison else {}),
     }
     return with_concepts(lanes[0], stage_data(lanes, comparison, viewer) | own)
 

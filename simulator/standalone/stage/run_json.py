@@ -11,6 +11,7 @@ from simulator.standalone.advice.imported import calibration_of, calibration_war
 from simulator.standalone.advice.warnings import lane_warnings, reading_warnings
 from simulator.standalone.custom_systems.folder import engine_of
 from simulator.standalone.stage.data import ComparisonData, RunData
+from simulator.standalone.stage.run_reports import TIMELINE, corrections
 from simulator.standalone.systems import chosen_of, nodes_of, system, with_validation
 from simulator.standalone.told import in_language, said, told, told_each, told_summary
 from simulator.standalone.words import translated
@@ -106,4 +107,5 @@ def summary(run: RunData) -> dict | None:
     of_log = map(said, reading_warnings(reading)) if reading else ()
     warnings = list(dict.fromkeys([*of_log, *calibration_warnings(run.document), *found.get("warnings", ())]))
     added = {name: value for name, value in (("calibration", calibration), ("warnings", warnings)) if value}
-    return {name: value for name, value in found.items() if name != CHANGE} | added
+    added |= {name: said(text) for name, text in corrections(run).items()}
+    return {name: value for name, value in found.items() if name not in (CHANGE, TIMELINE)} | added

@@ -9,11 +9,12 @@ from simulator.standalone.advice.simulation_advice import advice_for
 from simulator.standalone.histories.program_verdicts import program_flags
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.stage.data import JsonObject
+from simulator.standalone.stage.run_reports import TIMELINE
 
 
 def stage_summary(inputs: Inputs, playing: Playing, summary: JsonObject) -> JsonObject:
-    """`summary`, which is that of `playing`, with the flags of the history and the advice in every language."""
-    return summary | _flagged(inputs.document, playing, summary) | advice_for(inputs, playing).stored()
+    """`summary`, which is that of `playing`, with the flags of the history, the timeline, and the advice in every language."""
+    return summary | _flagged(inputs.document, playing, summary) | {TIMELINE: playing.timeline()} | advice_for(inputs, playing).stored()
 
 
 def has_history(document: ScenarioDocument) -> bool:

@@ -93,12 +93,12 @@ class Command(TerminalCommand):
     def _text(self, comparison: "Comparison") -> str:
         from simulator.terminal.compare_report import write_comparison
         from simulator.terminal.page import Page
-        from simulator.terminal.run_report import write_ending
+        from simulator.terminal.report_page import write_ending
 
         page = Page(self.screen)
-        verdict = write_comparison(page, comparison)
+        write_comparison(page, comparison)
         if self.screen.is_terminal:
-            write_ending(page, verdict, self._next(comparison))
+            write_ending(page, comparison.report, self._next(comparison))
         return page.render()
 
     def _next(self, comparison: "Comparison") -> Iterator[tuple[str, str]]:
@@ -129,5 +129,11 @@ def _strategy_value(document: "ScenarioDocument") -> str:
 def _json(comparison: "Comparison", lanes: Mapping[str, Mapping[str, object]]) -> str:
     rows = [{"label": label, "options": lanes[label], "summary": run.summary} for label, run in comparison.runs.items()]
     seed = next(iter(comparison.runs.values())).seed
-    result = {"verdict": comparison.verdict, "seed": seed, "warnings": comparison.warnings, "lanes": rows}
+    result = {
+        "verdict": comparison.verdict,
+        "seed": seed,
+        "warnings": comparison.warnings,
+        "lanes": rows,
+        "report": comparison.report.document(str),
+    }
     return json.dumps(result, indent=1, ensure_ascii=False, allow_nan=False)

@@ -2,7 +2,6 @@
 
 from argparse import ArgumentParser
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.slo_text import EXAMPLE
@@ -15,10 +14,7 @@ from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import INPUT_OPTIONS
-from simulator.terminal.simulate_report import report, run
-
-if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
-    from simulator.standalone.inputs.simulation_inputs import Inputs
+from simulator.terminal.simulate_report import Finished, report, run
 
 
 class Command(TerminalCommand):
@@ -72,7 +68,7 @@ class Command(TerminalCommand):
         parser.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")
         parser.add_argument("--objective", metavar="SLO", help=(f'override the SLO of the scenario, e.g. "{EXAMPLE}"'.replace("%", "%%")))
         add_systems(parser)
-        parser.add_argument("--json", action="store_true", help="print the full summary as JSON")
+        parser.add_argument("--json", action="store_true", help="print the full summary and the report as JSON")
         add_open(parser, "the run")
 
     def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
@@ -83,7 +79,7 @@ class Command(TerminalCommand):
             with reported_errors(self), compile_on_demand():
                 use_systems(systems, self.stderr)
                 try:
-                    inputs, summary, text = self._simulate()
+                    finished, text = self._simulate()
                 except (Mistake, InputError, OSError):
                     raise  # each becomes one sentence
                 except Exception as error:
@@ -91,18 +87,18 @@ class Command(TerminalCommand):
                     raise
         self.stdout.write(text)
         if options["open"]:
-            show(self, lambda: _stage(inputs, summary), inputs.document.system)
+            show(self, lambda: _stage(finished), finished.inputs.document.system)
 
-    def _simulate(self) -> tuple["Inputs", simulation_text.Summary, str]:
+    def _simulate(self) -> tuple[Finished, str]:
         from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
 
         inputs = read_inputs(Options(**{name: self.options[name] for name in ("scenario", "seed", *INPUT_OPTIONS)}))  # type: ignore[arg-type]
-        summary, advice, details = run(inputs, self.progress)
+        finished = run(inputs, self.progress)
         if self.options["json"]:
-            return inputs, summary, simulation_text.as_json(inputs, summary, advice)
+            return finished, simulation_text.as_json(inputs, finished.summary, finished.advice, finished.report)
         if self.screen.is_terminal:
-            return inputs, summary, report(self.screen, self.options, inputs, summary, advice, details)
-        return inputs, summary, simulation_text.as_lines(summary, advice)
+            return finished, report(self.screen, self.options, finished)
+        return finished, simulation_text.as_lines(finished.summary, finished.advice, finished.report)
 
     def _shorten_traceback(self, error: Exception) -> None:
         """On a terminal, an exception in custom code becomes a CommandError with only that code's frames."""
@@ -112,10 +108,9 @@ class Command(TerminalCommand):
             raise CommandError("\n".join([*lines, "Add --traceback for all frames."])) from None
 
 
-def _stage(inputs: "Inputs", summary: simulation_text.Summary) -> str:
+def _stage(finished: Finished) -> str:
     from simulator.python_api.scenarios import Scenario
     from simulator.python_api.stage import stage_html
-    from simulator.terminal.fields import Fields
 
-    violations_ns = [violation.count("at_ns") for violation in Fields(summary).rows("breaches")]
-    return stage_html([Scenario(inputs)], at_ns=min(violations_ns, default=0))
+    violations_ns = [finding.at_ns or 0 for finding in finished.report.findings if finding.kind == "violation"]
+    return stage_html([Scenario(finished.inputs)], at_ns=min(violations_ns, default=0))

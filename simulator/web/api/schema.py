@@ -4,7 +4,9 @@ from drf_spectacular.extensions import OpenApiAuthenticationExtension
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiResponse, extend_schema
 
+from simulator.reports.model import Report
 from simulator.web.api import shapes
+from simulator.web.api.typed_shapes import shape_of
 from simulator.web.recordings.proxy_serializers import NewProxyConfig, PreviewProxyConfig
 
 MEANINGS = {
@@ -20,6 +22,7 @@ MEANINGS = {
     503: "A required service is not responding.",
 }
 BINARY = OpenApiTypes.BINARY
+REPORT = shape_of(Report, "Report")
 UPLOADS = (shapes.NewRecording, shapes.PreviewRecording, NewProxyConfig, PreviewProxyConfig)
 
 

@@ -9,7 +9,7 @@ from simulator.web.experiments import api as experiments, exports_api as experim
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
-from simulator.web.runs import api as runs, comparisons_api as comparisons, exports_api as exports
+from simulator.web.runs import api as runs, comparisons_api as comparisons, exports_api as exports, reports_api as reports
 from simulator.web.sharing import api as sharing
 from simulator.web.workbench import api as workbench
 
@@ -32,6 +32,7 @@ urlpatterns = [
     path("runs/<uuid:id>/layout/", workbench.Layout.as_view()),
     path("runs/<uuid:id>/segments/", runs.Segments.as_view()),
     path("runs/<uuid:id>/segments/<int:number>/", runs.OneSegment.as_view(), name="api-segment"),
+    path("runs/<uuid:id>/report/", reports.RunReport.as_view()),
     path("runs/<uuid:id>/summary/", runs.Summary.as_view()),
     path("runs/<uuid:id>/requests.csv", exports.RequestsCSV.as_view()),
     path("runs/<uuid:id>/requests.json", exports.RequestsJSON.as_view()),
@@ -50,6 +51,7 @@ urlpatterns = [
     path("comparisons/", comparisons.Comparisons.as_view()),
     path("comparisons/<uuid:id>/", comparisons.OneComparison.as_view()),
     path("comparisons/<uuid:id>/branch/", comparisons.Branch.as_view()),
+    path("comparisons/<uuid:id>/report/", reports.ComparisonReport.as_view()),
     path("comparisons/<uuid:id>/lanes/", comparisons.Lanes.as_view()),
     path("comparisons/<uuid:id>/file.html", sharing.ComparisonFile.as_view(), name="api-comparison-file"),
     path("hunts/", hunts.Hunts.as_view()),

@@ -1,0 +1,35 @@
+"""Adds the timeline to a run that an earlier release stored, so that it gets the same report as a new one."""
+
+from contextlib import suppress
+from uuid import UUID
+
+from simulator.engine.compiled import NotCompiled
+from simulator.engine.system import find_system
+from simulator.engine.timeline import Timeline
+from simulator.runs import Mistake
+from simulator.runs.jobs import web_jobs
+from simulator.runs.models import Run, State
+from simulator.runs.runs import worker
+from simulator.scenarios import play
+from simulator.standalone.custom_systems.folder import engine_of
+from simulator.standalone.single_flight import SingleFlight
+from simulator.standalone.stage.run_reports import TIMELINE
+
+_timelines: SingleFlight[UUID, Timeline | None] = SingleFlight(4)
+
+
+def complete(run: Run) -> None:
+    """Simulate `run` again if it lacks a timeline, today's engine computed it, and it is short enough. Otherwise its totals must do."""
+    facts = find_system(run.document["system"])
+    if run.state != State.DONE or not run.summary or TIMELINE in run.summary or facts is None or facts.replays_program:
+        return
+    if run.engine_version == engine_of(run.document) and run.summary["events"] <= worker.MEASURED_AT_MOST[facts.kernel]:
+        with suppress(Mistake, NotCompiled):
+            run.summary[TIMELINE] = web_jobs.shared(_timelines, run.pk, _simulated, run.pk)
+            Run.objects.filter(pk=run.pk, state=State.DONE, digest=run.digest).update(summary=run.summary)
+
+
+def _simulated(run_id: UUID) -> Timeline | None:
+    run = Run.objects.get(pk=run_id)
+    playing = worker.prepare(run)
+    return playing.timeline() if play.finish(playing)["digest"] == run.digest else None
