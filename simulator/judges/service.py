@@ -41,7 +41,6 @@ FAILED = N_("Error limit exceeded: {failed} of {count} requests ({share} %) fail
 GROWS = N_("Load not sustained: a queue keeps growing.")
 HANGING = N_("Load not sustained: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
 STORED = N_("Load not sustained: a queue keeps growing, so queueing delay keeps rising.")
-STORED_FAILED = N_("Load not sustained: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
 STORED_NOTHING = N_("No load: no requests were sent.")
 """Templates that stored summaries may contain."""
 

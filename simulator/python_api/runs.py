@@ -59,15 +59,20 @@ class Violation:
 
 
 class Run(Outcome):
-    """A finished simulation. In Jupyter it displays the stage. `distviz simulate --json` prints its `summary` and `report`."""
+    """A finished simulation. In Jupyter it displays the stage. `result` is what its report is made from."""
 
     def __init__(
         self, scenario: Scenario, summary: dict[str, object], warnings: Iterable[str] = (), timeline: Timeline | None = None
     ) -> None:
         self.result = Result(scenario.document, summary, timeline, scenario.journal, [*warnings])
-        self.scenario, self.summary = scenario, summary | corrected_sentences(self.result)
+        self.scenario = scenario
         self.warnings = [*map(str, self.result.warnings)]
         self._tables: dict[str, Table] = {}
+
+    @cached_property
+    def summary(self) -> dict[str, object]:
+        """What `distviz simulate --json` prints."""
+        return {**self.result.raw, **corrected_sentences(self.result), "report": self.report.document(str)}
 
     @property
     def seed(self) -> int:
@@ -77,12 +82,12 @@ class Run(Outcome):
     @property
     def digest(self) -> str:
         """The hash of the whole trace. It is the same on every machine."""
-        return str(self.summary["digest"])
+        return str(self.result.raw["digest"])
 
     @property
     def violations(self) -> list[Violation]:
         """The violated invariants, earliest first."""
-        return [Violation.of(row, self.seed) for row in cast(list[Row], self.summary.get("breaches", []))]
+        return [Violation.of(row, self.seed) for row in cast(list[Row], self.result.raw.get("breaches", []))]
 
     @property
     def ok(self) -> bool:
@@ -92,8 +97,8 @@ class Run(Outcome):
         """
         if self._undecided():
             return False
-        slo = cast(Row | None, self.summary.get("objective"))
-        return not self.violations and self.summary.get("served") is not False and (slo is None or slo["met"] is True)
+        slo = cast(Row | None, self.result.raw.get("objective"))
+        return not self.violations and self.result.raw.get("served") is not False and (slo is None or slo["met"] is True)
 
     @cached_property
     def report(self) -> Report:
@@ -108,13 +113,13 @@ class Run(Outcome):
     @cached_property
     def metrics(self) -> Table:
         """The system's main figures: key, title, value and unit. The unit "share" is a fraction of 1."""
-        rows = compared(self.scenario.document.facts.measures, self.summary, None)
+        rows = compared(self.scenario.document.facts.measures, self.result.raw, None)
         return Table.from_rows({"key": row["key"], "title": row["title"], "value": row["before"], "unit": row["unit"]} for row in rows)
 
     def metric(self, key: str) -> float | None:
         """A number by its dotted path in the summary, such as "latency_ms.p99" or "metrics.elections". None if it is unknown."""
-        own = {f"metrics.{row['key']}": row["value"] for row in cast(list[Row], self.summary.get("metrics", []))}
-        values = flattened(self.summary) | own | {str(row["key"]): row["value"] for row in self.metrics}
+        own = {f"metrics.{row['key']}": row["value"] for row in cast(list[Row], self.result.raw.get("metrics", []))}
+        values = flattened(self.result.raw) | own | {str(row["key"]): row["value"] for row in self.metrics}
         numbers = {name: value for name, value in values.items() if isinstance(value, int | float | None)}
         require_choice("key", key, list(numbers))
         return numbers[key]
@@ -122,7 +127,7 @@ class Run(Outcome):
     @property
     def table_names(self) -> list[str]:
         """The names that `table` accepts for this system."""
-        stored = [name for name, key in SUMMARY_TABLES.items() if isinstance(self.summary.get(key), list)]
+        stored = [name for name, key in SUMMARY_TABLES.items() if isinstance(self.result.raw.get(key), list)]
         return ["metrics", *run_tables.readers(self.scenario.document.facts), *stored]
 
     def table(self, name: str) -> Table:
@@ -133,7 +138,7 @@ class Run(Outcome):
         if name == "metrics":
             return self.metrics
         if name in SUMMARY_TABLES:
-            return Table.from_rows(map(flattened, cast(list[Row], self.summary[SUMMARY_TABLES[name]])))
+            return Table.from_rows(map(flattened, cast(list[Row], self.result.raw[SUMMARY_TABLES[name]])))
         if name not in self._tables:
             self._tables[name] = self._again(run_tables.readers(self.scenario.document.facts)[name])
         return self._tables[name]
@@ -185,10 +190,11 @@ class Run(Outcome):
         return open_in_browser(self.html(), self.scenario.system)
 
     def __repr__(self) -> str:
-        return f"{display.printable(self.scenario.heading)}, seed {self.seed}: {display.report_text(self.report)}"
+        text = f"{display.printable(self.scenario.heading)}, seed {self.seed}: {display.report_text(self.report)}"
+        return "\n".join([text, *(display.printable(f"Invariant {violation}") for violation in self.violations)])
 
     def _repr_html_(self) -> str:
-        stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.summary["events"]))
+        stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.result.raw["events"]))
         return display.report_html(self.report) + stage
 
     def _undecided(self) -> list[str]:
@@ -197,7 +203,7 @@ class Run(Outcome):
             return []
         from simulator.standalone.histories.program_verdicts import undecided_reason
 
-        reason = undecided_reason(self.summary)
+        reason = undecided_reason(self.result.raw)
         return [str(reason)] if reason else []
 
     def _again(self, read: run_tables.Reader) -> Table:

@@ -181,7 +181,7 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog) -> Fact:
 def _unanswered(result: Result) -> Iterator[Fact]:
     """Work that hangs although no queue keeps growing."""
     template, values = result.summary.get("service_template"), result.summary.get("service_values", {})
-    counted_as_failed = int(values.get("failed", "0").replace(",", "")) if template in (service.FAILED, service.STORED_FAILED) else 0
+    counted_as_failed = int(values["failed"].replace(",", "")) if values.keys() >= {"failed", "count"} else 0
     overdue = result.summary.get("overdue") or max(0, counted_as_failed - result.totals.failed)
     if not result.summary["stable"]:
         return

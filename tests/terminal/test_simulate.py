@@ -53,18 +53,17 @@ def test_the_examples_cover_every_system():
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_figures_match_the_json_and_fit_a_narrow_terminal(key):
     summary, text = as_json("simulate", key), shown("simulate", key)
-    assert text.split()[0] == "✓"
-    assert summary["digest"] in text and figure(text, "Events") == f"{summary['events']:,}"
+    assert flat(text)[2:].startswith(summary["report"]["headline"])
+    assert summary["digest"] in text and f"{summary['events']:,} events" in text
     succeeded = summary["ok"] if "ok" in summary else summary["operations"]["ok"]
     if succeeded:
         assert figure(text, "Succeeded") == f"{succeeded:,}"
-        head, cells = ([cell.strip() for cell in line.split("  ") if cell] for line in text.split("█ Latency\n")[1].splitlines()[:2])
-        assert value(cells[head.index("p99")]) == pytest.approx(summary["latency_ms"]["p99"], rel=0.005)
+        assert value(figure(text, "p99 latency")) == pytest.approx(summary["latency_ms"]["p99"], rel=0.005)
     for metric in summary.get("metrics", ()):
-        cell = figure(text.split(" metrics\n")[1], metric["title"])
         if metric["value"] is None:
-            assert cell == "n/a"
+            assert f"  {metric['title']} ." not in text
         elif metric["unit"] in ("", "ms", "s", "share"):
+            cell = figure(text, metric["title"])
             assert value(cell) == pytest.approx(metric["value"] * (1000 if metric["unit"] == "s" else 1), rel=0.005, abs=0.0005)
     narrow = shown("simulate", key, columns=60)
     assert max(cell_len(line) for line in narrow.splitlines() if "distviz " not in line) <= 60
@@ -74,16 +73,17 @@ def test_figures_match_the_json_and_fit_a_narrow_terminal(key):
 def test_a_violation_comes_first_with_its_sentence_and_time():
     first = min(as_json("simulate", "raft-figure-8-broken")["breaches"], key=lambda one: one["at_ns"])
     text = shown("simulate", "raft-figure-8-broken")
-    assert flat(text).startswith(f"✗ Invariant violated at {first['at_ns'] / 1e9:.3f} s: Leader completeness: an entry committed")
+    headline = flat(text).partition("”.")[0]
+    assert headline.startswith("✗ With a planted bug") and f"violated at {first['at_ns'] / 1e9:.2f} s: “Leader completeness" in headline
     assert first["template"].format(**first["values"]) in flat(text)
     assert ["simulate", "raft-figure-8-broken", "--open"] in suggested(text)
-    assert shown("simulate", "raft-figure-8-broken", LINES="24").rstrip().endswith(first["template"].format(**first["values"]))
+    assert flat(shown("simulate", "raft-figure-8-broken", LINES="24")).endswith(f"{headline}”.")
 
 
 @pytest.mark.proof
 def test_an_overload_has_no_latencies():
     servers, text = as_json("simulate", "one-slow-server")["servers"], shown("simulate", "one-slow-server")
-    assert flat(text).startswith("✗ Load not sustained") and "No percentiles" in text and "p99" not in text
+    assert flat(text).startswith("✗ The system does not keep up") and figure(text, "p99 latency") == "keeps rising"
     assert [value(cell) for cell in row(text, "server-9")] == pytest.approx(
         [servers[9][name] for name in ("sent", "ok", "failed", "utilisation", "mean_queue", "max_queue")], rel=0.005
     )
@@ -115,8 +115,8 @@ def test_everything_about_a_log_and_a_configuration_is_shown(tmp_path):
 def test_refused_actions_are_reported(tmp_path):
     crash = {"kind": "crash", "target": "acceptor-0"}
     text = shown("simulate", scenario_file(tmp_path, actions=[crash | {"at_ns": 10**8}, crash | {"at_ns": 15 * 10**8}]))
-    assert "1 scheduled action had no effect" in text and row(text, "1.500 s")[0] == "crash acceptor-0"
-    assert "Refused" not in shown("simulate", scenario_file(tmp_path, actions=[crash | {"at_ns": 10**8}]))
+    assert "The action crash at 1.5 s was skipped" in text
+    assert "skipped" not in shown("simulate", scenario_file(tmp_path, actions=[crash | {"at_ns": 10**8}]))
 
 
 def test_a_title_stays_text(tmp_path):

@@ -19,7 +19,7 @@ TIMELINE = "timeline"
 
 def result_of(run: RunData, summary: Mapping[str, object] | None) -> Result | None:
     """summary: that of `run`, translated and redacted. None if the run has not ended, or its scenario can no longer be read."""
-    if not (summary and run.summary):
+    if not (summary and run.summary and "events" in summary):
         return None
     try:
         document = parse(run.document)

@@ -1,0 +1,79 @@
+"""The rules for every verdict, on the cases that once broke them."""
+
+import pickle
+
+import pytest
+
+import distviz
+from simulator.engine.clock import S
+from simulator.reports.language import translator
+from simulator.reports.model import Severity
+
+CRASH = [{"at_ns": 19_470_000_000, "kind": "crash", "target": "server-2"}]
+
+
+def service(duration_s: float, **api) -> dict:
+    """60 requests a second for an instance that can serve 50."""
+    clients = {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": 60}, "asks": [{"part": "api"}]}
+    work = {"do": "work", "time": {"law": "exponential", "mean_ms": 20}}
+    parts = [clients, {"kind": "service", "name": "api", "endpoints": [{"steps": [work]}], **api}]
+    return {"format": "distviz-scenario/1", "system": "architecture", "duration_s": duration_s, "config": {"parts": parts}}
+
+
+def kinds(result) -> list[str]:
+    return [finding.kind for finding in result.report.findings]
+
+
+def test_requests_lost_to_a_crash_are_not_an_overload():
+    lanes = {"Round robin": {"strategy.name": "round_robin"}, "Peak EWMA": {"strategy.name": "peak_ewma"}}
+    comparison = distviz.compare("one-slow-server", lanes, actions=CRASH)
+    assert comparison.verdict == "With server-2 down from 19.5 s, Peak EWMA keeps up and Round robin does not."
+    assert kinds(comparison) == ["growing", "crash_losses", "distribution"]
+    assert comparison["Peak EWMA"].summary["service"].startswith("Error limit exceeded: 8 of")
+    totals = comparison.report.table("totals")
+    for row in totals.rows:
+        ok, failed, pending, sent = (cell.value for cell in row.cells[:4])
+        assert ok + failed + pending == sent == 6406
+    assert [row.cells[5].text for row in totals.rows] == ["keeps rising", "555 ms"]
+    assert not any(row.cells[1].best for row in totals.rows), "5 failures against 8 are chance"
+
+
+def test_a_comparison_names_the_trade_off():
+    comparison = distviz.compare("store-cut-consistent")
+    assert "trade-off" in comparison.verdict and "“Dynamo (AP)” has 93 stale reads" in comparison.verdict
+    assert "has 69 failed operations" in comparison.verdict and "p99" not in comparison.verdict
+
+
+@pytest.mark.proof_rows("log-group-slow-handler")
+@pytest.mark.parametrize(
+    ("key", "words"),
+    [
+        pytest.param(key, words, id=key)
+        for key, words in [
+            ("commit-crash-all-voted-yes", "With coordinator-0 down from 2.25 s to 6 s, a transaction was blocked in doubt for 4.06 s."),
+            ("store-cut-consistent", "With a network partition from 10 s to 70 s, 69 of 461 operations failed"),
+            ("log-group-slow-handler", "Consumer lag was"),
+        ]
+    ],
+)
+def test_the_worst_fact_comes_before_the_invariants(key, words):
+    run = distviz.simulate(key)
+    assert run.verdict.startswith(words) and run.report.severity is Severity.FAILURE and kinds(run)[-1] == "no_violation"
+
+
+def test_an_overload_that_has_passed_is_named_with_its_time():
+    run = distviz.simulate(service(120, autoscaling={"min_instances": 1, "max_instances": 10, "target_utilisation": 0.5}))
+    overload = run.report.findings[0]
+    assert run.verdict.startswith("api was overloaded from 5.8 s to 63.9 s") and (overload.from_ns // S, overload.until_ns // S) == (5, 63)
+    assert run.summary["bottleneck_sentence"] == "api was overloaded from 5.8 s to 63.9 s." and "No component is saturated" not in repr(run)
+
+
+def test_a_run_that_is_too_short_does_not_pass():
+    run = distviz.simulate(service(3))
+    assert "undecided" in kinds(run) and "keeps_up" not in kinds(run) and "sustained" not in run.summary["service"]
+
+
+def test_a_report_keeps_its_capitals_and_translations_in_a_pickle():
+    report = distviz.simulate("paxos-minority").report
+    copy = pickle.loads(pickle.dumps(report))
+    assert copy == report and copy.document(translator("zh-hans")) == report.document(translator("zh-hans")) != report.document()
