@@ -16,7 +16,7 @@ HTML = """<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Stag
 <link rel="stylesheet" href="/static/distviz/style/tokens_dark.css" id="dark-colours" media="(prefers-color-scheme: dark)">
 <script src="/static/distviz/lib/theme.js"></script>
 <link rel="stylesheet" href="/static/distviz/style/base.css"><link rel="stylesheet" href="/static/vendor/uplot.css">
-<link rel="stylesheet" href="/static/distviz/style/charts.css"><link rel="stylesheet" href="/static/distviz/style/stage.css">
+<link rel="stylesheet" href="/static/distviz/style/charts.css"><link rel="stylesheet" href="/static/distviz/style/report.css"><link rel="stylesheet" href="/static/distviz/style/stage.css">
 <link rel="stylesheet" href="/static/distviz/style/story.css"><link rel="stylesheet" href="/static/distviz/style/lesson.css"><link rel="stylesheet" href="/static/distviz/style/spacetime.css">
 <link rel="stylesheet" href="/static/distviz/style/judge.css"><link rel="stylesheet" href="/static/distviz/style/sharing.css">
 <link rel="stylesheet" href="/static/distviz/style/stage_small.css">

@@ -1,0 +1,100 @@
+// Renders a REPORT (simulator/reports/model.py) and decides nothing. A page that shows one links style/report.css.
+
+import { html } from "../lib/html.js";
+import { icon } from "../lib/icons.js";
+import { t } from "../lib/text.js";
+import { FindingChart, timeText } from "./finding_chart.js";
+import { lanesOfReport } from "./report_lanes.js";
+import { ReportTable } from "./report_table.js";
+
+export { FindingChart, ReportTable, lanesOfReport };
+
+const CIRCLE = html`<circle cx="10" cy="10" r="7.5" />`;
+const SIGNS = {
+  violation: [() => t("Violation"), html`<path d="M6.9 2.5h6.2l4.4 4.4v6.2l-4.4 4.4H6.9l-4.4-4.4V6.9zM7.2 7.2l5.6 5.6M12.8 7.2l-5.6 5.6" />`],
+  failure: [() => t("Failure"), html`${CIRCLE}<path d="M7.2 7.2l5.6 5.6M12.8 7.2l-5.6 5.6" />`],
+  warning: [() => t("Warning"), html`<path d="M10 2.8l8 14H2zM10 8v4M10 14.4v.1" />`],
+  undecided: [() => t("Undecided"), html`${CIRCLE}<path d="M7.9 7.8a2.1 2.1 0 1 1 3 1.9c-.6.3-.9.7-.9 1.5M10 13.8v.1" />`],
+  ok: [() => t("No problem"), html`${CIRCLE}<path d="M6.5 10.3l2.5 2.5 4.5-5.3" />`],
+};
+
+/** colours: the name of a CSS variable for each lane; by default those of the stage. show(finding): opens its moment; optional.
+ *  beside: a card to put beside the totals. */
+export function Report({ report, colours, show, beside }) {
+  const lanes = lanesOfReport(report, colours);
+  const totals = report.tables.find(({ transposed }) => transposed);
+  return html`<div class="report">
+    <${VerdictCard} report=${report} lanes=${lanes} />
+    <${Findings} report=${report} lanes=${lanes} show=${show} />
+    ${(totals || beside) && html`<div class="report-totals" data-lanes=${lanes.length}>
+      ${totals && html`<${ReportTable} table=${totals} lanes=${lanes} />`}${beside}</div>`}
+    <${Tables} tables=${report.tables.filter((table) => table !== totals)} lanes=${lanes} />
+  </div>`;
+}
+
+/** The headline, its basis, the assumptions that it does not name, and the warnings. */
+export function VerdictCard({ report, lanes = lanesOfReport(report) }) {
+  const { severity, headline, basis, warnings } = report;
+  const further = report.assumptions.filter((text) => !headline.toLowerCase().includes(text.toLowerCase()));
+  return html`<section class=${`report-card report-verdict is-${severity}`} aria-label=${t("Verdict")}>
+    <${Sign} severity=${severity} />
+    <h2 class=${headline.length > 110 ? "long" : ""}>${withLaneColours(headline, lanes)}</h2>
+    ${basis && html`<p>${unbroken(basis)}</p>`}
+    ${further.length > 0 && html`<${List} title=${t("Further assumptions")} texts=${further} kind="assumptions" />`}
+    ${warnings.length > 0 && html`<${List} title=${t("Warnings")} texts=${warnings} kind="warnings" />`}
+  </section>`;
+}
+
+function List({ title, texts, kind }) {
+  return html`<div class=${`report-${kind}`}><h3>${title}</h3>
+    <ul aria-label=${title}>${texts.map((text) => html`<li key=${text}>${unbroken(text)}</li>`)}</ul></div>`;
+}
+
+/** The severity as a shape, so that it does not depend on colour. A note has none. */
+function Sign({ severity }) {
+  const [title, shape] = SIGNS[severity] ?? [];
+  return shape && html`<span class="report-sign" role="img" aria-label=${title()} title=${title()}>${icon(severity, shape)}</span>`;
+}
+
+/** A card for each finding. */
+export function Findings({ report, lanes = lanesOfReport(report), show }) {
+  return report.findings.length > 0 && html`<div class="report-findings">${report.findings.map((finding, index) => html`
+    <${FindingCard} key=${`${index} ${finding.title}`} finding=${finding} lanes=${lanes} marks=${report.marks} show=${show} />`)}</div>`;
+}
+
+function FindingCard({ finding, lanes, marks, show }) {
+  const { severity, title, detail, steps, chart, at_ns } = finding;
+  return html`<article class=${`report-card report-finding is-${severity}`}><div>
+    <div class="report-finding-text">
+      <${Sign} severity=${severity} />
+      <h3>${unbroken(title)}</h3>
+      ${detail && html`<p>${unbroken(detail)}</p>`}
+      ${steps.length > 0 && html`<ol>${steps.map((step, index) => html`<li key=${index}>${step}</li>`)}</ol>`}
+    </div>
+    ${chart && html`<${FindingChart} chart=${chart} finding=${finding} lanes=${lanes} marks=${marks} />`}
+    ${show && at_ns !== null && html`<button type="button" class="report-link" onClick=${() => show(finding)}>
+      ${t("Show me at {time}", { time: timeText(at_ns) })}</button>`}
+  </div></article>`;
+}
+
+/** A card for each table. */
+export function Tables({ tables, lanes }) {
+  return tables.length > 0 && html`<div class="report-tables">
+    ${tables.map((table) => html`<${ReportTable} key=${table.key} table=${table} lanes=${lanes} />`)}</div>`;
+}
+
+/** Keeps a number and its unit on one line. */
+function unbroken(text) {
+  return text.replace(/(\d) (%|ns|µs|ms|s|min|h)(?![a-z])/g, "$1\u00a0$2");
+}
+
+/** A title counts as a whole word, and only in quotation marks if the text quotes any. */
+function withLaneColours(text, lanes) {
+  const named = lanes.filter(({ title }) => title).sort((a, b) => b.title.length - a.title.length);
+  if (named.length < 2) return unbroken(text);
+  const titles = named.map(({ title }) => title.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|");
+  const isQuoted = named.some(({ title }) => text.includes(`“${title}”`));
+  const parts = text.split(new RegExp(isQuoted ? `(?<=“)(${titles})(?=”)` : `(?<![\\w-])(${titles})(?![\\w-])`));
+  return parts.map((part, index) => (index % 2
+    ? html`<span style=${{ color: named.find(({ title }) => title === part).colour }}>${part}</span>` : unbroken(part)));
+}
