@@ -1,0 +1,244 @@
+"""Checks a report's assumptions, such as "server-3 down from 25 s to 40 s", against the states of nodes and links and the actions."""
+
+import re
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from math import inf
+
+from tests.reports.claims_text import PLACES, Checkers, Shown, require, seconds, series
+from tests.reports.claims_trace import Span, Trace, spans
+
+TIMED = re.compile(rf"(.*?)(?: at ({PLACES['T']})| from ({PLACES['T']})(?: to ({PLACES['T']}))?)?")
+REPAIRS = ("restart", "resume", "undrain", "mend", "heal", "mend_uplink", "restore_rack", "zone_returns", "recommission")
+EVENTS = {
+    "a clock jump on {NAME}": "skew",
+    "a drifting clock on {NAME}": "drift",
+    "a crash point set on {NAME}": "crash_at",
+    "a replica on {NAME} corrupted": "corrupt",
+    "the disk of {NAME} wiped": "restart_wiped",
+    "all connections of {NAME} closed": "reset",
+    "the uplink of {NAME} set to .*": "throttle",
+    "{NAME} moved to another site": "move",
+    "{NAME} removed": "remove",
+    "{NAME} restarted": "restart",
+    "{NAME} resized": "resize",
+    "{NAME} shut down": "shut_down",
+    "{NAME} sending poisoned updates": "attack",
+    "an election started by {NAME}": "stand",
+    "an update rolled out": "roll_out",
+    "the caches flushed": "flush",
+    "a deploy": "deploy",
+    "a (?:server|node|producer|consumer) added": r"add_\w+",
+}
+"""Assumptions that only say that an action was taken, with its kind."""
+
+assumption = Checkers()
+
+
+@dataclass
+class When:
+    """The times of an assumption. No `stop` means until the end of the run."""
+
+    trace: Trace
+    start: Shown | None
+    stop: Shown | None
+
+    def matches(self, periods: Iterable[Span], may_begin_earlier: bool = False) -> bool:
+        """Whether it is one of the periods. may_begin_earlier: another fault may have had the same effect already."""
+        return any(
+            (self.start.fits(start) or (may_begin_earlier and start < self.start.value))
+            and (self.stop.fits(stop) if self.stop else stop == inf)
+            for start, stop in periods
+        )
+
+    def require(self, periods: list[Span], may_begin_earlier: bool = False) -> None:
+        """Reject the assumption unless it `matches`."""
+        require(self.matches(periods, may_begin_earlier), f"that was so from {[seconds(*span) for span in periods]}")
+
+    def actions(self, kind: str, target: str | None = None) -> list[dict]:
+        """The actions of that kind at the start, of which there must be one."""
+        found = [row for row in self.trace.actions if re.fullmatch(kind, row["kind"]) and self.start.fits(row["at_ns"])]
+        found = [row for row in found if target in (None, row["target"])]
+        require(found, f"there is no action {kind} at that time")
+        return found
+
+
+def check_assumption(trace: Trace, text: str) -> None:
+    """Raise FalseClaimError unless the trace shows it."""
+    what, at, start, stop = TIMED.fullmatch(text).groups()
+    assumption.check(When(trace, (at or start) and Shown.read(at or start), stop and Shown.read(stop)), what)
+
+
+def check_complete(trace: Trace, assumptions: Iterable[str]) -> None:
+    """Every fault or change that the user or the scenario made appears at its time (rule 2). Requests made by hand are load."""
+    text = "; ".join(assumptions)
+    times = [Shown.read(time) for time in re.findall(rf"{PLACES['T']}\b", text)]
+    for row in trace.actions:
+        is_load = row["kind"] in ("write", "read", "request", "propose", "send", "create", "append", "delete", "submit", "set_value")
+        if not (row.get("by") or is_load or row["kind"] in (*REPAIRS, "crash_at", "stand") or row["params"].get("factor") == 1):
+            require(any(time.fits(row["at_ns"]) for time in times), f"no assumption says “{row['said']}” at {seconds(row['at_ns'])}")
+    require(trace.document.config.get("faulty", "none") == "none" or "planted bug" in text, "there is a planted bug")
+    require(not any(row.get("by") for row in trace.actions) or "random faults" in text.lower(), "there are random faults")
+
+
+def without_assumptions(headline: str, assumptions: tuple[str, ...]) -> str:
+    """The rest of a headline after "With …,", which must name or count all of the assumptions and nothing else."""
+    require(headline.startswith("With ") == bool(assumptions), "the headline and the assumptions differ")
+    rest, left = headline.removeprefix("With "), sorted(assumptions, key=len, reverse=True)
+    while left:
+        if others := re.match(r"(\d+) other faults? or changes?, ", rest):
+            require(int(others[1]) == len(left), f"there are {len(left)} others")
+            return rest[others.end() :]
+        named = next((text for text in left if rest.lower().startswith(text.lower())), None)
+        require(named, f"the headline omits {left}")
+        left.remove(named)
+        rest = re.sub(r"^(, | and )", "", rest[len(named) :])
+    return rest
+
+
+def _register_event(pattern: str, kind: str) -> None:
+    assumption(pattern)(lambda when, target=None: when.actions(kind, target))
+
+
+for _pattern, _kind in EVENTS.items():
+    _register_event(_pattern, _kind)
+
+
+@assumption("a planted bug")
+def planted_bug(when: When) -> None:
+    """In the options."""
+    require(when.trace.document.config.get("faulty", "none") != "none", "there is none")
+
+
+@assumption("random faults")
+def nemesis(when: When) -> None:
+    """The nemesis is on."""
+    require(when.trace.document.config["nemesis"]["rate_per_s"], "there are none")
+
+
+@assumption("“{TEXT}”(?: on {TEXT})?")
+def titled(when: When, title: str, targets: str | None) -> None:
+    """An action by the title of its menu item."""
+    kinds = "|".join(spec.kind for spec in when.trace.document.facts.actions if spec.title == title)
+    for target in series(targets.replace(" → ", "->")) if targets else [None]:
+        when.actions(kinds, target)
+
+
+@assumption("{X}× the {TEXT}")
+def load(when: When, factor: Shown, what: str) -> None:
+    """Until the next change of the load or of the attack traffic."""
+    when.require(_while_factor(when.trace, {"load": "rate", "attack traffic": "attack"}[what], "", factor))
+
+
+@assumption("{TEXT} {X}× slower")
+def slower(when: When, nodes: str, factor: Shown) -> None:
+    """Until the next change of the node's speed."""
+    _require_nodes(when, nodes, lambda node: _while_factor(when.trace, "slow|slower|pace", node, factor))
+
+
+@assumption("{TEXT} slowed down")
+def slowed_down(when: When, nodes: str) -> None:
+    """It takes time for each message."""
+    _require_nodes(when, nodes, lambda node: when.trace.while_node(node, lambda row: row["slow_ms"]), may_begin_earlier=True)
+
+
+@assumption("a slow disk on {TEXT}")
+def slow_disk(when: When, nodes: str) -> None:
+    """Its fsync latency differs from the initial one."""
+    trace = when.trace
+    _require_nodes(when, nodes, lambda node: trace.while_node(node, lambda row: row["fsync_ms"] != trace.health[node][0]["fsync_ms"]), True)
+
+
+@assumption("a network partition")
+def partition(when: When) -> None:
+    """Some link between the groups is down."""
+    groups = [set(group.split(",")) for group in when.actions("partition")[-1]["params"]["groups"].split("|")]
+    named = set.union(*groups)
+
+    def crosses(link: list[str]) -> bool:
+        return set(link) <= named and not any(set(link) <= group for group in groups)
+
+    when.require(_while_network(when.trace, lambda row: any(map(crosses, row["cut"]))), may_begin_earlier=True)
+
+
+@assumption("{TEXT} isolated")
+def isolated(when: When, nodes: str) -> None:
+    """Its links to the nodes that there were at the start are down."""
+    first = {node["id"] for node in when.trace.segments[0].keyframe["nodes"]}
+
+    def periods(node: str) -> list[Span]:
+        return _while_network(when.trace, lambda row: first - {node} <= {target for source, target in row["cut"] if source == node})
+
+    _require_nodes(when, nodes, periods, may_begin_earlier=True)
+
+
+@assumption("the uplink of {NAME} down")
+def uplink_down(when: When, site: str) -> None:
+    """Its link to the region."""
+    when.actions("cut_uplink", site)
+    when.require(_while_network(when.trace, lambda row: [site, "region-0"] in row["cut"]), may_begin_earlier=True)
+
+
+@assumption("(?:link {NAME} → {NAME}|{N} links) {TEXT}")
+def links(when: When, source: str | None, target: str | None, count: int | None, how: str) -> None:
+    """That many links had that fault for that time."""
+    kind = {"down": "cut", "delayed": "delay_link", "losing messages": "lose", "duplicating messages": "duplicate_link"}[how]
+    pairs = [row["target"].split("->") for row in when.actions(kind, source and f"{source}->{target}")]
+
+    def periods(pair: list[str]) -> list[Span]:
+        return _while_network(when.trace, lambda row: pair in (row["cut"] if kind == "cut" else [_ends(link) for link in row["links"]]))
+
+    matching = [pair for pair in pairs if when.matches(periods(pair), may_begin_earlier=True)]
+    require(len(matching) == (count or 1), f"those links were so from {[[seconds(*span) for span in periods(pair)] for pair in pairs]}")
+
+
+@assumption("(?:rack|zone) {N} down")
+def domain_down(when: When, number: int) -> None:
+    """Some of the nodes that crashed with it stayed down for that time."""
+    require(any(number in row["params"].values() for row in when.actions("lose_rack|zone_fails")), "another one failed")
+    when.require([span for node in when.trace.health for span in when.trace.while_node(node, _is_down) if when.start.fits(span[0])])
+
+
+@assumption("{TEXT} down")
+def down(when: When, nodes: str) -> None:
+    """Crashed, or removed since."""
+    _require_nodes(when, nodes, lambda node: when.trace.while_node(node, _is_down))
+
+
+@assumption("{TEXT} paused")
+def paused(when: When, nodes: str) -> None:
+    """By its state."""
+    _require_nodes(when, nodes, lambda node: when.trace.while_node(node, lambda row: row["state"] == "paused"))
+
+
+@assumption("{TEXT} draining")
+def draining(when: When, nodes: str) -> None:
+    """By its state."""
+    _require_nodes(when, nodes, lambda node: when.trace.while_node(node, lambda row: row["state"] == "draining"))
+
+
+def _is_down(row: dict) -> bool:
+    return row["state"] in ("down", "removed")
+
+
+def _ends(link: dict) -> list[str]:
+    return [link["src"], link["dst"]]
+
+
+def _require_nodes(when: When, nodes: str, periods: Callable[[str], list[Span]], may_begin_earlier: bool = False) -> None:
+    if counted := re.fullmatch(r"(\d+) nodes", nodes):
+        actual = sum(when.matches(periods(node), may_begin_earlier) for node in when.trace.health)
+        require(int(counted[1]) == actual, f"{actual} nodes were so for that time")
+        return
+    for node in series(nodes):
+        when.require(periods(node), may_begin_earlier)
+
+
+def _while_factor(trace: Trace, kind: str, target: str, factor: Shown) -> list[Span]:
+    rows = [row for row in trace.actions if re.fullmatch(kind, row["kind"]) and row["target"] == target and "factor" in row["params"]]
+    ends = [*(row["at_ns"] for row in rows[1:]), inf]
+    return [(row["at_ns"], end) for row, end in zip(rows, ends, strict=False) if row["params"]["factor"] == factor.value]
+
+
+def _while_network(trace: Trace, condition: Callable[[dict], object]) -> list[Span]:
+    return spans((row["at_ns"], condition(row)) for row in trace.rows("network"))

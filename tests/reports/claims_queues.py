@@ -1,0 +1,319 @@
+"""Checks sentences about queues and bottlenecks under load.
+
+Queue lengths are those of the segments' samples, and the utilisation of a component is that of their `figures`. The systems' own recount
+tests compare both with the exported requests.
+"""
+
+from math import inf, sqrt
+
+import numpy as np
+
+from simulator.engine.clock import S
+from tests.reports.claims_text import Shown, claim, require, seconds
+from tests.reports.claims_trace import EVERYWHERE, Levels, Reading, Trace
+
+ITEMS = "(?:request|message)s?"
+REFUSALS = ("rejected", "limited")
+STANDARD_ERRORS = 4
+"""How far a service time that is estimated from the requests may be off."""
+
+
+def growing_queues(trace: Trace) -> list[str]:
+    """The queues that clearly keep growing: in each fifth of the last 30 % of the run, by 30 or more and by a fifth in all."""
+    found = []
+    for name, queue in trace.queues.items():
+        means = [part.mean() for part in np.array_split(queue.last[queue.t >= 0.7 * trace.end_ns], 5)]
+        if min(np.diff(means)) > 0 and means[-1] >= max(means[0] + 30, 1.2 * means[0]) and queue.final >= means[-1]:
+            found.append(name)
+    return found
+
+
+@claim("(?:otherwise )?the system keeps up")
+def keeps_up(reading: Reading) -> None:
+    """No queue keeps growing, and it is not because most requests fail."""
+    trace = reading.trace
+    no_queue_grows(reading)
+    last = trace.requests.ended(0.9 * trace.end_ns, trace.end_ns)
+    require(len(last.failed) <= len(last.ok), f"{len(last.failed)} of the last {len(last)} requests failed")
+
+
+@claim("the system does not keep up", "the load exceeds the capacity")
+def does_not_keep_up(reading: Reading) -> None:
+    """Some queue is still growing in the last tenth of the run."""
+    trace = reading.trace
+    reading.period = Shown(0.9 * trace.end_ns, 0), reading.end
+    rising = [queue for queue in trace.queues.values() if queue.final > max(5, queue.between(0.9 * trace.end_ns, inf).min())]
+    require(rising, "no queue grows at the end")
+
+
+@claim("No queue keeps growing")
+def no_queue_grows(reading: Reading) -> None:
+    """Only clear growth contradicts it."""
+    growing = {name: reading.trace.queues[name].final for name in growing_queues(reading.trace)}
+    require(not growing, f"these queues keep growing, to: {growing}")
+
+
+@claim("the queue at {TEXT} grows by about {X} a second")
+def queue_grows(reading: Reading, place: str, rate: Shown) -> None:
+    """At that mean rate since some moment, which the next sentence names. It has not stopped growing in the last fifth of the run."""
+    queue, end_ns = _queue(reading, place), reading.trace.end_ns
+    reading.amount = rate
+    rates = (queue.final - queue.last[:-1]) * S / (end_ns - queue.t[:-1])
+    require(any(rate.fits(actual) for actual in rates), "it grows at that rate over no period")
+    require(queue.final > queue.between(0.8 * end_ns, inf).min(), f"it has stopped growing, at {queue.final}")
+
+
+@claim("the queues grow by about {X} (?:request|message)s? a second")
+def queues_grow(reading: Reading, rate: Shown) -> None:
+    """All together."""
+    queue_grows(reading, EVERYWHERE, rate)
+
+
+@claim("That is the mean from {T} to {T}")
+def mean_growth(reading: Reading, start: Shown, stop: Shown) -> None:
+    """The difference in length over the difference in time."""
+    reading.period = start, stop
+    before, after = (reading.levels.near(moment, reading.trace.step_ns) for moment in (start, stop))
+    least, most = (after.min() - before.max()) * S / (stop.high - start.low), (after.max() - before.min()) * S / (stop.low - start.high)
+    require(reading.amount.within(least, most), f"it grew from {before[-1]} to {after[-1]}, by {least:.3g} to {most:.3g} a second")
+
+
+@claim(f"At the end, {{N}} {ITEMS} (?:was|were) queued")
+def final_length(reading: Reading, count: int) -> None:
+    """In the queue that the finding is about."""
+    require(count == reading.levels.final, f"{reading.levels.final} were queued at {reading.place}")
+
+
+@claim(f"{{N}} {ITEMS} (?:was|were) still queued at {{TEXT}} when the run ended")
+def still_queued(reading: Reading, count: int, place: str) -> None:
+    """The last sample."""
+    _queue(reading, place)
+    final_length(reading, count)
+
+
+@claim("The backlog began at {T}")
+def backlog_began(reading: Reading, start: Shown) -> None:
+    """And lasted to the end."""
+    _require_backlog(reading, start, None)
+
+
+@claim("{TEXT} was overloaded from {T} to {T}", "a backlog built up at {TEXT} at {T} and lasted until {T}")
+def overloaded(reading: Reading, place: str, start: Shown, stop: Shown) -> None:
+    """There was a backlog in that time."""
+    _queue(reading, place)
+    _require_backlog(reading, start, stop)
+
+
+@claim("Its peak was {N}, at {T}")
+def peak(reading: Reading, count: int, moment: Shown) -> None:
+    """The greatest length in the period."""
+    start, stop = reading.period
+    least, most = reading.levels.between(start.high, stop.low).max(), reading.levels.between(start.low, stop.high).max()
+    require(least <= count <= most, f"the peak was {most}")
+    require(count in reading.levels.near(moment, reading.trace.step_ns), "the queue had another length then")
+
+
+@claim(f"At the peak, at {{T}}, {{N}} {ITEMS} (?:was|were) queued at {{TEXT}}")
+def peak_at(reading: Reading, moment: Shown, count: int, place: str) -> None:
+    """The same as `peak`."""
+    _queue(reading, place)
+    peak(reading, count, moment)
+
+
+@claim(f"At {{T}}, {{N}} {ITEMS} (?:was|were) queued at {{TEXT}}")
+def length_at(reading: Reading, moment: Shown, count: int, place: str) -> None:
+    """By the nearest samples."""
+    lengths = _queue(reading, place).near(moment, reading.trace.step_ns)
+    require(count in lengths, f"{lengths.min()} to {lengths.max()} were")
+
+
+@claim("Serving them would take {T}")
+def time_to_serve(reading: Reading, shown: Shown) -> None:
+    """At the rate at which the server has served since its speed last changed."""
+    trace = reading.trace
+    require(trace.health[reading.place][-1]["state"] in ("up", "draining"), f"{reading.place} is not serving")
+    rate, error = capacity(trace, reading.place)
+    actual = reading.levels.final / rate * S
+    require(shown.fits(actual, actual * error), f"it would take about {seconds(actual)}")
+
+
+@claim("Unstable: the offered load is {P} of the servers' capacity, so the queues grow for as long as the load lasts")
+def offered_load(reading: Reading, share: Shown) -> None:
+    """The requests in the period of growth, against the estimated capacity of the servers that are up at the end."""
+    trace, from_ns = reading.trace, reading.period[0].value
+    servers = [capacity(trace, node) for node, rows in trace.health.items() if node in trace.queues and rows[-1]["state"] == "up"]
+    count, total = sum(trace.all_requests.sent >= from_ns), sum(rate for rate, _error in servers)
+    actual = count * S / (trace.end_ns - from_ns) / total
+    error = STANDARD_ERRORS / sqrt(count) + sqrt(sum((rate * error) ** 2 for rate, error in servers)) / total
+    require(share.fits(actual, actual * error), f"the load is about {actual:.0%} of the capacity")
+
+
+@claim("Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts")
+def load_exceeds_capacity(reading: Reading) -> None:
+    """Retries are load too, so this goes by the queues."""
+    require(_growth(reading, EVERYWHERE) > 0, "the queues do not grow")
+
+
+@claim("Unstable: {NAME} is overloaded, so its queue grows for as long as the load lasts")
+def server_overloaded(reading: Reading, server: str) -> None:
+    """In the period of the finding."""
+    require(_growth(reading, server) > 0, "its queue does not grow")
+
+
+@claim("Unstable: {N} servers are overloaded; the queue at {NAME} grows fastest")
+def servers_overloaded(reading: Reading, count: int, fastest: str) -> None:
+    """A queue that grew by 100 is certainly overloaded, and one that did not grow is not."""
+    growth = {name: _growth(reading, name) for name in reading.trace.queues if name.startswith("server")}
+    least, most = (sum(amount > limit for amount in growth.values()) for limit in (100, 0))
+    require(least <= count <= most, f"{least} to {most} queues grow")
+    slack = np.ptp(reading.trace.queues[fastest].near(reading.period[0], reading.trace.step_ns))
+    require(growth[fastest] + slack >= max(growth.values()), f"it grew by {growth[fastest]}, and another by {max(growth.values())}")
+
+
+@claim("{N} of {N} messages in {NAME} are overdue, dead-lettered or lost")
+def overdue_messages(reading: Reading, count: int, of: int, queue: str) -> None:
+    """The sentence sets no time limit, so the count lies between the dead letters and all that were not processed."""
+    trace, calls = reading.trace, reading.trace.branch.exported
+    incoming = (trace.callees == queue) & (calls["caller"] != "")
+    least, most = sum(incoming & (calls["outcome"] == "ok")), sum(incoming & (calls["began_ns"] < inf))
+    require(least <= of <= most, f"the queue accepted {least} to {most}")
+    dead, backlog = (_column(trace, name, queue)[-1] for name in ("dead_letters", "backlog"))
+    lost = next(row["lost"] for row in trace.branch.summary["queues"] if row["name"] == queue)
+    require(dead + lost <= count <= dead + lost + backlog, f"{dead} are dead letters, {lost} lost and {backlog} unprocessed")
+
+
+@claim("{NAME} would saturate first, at {P} utilisation now", "{NAME} would saturate first: (?:it is at |its busiest .* at )?{P} .*")
+def would_saturate(reading: Reading, part: str, share: Shown) -> None:
+    """ "Now" and the present tense mean the end of the run: any window of its last quarter will do."""
+    trace = reading.trace
+    recent = trace.sample_times >= 0.75 * trace.end_ns
+    used = [_column(trace, name, part)[recent] for name in ("utilisation", "pool_utilisation")]
+    ranges = " and ".join(f"{values.min():.1%} to {values.max():.1%}" for values in used)
+    require(any(share.within(values.min(), values.max()) for values in used), f"in the last quarter, its cores and pool are at {ranges}")
+
+
+@claim("No component is saturated")
+def none_saturated(reading: Reading) -> None:
+    """At the end."""
+    trace = reading.trace
+    require(trace.queues[EVERYWHERE].final < 50 and trace.figure("utilisation")[-1].max() < 0.99, "one is full or has a long queue")
+
+
+@claim(
+    "{NAME} is the bottleneck",
+    "{NAME} is saturated",
+    "{NAME} is (?:out of \\w+|at its concurrency limit|too slow)",
+    "{NAME} (?:cannot start execution environments fast enough|has hit a rate limit)",
+    "The account concurrency limit has been reached, and {NAME} is using the largest share",
+    "Thread pool deadlock at {NAME}: its threads all wait for calls that need one of its threads",
+)
+def saturated(reading: Reading, part: str) -> None:
+    """The present tense: in the last tenth of the run it is full, has a queue or a fault, or its calls fail (rule 4)."""
+    trace, calls = reading.trace, reading.trace.branch.exported
+    reading.place, recent = part, trace.sample_times >= 0.9 * trace.end_ns
+    is_full = max(_column(trace, name, part)[recent].max() for name in ("utilisation", "pool_utilisation")) > 0.9
+    unsuccessful = (trace.callees == part) & (calls["outcome"] != "ok") & (calls["done_ns"] < inf)
+    last_ns = calls["done_ns"][unsuccessful].max(initial=0)
+    is_down = any(rows[-1]["state"] != "up" for rows in _instances(trace, part))
+    is_true = is_full or is_down or last_ns >= 0.9 * trace.end_ns or trace.queues[part].last[1:][recent].max() > 5
+    require(is_true, f"it is neither full nor has a queue in the last tenth of the run, and its last call failed at {seconds(last_ns)}")
+
+
+@claim("{NAME} is down")
+def is_down(reading: Reading, part: str) -> None:
+    """At the end."""
+    reading.place = part
+    require(any(rows[-1]["state"] in ("down", "removed") for rows in _instances(reading.trace, part)), "it is up at the end")
+
+
+@claim("{NAME} is not responding")
+def is_paused(reading: Reading, part: str) -> None:
+    """Paused at the end."""
+    reading.place = part
+    require(any(rows[-1]["state"] == "paused" for rows in _instances(reading.trace, part)), "it is not paused at the end")
+
+
+@claim("{NAME} is unreachable", "[\\w-]+ cannot reach {NAME}")
+def is_unreachable(reading: Reading, part: str) -> None:
+    """One of its links is down or lossy at the end."""
+    reading.place = part
+    rows = reading.trace.rows("network")
+    require(rows and f"'{part}" in str([rows[-1]["cut"], rows[-1]["links"]]), "its links are healthy at the end")
+
+
+@claim("{TEXT}(?: and|; as a result, {NAME}) (?:rejects|throttles) {P} of its (?:incoming )?(?:calls|invocations)")
+def saturated_and_rejects(reading: Reading, cause: str, other: str | None, share: Shown) -> None:
+    """Both halves."""
+    claim.check(reading, cause)
+    rejects(reading, share, other or reading.place)
+
+
+@claim("As a result, {P} of the invocations of {NAME} are throttled")
+def rejects(reading: Reading, share: Shown, part: str) -> None:
+    """The sentence names no period: the whole run or any last part of it will do, with or without attack traffic."""
+    trace, calls = reading.trace, reading.trace.branch.exported
+    incoming = (trace.callees == part) & (calls["arrived_ns"] < inf)
+    shares = [
+        np.isin(calls["outcome"][mask], REFUSALS).mean()
+        for senders in (incoming, incoming & np.isin(calls["request"], trace.all_requests.number))
+        for from_ns in np.linspace(0, trace.end_ns, 20, endpoint=False)
+        if (mask := senders & (calls["sent_ns"] >= from_ns)).any()
+    ]
+    require(any(share.fits(actual, 0.005) for actual in shares), f"it rejected {shares[0]:.1%} in all and {shares[-1]:.1%} at the end")
+
+
+@claim(
+    f"{{TEXT}}(?:; as a result,|;|, and) {{N}} {ITEMS} are (?:queued|waiting for it)(?: there|(?: upstream)? (?:at|in) {{NAME}})?"
+    "(?:, whose threads are blocked on downstream calls)?"
+)
+def saturated_with_queue(reading: Reading, cause: str, count: int, other: str | None) -> None:
+    """Both halves. Of a queue at a paused instance, those whose callers have timed out no longer wait."""
+    claim.check(reading, cause)
+    place = other or reading.place
+    actual = reading.trace.queues[place if place in reading.trace.queues else place.rpartition("-")[0]].final
+    is_fault = any(words in cause for words in ("not responding", "reach")) and not other
+    require(count == actual or (is_fault and count < actual), f"{actual} are queued at {place}")
+
+
+def capacity(trace: Trace, server: str) -> tuple[float, float]:
+    """(requests a second while busy, its relative error) of a load balancer's server, since its speed last changed."""
+    table, rows = trace.branch.exported, trace.health[server]
+    since_ns = max((row["at_ns"] for row in rows if row["slow"] != rows[-1]["slow"]), default=-1)
+    since_ns = min(row["at_ns"] for row in rows if row["at_ns"] > since_ns)
+    served = (table["server"] == server) & (table["start_ns"] >= since_ns) & (table["start_ns"] < inf) & (table["depart_ns"] < inf)
+    times = (table["depart_ns"][served] - table["start_ns"][served]) / S
+    if len(times) < 5:
+        return 1.0, inf
+    slots = next((node["slots"] for node in trace.segments[-1].keyframe["servers"] if node["id"] == server), 1)
+    return slots / times.mean(), STANDARD_ERRORS * max(times.std() / times.mean(), 0.1) / sqrt(len(times))
+
+
+def _queue(reading: Reading, place: str) -> Levels:
+    reading.place = EVERYWHERE if place.lower() in (EVERYWHERE, "the load balancer and its servers") else place
+    require(reading.place in reading.trace.queues, f"there is no queue at {place}")
+    reading.levels = reading.trace.queues[reading.place]
+    return reading.levels
+
+
+def _require_backlog(reading: Reading, start: Shown, stop: Shown | None) -> None:
+    """The queue was hardly ever empty in the period, and at most half as long as at its peak when the period began and ended."""
+    queue, step_ns = reading.levels, reading.trace.step_ns
+    reading.period = start, stop or reading.end
+    inside = queue.between(start.high + step_ns, reading.period[1].low - step_ns)
+    require(len(inside) and (inside > 0).mean() >= 0.95, f"the queue was empty for {(inside == 0).mean():.0%} of that time")
+    for moment in filter(None, (start, stop)):
+        length = queue.near(moment, step_ns).min()
+        require(length <= inside.max() / 2, f"{length} were queued at {seconds(moment.value)}, and {inside.max()} at the peak")
+
+
+def _growth(reading: Reading, place: str) -> float:
+    queue = reading.trace.queues[place]
+    return queue.final - queue.near(reading.period[0], 0)[-1]
+
+
+def _column(trace: Trace, figure: str, part: str) -> np.ndarray:
+    return trace.figure(figure)[:, list(trace.parts).index(part)]
+
+
+def _instances(trace: Trace, name: str) -> list[list[dict]]:
+    return [rows for node, rows in trace.health.items() if name in (node, node.rpartition("-")[0])]
