@@ -166,7 +166,7 @@ SPECTACULAR_SETTINGS = {
             "convergence", "strict-serializable", "serializable", "snapshot-isolation", "repeatable-read", "read-committed",
             "read-uncommitted", "exactly_once", "at_least_once", "at_most_once", "in_order", "one_log")],
         "KindEnum": [(word, word) for word in ("grid", "sizing")],
-        "ExperimentKindEnum": [(word, word) for word in ("grid", "sizing", "question")],
+        "ExperimentKindEnum": [(word, word) for word in ("grid", "sizing", "question", "repeats")],
         "JudgedEnum": [(word, word) for word in ("yes", "no", "unknown")],
         "ExperimentPhaseEnum": [(word, word) for word in ("warm_up", "replications", "probes")],
     },

@@ -35,7 +35,7 @@ class Severity(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Series:
-    """The values of one lane in a chart. Bars have one value and no times; events have times and no values."""
+    """The values of one lane in a chart. Bars have one value, intervals (mean, low, high), and events only times."""
 
     lane: int
     t_ns: tuple[int, ...] = ()
@@ -46,7 +46,7 @@ class Series:
 class Chart:
     """The evidence of a finding as a picture. limit: a threshold to draw, with its title."""
 
-    kind: Literal["line", "bars", "events"]
+    kind: Literal["line", "bars", "events", "intervals"]
     title: str
     unit: str
     series: tuple[Series, ...]

@@ -74,7 +74,7 @@ class Ranking(NamedTuple):
 
 def rankings(results: Sequence[Result]) -> Iterator[Ranking]:
     """The figures that at least two lanes have, most telling first."""
-    for figure in _figures(results):
+    for figure in figures(results):
         values = [figure.value(result) for result in results]
         known = sorted((-figure.column.better * value, lane) for lane, value in enumerate(values) if value is not None)
         if len(known) > 1:
@@ -94,7 +94,8 @@ def _figure(column: Column) -> str:
     return Phrase(N_("mean latency")) if column == LATENCIES["mean"] else column.title if column == P99 else quoted(column.title)
 
 
-def _figures(results: Sequence[Result]) -> Iterator[Quantity]:
+def figures(results: Sequence[Result]) -> Iterator[Quantity]:
+    """What lanes can be ranked by, most telling first."""
     facts = results[0].document.facts
     declared = [measure.at.removeprefix(OF_SYSTEM) for measure in facts.measures if measure.at.startswith(OF_SYSTEM)]
     if not facts.experiment_metrics:

@@ -88,7 +88,7 @@ def _figures(results: Sequence[Result]) -> tuple[list[Figure], list[Figure]]:
     metrics = {key: _metric(metric_column(owner, key)) for key, owner in owners.items()}
     wrong = used(metrics[count.metric] for count in COUNTS.get(first.document.system, ()) if count.metric in metrics)
     own = used((metrics[key] for key in first.document.facts.experiment_metrics if key in metrics), (None,))[:MAX_MAIN_METRICS]
-    clients = [*_outcomes(results), Figure(columns.THROUGHPUT, _throughput), latency(P99)] if any(r.totals.sent for r in results) else []
+    clients = [*_outcomes(results), Figure(columns.THROUGHPUT, throughput), latency(P99)] if any(r.totals.sent for r in results) else []
     violated = used([Figure(columns.VIOLATED, lambda result: len(result.summary.get("breaches", ())))])
     main = list({figure.column: figure for figure in (*violated, *wrong, *(own or clients))}.values())
     more = [
@@ -110,7 +110,8 @@ def _outcomes(results: Sequence[Result]) -> Iterator[Figure]:
             yield Figure(of, attrgetter(f"totals.{of.key}"))
 
 
-def _throughput(result: Result) -> float | None:
+def throughput(result: Result) -> float | None:
+    """Successes per second."""
     span_s = result.summary.get("span_s")
     return result.totals.ok / span_s if span_s else None
 

@@ -31,7 +31,7 @@ class Playing:
         self.plan = cut
         self._about = about or {}
         self._deeds = deeds
-        self._chancy = chancy
+        self._chancy, self._lenient = chancy, False
         self._simulation = simulation
         self._done = 0
         self._probing = Probing(simulation, cut.duration_ns)
@@ -190,6 +190,10 @@ class Playing:
         skipped = [index for index, action in enumerate(self.actions) if any(action is one for one, _reason in self.skipped)]
         return self._probing.timeline(skipped, lambda: [] if self._simulation.facts.unjudged else self.told)
 
+    def skip_refused(self) -> None:
+        """Before anything is computed: the Actions were chosen for another seed, so any of them may be meaningless."""
+        self._lenient = True
+
     def check_only(self) -> None:
         """Before anything is computed: `summary` will not be asked, so a system may skip what only the summary needs."""
         if hasattr(self._simulation, "check_only"):
@@ -216,7 +220,7 @@ class Playing:
         """
         by_hand = [field for field, _action in self._deeds if field.startswith("journal.")]
         before = [field for field, _action in self._deeds[: self._done] if field.startswith("journal.")]
-        return (self._chancy or bool(before)) and self._deeds[self._done][0] != f"journal.{len(by_hand) - 1}"
+        return self._lenient or ((self._chancy or bool(before)) and self._deeds[self._done][0] != f"journal.{len(by_hand) - 1}")
 
 
 class _Counting:

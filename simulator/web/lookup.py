@@ -59,7 +59,7 @@ def question(key, who) -> Experiment:
 
 def grid_or_sizing(key, who) -> Experiment:
     """The experiment with this uuid, if it has configurations to export or to edit."""
-    return found(Experiment.objects.select_related("scenario").exclude(plan__kind="question"), who, pk=key)
+    return found(Experiment.objects.select_related("scenario").filter(plan__kind__in=["grid", "sizing"]), who, pk=key)
 
 
 def recording(key: str, who) -> Recording:

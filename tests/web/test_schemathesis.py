@@ -12,9 +12,10 @@ from hypothesis.strategies import booleans
 from schemathesis import GenerationMode, checks
 
 from simulator.runs import service
-from simulator.runs.experiments.creation import create_question
+from simulator.runs.experiments.creation import create_question, create_repeats
 from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Challenge, Experiment, Hunt, Run, State
+from simulator.runs.runs import worker
 from simulator.scenarios.challenges.library import challenges
 from simulator.web.api.docs import document
 from tests.runs.conftest import PROTOCOL
@@ -61,11 +62,17 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
         Run.objects.filter(pk=made.pk).update(state=State.DONE)
         return str(made.pk)
 
+    def repeats() -> str:
+        made = run_of(who, duration_s=1)
+        worker.execute(made.pk, "test")
+        return str(create_repeats(Run.objects.get(pk=made.pk), who).pk)
+
     def challenge() -> Challenge:
         return Challenge.objects.create(key="commit-in-doubt", document=challenges()["commit-in-doubt"].document(), **who.marks())
 
     make = {
-        "runs": run, "challenges": lambda: challenge().key, "assignments": lambda: str(service.create_assignment("Week 3", [challenge()], who).pk),
+        "runs": run, "repeats": repeats,
+        "challenges": lambda: challenge().key, "assignments": lambda: str(service.create_assignment("Week 3", [challenge()], who).pk),
         "comparisons": lambda: str(service.create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who).pk),
         "hunts": lambda: str(service.create_hunt(PROTOCOL, who, 10).pk),
         "experiments": lambda: str(service.create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),

@@ -8,7 +8,7 @@ import pytest
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Membership
-from simulator.runs.experiments.creation import create_question
+from simulator.runs.experiments.creation import create_question, create_repeats
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
@@ -66,6 +66,16 @@ def shared_question(owner) -> str:
     return str(question.pk)
 
 
+def shared_repeats(owner, original: Run | Comparison) -> str:
+    """The id of finished, public repeats."""
+    repeats = create_repeats(type(original).objects.get(pk=original.pk), owner.who)
+    finish(repeats.pk)
+    with pytest.raises(Mistake, match="private recordings"):
+        service.set_visibility(repeats, "public", owner.who)
+    service.set_visibility(repeats, "public", owner.who, confirmed=True)
+    return str(repeats.pk)
+
+
 def key_of(thing) -> str:
     return thing.key if isinstance(thing, Scenario) else str(thing.pk)
 
@@ -111,6 +121,7 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
         service.set_visibility(thing, "public", owner.who, confirmed=True)
         objects[COLLECTIONS[type(thing)]].append(key_of(thing))
     objects["questions"] = [shared_question(owner)]
+    objects["repeats"] = [shared_repeats(owner, thing) for thing in things if isinstance(thing, Run | Comparison)]
     assert {*Run.objects.values_list("state", flat=True), *Experiment.objects.values_list("state", flat=True)} == {"done"}
     stranger = client_of()
     answers = {address: read(stranger, address) for address in addresses(objects)}

@@ -14,12 +14,12 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
-from simulator.runs.experiments import questions, speed, stages
+from simulator.runs.experiments import questions, repeats, speed, stages
 from simulator.standalone.experiments.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
-from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, Run, Scenario, State
+from simulator.runs.models import UNFINISHED, Comparison, Experiment, ExperimentCell, Run, Scenario, State
 from simulator.standalone.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.recordings.storage import inputs_for
@@ -86,6 +86,26 @@ def create_question(document: dict, who: Who, key: str, component: str = "", mit
     _inputs_that_fit(who, whole)
     requests = min(QUESTION_REQUESTS, who.budget.experiment_requests)
     return _made(whole, questions.experiment_plan(question, whole.seed), requests, who, scenario=scenario)
+
+
+def create_repeats(original: Run | Comparison, who: Who) -> Experiment:
+    """A new experiment that repeats a run or comparison with other seeds, queued."""
+    needs_create(who)
+    runs = list(original.runs.order_by("lane")) if isinstance(original, Comparison) else [original]
+    lanes = [repeats.copied(run, who) for run in runs]
+    documents, events = [parse(lane["document"]) for lane in lanes], repeats.SEEDS * sum(run.summary["events"] for run in runs)
+    if events > who.budget.experiment_requests:
+        sentence = N_("The repeats need about {count:,} events, but your limit is {most:,}. Reduce the load or duration_s.")
+        raise Mistake("run", Phrase(sentence, count=events, most=who.budget.experiment_requests), status=413)
+    web_jobs.call(_check_lanes, documents, who)
+    return _made(documents[0], repeats.experiment_plan(str(original.pk), lanes, runs[0].seed), events, who, scenario=original.scenario)
+
+
+def _check_lanes(documents: list[ScenarioDocument], who: Who) -> None:
+    for document in documents:
+        check_loadable(document.document())
+        _check_duration(document, who)
+        _inputs_that_fit(who, document)
 
 
 def _planned(whole: ScenarioDocument, wanted: dict, who: Who) -> tuple[dict, float]:

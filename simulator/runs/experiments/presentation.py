@@ -9,7 +9,7 @@ from simulator.runs.scheduling import compiler
 from simulator.runs.access import Who, can_change
 from simulator.standalone.advice.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
-from simulator.runs.experiments.questions import is_question
+from simulator.runs.experiments.task_kinds import task_kind
 from simulator.standalone.experiments.results import axes_json  # noqa: F401
 from simulator.standalone.experiments.results import grid_answer, grid_conclusion, results_json, settings_json, sizing_answer, whole_cell_json
 from simulator.runs.experiments.stages import phase, probes
@@ -23,7 +23,6 @@ from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.plan import needs_pilot
-from simulator.scenarios.questions.plan import title as question_title
 
 PARTLY = 100
 """An Experiment of more Cells is summed up only once it is over: to do so takes a moment."""
@@ -39,14 +38,14 @@ _warnings: SingleFlight[UUID, list] = SingleFlight(64)
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
     """An Experiment as a list shows it."""
-    document, plan = parse(row.document), row.plan
+    document, tasks = parse(row.document), task_kind(row)
     return redact({
         "id": str(row.pk), "state": row.state, "phase": phase(row), **settings_json(row, document),
         "cells_total": row.cells.count(), "done": row.done, "total": row.total, "compiled": _compiled(row),
         "unattended": unattended(row),
         "engine_version": row.engine_version, "events": row.events, "requests": row.requests, "seconds": _seconds(row), "stamp": row.stamp,
         "error": told(row.error) or None, "visibility": row.visibility, "mine": can_change(who, row), "created": row.created.isoformat(),
-        **({"heading": said(question_title(plan["question"]))} if is_question(row) else {}),
+        **({"heading": said(tasks.heading(row))} if tasks else {}),
     }, row, who)
 
 
@@ -58,7 +57,7 @@ def _compiled(row: Experiment) -> float | None:
 
 def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     """An Experiment whole; of its Cells those that changed after the stamp `since`."""
-    if is_question(row):  # question_results.py has its answer
+    if task_kind(row):  # question_results.py or repeats.py has its result
         return experiment_entry(row, who) | {"cells": [], "answer": None, "assumptions": [], "recording": None, "changes": [],
                                              "calibration": calibration_of(row.document), "warnings": calibration_warnings(row.document)}
     document = parse(row.document)

@@ -18,29 +18,22 @@ KIND = "question"
 Value = TypeVar("Value")
 
 
-def is_question(row: Experiment) -> bool:
-    """Whether the experiment answers a question, rather than being a grid or a sizing."""
-    return bool(row.plan["kind"] == KIND)
-
-
 def experiment_plan(question: Question, seed: int) -> dict[str, object]:
     """The plan to store. It has the fields of every experiment, so that lists can show it."""
     return {"kind": KIND, "question": question, "axes": [], "seeds": 1, "first_seed": seed, "warm_up_s": None, "sizing": None}
 
 
-def add_tasks(row: Experiment) -> list[int]:
-    """Create the cells of the next stage and return their numbers. There are none once the question is answered."""
-    document, question, count = parse(row.document), row.plan["question"], row.cells.count()
+def heading(row: Experiment) -> Phrase:
+    """The question in words."""
+    return plan.title(row.plan["question"])
+
+
+def next_tasks(row: Experiment, count: int) -> list[Task]:
+    """The tasks that follow the first `count`. There are none once the question is answered."""
+    document, question = parse(row.document), row.plan["question"]
     if count == 0:
-        tasks = plan.first_tasks(document, question)
-    elif count == 1 and (setup := setup_of(row)):
-        tasks = plan.map_tasks(document, question, setup)
-    else:
-        return []
-    ExperimentCell.objects.bulk_create(
-        [ExperimentCell(experiment=row, number=number, at=list(task), stamp=row.stamp) for number, task in enumerate(tasks, count)]
-    )
-    return list(range(count, count + len(tasks)))
+        return plan.first_tasks(document, question)
+    return plan.map_tasks(document, question, setup) if count == 1 and (setup := setup_of(row)) else []
 
 
 def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:

@@ -1,12 +1,12 @@
 """The stages of an Experiment in the database: which slots one has, and what comes after it.
 
 A grid has two: the pilots, where there are any, and all replications. A sizing has as many as bisection needs steps. A question
-has one, or two if it is a recovery map.
+has one, or two if it is a recovery map. Repeats have one.
 """
 
 from django.utils import timezone
 
-from simulator.runs.experiments import questions
+from simulator.runs.experiments.task_kinds import task_kind
 from simulator.standalone.experiments.slots import apply_pilots, planned_warm_up_ns, probes
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -19,7 +19,7 @@ PILOTS, REPLICATIONS = range(2)
 
 def begin(experiment: Experiment) -> None:
     """Make the first stage of a new Experiment, whose row is stored."""
-    if questions.is_question(experiment):
+    if task_kind(experiment):
         _next_tasks(experiment)
         return
     if experiment.plan["kind"] == "sizing":
@@ -65,7 +65,7 @@ def phase(experiment: Experiment) -> str | None:
 def advance(experiment: Experiment) -> bool:
     """A stage is complete: open the next one, or end it; whether there is a next one. The row is changed, not stored."""
     document = parse(experiment.document)
-    if questions.is_question(experiment):
+    if task_kind(experiment):
         if _next_tasks(experiment):
             return True
     elif experiment.plan["kind"] == "sizing":
@@ -112,8 +112,12 @@ def _next_probes(experiment: Experiment) -> bool:
 
 
 def _next_tasks(experiment: Experiment) -> bool:
-    """Open the next stage of a question, if it has one."""
-    numbers = questions.add_tasks(experiment)
+    """Open the next stage of a question or of repeats, if there is one."""
+    count = experiment.cells.count()
+    tasks = task_kind(experiment).next_tasks(experiment, count)
+    numbers = range(count, count + len(tasks))
+    ExperimentCell.objects.bulk_create([
+        ExperimentCell(experiment=experiment, number=number, at=list(task), stamp=experiment.stamp) for number, task in enumerate(tasks, count)])
     if numbers:
         experiment.slots = [[number, 0] for number in numbers]
         experiment.total += len(numbers)

@@ -21,7 +21,8 @@ from simulator.judges.tail import NOTHING, Tail
 from simulator.runs import Phrase
 from simulator.runs.scheduling import compiler, leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
-from simulator.runs.experiments import questions, stages
+from simulator.runs.experiments import stages
+from simulator.runs.experiments.task_kinds import task_kind
 from simulator.standalone.experiments.slots import SlotResults
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
@@ -107,11 +108,11 @@ def play(experiment: Experiment, chunk: ExperimentChunk, beat) -> Played:
     work_until, until = time.thread_time() + OVERRUN * leased_work.STEP_S, time.monotonic() + LONGEST_S
     slots = [stages.slot(experiment, chunk.number + place) for place in range(chunk.count)]
     rows = {row.number: row for row in experiment.cells.filter(number__in={number for number, _seed in slots}).defer("records", "tail", "facts")}
-    played = Played()
-    made = played.documents = {} if questions.is_question(experiment) else _documents_of(experiment, rows)
+    played, tasks = Played(), task_kind(experiment)
+    made = played.documents = {} if tasks else _documents_of(experiment, rows)
     for number, seed in slots:
-        if questions.is_question(experiment):
-            played.take(number, questions.perform(experiment, rows[number], beat), Tail(NOTHING))
+        if tasks:
+            played.take(number, tasks.perform(experiment, rows[number], beat), Tail(NOTHING))
         else:
             played.run(experiment.plan, rows[number], made[number], seed, inputs_of(made[number], experiment), beat)
         played.count += 1

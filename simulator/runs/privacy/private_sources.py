@@ -48,7 +48,7 @@ def _values(item: Owned, option: str, within: str = "") -> list[str]:
     """The distinct values of every option called `option`, in order; within: a part that the option's path must have."""
     document, plan = getattr(item, "document", {}), getattr(item, "plan", {})
     found = [
-        *_strings(document, ()),
+        *_strings([document, *(lane["document"] for lane in plan.get("lanes", ()))], ()),
         *(string for axis in plan.get("axes", ()) for string in _strings(axis["values"], axis["path"].split("."))),
     ]
     return list(dict.fromkeys(value for path, value in found if value and path[-1] == option and (not within or within in path)))

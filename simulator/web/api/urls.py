@@ -5,7 +5,7 @@ from django.urls import path, re_path
 from simulator.web.api import docs, scenarios, systems
 from simulator.web.challenges import api as challenges
 from simulator.web.course import api as course
-from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions
+from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions, repeats_api as repeats
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
@@ -71,6 +71,8 @@ urlpatterns = [
     path("experiments/<uuid:id>/records.json", experiment_exports.RecordsJSON.as_view()),
     path("experiments/<uuid:id>/report.html", experiment_exports.Report.as_view()),
     path("experiments/<uuid:id>/notebook.py", experiment_exports.Notebook.as_view()),
+    path("repeats/", repeats.Repeats.as_view()),
+    path("repeats/<uuid:id>/", repeats.OneRepeats.as_view()),
     path("questions/", questions.Questions.as_view()),
     path("questions/<uuid:id>/", questions.OneQuestion.as_view()),
     path("questions/<uuid:id>/run/", questions.OpenRun.as_view()),

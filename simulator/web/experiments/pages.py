@@ -18,6 +18,9 @@ experiment.html         GET /experiments/<uuid>/         what came out, so far
 
 question.html           GET /experiments/<uuid>/         the same address, for a question about an architecture
     question    as /api/questions/<uuid>/ returns it; also in page_data
+
+repeats.html            GET /experiments/<uuid>/         the same address, for repeats with other seeds
+    repeats     as /api/repeats/<uuid>/ returns it; also in page_data
 """
 
 from django.core.paginator import Paginator
@@ -25,7 +28,6 @@ from django.http import HttpRequest
 from django.shortcuts import render
 
 from simulator.runs import access, service
-from simulator.runs.experiments.questions import is_question
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
 from simulator.web import lookup, shown
@@ -33,6 +35,7 @@ from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.experiments.page_data import facts_of
 from simulator.web.experiments.questions_api import shown_question
+from simulator.web.experiments.repeats_api import shown_repeats
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.who import remembered
@@ -97,7 +100,10 @@ def experiment(request: HttpRequest, id):
     """One experiment as it stands."""
     who = remembered(request)
     row = lookup.experiment(id, who)
-    if is_question(row):
+    if row.plan["kind"] == "repeats":
+        repeats = shown_repeats(row, who)
+        return render(request, "repeats.html", {"repeats": repeats, "page_data": data_of(request, repeats=repeats)})
+    if row.plan["kind"] == "question":
         question = shown_question(row, who)
         return render(request, "question.html", {"question": question, "page_data": data_of(request, question=question)})
     facts = experiment_presentation.experiment(row, who)

@@ -106,14 +106,12 @@ class RecoveryMap(s.Serializer):
     definitions = s.ListField(child=shapes.Free())
 
 
-class QuestionShape(s.Serializer):
-    """A question about an architecture. It is an experiment with the same id."""
+class TaskExperiment(s.Serializer):
+    """What questions and repeats have in common."""
 
     id = s.UUIDField()
     url = s.CharField()
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
-    question = s.ChoiceField(choices=QUESTIONS)
-    component = s.CharField(allow_null=True)
     heading = s.CharField()
     title = s.CharField()
     done = s.IntegerField()
@@ -125,5 +123,12 @@ class QuestionShape(s.Serializer):
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
     mine = s.BooleanField()
+
+
+class QuestionShape(TaskExperiment):
+    """A question about an architecture. It is an experiment with the same id."""
+
+    question = s.ChoiceField(choices=QUESTIONS)
+    component = s.CharField(allow_null=True)
     answer = QuestionAnswer(allow_null=True)
     map = RecoveryMap(allow_null=True)

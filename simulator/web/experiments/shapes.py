@@ -339,7 +339,7 @@ class EntryShape(s.Serializer):
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("warm_up", "replications", "probes"), allow_null=True)
     unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
-    kind = s.ChoiceField(choices=("grid", "sizing", "question"))
+    kind = s.ChoiceField(choices=("grid", "sizing", "question", "repeats"))
     heading = s.CharField(required=False, help_text=N_("For a question, its text. Its answer is at `/api/questions/{id}/`."))
     title = s.CharField()
     system = s.CharField()

@@ -1,0 +1,118 @@
+"""A run or comparison with other seeds, as an experiment: each seed is a cell with one slot.
+
+The plan holds a copy of each lane with its result, so the original can be deleted.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import TypedDict, cast
+
+from pydantic import JsonValue
+
+from simulator.engine.action import Action
+from simulator.engine.timeline import Timeline
+from simulator.engine.words import N_
+from simulator.reports.comparison import Lanes
+from simulator.reports.language import LANGUAGES, override
+from simulator.reports.repeats import Repeat, figures_of, repeats_report, verdict
+from simulator.reports.result import Result
+from simulator.runs import Mistake, Phrase
+from simulator.runs.access import Who
+from simulator.runs.models import Experiment, ExperimentCell, Run, State
+from simulator.runs.privacy.redaction import redact, redacted_run
+from simulator.runs.recordings.storage import inputs_of
+from simulator.runs.runs import timelines
+from simulator.scenarios import play
+from simulator.scenarios.document import MAX_SEED, parse
+from simulator.scenarios.program_replay import refuse_program
+from simulator.standalone.stage.run_json import CHANGE
+from simulator.standalone.stage.run_reports import TIMELINE
+from simulator.standalone.told import ADVICE, in_language, said
+
+KIND, SEEDS = "repeats", 10
+UNUSED = (ADVICE, CHANGE, "servers", "flags", "output")
+"""Parts of a summary that can be large, and on which no verdict depends."""
+
+
+class Lane(TypedDict):
+    """The copy of a run."""
+
+    title: str
+    document: dict[str, JsonValue]
+    journal: list[dict[str, JsonValue]]
+    summary: dict[str, JsonValue]
+
+
+def copied(run: Run, who: Who) -> Lane:
+    """What `who` may see of a run. Raises Mistake if it cannot be repeated."""
+    refuse_program(parse(run.document))
+    if run.state != State.DONE:
+        raise Mistake("run", N_("Only a run that has reached its end can be repeated."), status=409)
+    timelines.complete(run)
+    seen = redacted_run(run, who)
+    summary = {name: value for name, value in seen.summary.items() if name not in UNUSED}
+    return Lane(title=redact(run.lane_title, run, who), document=seen.document, journal=run.journal, summary=summary)
+
+
+def experiment_plan(source: str, lanes: Sequence[Lane], seed: int) -> dict[str, object]:
+    """The plan to store. source, seed: the id and the seed of the original."""
+    common = {"axes": [], "seeds": SEEDS, "first_seed": (seed + 1) % (MAX_SEED + 1), "warm_up_s": None, "sizing": None}
+    return {"kind": KIND, "source": source, "lanes": lanes, **common}
+
+
+def heading(row: Experiment) -> Phrase:
+    """What lists call it."""
+    return Phrase(N_("Repeated with {count} seeds"), count=row.plan["seeds"])
+
+
+def next_tasks(row: Experiment, count: int) -> list[list[int]]:
+    """The tasks that follow the first `count`: all seeds at once."""
+    return [[(row.plan["first_seed"] + index) % (MAX_SEED + 1)] for index in range(count, row.plan["seeds"])]
+
+
+def perform(row: Experiment, cell: ExperimentCell, beat: Callable[[], None]) -> dict[str, object]:
+    """Run all lanes with the seed of a cell, and return its record."""
+    original, seed, results, has_skipped = _original(row), cell.at[0], [], False
+    for before in original.results:
+        playing = play.prepare(before.document, seed, before.journal, inputs_of(before.document))
+        playing.skip_refused()
+        summary = play.finish(playing, beat)
+        # Without a timeline the original's verdict rests on its totals, so the others must too.
+        results.append(replace(before, raw=summary, timeline=before.timeline and playing.timeline()))
+        has_skipped |= any(action in before.actions for action, _reason in playing.skipped)
+        playing.close()
+    report, headlines = verdict(Lanes(original.titles, results)), {}
+    for language in LANGUAGES:
+        with override(language):
+            headlines[language] = said(report.headline)
+    return {
+        "seed": seed,
+        "events": sum(result.summary["events"] for result in results),
+        "outcome": report.outcome,
+        "headline": headlines,
+        "values": [[figure.value(result) for result in results] for figure in figures_of(original)],
+        "has_skipped": has_skipped,
+    }
+
+
+def report_json(row: Experiment, who: Who) -> dict[str, object] | None:
+    """The report as `who` may see it; None until all seeds are done."""
+    if row.state != State.DONE:
+        return None
+    original = _original(row)
+    repeats = [
+        Repeat(
+            record["seed"], record["outcome"], redact(in_language(record["headline"]), row, who), record["values"], record["has_skipped"]
+        )
+        for cell in row.read_cells("records")
+        for record in cell.records
+    ]
+    return redact(repeats_report(Lanes(redact(original.titles, row, who), original.results), repeats).document(), row, who)
+
+
+def _original(row: Experiment) -> Lanes:
+    def result(lane: Lane) -> Result:
+        journal = [Action(**action) for action in lane["journal"]]  # type: ignore[arg-type]
+        return Result(parse(lane["document"]), lane["summary"], cast(Timeline | None, lane["summary"].get(TIMELINE)), journal)
+
+    return Lanes([lane["title"] for lane in row.plan["lanes"]], [result(lane) for lane in row.plan["lanes"]])

@@ -1,0 +1,103 @@
+"""Repeating a run or comparison with other seeds, checked against runs of the Python API."""
+
+from statistics import mean, stdev
+
+import pytest
+
+import distviz
+from simulator.reports.comparison import Lanes
+from simulator.reports.repeats import Repeat, repeats_report, verdict
+from simulator.runs import service
+from simulator.runs.models import Comparison, Run
+from simulator.runs.runs import worker
+from simulator.scenarios.library import builtin_scenario
+from tests.web.conftest import DOCUMENT, who_of
+from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
+
+pytestmark = pytest.mark.django_db
+S, T_975_OF_9 = 10**9, 2.2621571628
+SLOW_SERVER = DOCUMENT | {"config": builtin_scenario("one-slow-server").config, "duration_s": 20}
+LANES = {"Round robin": {"strategy": {"name": "round_robin"}}, "Peak EWMA": {"strategy": {"name": "peak_ewma"}}}
+
+
+def finished(original: Run | Comparison) -> dict:
+    for run in original.runs.all() if isinstance(original, Comparison) else [original]:
+        worker.execute(run.pk, "test")
+    return {type(original).__name__.lower(): str(original.pk)}
+
+
+def repeated(client, original: Run | Comparison) -> dict:
+    """Deletes the original before the first seed runs."""
+    response = post(client, "/api/repeats/", finished(original))
+    assert response.status_code == 201, response.content
+    started = response.json()
+    assert (started["done"], started["total"], started["report"]) == (0, 10, None)
+    service.delete(original, who_of(client), confirmed=True)
+    finish(started["id"])
+    found = client.get(f"/api/repeats/{started['id']}/").json()
+    assert found["state"] == "done", found["error"]
+    return found
+
+
+@pytest.mark.proof
+def test_the_repeats_of_a_comparison_are_those_of_the_python_api(visitor):
+    who, lanes = who_of(visitor), [{"title": title, "config": config} for title, config in LANES.items()]
+    parent = service.create_comparison(SLOW_SERVER, lanes, who)
+    found = repeated(visitor, service.branch_comparison(parent, 5 * S, {"kind": "crash", "target": "server-2", "params": {}}, who))
+    base, *others = (distviz.compare(SLOW_SERVER, LANES, seed=seed, actions=[(5, "crash", "server-2")]) for seed in range(7, 18))
+    report, held = found["report"], sum(other.report.outcome == base.report.outcome for other in others)
+    assert report["headline"] == f"The verdict holds in {held} of 10 seeds."
+    assert (report["lanes"], report["assumptions"]) == ([*LANES], ["server-2 down from 5 s"])
+    rows = {row["name"]: row["cells"][-1]["text"] for row in report["tables"][0]["rows"]}
+    assert rows == {str(seed): other.verdict for seed, other in enumerate(others, 8)}
+    queue, failed, throughput = (finding for finding in report["findings"] if finding["chart"])
+    assert (queue["title"], queue["detail"]) == ("Requests queued at server-9, at 20 s", "clear difference")
+    for finding, key in ((failed, "failed"), (throughput, "throughput_per_s")):
+        samples = [[other[title].summary[key] for other in others] for title in LANES]
+        for series, values in zip(finding["chart"]["series"], samples, strict=True):
+            half = T_975_OF_9 * stdev(values) / 10**0.5
+            assert series["values"] == pytest.approx([mean(values), mean(values) - half, mean(values) + half])
+    chinese = visitor.get(f"/api/repeats/{found['id']}/", headers={"Accept-Language": "zh-hans"}).json()["report"]
+    assert "。" in chinese["tables"][0]["rows"][0]["cells"][-1]["text"]
+
+
+@pytest.mark.proof
+def test_an_action_that_does_not_apply_under_another_seed_is_skipped(visitor):
+    document = DOCUMENT | {"system": "paxos", "config": {}, "duration_s": 1}
+    message = distviz.simulate(document).messages.rows[0]
+    drop = {"at_ns": message["arrive_ns"] - 1, "kind": "drop", "target": str(message["id"]), "params": {}}
+    report = repeated(visitor, service.create_run(document, who_of(visitor), journal=[drop]))["report"]
+    skipped = sum("was skipped" in str(distviz.simulate(document | {"actions": [drop]}, seed=seed).warnings) for seed in range(8, 18))
+    assert 0 < skipped < 10 and report["warnings"][0].startswith(f"In {skipped} of 10 seeds, an action was skipped")
+
+
+def test_repeats_are_an_experiment_for_lists_limits_and_access(visitor, client_of, boss):
+    run = service.create_run(DOCUMENT | {"duration_s": 1}, who_of(visitor))
+    assert post(visitor, "/api/repeats/", {"run": str(run.pk)}).status_code == 409
+    body, stranger = finished(run), client_of()
+    assert [post(client, "/api/repeats/", sent).status_code for client, sent in ((stranger, body), (visitor, {}))] == [404, 400]
+    first, second, third = (post(visitor, "/api/repeats/", body) for _ in range(3))
+    first, second = first.json(), second.json()
+    assert third.status_code == 429
+    assert [found["id"] for found in visitor.get("/api/repeats/", body).json()["results"]] == [second["id"], first["id"]]
+    assert stranger.get("/api/repeats/", body).json()["results"] == []
+    for page in ("/runs/", "/experiments/", "/api/experiments/", f"/api/experiments/{first['id']}/", first["url"]):
+        assert "Repeated with 10 seeds" in visitor.get(page).content.decode()
+    assert visitor.get(f"/api/experiments/{first['id']}/results.json").status_code == 404
+    assert boss.get(f"/admin/runs/experiment/{first['id']}/change/").status_code == 200
+    assert [stranger.get(address).status_code for address in (f"/api/repeats/{first['id']}/", first["url"])] == [404, 404]
+
+
+def test_the_report_quotes_the_most_frequent_other_verdict_and_corrects_for_several_tests():
+    lanes = Lanes(["a", "b"], [distviz.simulate(DOCUMENT | {"duration_s": 2, "config": {"servers": [{"count": 20}]}}).result] * 2)
+    outcomes = [*[verdict(lanes).outcome] * 5, "rare", *["usual"] * 4]
+    # Paired t is 2.45 for the second figure: significant alone (2.26), but not as the second of three (2.69).
+    repeats = [
+        Repeat(seed, outcome, f"{outcome} {seed}", [[seed, seed + 1 + seed % 2], [0, int(seed < 4)], [seed % 2, 1 - seed % 2]], False)
+        for seed, outcome in enumerate(outcomes)
+    ]
+    report = repeats_report(lanes, repeats)
+    other, *figures = report.findings
+    assert (report.headline, report.severity) == ("The verdict holds in 5 of 10 seeds.", "failure")
+    assert (other.title, other.detail) == ("4 seeds, such as seed 6, agree on another verdict", "usual 6")
+    assert [figure.evidence["clear"] for figure in figures] == [True, False, False]
