@@ -34,6 +34,7 @@ class ActorProbe:
         pending = [operation.invoked_ns for operation in operations if operation.outcome is None]
         timeline = from_counts([*_counts(operations, cluster.now_ns)], self.step_ns)
         timeline["operations"], timeline["rejected"] = len(operations), sum(map(_is_rejected, operations))
+        timeline["unknown"] = sum(operation.outcome == "info" for operation in operations)
         timeline["gauges"] = {name: values for name, values in self._gauges.items() if any(values)}
         timeline["outages"] = outages(self._trace.health())
         if pending:

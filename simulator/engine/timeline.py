@@ -14,12 +14,12 @@ MAX_FAILURE_TIMES = 60
 
 
 class Burst(TypedDict):
-    """Failures in close succession, and the successes between the first and the last of them."""
+    """Failures in close succession. ok_before: the successes before the first of them."""
 
     from_ns: int
     until_ns: int
     failed: int
-    ok: int
+    ok_before: int
 
 
 class Stall(TypedDict):
@@ -69,6 +69,7 @@ class Timeline(TypedDict):
     """ok, failed: the totals so far. failure_times_ns: empty if there are many. outages: [node, from_ns, until_ns or null].
 
     operations: those that the other fields count. rejected: compare-and-sets that found another value, which count as ok.
+    unknown: failed operations that may have taken effect. saturated: when each component first and last was the bottleneck.
     skipped: the actions that had no effect, by their index.
     """
 
@@ -85,6 +86,8 @@ class Timeline(TypedDict):
     gauges: NotRequired[dict[str, list[float | None]]]
     operations: NotRequired[int]
     rejected: NotRequired[int]
+    unknown: NotRequired[int]
+    saturated: NotRequired[dict[str, list[int]]]
     oldest_pending_ns: NotRequired[int]
     anomalies: NotRequired[dict[str, Anomaly]]
 
@@ -145,8 +148,8 @@ def _bursts(counts: Sequence[Counts], gap_ns: int) -> list[Burst]:
             continue
         if not bursts or now.at_ns - bursts[-1]["until_ns"] > gap_ns:
             start = before
-            bursts.append(Burst(from_ns=now.after_ns, until_ns=0, failed=0, ok=0))
-        bursts[-1].update({"until_ns": now.at_ns, "failed": now.failed - start.failed, "ok": now.ok - start.ok})
+            bursts.append(Burst(from_ns=now.after_ns, until_ns=0, failed=0, ok_before=before.ok))
+        bursts[-1].update({"until_ns": now.at_ns, "failed": now.failed - start.failed})
     return bursts
 
 

@@ -71,7 +71,7 @@ ENDS = {
     "zone_returns": ("zone_fails",),
     "restore_rack": ("lose_rack",),
     "heal": (*LINK_FAULTS, "isolate", "partition", "cut_uplink"),
-    **{kind: (kind,) for kind in ("slow", "slower", "slow_disk", "rate", "attack", "poison", "partition", *LINK_FAULTS[1:])},
+    **{kind: (kind,) for kind in ("slow", "slower", "slow_disk", "rate", "attack", "poison", *LINK_FAULTS[1:])},
 }
 """The states that an action ends: those of its target, or all if it has none."""
 NORMAL = {"factor": 1, "handling_ms": 0, "share": 0, "how": "none"}
@@ -90,6 +90,7 @@ class Fault:
     title: str
     by_user: bool
     until_ns: int | None = None
+    has_known_end: bool = True
 
     @property
     def name(self) -> Phrase:
@@ -105,7 +106,7 @@ class Fault:
     def text(self) -> Phrase:
         """With its time."""
         at_ns = self.action.at_ns
-        if self.kind not in STATES or self.until_ns == at_ns:
+        if self.kind not in STATES or self.until_ns == at_ns or not self.has_known_end:
             return Phrase(N_("{fault} at {start}"), fault=self.name, start=time(at_ns))
         if self.until_ns is not None:
             return Phrase(N_("{fault} from {start} to {end}"), fault=self.name, **interval(at_ns, self.until_ns))
@@ -130,7 +131,9 @@ def faults_of(result: Result) -> list[Fault]:
             faults[index] = replace(faults[index], until_ns=action.at_ns)
         if (fault.by_user or fault.kind not in WORKLOAD) and not _only_repairs(fault, bool(ended)):
             faults.append(fault)
-    ordered = sorted((_as_it_happened(fault, result) for fault in faults), key=lambda fault: (fault.action.at_ns, fault.kind))
+    ordered = sorted(
+        (_as_it_happened(fault, result) for fault in faults), key=lambda fault: (fault.action.at_ns, fault.kind, fault.until_ns or 0)
+    )
     groups = groupby(ordered, lambda fault: (fault.action.at_ns, fault.kind, fault.until_ns, fault.action.params))
     return [_merged([*group]) for _key, group in groups]
 
@@ -150,7 +153,7 @@ def conditions(result: Result) -> list[str]:
     config, found = result.document.config, []
     if config.get("faulty", "none") != "none":
         found.append(N_("a planted bug"))  # unnamed, because a challenge may ask for it
-    if (config.get("nemesis") or {}).get("rate_per_s"):
+    if _has_nemesis(result):
         found.append(N_("random faults"))
     if result.raw.get("guess_note"):
         found.append(N_("guessed values"))
@@ -199,12 +202,16 @@ def _only_repairs(fault: Fault, has_ended: bool) -> bool:
 
 
 def _as_it_happened(fault: Fault, result: Result) -> Fault:
-    """A crash point takes effect later or never, and a node may be restarted by something other than an action."""
+    """A crash point takes effect later or never, and random faults may repair what an action did."""
     outages = result.timeline.get("outages", ()) if result.timeline and fault.kind in ("crash", "crash_at") else ()
     for node, from_ns, until_ns in outages:
         if node == fault.action.target and from_ns >= fault.action.at_ns:
             return replace(fault, kind="crash", action=replace(fault.action, at_ns=from_ns, params={}), until_ns=until_ns)
-    return fault
+    return replace(fault, has_known_end=False) if _has_nemesis(result) else fault
+
+
+def _has_nemesis(result: Result) -> bool:
+    return bool((result.document.config.get("nemesis") or {}).get("rate_per_s"))
 
 
 def _merged(group: list[Fault]) -> Fault:

@@ -3,8 +3,10 @@
 from collections.abc import Iterator
 from math import ceil, floor, log10
 
+from simulator.engine.clock import MS
 from simulator.engine.timeline import BURST_GAP_WINDOWS, Burst, Stall
 from simulator.engine.words import N_
+from simulator.judges.service import HANG_FACTOR
 from simulator.reports import quantities
 from simulator.reports.columns import FAILURE_REASONS, column
 from simulator.reports.facts import LASTING, Fact
@@ -49,13 +51,9 @@ THERE_WERE = (N_("there was {what}"), N_("there were {what}"))
 
 def units(result: Result, count: int | None = None) -> Phrase:
     """What the clients of the system send, in the singular or with a count."""
-    single, forms = NOUNS["request" if result.is_load else NOUN_OF_SYSTEM.get(result.document.system, "operation")]
+    own = NOUN_OF_SYSTEM.get(result.document.system) if result.timeline else None  # without one, polls are counted too
+    single, forms = NOUNS["request" if result.is_load else own or "operation"]
     return Phrase(single) if count is None else counted(count, forms)
-
-
-def attempted(result: Result) -> int:
-    """The number of requests or operations, without a consumer's polls."""
-    return result.timeline.get("operations", result.totals.sent) if result.timeline else result.totals.sent
 
 
 def client_facts(result: Result) -> Iterator[Fact]:
@@ -81,7 +79,8 @@ def _stall(result: Result) -> Stall | None:
         is_faulty = any(action.at_ns <= stall["until_ns"] for action in result.actions)
         if result.document.system in LONG_OPERATIONS:
             return stall["failed"] >= MIN_FAILURES or (is_faulty and not stall["ended"] and length_ns >= 3 * limit_ns)
-        return stall["failed"] >= MIN_FAILURES or (stall["pending_ns"] >= limit_ns * (1 if is_faulty else 3))
+        least_ns = limit_ns if is_faulty else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
+        return stall["failed"] >= MIN_FAILURES or stall["pending_ns"] >= max(least_ns, 0.8 * length_ns)
 
     stalls = filter(counts, result.timeline["stalls"] if result.timeline else ())
     return max(stalls, key=lambda stall: (not stall["ended"], stall["until_ns"] - stall["from_ns"]), default=None)
@@ -139,7 +138,7 @@ def _crash_losses(result: Result, failed: int) -> Fact | None:
 
 def _failures(result: Result, failed: int, is_down: bool) -> Fact:
     """is_down: nothing succeeds at the end, which is a finding of its own."""
-    bursts, sent = result.timeline["bursts"] if result.timeline else [], attempted(result)
+    bursts, sent = result.timeline["bursts"] if result.timeline else [], result.totals.sent
     template = N_("{count} of {units} failed or timed out") if result.totals.unknown else N_("{count} of {units} failed")
     claim = total = Phrase(template, count=number(failed), units=units(result, sent))
     severity, detail = _severity(result, failed), _reasons(result)
@@ -147,8 +146,8 @@ def _failures(result: Result, failed: int, is_down: bool) -> Fact:
     window = (bursts[0]["from_ns"], bursts[-1]["until_ns"]) if bursts else None
     main = max(bursts, key=lambda burst: burst["failed"], default=None)
     if window and main and window[1] - window[0] < 0.8 * (result.end_ns - result.start_ns):
-        if _is_ongoing(result, main) and main["failed"] == failed and result.is_load and not is_down:
-            evidence["share"] = share = failed / (failed + main["ok"])
+        if _is_ongoing(result, main) and main["failed"] == failed and result.is_load and result.timeline and not is_down:
+            evidence["share"] = share = failed / (failed + result.timeline["ok"][-1] - main["ok_before"])
             claim = Phrase(N_("{share} of requests failed from {start} on"), share=percent(share, 0), start=time(window[0]))
             detail = joined(Phrase(N_("Over the whole run, {total}."), total=total), detail)
             severity = Severity.FAILURE if share >= SERIOUS[True] else severity
@@ -166,7 +165,7 @@ def _is_ongoing(result: Result, burst: Burst) -> bool:
 
 
 def _severity(result: Result, failed: int) -> Severity:
-    return Severity.FAILURE if failed >= max(MIN_FAILURES, SERIOUS[result.is_load] * attempted(result)) else Severity.WARNING
+    return Severity.FAILURE if failed >= max(MIN_FAILURES, SERIOUS[result.is_load] * result.totals.sent) else Severity.WARNING
 
 
 def _label(result: Result, failed: int) -> Phrase:
@@ -177,7 +176,7 @@ def _label(result: Result, failed: int) -> Phrase:
 
 def _reasons(result: Result) -> str:
     """Why they failed. The outcomes of an architecture include those of attackers, and are then left out."""
-    if result.totals.unknown and attempted(result) == result.totals.sent:
+    if result.totals.unknown:
         forms = (
             N_("The outcome of {count} is unknown: it may have taken effect."),
             N_("The outcome of {count} is unknown: they may have taken effect."),
@@ -193,19 +192,22 @@ def _reasons(result: Result) -> str:
 
 
 def _hanging(result: Result) -> Iterator[Fact]:
+    """Under load, only what has taken far longer than the slowest response, and is in no queue that has a finding."""
     since_ns = result.timeline.get("oldest_pending_ns") if result.timeline else None
-    if since_ns is None or result.document.system in LONG_OPERATIONS or result.end_ns - since_ns < 3 * result.latency_limit_ns:
+    if since_ns is None or result.document.system in LONG_OPERATIONS or has_queue_at_end(result):
         return
-    age = time(result.end_ns - since_ns)
-    yield Fact(
-        "hanging",
-        Severity.WARNING,
-        Phrase(N_("{units} had been pending for {time} when the run ended"), units=units(result, 1), time=age),
-        quantities.successes(result.is_load),
-        Phrase(N_("an operation that hangs")),
-        detail=Phrase(N_("That is the oldest of those that are still pending.")) if result.totals.pending > 1 else "",
-        window=(since_ns, result.end_ns),
-    )
+    slowest_ns = MS * (result.summary.get("latency_ms", {}).get("max") or 0) if result.is_load else 0
+    if result.end_ns - since_ns >= max(3 * result.latency_limit_ns, min(HANG_FACTOR * slowest_ns, result.end_ns / 5)):
+        values = {"unit": units(result), "time": time(result.end_ns - since_ns)}
+        claim = Phrase(N_("the oldest pending {unit} had waited {time} when the run ended"), **values)
+        label = Phrase(N_("a request that hangs") if result.is_load else N_("an operation that hangs"))
+        yield Fact("hanging", Severity.WARNING, claim, quantities.successes(result.is_load), label, window=(since_ns, result.end_ns))
+
+
+def has_queue_at_end(result: Result) -> bool:
+    """Whether a queue keeps growing, or an overload has not passed."""
+    is_ongoing = any(backlog["until_ns"] is None for queue in result.queues for backlog in queue["backlogs"])
+    return is_ongoing or result.summary.get("stable") is False
 
 
 def _anomalies(result: Result) -> Iterator[Fact]:

@@ -12,7 +12,7 @@ from simulator.reports.facts import Fact
 from simulator.reports.load_facts import growth
 from simulator.reports.model import Column, Finding, Report, Severity, worst_first
 from simulator.reports.quantities import Quantity
-from simulator.reports.ranking import Ranking, differ, rankings
+from simulator.reports.ranking import CLEAR_RATIO, Ranking, differ, rankings
 from simulator.reports.result import Result
 from simulator.reports.run import basis, facts_of, keeps_up, warnings_of
 from simulator.reports.sentences import by_lanes, capitalised, clauses, joined, listed, quoted, sentence
@@ -54,6 +54,8 @@ class Problem(NamedTuple):
         """Whether `lane`, which has the problem, has it clearly worse. A few failures against none may be chance."""
         if other not in self.facts and self.worst.subject != "failures":
             return True
+        if other in self.facts and self.facts[other].label == self.facts[lane].label:
+            return False
         amount, others = self.facts[lane].amount, self.facts[other].amount if other in self.facts else 0
         return amount > others and differ(amount, others)
 
@@ -222,9 +224,13 @@ def _have(lanes: Lanes, problem: Problem, which: Sequence[int]) -> str:
 
 def _each_has(lanes: Lanes, problem: Problem, which: Sequence[int]) -> list[str]:
     """What each of these lanes has. Lanes that have about the same are named together."""
+
+    def is_alike(worse: Fact, fact: Fact) -> bool:
+        return worse.label == fact.label or worse.amount < CLEAR_RATIO * fact.amount
+
     groups: list[list[int]] = []
     for lane in which:
-        if groups and not problem.is_worse(groups[-1][0], lane):
+        if groups and is_alike(problem.facts[groups[-1][0]], problem.facts[lane]):
             groups[-1].append(lane)
         else:
             groups.append([lane])
@@ -291,7 +297,7 @@ def _merged(lanes: Lanes, problem: Problem) -> Finding:
     """One finding for all lanes. Its evidence and moment are those of the first of its lanes."""
     finding, facts = problem.worst.finding(lanes.results), problem.facts
     detail = finding.detail
-    if len({fact.claim for fact in facts.values()}) > 1:
+    if len({(fact.claim, fact.detail) for fact in facts.values()}) > 1:
         where = lanes.names[problem.lane]
         detail = joined(sentence(Phrase(N_("in {lanes}, {claim}"), lanes=where, claim=problem.worst.claim)), detail)
     return replace(finding, title=capitalised(_summary(lanes, problem)), detail=detail, lanes=tuple(facts))
@@ -319,7 +325,7 @@ def _distribution(lanes: Lanes) -> Iterator[Finding]:
     title = Phrase(N_("Requests sent to {place}, {start} to {end}"), place=name, **interval(found.from_ns, found.until_ns))
     limit = capacity, Phrase(N_("{place} can serve {rate}/s"), place=name, rate=number(capacity, 2))
     claim = N_("{lanes} keep {place} below its capacity") if below[1:] else N_("{lanes} keeps {place} below its capacity")
-    detail = N_("It serves about {capacity} requests a second when it is busy. {worst} sends it {high}, and {best} {low}.")
+    detail = N_("When it is busy, it serves about {capacity}/s. {worst} sends it {high}/s, and {best} {low}/s.")
     high, low = rates[problem.lane], rates[below[0]]
     yield Finding(
         "distribution",

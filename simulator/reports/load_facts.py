@@ -9,9 +9,9 @@ from simulator.engine.timeline import Backlog, Queue
 from simulator.engine.words import N_
 from simulator.judges import messages, objective, service, stability
 from simulator.reports import quantities
-from simulator.reports.client_facts import SERIOUS, THERE_WERE, units
+from simulator.reports.client_facts import SERIOUS, THERE_WERE, has_queue_at_end, units
 from simulator.reports.columns import UTILISATION, column, value_at
-from simulator.reports.facts import Fact
+from simulator.reports.facts import LASTING, Fact
 from simulator.reports.model import Column, Severity
 from simulator.reports.quantities import Points, Quantity
 from simulator.reports.result import Result
@@ -44,13 +44,15 @@ class Growth(NamedTuple):
 
 def load_facts(result: Result) -> Iterator[Fact]:
     """The facts that come before those about clients, most telling first."""
-    growing = None if result.summary["stable"] else growth(result)
-    if not result.summary["stable"]:
-        yield _growing(result, growing)
     backlogs = [(queue, backlog) for queue in result.queues for backlog in queue["backlogs"] if backlog["peak_ns"] > result.start_ns]
     ongoing = [pair for pair in backlogs if pair[1]["until_ns"] is None]
-    if ongoing and result.summary["stable"]:
+    growing = None if result.summary["stable"] else growth(result)
+    if not result.summary["stable"] and (growing or not (result.actions and result.queues)):
+        yield _growing(result, growing)
+    elif ongoing:
         yield _still_queued(result, *_worst(ongoing))
+    elif not result.summary["stable"]:  # it grew until a fault stopped it
+        yield _still_queued(result, max(reversed(result.queues), key=lambda queue: queue["lengths"][-1]), None)
     if passed := [pair for pair in backlogs if pair not in ongoing]:
         yield _overload(result, *_worst(passed))
 
@@ -77,7 +79,7 @@ def growth(result: Result) -> Growth | None:
     latest = bisect_left(times, (1 - MIN_TREND) * result.end_ns)
     first = max((index for index, length in enumerate(lengths) if length <= lengths[-1] / 50), default=0)
     first = max([first, *(index for action in result.actions if (index := bisect_left(times, action.at_ns)) <= latest)])
-    is_visible = first < len(times) - 1 and lengths[-1] > max(lengths[first], queue["long"] / 2)
+    is_visible = first < len(times) - 1 and lengths[-1] > max(lengths[first], min(lengths[-len(times) // 10 :]), queue["long"] / 2)
     return Growth(queue, first, times[first], times[-1]) if is_visible else None
 
 
@@ -97,9 +99,8 @@ def _growing(result: Result, found: Growth | None) -> Fact:
         return Fact("growing", Severity.FAILURE, claim, quantity, Phrase(N_("a growing queue")), detail=result.sentence("stability") or "")
     queue, name = found.queue, found.queue["name"]
     rate, length = found.per_s(queue["lengths"]), queue["lengths"][-1]
-    template = (
-        N_("the queue at {place} grows by about {rate} a second") if name else N_("the queues grow by about {rate} requests a second")
-    )
+    template = N_("the queue at {place} grows by about {rate} a second") if name else N_("the queues grow by about {rate} a second")
+    is_general = not name and "server" not in result.summary.get("stability_values", {})
     served = found.per_s(queue["ok"]) if "ok" in queue else 0
     return Fact(
         "growing",
@@ -110,12 +111,19 @@ def _growing(result: Result, found: Growth | None) -> Fact:
         detail=joined(
             Phrase(N_("That is the mean from {start} to {end}."), **interval(found.from_ns, found.until_ns)),
             Phrase(N_("At the end, {held} queued."), held=_held(queue, length, True)),
-            Phrase(N_("Serving them would take {time}."), time=time(length / served * S)) if served else "",
-            result.sentence("bottleneck_sentence") or (result.sentence("stability") if not name else ""),
+            Phrase(N_("Serving them would take about {time}."), time=time(length / served * S, 2))
+            if _is_steady(result, found) and served
+            else "",
+            result.sentence("bottleneck_sentence") or (result.sentence("stability") if is_general else ""),
         ),
         evidence={"place": name, "per_s": rate, "queued": length},
         window=(found.from_ns, found.until_ns),
     )
+
+
+def _is_steady(result: Result, found: Growth) -> bool:
+    """Whether the server's rate so far still applies."""
+    return not any(action.at_ns > found.from_ns and action.target == found.queue["name"] for action in result.actions)
 
 
 def _held(queue: Queue, count: int, with_verb: bool = False) -> Phrase:
@@ -157,24 +165,26 @@ def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
         {"place": queue["name"], "peak": peak},
         (from_ns, until_ns),
         backlog["peak_ns"],
+        topic="queue",
     )
 
 
-def _still_queued(result: Result, queue: Queue, backlog: Backlog) -> Fact:
-    """A long queue at the end, which the checker does not find to grow steadily."""
-    length, peak = queue["lengths"][-1], backlog["peak"]
-    values = {"held": _held(queue, length, True), "place": _place(queue)}
-    detail = N_("The backlog began at {start}. Its peak was {peak}, at {end}. Only a longer run can show when it drains, if ever.")
+def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact:
+    """A long queue at the end that does not grow steadily."""
+    length, template = queue["lengths"][-1], N_("The backlog began at {start}. Its peak was {peak}, at {end}.")
+    peak = backlog["peak"] if backlog else length
+    course = Phrase(template, peak=number(peak), **interval(backlog["from_ns"], backlog["peak_ns"])) if backlog else ""
     return Fact(
         "backlog",
         Severity.FAILURE if 2 * length >= peak else Severity.WARNING,
-        Phrase(N_("{held} still queued at {place} when the run ended"), **values),
+        Phrase(N_("{held} still queued at {place} when the run ended"), held=_held(queue, length, True), place=_place(queue)),
         _length(result, queue),
         Phrase(N_("a backlog of {held} at the end"), held=_held(queue, length)),
-        length,
-        Phrase(detail, peak=number(peak), **interval(backlog["from_ns"], backlog["peak_ns"])),
+        LASTING * length,
+        joined(course, Phrase(N_("Only a longer run can show when it drains, if ever."))),
         {"place": queue["name"], "queued": length, "peak": peak},
-        (backlog["from_ns"], result.end_ns),
+        (backlog["from_ns"] if backlog else result.start_ns, result.end_ns),
+        topic="queue",
     )
 
 
@@ -266,24 +276,30 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         other = lane.summary.get("bottleneck_details")
         return other["utilisation"] if other and other["component"] == name else None
 
-    title = Phrase(N_("Utilisation of {component}"), component=name)
-    claim = (
-        N_("{component} is the bottleneck") if found["saturated"] else N_("{component} would saturate first, at {share} utilisation now")
-    )
+    title, share = Phrase(N_("Mean utilisation of {component}"), component=name), percent(found["utilisation"], 0)
+    period = result.timeline.get("saturated", {}).get(name) if result.timeline else None
+    if not found["saturated"]:
+        claim, detail = Phrase(N_("{component} would saturate first, with a mean utilisation of {share}"), component=name, share=share), ""
+    elif period and period[1] < 0.95 * result.end_ns:
+        claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=name, **interval(*period)), ""
+    else:
+        claim, detail, period = Phrase(N_("{component} is the bottleneck"), component=name), diagnosis, None
     yield Fact(
         "bottleneck",
         Severity.WARNING if found["saturated"] else Severity.NOTE,
-        Phrase(claim, component=name, share=percent(found["utilisation"], 0)),
+        claim,
         Quantity(Column(UTILISATION.key, title, "share"), utilisation, limit=(1, Phrase(N_("saturated")))),
         Phrase(N_("a bottleneck at {component}"), component=name),
-        detail=diagnosis,
+        detail=detail,
         evidence={"component": name, "saturated": found["saturated"], "utilisation": found["utilisation"]},
+        window=(period[0], period[1]) if period and found["saturated"] else None,
+        at_ns=(period[0] + period[1]) // 2 if period and found["saturated"] else None,
     )
 
 
 def _too_little_evidence(result: Result) -> Iterator[Fact]:
     totals, queued = result.totals, max((queue["lengths"][-1] for queue in result.queues), default=0)
-    if not result.summary["stable"] or any(backlog["until_ns"] is None for queue in result.queues for backlog in queue["backlogs"]):
+    if has_queue_at_end(result):
         return
     if not totals.ok + totals.failed:
         claim, detail = N_("nothing was measured"), N_("No legitimate request was both sent after the warm-up and finished.")

@@ -71,7 +71,7 @@ def failures(results: Sequence[Result]) -> Quantity:
     column = Column("failed", Phrase(N_("Failed requests") if is_load else N_("Failed or timed-out operations")), "", -1)
 
     def count(result: Result) -> float:
-        return result.timeline["failed"][-1] if result.timeline else result.totals.failed + result.totals.unknown
+        return result.totals.failed + result.totals.unknown
 
     bursts = [burst for timeline in timelines for burst in timeline["bursts"]]
     if not bursts or any(timeline["failed"][-1] > MAX_FAILURE_TIMES for timeline in timelines):

@@ -79,7 +79,8 @@ def rankings(results: Sequence[Result]) -> Iterator[Ranking]:
         known = sorted((-figure.column.better * value, lane) for lane, value in enumerate(values) if value is not None)
         if len(known) > 1:
             best = [lane for score, lane in known if not differ(abs(score), abs(known[0][0]), figure.column.unit)]
-            yield Ranking(figure, values, best, known[-1][1])
+            if len(best) < len(known) or not differ(abs(known[-1][0]), abs(known[0][0]), figure.column.unit or "each"):
+                yield Ranking(figure, values, best, known[-1][1])  # counts that differ by chance are neither similar nor different
 
 
 def differ(first: float, second: float, unit: str = "") -> bool:

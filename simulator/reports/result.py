@@ -94,7 +94,7 @@ class Summary(TypedDict, total=False):
 
 
 class Totals(NamedTuple):
-    """The outcomes of the clients' requests or operations; those of attackers do not count. rejected: see Timeline."""
+    """The outcomes of the clients' requests or operations; attacks and consumers' polls do not count. rejected: see Timeline."""
 
     ok: int
     failed: int
@@ -160,8 +160,11 @@ class Result:
             return Totals(summary["ok"], summary["failed"], summary["in_system"])
         if users := summary.get("users"):
             return Totals(users["ok"], users["fail"], self.timeline["pending"] if self.timeline else 0)
-        counts, rejected = summary.get("operations", {}), self.timeline.get("rejected", 0) if self.timeline else 0
-        return Totals(counts.get("ok", 0), counts.get("fail", 0) - rejected, counts.get("open", 0), counts.get("info", 0), rejected)
+        if (timeline := self.timeline) and "operations" in timeline:
+            unknown, rejected = timeline.get("unknown", 0), timeline.get("rejected", 0)
+            return Totals(timeline["ok"][-1] - rejected, timeline["failed"][-1] - unknown, timeline["pending"], unknown, rejected)
+        counts = summary.get("operations", {})
+        return Totals(counts.get("ok", 0), counts.get("fail", 0), counts.get("open", 0), counts.get("info", 0))
 
     @cached_property
     def actions(self) -> list[Action]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from simulator.engine.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.reports import assumptions, quantities
-from simulator.reports.client_facts import attempted, client_facts, units
+from simulator.reports.client_facts import client_facts, units
 from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.facts import Fact
 from simulator.reports.load_facts import MIN_UNSETTLED, failed_during, further_load_facts, load_facts
@@ -25,6 +25,10 @@ NO_TIMELINE = N_("An earlier version stored only this run's totals, so episodes 
 
 def run_report(result: Result) -> Report:
     """The verdict on a run. A recorded test of a program has its own; see program.py."""
+    if result.document.facts.replays_program:
+        from simulator.reports.program import program_report  # loads the Maelstrom package
+
+        return program_report(result)
     facts, faults, general = facts_of(result), assumptions.faults_of(result), assumptions.conditions(result)
     main = assumptions.main_assumptions(general, faults)
     return Report(
@@ -62,7 +66,7 @@ def warnings_of(result: Result) -> tuple[str, ...]:
 
 def basis(results: Sequence[Result]) -> str:
     """How much was checked, in one run or in the lanes of a comparison."""
-    first, counts = results[0], sorted({attempted(result) for result in results})
+    first, counts = results[0], sorted({result.totals.sent for result in results})
     amount = (
         units(first, counts[0])
         if len(counts) == 1
@@ -154,12 +158,14 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         return
     checked, totals = invariants(result), result.totals
     achieved = next((fact for fact in facts if fact.severity is Severity.OK), None)
-    quantity = achieved.quantity if achieved and not attempted(result) > 1 else quantities.successes(False)
+    quantity = achieved.quantity if achieved and totals.sent <= 1 else quantities.successes(False)
     if not checked:
         yield Fact("unchecked", Severity.NOTE, Phrase(N_("the run finished, and has no invariants to check")), quantity)
         return
-    more = ""
-    if not any(fact.severity.is_problem for fact in facts):
+    more, is_idle = "", not (totals.ok or achieved) and (totals.sent or result.document.system == "two_phase_commit")
+    if is_idle and not any(fact.severity.is_problem for fact in facts):
+        yield Fact("undecided", Severity.UNDECIDED, Phrase(N_("no {unit} succeeded, so there is no verdict"), unit=units(result)), quantity)
+    elif not any(fact.severity.is_problem for fact in facts):
         more = achieved.claim if achieved else Phrase(N_("no {unit} failed"), unit=units(result)) if totals.ok else ""
     reached = result.summary.get("reached", {})
     missed = sum(at_ns is None for at_ns in reached.values())

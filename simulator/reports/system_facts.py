@@ -43,10 +43,10 @@ class State(NamedTuple):
 
 
 COUNTS = {
-    "replicated_store": (
+    "replicated_store": (  # a transaction is counted for one anomaly, even if it is part of several
         Count("lost", FAILURE, (N_("{count} lost write"), N_("{count} lost writes"))),
-        Count("lost_updates", FAILURE, (N_("{count} lost update"), N_("{count} lost updates"))),
-        Count("write_skews", FAILURE, (N_("{count} write skew anomaly"), N_("{count} write skew anomalies"))),
+        Count("lost_updates", FAILURE, (N_("at least {count} lost update"), N_("at least {count} lost updates"))),
+        Count("write_skews", FAILURE, (N_("at least {count} write skew"), N_("at least {count} write skews"))),
         Count("stale", WARNING, (N_("{count} stale read"), N_("{count} stale reads")), "stale"),
         Count("missed", WARNING, (N_("{count} read that violates causality"), N_("{count} reads that violate causality"))),
     ),
@@ -155,7 +155,7 @@ def _count(result: Result, count: Count) -> Fact:
 
 def _state(result: Result, state: State) -> Iterator[Fact]:
     values, quantity = result.gauge(state.gauge), _quantity(result, state.gauge, state.gauge)
-    if final := values[-1][1] if values else result.metric(state.gauge):
+    if final := values[-1][1] if values and values[-1][0] == result.end_ns else result.metric(state.gauge):
         label = counted(final, state.forms)
         since_ns = max((at_ns for at_ns, value in values if not value), default=0)
         claim, detail = Phrase(N_("the run ended with {what}"), what=label), N_("The count was last 0 at {time}.")
@@ -206,7 +206,7 @@ def _blocking(result: Result) -> Iterator[Fact]:
 def _consumer_lag(result: Result) -> Iterator[Fact]:
     age_s, lag, quantity = result.metric("lag_age") or 0, result.metric("lag") or 0, _quantity(result, "lag", "lag")
     records = counted(lag, (N_("{count} unprocessed record"), N_("{count} unprocessed records")))
-    if lag and (age_s >= BEHIND_S or (result.metric("unassigned") and result.actions and age_s >= 1)):
+    if lag and (age_s >= min(BEHIND_S, max(5, result.end_ns / S / 3)) or (result.metric("unassigned") and result.actions and age_s >= 1)):
         claim = Phrase(N_("consumer lag was {time} when the run ended"), time=time(age_s * S))
         detail = Phrase(N_("That is the age of the oldest of {records}."), records=records)
         window = (max(0, result.end_ns - round(age_s * S)), result.end_ns)
@@ -275,7 +275,10 @@ def _job(result: Result) -> Iterator[Fact]:
         detail = Phrase(N_("Completed map tasks: {maps}. Completed reduce tasks: {reduces}."), **done)
         yield Fact("job", FAILURE, Phrase(N_("the job did not complete")), quantity, Phrase(N_("an incomplete job")), detail=detail)
     else:
-        yield Fact("job", Severity.OK, Phrase(N_("the job completed in {time}"), time=time(job_s * S)), quantity, evidence={"s": job_s})
+        claim = N_("the first job completed in {time}") if result.totals.sent > 1 else N_("the job completed in {time}")
+        yield Fact("job", Severity.OK, Phrase(claim, time=time(job_s * S)), quantity, evidence={"s": job_s})
+    if job_s is not None and 1 < result.totals.sent > result.totals.ok:
+        yield Fact("job", WARNING, Phrase(N_("a later job did not complete")), quantity, Phrase(N_("an incomplete job")))
 
 
 def _choice(result: Result) -> Iterator[Fact]:

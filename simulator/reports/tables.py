@@ -53,7 +53,7 @@ def totals_table(results: Sequence[Result], titles: Sequence[str], is_sound: Seq
         Phrase(template, **interval(first.start_ns, first.end_ns)),
         tuple(figure.column for figure in figures),
         tuple(Row(title, tuple(cells[lane] for cells in by_column)) for lane, title in enumerate(titles)),
-        note=Phrase(N_("Attack traffic is left out.")) if "users" in first.summary else "",
+        note=_left_out(first),
         transposed=True,
         main=len(main),
     )
@@ -69,6 +69,13 @@ def latency_of(result: Result, of: Column) -> float | None:
 def is_chance(first: float, second: float) -> bool:
     """Whether these are counts that differ by at most two standard deviations, if they are Poisson."""
     return first == int(first) and second == int(second) and (first - second) ** 2 <= 4 * (first + second)
+
+
+def _left_out(result: Result) -> str:
+    if "users" in result.summary:
+        return Phrase(N_("Attack traffic is left out."))
+    has_polls = not result.is_load and result.totals.sent < sum(result.summary.get("operations", {}).values())
+    return Phrase(N_("The counts are those of writes, without the consumers' polls.")) if has_polls else ""
 
 
 def _figures(results: Sequence[Result]) -> tuple[list[Figure], list[Figure]]:

@@ -8,6 +8,8 @@ from simulator.scenarios.mistake import Phrase
 UNKNOWN = Phrase(N_("n/a"))
 _TIME_UNITS = ((3_600_000, 2, "h"), (60_000, 10, "min"), (1000, 1, "s"), (1, 0.1, "ms"))
 """The unit in ms, how many of it a duration must reach to use it, and its symbol."""
+_NOISE = 1e-9
+"""An interval this small beside its mean is rounding error."""
 _BYTE_PREFIXES = ("", "k", "M", "G", "T", "P")
 
 
@@ -88,10 +90,33 @@ def quantity(value: object, unit: str = "") -> str:
     return f"{number(value)}/s" if unit == "1/s" else f"{number(value)} {unit}".rstrip()
 
 
+def estimate(mean: float | None, half: float | None, unit: str = "", signed: bool = False) -> str:
+    """A mean with the half-width of its interval, such as "12.3 ± 0.4 ms". The half-width decides how many digits mean something."""
+    if mean is None:
+        return UNKNOWN
+    sign, unit = "−" if mean < 0 else "+" if signed and mean else "", "share" if unit == "yes" else unit
+    if not half or half <= _NOISE * abs(mean):
+        return sign + (quantity(abs(mean), unit) if unit == "ms" else _with_unit(number(abs(mean) * _scale(unit)), unit))
+    if unit == "ms" and max(abs(mean), half) >= 1000:
+        mean, half, unit = mean / 1000, half / 1000, "s"
+    mean, half = abs(mean) * _scale(unit), half * _scale(unit)
+    power = floor(log10(half))
+    decimals = min(6, max(0, (1 if half < 3 * 10**power else 0) - power))
+    return sign + _with_unit(f"{mean:,.{decimals}f} ± {half:,.{decimals}f}", unit)
+
+
 def titled(key: str) -> str:
     """A title for a key that has none."""
     words = key.replace("_", " ").replace(".", ": ")
     return words[:1].upper() + words[1:]
+
+
+def _scale(unit: str) -> int:
+    return 100 if unit == "share" else 1
+
+
+def _with_unit(text: str, unit: str) -> str:
+    return f"{text}/s" if unit == "1/s" else f"{text} {'%' if unit == 'share' else unit}".rstrip()
 
 
 def _bytes(value: float, unit: str) -> str:

@@ -12,7 +12,7 @@ REASONS = {
     "errors": ((Outcome.FAILED,), N_("{share} % of the failures are errors returned by {part}.")),
     "down": (
         (Outcome.CRASHED, Outcome.REFUSED, Outcome.NO_INSTANCE),
-        N_("{share} % of the failures occurred while instances of {part} were down."),
+        N_("{share} % of the failures are calls to {part} that reached no running instance or were lost in a crash."),
     ),
     "timeouts": ((Outcome.TIMEOUT, Outcome.LATE), N_("{share} % of the failures are timeouts while waiting for {part}.")),
     "refusals": ((Outcome.REJECTED, Outcome.LIMITED), N_("{share} % of the failures are calls that {part} rejected or throttled.")),

@@ -9,6 +9,7 @@ from simulator.engine.simulation import Plan
 from simulator.engine.timeline import START, Counts, Queue, Timeline, from_counts
 from simulator.judges.backlog import LONG_AT_COMPONENT, LONG_PER_CORE, backlogs
 from simulator.parts.jit.tables import Ints
+from simulator.systems.architecture.backlog import open_requests
 from simulator.systems.architecture.bottleneck import Bottleneck
 from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.kernel.layout import nodes_of
@@ -42,6 +43,12 @@ class TimelineProbe:
         """The timeline so far, with the components whose queues were longest."""
         timeline = from_counts(self._counts, self._cut.window_ns)
         timeline["outages"] = outages(self._run.trace.health())
+        saturated = timeline["saturated"] = {}
+        for counts, bottleneck in zip(self._counts[1:], self._bottlenecks, strict=True):
+            if bottleneck.saturated:
+                saturated.setdefault(self._run.program.names[bottleneck.component], [counts.at_ns, 0])[1] = counts.at_ns
+        if len(rows := open_requests(self._run.state)):
+            timeline["oldest_pending_ns"] = int(self._run.state.tasks["sent"][rows].min())
         if self._lengths:
             lengths = np.array(self._lengths)
             components = [number for number, part in enumerate(self._run.config.parts) if part.kind != "clients"]

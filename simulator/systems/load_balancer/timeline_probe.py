@@ -7,10 +7,10 @@ from numpy.typing import NDArray
 
 from simulator.engine.simulation import Plan
 from simulator.engine.timeline import START, Counts, Queue, Timeline, from_counts
-from simulator.judges.backlog import LONG_PER_SLOT, backlogs
+from simulator.judges.backlog import LONG_PER_SLOT, OVERLOADED, OVERLOADED_TOGETHER, backlogs
 from simulator.systems.load_balancer.actions import STATES
 from simulator.systems.load_balancer.judgement import Judged, departure_ns
-from simulator.systems.load_balancer.layout import COUNTED, OK, TOTAL
+from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, OK, TOTAL
 
 MAX_SERVERS = 3
 
@@ -43,7 +43,8 @@ class TimelineProbe:
         rows = [bisect_left(recorder.times, at_ns) for at_ns in timeline["t_ns"]]
 
         def queue(name: str, lengths: NDArray[np.int64], long: int) -> Queue:
-            return Queue(name=name, long=long, lengths=lengths[rows].tolist(), backlogs=backlogs(recorder.times, lengths.tolist(), long))
+            found = backlogs(recorder.times, lengths.tolist(), long, OVERLOADED if name else OVERLOADED_TOGETHER)
+            return Queue(name=name, long=long, lengths=lengths[rows].tolist(), backlogs=found)
 
         total = waiting.sum(axis=1) + (np.array(recorder.inside).sum(axis=1) if recorder.inside else 0)
         slots = self._slots_up[min(len(rows) - 1, bisect_left(rows, int(total.argmax())))] or int(nodes["slots"].max())
@@ -54,5 +55,7 @@ class TimelineProbe:
             sent, ok = np.array([row[:, server] if server < row.shape[1] else (0, 0) for row in self._servers]).T.tolist()
             found = queue(f"server-{server}", waiting[:, server], LONG_PER_SLOT * int(nodes["slots"][server]))
             queues.append(found | {"sent": sent, "ok": ok, "pauses": bool(nodes["stops"][server])})
-        timeline["queues"] = queues
+        timeline["queues"], pool = queues, self._run.state.pool
+        if len(sent_ns := pool["sent"][(pool["stage"] != NOWHERE) & (pool["attempt"] == 0) & (pool["outcome"] == IN_SYSTEM)]):
+            timeline["oldest_pending_ns"] = int(sent_ns.min())
         return timeline
