@@ -28,6 +28,7 @@ Pause = Callable[[], AbstractContextManager[object]]
 
 THREAD_EXIT_CHECKS, THREAD_EXIT_CHECK_S = 50, 0.001
 """A thread that has been joined takes a moment to disappear."""
+PARENT_CHECK_S = 0.5
 
 _pause: ContextVar[Pause | None] = ContextVar("pause_for_forking", default=None)
 
@@ -113,7 +114,7 @@ class ForkedWorkers:
 
         context = get_context("fork")
         ours, theirs = context.Pipe()
-        process = context.Process(target=_serve, args=(theirs, not self._processes), daemon=True)
+        process = context.Process(target=_serve, args=(theirs, os.getpid(), not self._processes), daemon=True)
         mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # the worker inherits this: Ctrl-C is for the caller to handle
         try:
             with theirs:
@@ -133,8 +134,8 @@ def _is_only_thread() -> bool:
     return False
 
 
-def _serve(connection: "Connection", is_first: bool) -> None:
-    threading.Thread(target=_exit_with_parent, daemon=True).start()
+def _serve(connection: "Connection", parent: int, is_first: bool) -> None:
+    threading.Thread(target=exit_with, args=(parent,), daemon=True).start()
     gc.freeze()  # collecting the inherited objects would copy their memory
     if not is_first and (budget := current_budget()):
         budget.on_compile = lambda: None  # one notice is enough
@@ -152,9 +153,8 @@ def _serve(connection: "Connection", is_first: bool) -> None:
             connection.send(Outcome(failure=repr(error)))
 
 
-def _exit_with_parent() -> None:
-    from multiprocessing import parent_process
-
-    if parent := parent_process():
-        parent.join()
+def exit_with(parent: int) -> None:
+    """End this worker when its parent is gone. Runs in a thread, since the worker may be in a task that never ends."""
+    while os.getppid() == parent:
+        time.sleep(PARENT_CHECK_S)
     os._exit(1)

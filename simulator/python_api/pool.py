@@ -15,17 +15,17 @@ from collections.abc import Callable, Hashable, Iterable, Iterator
 from concurrent.futures import Future
 from itertools import chain, islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Generic, TypeVar, TypeVarTuple, cast
+from typing import TYPE_CHECKING, Generic, TypeVar, cast
 
 from simulator.python_api.cores import usable_cores
 from simulator.python_api.errors import DistvizError
-from simulator.python_api.forked_workers import ForkedWorkers, Outcome
+from simulator.python_api.forked_workers import PARENT_CHECK_S, Arguments, ForkedWorkers, Outcome, exit_with  # noqa: F401
 
 if TYPE_CHECKING:
     from loky import ProcessPoolExecutor
 
 Result = TypeVar("Result")
-Arguments = TypeVarTuple("Arguments")
+Task = TypeVar("Task")
 Progress = Callable[[int, int], None]
 """Called with the work that is done and the total."""
 
@@ -36,7 +36,6 @@ TASKS_PER_WORKER = 2
 SWITCH_INTERVAL_S = 0.0001
 """The threads that start and feed the workers wait this long for the busy caller after every system call. Python's default is 5 ms."""
 MAX_JOBS = 256
-PARENT_CHECK_S = 0.5
 ONE_THREAD = dict.fromkeys(("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"), "1")
 
 
@@ -98,8 +97,7 @@ class Pool:
         upcoming = next(waiting, None)
         while started or upcoming is not None:
             if (oldest := next(iter(started), None)) in outcomes:
-                each, (result, failure) = started.pop(oldest), outcomes.pop(oldest)
-                yield self._repeat(function, each, failure) if failure else cast(Result, result)
+                yield self._result(function, started.pop(oldest), outcomes.pop(oldest))
             elif upcoming is not None and self.forked.has_room():
                 started[key := object()] = upcoming
                 self.forked.start(key, function, upcoming)
@@ -112,82 +110,75 @@ class Pool:
                 return
 
     def _map_with_caller(self, function: Callable[[*Arguments], Result], waiting: Iterator[tuple[*Arguments]]) -> Iterator[Result]:
-        tasks = _Tasks[tuple[*Arguments], Result](waiting)
-        tasks.take()  # the first one is the caller's
+        first, tasks = next(waiting), _Tasks(waiting)
         for _ in range((self.jobs - 1) * TASKS_PER_WORKER):
             threading.Thread(target=self._feed, args=(function, tasks), name="distviz-pool", daemon=True).start()
         try:
-            yield function(*tasks.taken.pop(0)[0])
-            while task := tasks.oldest(lambda each: function(*each)):
-                each, future, remote = task
-                yield self._repeat(function, each, repr(future.exception())) if remote and future.exception() else future.result()
+            yield function(*first)
+            while task := tasks.oldest(function):
+                each, future = task
+                yield self._result(function, each, future.result())
         finally:
             tasks.over.set()
 
-    def _repeat(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments], failure: str) -> Result:
-        result = function(*each)
-        if not self._closed:
+    def _result(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments], outcome: Outcome) -> Result:
+        result = function(*each) if outcome.failure else cast(Result, outcome.result)
+        if outcome.failure and not self._closed:
             self.close()
-            warnings.warn(f"A worker process failed, so the work continues on one core: {failure}", RuntimeWarning, 2)
+            warnings.warn(f"A worker process failed, so the work continues on one core: {outcome.failure}", RuntimeWarning, 2)
         return result
 
-    def _feed(self, function: Callable[[*Arguments], Result], tasks: "_Tasks[tuple[*Arguments], Result]") -> None:
+    def _feed(self, function: Callable[[*Arguments], object], tasks: "_Tasks[*Arguments]") -> None:
         signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # so that Ctrl-C wakes the caller's thread
         if tasks.over.wait(max(0, self._start_at - time.monotonic())):
             return
         # Until a worker is ready, the caller may finish without it. A failure here recurs with the first task, and is reported then.
-        self._submit(_load, (function,)).exception()
-        while not (tasks.over.is_set() or self._closed) and (task := tasks.take(remote=True)):
-            each, future, _remote = task
-            sent = self._submit(function, each)
-            if error := sent.exception():
-                future.set_exception(error)
+        self._in_worker(_load, (function,))
+        while not (tasks.over.is_set() or self._closed) and (task := tasks.take()):
+            each, future = task
+            future.set_result(self._in_worker(function, each))
+            if future.result().failure:
                 return
-            future.set_result(sent.result())
 
-    def _submit(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments]) -> Future[Result]:
-        """Never raises: if the task cannot be sent, the future holds the reason."""
+    def _in_worker(self, function: Callable[[*Arguments], object], each: tuple[*Arguments]) -> Outcome:
         try:
             with self._lock:
                 if self._closed:
-                    raise RuntimeError("the pool is closed")
+                    return Outcome(failure="the pool is closed")
                 self._executor = self._executor or _start(self.jobs - 1)
-                return self._executor.submit(function, *each)
-        except Exception as error:
-            failed = Future[Result]()
-            failed.set_exception(error)
-            return failed
+                future = self._executor.submit(function, *each)
+            return Outcome(future.result())
+        except BaseException as error:  # also a task's SystemExit: the caller waits for an outcome
+            return Outcome(failure=repr(error))
 
 
-Task = TypeVar("Task")
-
-
-class _Tasks(Generic[Task, Result]):
+class _Tasks(Generic[*Arguments]):
     """The tasks of one `map`, shared by the caller and the threads that feed the workers."""
 
-    def __init__(self, arguments: Iterable[Task]) -> None:
-        self._waiting = iter(arguments)
+    def __init__(self, waiting: Iterator[tuple[*Arguments]]) -> None:
+        self._waiting = waiting
         self._lock = threading.Lock()
-        self.taken: list[tuple[Task, Future[Result], bool]] = []
+        self._taken: list[tuple[tuple[*Arguments], Future[Outcome]]] = []
         self.over = threading.Event()
 
-    def take(self, remote: bool = False) -> tuple[Task, Future[Result], bool] | None:
+    def take(self) -> tuple[tuple[*Arguments], Future[Outcome]] | None:
         with self._lock:
             for each in self._waiting:
-                self.taken.append(task := (each, Future[Result](), remote))
+                self._taken.append(task := (each, Future[Outcome]()))
                 return task
         return None
 
-    def oldest(self, run: Callable[[Task], Result]) -> tuple[Task, Future[Result], bool] | None:
+    def oldest(self, function: Callable[[*Arguments], object]) -> tuple[tuple[*Arguments], Future[Outcome]] | None:
         """The oldest task that was not yet returned. Until it has finished, later ones are run here."""
-        while not (self.taken and self.taken[0][1].done()) and (task := self.take()):
+        while not (self._taken and self._taken[0][1].done()) and (task := self.take()):
+            each, future = task
             try:
-                task[1].set_result(run(task[0]))
+                future.set_result(Outcome(function(*each)))
             except Exception as error:  # raised in its turn, so that the first error does not depend on timing
-                task[1].set_exception(error)
+                future.set_exception(error)
                 self.over.set()
                 break
-        return self.taken.pop(0) if self.taken else None
+        return self._taken.pop(0) if self._taken else None
 
 
 def _until_error(arguments: Iterable[Task], errors: list[Exception]) -> Iterator[Task]:
@@ -218,7 +209,7 @@ def _start(workers: int) -> "ProcessPoolExecutor":
 def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: bytes, findings: Path | None) -> None:
     """Give a worker the caller's custom systems."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
-    threading.Thread(target=_exit_with, args=(parent,), daemon=True).start()
+    threading.Thread(target=exit_with, args=(parent,), daemon=True).start()
     from simulator.python_api.notebook_systems import import_systems
     from simulator.standalone.custom_systems import folder, stalls
 
@@ -233,9 +224,3 @@ def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: 
 
 def _load(_function: object) -> None:
     """Receiving the argument imports its module."""
-
-
-def _exit_with(parent: int) -> None:
-    while os.getppid() == parent:
-        time.sleep(PARENT_CHECK_S)
-    os._exit(1)
