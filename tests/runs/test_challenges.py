@@ -25,7 +25,7 @@ FAILS = {"kind": "crash", "target": "participant-0"}
 @pytest.fixture(autouse=True)
 def here(monkeypatch):
     """Run subprocess jobs in this process, pickling their arguments as for a subprocess."""
-    monkeypatch.setattr("simulator.runs.jobs.web_jobs.call", lambda deed, *given: deed(*pickle.loads(pickle.dumps(given))))
+    monkeypatch.setattr("simulator.runs.jobs.web_jobs.call", lambda deed, *given, **_: deed(*pickle.loads(pickle.dumps(given))))
 
 
 @pytest.fixture

@@ -91,23 +91,23 @@ def current() -> Client | None:
     return _client.get()
 
 
-def call(function: Callable[..., T], *arguments: object, time_factor: int = 1) -> T:
+def call(function: Callable[..., T], *arguments: object, time_factor: int = 1, small: bool = False) -> T:
     """`function(*arguments)`, in the active language. Everything is pickled. Mistake (413) if it reaches a limit.
 
-    time_factor: how many times the usual time limit it gets.
+    time_factor: how many times the usual time limit it gets. small: the work is too little for a job, so it is done here.
     """
     client = current()
-    if client is None:
+    if client is None or small:
         return function(*arguments)
     [result] = _values(client, function, arguments, limits.configured(time_factor), streamed=False)
     return cast(T, result)
 
 
-def shared(results: SingleFlight[K, T], key: K, function: Callable[..., T], *arguments: object) -> T:
+def shared(results: SingleFlight[K, T], key: K, function: Callable[..., T], *arguments: object, small: bool = False) -> T:
     """Single-flight `call`. If the client that started the job disconnects, another waiting client restarts it."""
     while True:
         try:
-            return results.do(key, lambda: call(function, *arguments))
+            return results.do(key, lambda: call(function, *arguments, small=small))
         except ClientGone:
             client = current()
             if client is not None and client.gone:

@@ -250,10 +250,7 @@ def _check_duration(document: ScenarioDocument, who: Who) -> None:
 def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> None:
     refuse_program(document)
     _check_duration(document, who)
-    if has_large_inputs(document):
-        web_jobs.call(_check_estimate, document, journal, who)
-    else:
-        _check_estimate(document, journal, who)
+    web_jobs.call(_check_estimate, document, journal, who, small=not has_large_inputs(document))
 
 
 def _check_estimate(document: ScenarioDocument, journal: list[Action], who: Who) -> None:

@@ -123,10 +123,8 @@ class Live:
 
 
 def _in_version_1(payload: memoryview) -> bytes:
-    if len(payload) <= SMALL_SEGMENT:
-        return service.written_out(payload)
     with web_jobs.serving(web_jobs.Client("sockets")):  # several sockets may wait for it, so it does not end with one of them
-        return web_jobs.call(service.written_out, bytes(payload))
+        return web_jobs.call(service.written_out, bytes(payload), small=len(payload) <= SMALL_SEGMENT)
 
 
 def _run(run_id: UUID) -> Run | None:

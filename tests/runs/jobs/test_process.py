@@ -133,7 +133,7 @@ def test_partly_read_download_ends_with_request():
 def test_single_flight_recomputes_if_first_client_disconnects(monkeypatch):
     outcomes = [ClientGone(), "result"]
 
-    def call(_function):
+    def call(_function, small):
         if isinstance(outcomes[0], Exception):
             raise outcomes.pop(0)
         return outcomes[0]
