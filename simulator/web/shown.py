@@ -2,7 +2,7 @@
 
 import logging
 from base64 import b64encode
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from django.urls import reverse
@@ -62,15 +62,20 @@ def card(scenario: Scenario, who) -> dict:
     }, scenario, who)
 
 
-def cards(rows, who) -> list[dict]:
-    """The CARDs of `rows`. A Scenario that a newer version no longer understands is left out, and logged."""
+def readable(rows: Iterable, show: Callable[..., dict]) -> list[dict]:
+    """`show` of each row. A row that can no longer be read, such as one of a custom system that is gone, is left out and logged."""
     made = []
     for row in rows:
         try:
-            made.append(card(row, who))
-        except Mistake as slip:
-            log.warning("scenario %s is not understood: %s", row.key, slip)
+            made.append(show(row))
+        except Mistake as error:
+            log.warning("%s %s was omitted from a list: %s", type(row).__name__, getattr(row, "key", row.pk), error)
     return made
+
+
+def cards(rows, who) -> list[dict]:
+    """The CARDs of the `readable` rows."""
+    return readable(rows, lambda row: card(row, who))
 
 
 def whole_card(scenario: Scenario, who) -> dict:

@@ -1,7 +1,5 @@
 """What all REST views share: session sign-in, JSON in and out, one error shape, paging."""
 
-import logging
-
 import orjson
 from django.conf import settings
 from django.db.models import QuerySet
@@ -23,11 +21,10 @@ from simulator.web.accounts.access import TokenAccess
 from simulator.web.api.errors import answer
 from simulator.web.api.parsers import StrictJSON
 from simulator.web.api.throttles import Reading, Writing
+from simulator.web.shown import log, readable  # noqa: F401  log is a released name
 from simulator.web.who import remembered, who_of
 
 SAFE = {"GET", "HEAD", "OPTIONS"}
-
-log = logging.getLogger(__name__)
 
 
 class Session(SessionAuthentication):
@@ -128,22 +125,15 @@ class Pages(LimitOffsetPagination):
 
 
 def paged(view: Api, queryset, shown):
-    """One page of `queryset` (ordered), each row as `shown(row)`. It ends early at PAGE_BYTES; `next` goes on from there.
-
-    A row that can no longer be read, such as one of a custom system that is gone, is left out and logged.
-    """
+    """One page of `queryset` (ordered), each `readable` row as `shown(row)`. It ends early at PAGE_BYTES; `next` goes on from there."""
     pages = Pages()
     pages.request, pages.count = view.request, pages.get_count(queryset)
     pages.limit, pages.offset = pages.get_limit(view.request), pages.get_offset(view.request)
     rows = queryset[pages.offset:pages.offset + pages.limit] if pages.offset < pages.count else []
     found, size = [], 0
     for taken, row in enumerate(rows.iterator(ROWS_AT_ONCE) if isinstance(rows, QuerySet) else rows, 1):
-        try:
-            found.append(shown(row))
-        except Mistake as error:
-            log.warning("%s %s was omitted from a list: %s", type(row).__name__, row.pk, error)
-            continue
-        size += len(orjson.dumps(found[-1], default=str, option=orjson.OPT_NON_STR_KEYS))
+        found += (entries := readable([row], shown))
+        size += len(orjson.dumps(entries, default=str, option=orjson.OPT_NON_STR_KEYS))
         if size > PAGE_BYTES:
             pages.limit = taken
             break

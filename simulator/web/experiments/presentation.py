@@ -5,21 +5,20 @@ EXPERIMENT: as runs/experiments/presentation.py gives it, with "url" and "scenar
 says what is in them.
 """
 
-import logging
 from collections.abc import Iterable
 
 import orjson
 from django.urls import NoReverseMatch, reverse
 from django.utils.translation import gettext
 
-from simulator.runs import Mistake, service
+from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.web import shown
+from simulator.web.shown import log  # noqa: F401  a released name
 
 S = 1_000_000_000
 SMALL_DOCUMENT = 16 * 1024
-log = logging.getLogger(__name__)
 
 
 def experiment(row: Experiment, who, since: int = -1) -> dict:
@@ -34,13 +33,7 @@ def entry(row: Experiment, who) -> dict:
 
 def entries(rows: Iterable[Experiment], who) -> list[dict]:
     """The ENTRYs of `rows`. One of a system or a strategy that is not there any more is left out, and logged."""
-    made = []
-    for row in rows:
-        try:
-            made.append(entry(row, who))
-        except Mistake as slip:
-            log.warning("cannot parse experiment %s: %s", row.pk, slip)
-    return made
+    return shown.readable(rows, lambda row: entry(row, who))
 
 
 def cell(row: ExperimentCell, who) -> dict:
@@ -50,7 +43,7 @@ def cell(row: ExperimentCell, who) -> dict:
 
 def proposal(document: dict, who) -> dict:
     """What a form begins with. It validates the document once for each choice of each option, so a large one is a job."""
-    return web_jobs.call(_proposal, document, who) if len(orjson.dumps(document)) > SMALL_DOCUMENT else _proposal(document, who)
+    return web_jobs.call(_proposal, document, who, small=len(orjson.dumps(document)) <= SMALL_DOCUMENT)
 
 
 def _proposal(document: dict, who) -> dict:
