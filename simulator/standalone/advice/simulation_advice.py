@@ -172,7 +172,7 @@ def _hint(replayed: list[logs.Recording]) -> str | None:
 
 def _summary_section(prediction: Prediction, config: Config) -> str:
     """The result once more, because a terminal shows the end of a long output."""
-    active = sum(group.count for group in config.servers if not (group.backup or group.disabled))
+    active = sum(config.active_counts().values())
     lines = [f"Summary (strategy {config.strategy.name}, active servers: {active}):", prediction.sentence, *prediction.notes]
     if prediction.logged:
         lines.append(f"The log has p50 {_number(prediction.logged['p50_ms'])} ms and p99 {_number(prediction.logged['p99_ms'])} ms.")

@@ -38,7 +38,7 @@ def resized(document: ScenarioDocument, wanted: str) -> ScenarioDocument:
         raise InputError(f"--servers applies to load balancer scenarios, and this one is of the system {document.system}.")
     if not re.fullmatch(r"[+-]?[0-9]{1,9}", wanted):
         raise InputError(f"--servers expects a number of servers or a change, such as 5, +2 or -1, not {wanted}.")
-    counts = {index: group.count for index, group in enumerate(config.servers) if not (group.backup or group.disabled)}
+    counts = config.active_counts()
     today = sum(counts.values())
     change = int(wanted) - (0 if wanted[0] in "+-" else today)
     if today + change < 1 or not counts:

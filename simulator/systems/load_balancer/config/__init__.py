@@ -197,6 +197,10 @@ class Config(Option, title=N_("Load balancer")):
         500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, source=CHOSEN,
         about=N_("How long the balancer takes to remove a crashed server from rotation, and to add it back after a restart."))
 
+    def active_counts(self) -> dict[int, int]:
+        """The size of each server group that is neither backup nor disabled, by index."""
+        return {index: group.count for index, group in enumerate(self.servers) if not (group.backup or group.disabled)}
+
     @field_validator("servers")
     @classmethod
     def _not_too_many(cls, groups: list[ServerGroup]) -> list[ServerGroup]:
