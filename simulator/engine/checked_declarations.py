@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import fields, is_dataclass, replace
 from inspect import signature
-from itertools import count, pairwise
+from itertools import pairwise
 from types import CodeType
 from typing import TYPE_CHECKING
 
@@ -38,7 +38,9 @@ def with_distinct_keys(properties: Iterable[Property]) -> tuple[Property, ...]:
     """Functions from one factory share a name, and one would hide the other: the second is called NAME_2, and so on."""
     found: dict[str, Property] = {}
     for declared in properties:
-        key = next(key for number in count(1) if (key := f"{declared.key}_{number}" if number > 1 else declared.key) not in found)
+        key, number = declared.key, 2
+        while key in found:
+            key, number = f"{declared.key}_{number}", number + 1
         found[key] = declared if key == declared.key else replace(declared, key=key)
     return tuple(found.values())
 

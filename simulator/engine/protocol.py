@@ -196,6 +196,6 @@ class Protocol:
         return summary(self)
 
     def close(self) -> None:
-        """See Playing.close. A custom system is left whole: its code may have kept the cluster or a node."""
+        """See Playing.close. A system with `check_nodes` is left whole: custom code may have kept the cluster or a node."""
         if not self.facts.check_nodes:
             break_cycles(self.cluster, self.nemesis, self.cluster.telling)

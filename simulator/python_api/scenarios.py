@@ -15,6 +15,7 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import system_key
 from simulator.python_api.readers import Log, ProxyConfig
 from simulator.python_api.tables import Table, flattened
+from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
 from simulator.scenarios.files import builtin_files
@@ -28,8 +29,6 @@ from simulator.standalone.inputs.simulation_inputs import Inputs
 
 if TYPE_CHECKING:
     from simulator.scenarios.recordings.recording import Recording
-
-MAX_TITLE = 200
 
 
 @dataclass(frozen=True, repr=False, eq=False)

@@ -6,7 +6,8 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from simulator.engine.clock import MAX_NS
 
-Line = Annotated[str, Field(min_length=1, max_length=200)]
+MAX_TITLE = 200
+Line = Annotated[str, Field(min_length=1, max_length=MAX_TITLE)]
 Prose = Annotated[str, Field(max_length=5000)]
 Label = Annotated[str, Field(min_length=1, max_length=40)]
 Sentence = Annotated[str, Field(min_length=1, max_length=400)]

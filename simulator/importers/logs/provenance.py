@@ -14,6 +14,7 @@ from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Format
 from simulator.importers.logs.work import SOURCES
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.fit_notes import SERVER_ERROR as FAILED
 from simulator.scenarios.recordings.recording import Recording
 
 TITLES = {
@@ -26,9 +27,6 @@ TITLES = {
     "apache": N_("Apache"),
 }
 """Titles of the formats that are not in known.py."""
-
-FAILED = 500
-"""The lowest status code that counts as a server error."""
 
 OF_LINES = ("mapping", "refused_rows", "endpoints")
 """Provenance fields that quote the log. They are shown only to users who may see the recording."""

@@ -66,13 +66,12 @@ def _aligned(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, obj
     best: dict[tuple[int, int], tuple[float, int, int]] = {(len(old), len(new)): (0.0, 0, 0)}
     for i, j in product(reversed(range(len(old) + 1)), reversed(range(len(new) + 1))):
         steps = [
-            (cost(old[i] if di else None, new[j] if dj else None) + best[i + di, j + dj][0], -di - dj, di)
-            for di, dj in ((1, 1), (1, 0), (0, 1))
+            (cost(old[i] if di else None, new[j] if dj else None) + best[i + di, j + dj][0], di, dj)
+            for di, dj in ((1, 1), (0, 1), (1, 0))  # of equal costs, the first wins: a pair, then an added group, then a removed one
             if (i + di, j + dj) in best
         ]
         if steps:
-            total, both, di = min(steps)
-            best[i, j] = (total, di, -both - di)
+            best[i, j] = min(steps, key=lambda step: step[0])
     i = j = 0
     while (i, j) != (len(old), len(new)):
         _total, di, dj = best[i, j]

@@ -9,16 +9,16 @@ from simulator.judges.transactions.transaction import APPEND, READ, Name, Step, 
 def versions(observed: Observed, key: Key) -> Versions:
     """The versions of a key, except for the unordered ones."""
     known = Versions(key.name, key.writers)
-    witness = _witness(key)
+    shown = longest(key) if key.is_list else []
+    witness = next((reader for reader, elements, _others in key.reads if elements is shown), INITIAL)
+    indices = {value: index for index, value in reversed(list(enumerate(shown)))}
     if key.is_list:
-        shown = longest(key)
         known.shown = shown[: _check_lists(observed, key, witness, shown)]
-    indices = {value: index for index, value in reversed(list(enumerate(longest(key))))} if key.is_list else {}
     for reader, elements, others in key.reads:
         writer = _source(observed, key, reader, elements[others - 1], elements) if others else INITIAL
         if writer is not None and not _ends_too_early(elements, others, indices):
             known.readers[writer].append(reader)
-    known.chain = _chain(observed, key, witness, known.shown)
+    known.chain = _chain(observed, key, witness, known.shown, indices)
     return known
 
 
@@ -33,23 +33,16 @@ def longest(key: Key) -> list[Name]:
     return max((elements for _reader, elements, _others in key.reads), key=len, default=[])
 
 
-def _witness(key: Key) -> int:
-    """The reader of the longest list."""
-    shown = longest(key)
-    return next((reader for reader, elements, _others in key.reads if elements is shown), INITIAL)
-
-
-def _chain(observed: Observed, key: Key, witness: int, shown: list[Name]) -> list[int]:
-    """The writers of a list's elements, in order."""
+def _chain(observed: Observed, key: Key, witness: int, shown: list[Name], indices: dict[Name, int]) -> list[int]:
+    """The writers of a list's elements, in order. `indices` has all elements of the longest list, also those after `shown`."""
     chain: list[int] = []
     ranks = {value: rank for rank, value in enumerate(key.writers)}
     before: Name | None = None
-    present = dict.fromkeys(longest(key))
     for value in dict.fromkeys(shown):
         writer = key.writers.get(value)
         if writer is None or not observed.committed[writer] or value in key.duplicates:
             continue
-        if key.previous.get(value, value) not in present:
+        if key.previous.get(value, value) not in indices:
             template = N_("{reader} read {value} from {key} but not {before}, which {writer} had appended earlier.")
             values = _values(observed, key, witness, value, writer) | {"before": str(key.previous[value])}
             observed.note("incompatible-order", template, values, (writer, witness))

@@ -44,10 +44,10 @@ function inThisWindow({ number, from_ns, tables }) {
 }
 
 function bySamples({ tables: { samples }, from_ns }, totals, t_ns) {
-  let start = from_ns;
-  for (let row = 0; row < samples.t_ns.length && start < t_ns; row += 1) {
+  const columns = ["sent", "delivered", "lost"].map((name) => [name, engineColumn(samples, name)]);
+  for (let row = 0, start = from_ns; row < samples.t_ns.length && start < t_ns; row += 1) {
     const share = Math.min(1, (t_ns - start) / (samples.t_ns[row] - start || 1));
-    for (const name of ["sent", "delivered", "lost"]) totals[name] += Math.round((engineColumn(samples, name)[row] || 0) * share);
+    for (const [name, column] of columns) totals[name] += Math.round((column[row] || 0) * share);
     start = samples.t_ns[row];
   }
   return totals;

@@ -138,10 +138,8 @@ def _person(row: Row) -> Person | None:
         cells["full_name"] = cells.get("full_name") or found[0]
     first, last = first_and_last(cells)
     username = _username(login or email)
-    if _is_placeholder(username, email, f"{first} {last}".strip(), several_columns=len(row.cells) > 1):
+    if _is_placeholder(username, email, f"{first} {last}".strip(), row):
         return None
-    if not (email or first or last) and row.label not in row.cells.values() and row.label.strip(" :：").casefold() in _SUMMARY_ROWS:
-        return None  # a total whose count is in the column of the user names
     wrong = _problem(login, username, email, first, last)
     if row.overlong:
         wrong = N_("This row has more cells than the header. Put quotes around values that contain the separator.")
@@ -166,15 +164,17 @@ def _username(text: str) -> str:
     return match[1] if (match := re.fullmatch(r"'?(\d++)(?:[.,]00?)?", name)) else name
 
 
-def _is_placeholder(username: str, email: str, name: str, several_columns: bool) -> bool:
+def _is_placeholder(username: str, email: str, name: str, row: Row) -> bool:
     if username.endswith("_previewuser"):  # Blackboard
         return True
     if email:
         return False
+    if not name and row.label not in row.cells.values() and row.label.strip(" :：").casefold() in _SUMMARY_ROWS:
+        return True  # a total whose count is in the column of the user names
     if name == "Test Student":  # Canvas
         return not username or bool(re.fullmatch("[0-9a-f]{32,40}", username))
     if username:
-        return several_columns and not name and username in _SUMMARY_ROWS
+        return len(row.cells) > 1 and not name and username in _SUMMARY_ROWS
     return not name or name.casefold() in _SUMMARY_ROWS
 
 
