@@ -10,6 +10,7 @@ from simulator.reports.model import Mark
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised, counted, listed, sentence
 from simulator.reports.units import interval, number, time
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 
 MAX_IN_HEADLINE, MAX_LISTED, MAX_NAMED = 2, 12, 3
@@ -136,6 +137,14 @@ def faults_of(result: Result) -> list[Fault]:
     )
     groups = groupby(ordered, lambda fault: (fault.action.at_ns, fault.kind, fault.until_ns, fault.action.params))
     return [_merged([*group]) for _key, group in groups]
+
+
+def fault_names(document: ScenarioDocument, actions: Iterable[Action]) -> list[str]:
+    """The names of these faults alone, as if they all began at once."""
+    result = Result(document.model_copy(update={"actions": []}), {}, journal=[replace(action, at_ns=0) for action in actions])
+    names: list[str] = list(dict.fromkeys(fault.name for fault in faults_of(result)))
+    others = Phrase(N_("{count} other faults or changes"), count=number(len(names) - MAX_IN_HEADLINE))
+    return [*names[:MAX_IN_HEADLINE], others] if names[MAX_IN_HEADLINE + 1 :] else names
 
 
 def lasting(faults: Iterable[Fault]) -> list[Fault]:

@@ -49,6 +49,17 @@ class Statement(_Edited):
         return text.rstrip(".。")
 
 
+class _Clause(_Edited):
+    @staticmethod
+    def edit(text: str) -> str:
+        return Statement.edit(text[:1].lower() + text[1:])
+
+
+def clause_of(stored: Phrase) -> Phrase:
+    """A stored sentence as a clause."""
+    return (Statement if _begins_with_name(stored) else _Clause)(stored.template, **stored.values)
+
+
 def capitalised(clause: str) -> str:
     """`clause` as a title. One that begins with a name, such as server-2, stays as it is."""
     return Capitalised(clause.template, **clause.values) if isinstance(clause, Phrase) and not _begins_with_name(clause) else clause

@@ -7,8 +7,10 @@ from simulator.scenarios.mistake import restored
 
 STORED_ONLY = (N_("Time limit reached: {most} s of compute time."), N_("The run needs more memory than the worker has available."),
                N_("Time limit reached: one seed takes more than {most} s to compute. Reduce duration_s."),
-               N_("Time limit reached: one replication takes more than {most} s to compute. Reduce duration_s."))
-"""Errors that released versions stored. Listing them keeps their translations in the catalogue."""
+               N_("Time limit reached: one replication takes more than {most} s to compute. Reduce duration_s."),
+               N_("With a provisioned concurrency of {count}, cold starts go from {cold} % to {still} % of invocations and p99 from {before} to "
+                  "{after}. The hourly cost goes from {cost} to {new_cost}."))
+"""Texts that released versions stored. Listing them keeps their translations in the catalogue."""
 
 
 ADVICE = "advice"

@@ -26,8 +26,7 @@ def test_the_database_is_sized_in_the_inspector(page):
     expect(page.locator(".question-sentence")).to_contain_text("db saturates first", timeout=COMPUTING_MS)
     page.locator('.diagram-card[data-part="db"]').click()
     page.get_by_role("button", name="How many do I need?").click()
-    expect(page.locator(".question-sentence")).to_have_text("db needs 6 cores; it has 1.", timeout=COMPUTING_MS)
-    expect(page.locator(".question-assumptions")).to_contain_text("cache-0 is down")
+    expect(page.locator(".question-sentence")).to_have_text("With cache-0 down, db needs 6 cores; it has 1.", timeout=COMPUTING_MS)
     before = run_id(page)
     page.get_by_role("button", name="Use 6 cores").click()
     expect(page).not_to_have_url(re.compile(before))
@@ -39,7 +38,7 @@ def test_the_database_is_sized_in_the_inspector(page):
 def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
     open_run(page, storm())
     page.get_by_role("button", name="Will it recover?").click()
-    expect(page.locator(".recovery-sentence")).to_contain_text("starts a retry storm", timeout=COMPUTING_MS)
+    expect(page.locator(".report-verdict h2")).to_contain_text("a retry storm keeps", timeout=COMPUTING_MS)
     expect(page.locator(".recovery-mitigated .recovery-tally")).to_have_text(re.compile(r"all \d+ recover"), timeout=COMPUTING_MS)
     address = page.url
     page.locator(".recovery-drawn button.own").focus()

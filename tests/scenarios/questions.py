@@ -1,5 +1,7 @@
 """Diagrams for the tests of questions, and a way to answer one without a database."""
 
+from simulator.reports.model import Report
+from simulator.reports.question import question_report
 from simulator.scenarios.document import parse
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.trials import Lab
@@ -62,6 +64,17 @@ def answers(raw: dict, key: str, component: str = "") -> list:
     document = parse(raw)
     question = plan.checked(document, key, component)
     return [plan.perform(Lab(document, {}), question, task) for task in plan.first_tasks(document, question)]
+
+
+def report(raw: dict, key: str, component: str = "", **setup) -> Report:
+    """Of a recovery map, only the diagram's own load is computed, with one seed. `setup` replaces fields of its setup."""
+    document = parse(raw)
+    question = plan.checked(document, key, component)
+    found = dict(zip(plan.first_tasks(document, question), answers(raw, key, component), strict=True))
+    if key == plan.RECOVERY:
+        own = found[plan.Task()] = found[plan.Task()] | {"seeds": 1, "loads": [found[plan.Task()]["load"]]} | setup
+        found |= {task: plan.perform(Lab(document, {}), question, task, own) for task in plan.map_tasks(document, question, own)}
+    return question_report(document, question, found)
 
 
 def answer(raw: dict, key: str, component: str = "") -> dict:

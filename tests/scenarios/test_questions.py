@@ -7,10 +7,10 @@ import pytest
 from simulator.engine.action import Action
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from simulator.scenarios.questions import edits, guesses, plan
+from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.faults import in_force
 from simulator.scenarios.questions.search import smallest
-from tests.scenarios.questions import S, answer, answers, exponential, scenario, service, shop, single, users
+from tests.scenarios.questions import S, answer, answers, exponential, report, scenario, service, shop, single, users
 
 
 def erlang_b(servers: int, load: float) -> float:
@@ -110,7 +110,6 @@ def test_sizing_the_database_cures_the_run_in_which_the_cache_crashed():
     raw = shop()
     found = answer(raw, "size", "db")
     assert found["sentence"] == "db needs 6 cores; it has 1."
-    assert "Faults throughout: cache-0 is down." in found["assumptions"]
     before, after = (simulate(parse(raw | {"config": config})) for config in (raw["config"], found["change"]["config"]))
     assert (before["served"], before["bottleneck"]) == (False, "db")
     assert after["served"] and not after["bottleneck_details"]["saturated"]
@@ -120,9 +119,8 @@ def test_sizing_the_database_cures_the_run_in_which_the_cache_crashed():
 def test_a_fault_that_was_repaired_is_left_out():
     raw = shop()
     raw["actions"].append({"at_ns": 20 * S, "kind": "restart", "target": "cache-0"})
-    found = answer(raw, "size", "db")
-    assert (found["result"]["value"], found["change"]) == (1, None)
-    assert "Temporary faults are left out." in found["assumptions"]
+    found = report(raw, "size", "db")
+    assert found.headline == "With no faults, db needs 1 core, as it has now." and "Temporary faults are left out." in found.basis
 
 
 def test_a_component_can_be_down_in_a_zone_that_has_failed():
@@ -187,24 +185,18 @@ def test_keeping_a_function_warm_removes_cold_starts_at_a_price():
     assert found["change"]["config"]["parts"][1]["provisioned"] == found["result"]["value"] > 0
 
 
-def range_of(raw: dict, key: str, component: str = "") -> tuple[str, list]:
-    document = parse(raw)
-    question, results = plan.checked(document, key, component), [found["result"] for found in answers(raw, key, component)]
-    variants = [task.variant for task in plan.first_tasks(document, question)]
-    return guesses.range_sentence(plan.guesses_of(document, question), dict(zip(variants, results, strict=True))), results
-
-
 @pytest.mark.proof
 def test_guessed_cores_give_a_range_of_capacities():
-    sentence, results = range_of(single(100, options={"cores": 2, "guessed": ["cores"]}, objective={"below_ms": 2000}), "capacity")
-    assert [result["value"] for result in results] == pytest.approx([190, 95, 760], rel=0.05)
+    raw = single(100, options={"cores": 2, "guessed": ["cores"]}, objective={"below_ms": 2000})
+    (sentence,) = report(raw, "capacity").warnings
+    assert [found["result"]["value"] for found in answers(raw, "capacity")] == pytest.approx([190, 95, 760], rel=0.05)
     assert sentence.startswith("The answer depends on guessed values: the cores of api. With half the cores: 9")
 
 
 @pytest.mark.proof
 def test_an_answer_says_when_the_guesses_do_not_matter():
-    sentence, _results = range_of(single(20, options={"cores": 8, "guessed": ["cores"]}), "slower", "api")
-    assert sentence == "The answer does not depend on the guessed values (the cores of api)."
+    found = report(single(20, options={"cores": 8, "guessed": ["cores"]}), "slower", "api")
+    assert found.warnings == ("The answer does not depend on the guessed values (the cores of api).",)
 
 
 @pytest.mark.parametrize(

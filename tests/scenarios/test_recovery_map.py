@@ -3,29 +3,19 @@
 import pytest
 
 from simulator.scenarios.document import parse
-from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.recovery import Normal, _with_cause, recovery_row
-from simulator.scenarios.questions.recovery_verdict import verdict
-from simulator.scenarios.questions.trials import Lab
+from simulator.scenarios.questions.trials import Lab, situation
 from simulator.systems.architecture.probe import Sample
-from tests.scenarios.questions import answer, scenario, service, single, storm, users
+from tests.scenarios.questions import answer, report, scenario, service, single, storm, users
 
 
 def row(raw: dict, load: float, lengths_s: list[float], mitigated: bool = False, **changes) -> list[dict]:
     document, setup = parse(raw), answer(raw, "recovery") | {"lengths_s": lengths_s} | changes
-    return recovery_row(Lab(document, {}), plan.healthy(document), setup, load, mitigated)
+    return recovery_row(Lab(document, {}), situation(document), setup, load, mitigated)
 
 
 def states(cells: list[dict]) -> list[str]:
     return [cell["state"] for cell in cells]
-
-
-def verdict_of(raw: dict) -> dict:
-    """The verdict from the diagram's own load alone."""
-    document, setup = parse(raw), answer(raw, "recovery") | {"seeds": 1}
-    setup["loads"] = [setup["load"]]
-    rows = [[recovery_row(Lab(document, {}), plan.healthy(document), setup, setup["load"], mitigated)] for mitigated in (False, True)]
-    return verdict(document.options, setup, *rows)
 
 
 @pytest.mark.proof
@@ -91,20 +81,22 @@ def test_a_deadline_that_keeps_the_queue_finite_does_not_hide_the_failure():
 @pytest.mark.proof
 @pytest.mark.parametrize("options", [{}, {"threads": 1, "backlog": 10}])
 def test_a_load_above_the_capacity_is_unstable_and_not_metastable(options):
-    found = verdict_of(single(130, options=options))
-    assert found["sentence"] == "At your load of 130 req/s, the system is overloaded even without a disturbance."
+    found = report(single(130, options=options), "recovery")
+    assert found.headline == "With no faults, the system is overloaded at 130 req/s even without a disturbance."
 
 
 @pytest.mark.proof
 def test_a_diagram_without_retries_gets_a_yes():
-    found = verdict_of(single(70, {"timeout_ms": 500}))
-    assert (found["word"], found["helps"]) == ("Yes.", False) and "No call is retried" in found["details"][-1]
+    found = report(single(70, {"timeout_ms": 500}), "recovery")
+    assert found.headline.startswith("If api slows to 25 % for up to 20 s at 70 req/s, the system recovers within ")
+    assert found.severity == "ok" and "No call is retried" in found.findings[0].title
 
 
 @pytest.mark.proof
 def test_a_diagram_with_retries_gets_a_no_and_the_cure():
-    found = verdict_of(storm())
-    assert (found["word"], found["helps"]) == ("No.", True) and "or longer starts a retry storm" in found["sentence"]
+    found = report(storm(), "recovery")
+    assert found.headline.endswith("or longer at 70 req/s, a retry storm keeps the system from ever recovering.")
+    assert found.severity == "failure" and found.findings[1].title.startswith("With a retry budget it recovers")
 
 
 @pytest.mark.proof
@@ -134,5 +126,5 @@ def test_a_busy_diagram_gets_fewer_cells_and_seeds():
 def test_retries_are_a_cause_only_above_a_fifth_of_the_requests(sent, retries, retrying):
     before = Sample(at_s=10, queued=50, sent=500, ok=0, failed=0, retries=300, calls=(0, 800))
     now = before._replace(at_s=12, sent=500 + sent, retries=300 + retries, calls=(0, 800 + sent + retries))
-    cell = _with_cause({}, plan.healthy(parse(storm())), before, now, Normal(queued=5, success=1.0, calls_per_s=[0.0, 50.0]))
+    cell = _with_cause({}, situation(parse(storm())), before, now, Normal(queued=5, success=1.0, calls_per_s=[0.0, 50.0]))
     assert cell["retrying"] == retrying

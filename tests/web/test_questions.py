@@ -61,7 +61,8 @@ def test_each_case_of_an_answer_opens_the_run_that_it_measured(visitor):
 @pytest.mark.proof
 def test_an_answer_with_guesses_has_a_range(visitor):
     _url, question = answered(visitor, single(70, options={"guessed": ["cores"]}), "slower", component="api")
-    assert question["answer"]["sentence"] == "If api is 2× slower, the system is overloaded: a queue grows without bound."
+    headline = "With no faults and guessed values, if api is 2× slower, the system is overloaded: a queue grows without bound."
+    assert question["answer"]["sentence"] == question["report"]["headline"] == headline
     assert question["answer"]["guesses"].startswith("The answer depends on guessed values: the cores of api. With 4× the cores: p99 ")
 
 
@@ -87,6 +88,23 @@ def test_a_cell_of_a_map_opens_a_run_that_shows_the_same(visitor, small_map):
     lines = [line for line in table if (float(line["load_per_s"]), float(line["disturbance_s"])) == (70, 5)]
     assert [line["state"] for line in lines] == ["never", "recovers"]
     assert post(visitor, f"{url}run/", {"load": 71, "length_s": 5}).status_code == 400
+
+
+@pytest.mark.proof
+def test_a_map_starts_from_the_fault_on_screen_unless_an_earlier_release_stored_it(visitor, monkeypatch):
+    monkeypatch.setattr(recovery_setup, "GRIDS", ((2, 4, 1), (2, 4, 1)))
+    pause = [{"at_ns": at_s * 10**9, "kind": kind, "target": "api-0"} for at_s, kind in ((5, "pause"), (7, "resume"))]
+    url, question = answered(visitor, single(30, {"timeout_ms": 500}, actions=pause), "recovery")
+    found, headline = question["map"], question["report"]["headline"]
+    assert headline.startswith("With api-0 paused for 2 s at 30 req/s, ") and found["verdict"]["sentence"] == headline
+    assert (found["fault"], found["typical_length_s"]) == ("api-0 paused", 2)
+    actions = opened(visitor, f"{url}run/", {"load": 30, "length_s": 2}).document["actions"]
+    assert [(action["at_ns"], action["kind"]) for action in actions] == [(10 * 10**9, "pause"), (12 * 10**9, "resume")]
+    setup = Experiment.objects.get().cells.get(number=0)
+    for name in ("fault", "lasting", "own_length_s", "saturates"):
+        del setup.records[0]["result"][name]
+    setup.save()
+    assert visitor.get(url).json()["report"]["headline"].startswith("With your faults left out, if api stalls for up to 20 s")
 
 
 def test_a_question_is_an_experiment_for_lists_limits_and_access(visitor, client_of):

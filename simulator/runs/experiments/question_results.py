@@ -8,7 +8,12 @@ from typing import cast
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
-from simulator.runs import Mistake
+from simulator.reports import recovery
+from simulator.reports.assumptions import fault_names
+from simulator.reports.model import Report, Severity
+from simulator.reports.question import Results, guess_range, method, question_report, rows
+from simulator.reports.sentences import listed
+from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
 from simulator.runs.experiments.presentation import experiment_entry
 from simulator.runs.experiments.questions import map_phrases, results, setup_of
@@ -16,13 +21,11 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.scenarios.document import ScenarioDocument, bare, parse
-from simulator.scenarios.questions import guesses, mitigations, plan, recovery_verdict
-from simulator.scenarios.questions.answers import Answer, Result
+from simulator.scenarios.questions import mitigations, plan
+from simulator.scenarios.questions.answers import Answer
 from simulator.scenarios.questions.plan import Task
-from simulator.scenarios.questions.recovery import Cell
-from simulator.scenarios.questions.recovery_setup import TYPICAL_LENGTH, Setup, cell_trial
-from simulator.scenarios.questions.recovery_verdict import Rows
-from simulator.scenarios.questions.trials import Trial, trial_document
+from simulator.scenarios.questions.recovery_setup import TYPICAL_LENGTH, Setup, cell_trial, lasting_of, on_screen
+from simulator.scenarios.questions.trials import Trial, situation, trial_document
 from simulator.standalone.told import said
 from simulator.systems.architecture.config import Config
 
@@ -42,65 +45,51 @@ SETUP_FIELDS = (
     "seeds",
 )
 NOT_YET = N_("This part of the answer has not been computed.")
-
-Results = Mapping[Task, object]
+TONES = {Severity.OK: "good", Severity.WARNING: "warning", Severity.FAILURE: "bad"}
 
 
 def question_json(row: Experiment, who: Who) -> dict[str, object]:
-    """A question with its `answer`, or with its `map`, as far as that is known."""
-    entry, document, found = experiment_entry(row, who), parse(row.document), results(row)
-    question, setup = row.plan["question"], cast(Setup | None, found.get(Task()))
-    is_map = question["key"] == plan.RECOVERY
+    """A question with its report, and with its `answer` or its `map`, as far as these are known."""
+    entry, question = experiment_entry(row, who), row.plan["question"]
+    document, found = parse(row.document), results(row)
+    report, is_map = question_report(document, question, found), question["key"] == plan.RECOVERY
+    guessed = guess_range(document, question, found)
     content = {
         "question": question["key"],
         "component": question["component"] or None,
         "heading": plan.title(question),
-        "answer": None if is_map else _answer(row, document, found),
-        "map": _map(row, document, setup, found) if is_map and setup else None,
+        "report": report and report.document(),
+        "answer": _answer(document, cast(Answer, found[Task()]), report) | {"guesses": guessed} if report and not is_map else None,
+        "map": _map(document, found, report) | {"guesses": guessed} if is_map and Task() in found else None,
     }
     return {name: entry[name] for name in ENTRY_FIELDS} | redact(map_phrases(content, said), row, who)
 
 
-def _answer(row: Experiment, document: ScenarioDocument, found: Results) -> dict[str, object] | None:
-    answers = {task.variant: cast(Answer, answer) for task, answer in found.items()}
-    if guesses.AS_DRAWN not in answers:
-        return None
-    answer = answers[guesses.AS_DRAWN]
+def _answer(document: ScenarioDocument, answer: Answer, report: Report) -> dict[str, object]:
     cases = [{name: value for name, value in case.items() if name != "trial"} for case in answer["cases"]]
-    return {**answer, "cases": cases, "guesses": _guesses(row, document, {variant: other["result"] for variant, other in answers.items()})}
+    return {**answer, "sentence": report.headline, "cases": cases, "assumptions": method(document, answer)}
 
 
-def _guesses(row: Experiment, document: ScenarioDocument, known: Mapping[int, Result]) -> str | None:
-    """The range of the answer. Until all variants are known it only names the guesses, so that the answer never appears without them."""
-    question = row.plan["question"]
-    guessed = plan.guesses_of(document, question)
-    if not guessed:
-        return None
-    is_complete = len(known) > len(plan.variants(document, question))
-    return guesses.range_sentence(guessed, known if is_complete else None)
-
-
-def _rows(setup: Setup, found: Results, is_mitigated: bool) -> Rows:
-    return [cast(list[Cell] | None, found.get(Task(row=row, is_mitigated=is_mitigated))) for row in range(len(setup["loads"]))]
-
-
-def _map(row: Experiment, document: ScenarioDocument, setup: Setup, found: Results) -> dict[str, object]:
-    config, drawn, mitigated = cast(Config, document.options), _rows(setup, found, False), _rows(setup, found, True)
-    own = {
-        task.variant: recovery_verdict.row_result(setup, cast(list[Cell], cells))
-        for task, cells in found.items()
-        if task.row == setup["loads"].index(setup["load"]) and not task.is_mitigated
+def _map(document: ScenarioDocument, found: Results, report: Report | None) -> dict[str, object]:
+    config, setup = cast(Config, document.options), cast(Setup, found[Task()])
+    drawn, mitigated, titles = rows(setup, found, False), rows(setup, found, True), recovery.titles(config, setup)
+    verdict = report and {
+        "word": recovery.WORDS[report.outcome],
+        "sentence": report.headline,
+        "details": [Phrase(N_("{sentence}."), sentence=finding.title) for finding in report.findings],
+        "tone": TONES[report.severity],
+        "helps": recovery.helps(drawn, mitigated),
     }
-    titles = recovery_verdict.titles(config, setup)
+    own_s, names = setup.get("own_length_s"), fault_names(document, on_screen(document).fault) if "fault" in setup else []
     return {name: value for name, value in setup.items() if name in SETUP_FIELDS} | {
-        "typical_length_s": TYPICAL_LENGTH * setup["time_unit_s"],
+        "fault": listed(names) or None,
+        "typical_length_s": TYPICAL_LENGTH * setup["time_unit_s"] if own_s is None else own_s,
         "components": [part.name for part in config.parts if part.kind != "clients"],
         "mitigations": list(mitigations.MITIGATIONS if mitigations.unbudgeted(config) else [mitigations.LOAD_SHEDDING]),
         "drawn": {"title": titles[0], "rows": drawn},
         "mitigated": {"title": titles[1], "rows": mitigated},
-        "verdict": recovery_verdict.verdict(config, setup, drawn, mitigated),
-        "guesses": _guesses(row, document, own),
-        "definitions": [{"term": term, "text": text} for term, text in recovery_verdict.definitions(setup)],
+        "verdict": verdict,
+        "definitions": [{"term": term, "text": text} for term, text in recovery.definitions(document, setup)],
     }
 
 
@@ -124,7 +113,7 @@ def question_rows(row: Experiment) -> list[dict[str, object]]:
             "never_seeds": cell["never_seeds"],
         }
         for is_mitigated in (False, True)
-        for level, cells in zip(setup["loads"], _rows(setup, found, is_mitigated), strict=True)
+        for level, cells in zip(setup["loads"], rows(setup, found, is_mitigated), strict=True)
         for length_s, cell in zip(setup["lengths_s"], cells or (), strict=False)
     ]
 
@@ -149,13 +138,13 @@ def _cell_trial(row: Experiment, load: float, length_s: float, is_mitigated: boo
     setup = setup_of(row)
     if setup and (load not in setup["loads"] or length_s not in setup["lengths_s"]):
         raise Mistake("load", N_("load and length_s must be values on the axes of the map."))
-    cells = setup and _rows(setup, results(row), is_mitigated)[setup["loads"].index(load)]
+    cells = setup and rows(setup, results(row), is_mitigated)[setup["loads"].index(load)]
     if not setup or not cells:
         raise Mistake("load", NOT_YET, status=409)
     cell = cells[setup["lengths_s"].index(length_s)]
-    length_s = 0 if cell["state"] == "unstable" else length_s
-    trial = cell_trial(plan.healthy(parse(row.document)), setup, load, length_s, is_mitigated)
-    return replace(trial, seed=cell["seed"], duration_s=ceil(setup["start_s"] + length_s + cell["observed_s"]))
+    document, disturbed_s = parse(row.document), None if cell["state"] == "unstable" else length_s
+    trial = cell_trial(situation(document, lasting_of(document, setup)), setup, load, disturbed_s, is_mitigated)
+    return replace(trial, seed=cell["seed"], duration_s=ceil(setup["start_s"] + (disturbed_s or 0) + cell["observed_s"]))
 
 
 def run_map_cell(row: Experiment, who: Who, load: float, length_s: float, is_mitigated: bool) -> Run:
@@ -166,7 +155,7 @@ def run_map_cell(row: Experiment, who: Who, load: float, length_s: float, is_mit
 def compare_map_cell(row: Experiment, who: Who, load: float, length_s: float) -> Comparison:
     """Both variants of a cell of a recovery map side by side, with the seed of the first."""
     drawn, mitigated = (_cell_trial(row, load, length_s, is_mitigated) for is_mitigated in (False, True))
-    titles = recovery_verdict.titles(drawn.config, cast(Setup, setup_of(row)))
+    titles = recovery.titles(drawn.config, cast(Setup, setup_of(row)))
     lanes = [
         {"title": said(title), "config": config}
         for title, config in zip(titles, ({}, mitigated.config.model_dump(mode="json", include={"parts", "links"})), strict=True)

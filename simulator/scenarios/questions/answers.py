@@ -1,18 +1,16 @@
-"""The answer to a question: a sentence, the cases that it compares, and its assumptions."""
+"""The stored answer to a question: a sentence, the cases that it compares, and how. Its report adds the faults and guesses."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Literal, NamedTuple, TypedDict, cast
+from typing import TYPE_CHECKING, Literal, NamedTuple, TypedDict
 
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.questions import faults
-from simulator.scenarios.questions.trials import Lab, Trial, lasting_faults, load_of
-from simulator.scenarios.questions.wording import listed, load_text, seconds, slo_text
-from simulator.systems.architecture.config import Config
+from simulator.scenarios.questions.trials import Lab, Trial, load_of
+from simulator.scenarios.questions.wording import load_text, number, slo_text
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.probe import Measurement
@@ -92,18 +90,12 @@ def tested(lab: Lab, trial: Trial) -> Tested:
 
 
 def assumptions(lab: Lab, now: Tested, more: Sequence[str] = ()) -> list[str]:
-    """The SLO, the load, the faults and the length of the runs. `now` is the unchanged situation."""
+    """The SLO, the load and the length of the runs. `now` is the unchanged situation."""
     assert now.trial.slo, "every question has an SLO"
     slo = N_("SLO: {slo}.") if lab.document.objective else N_("Assumed SLO: {slo}.")
-    lasting = lasting_faults(lab.document)
-    included = faults.describe(lasting)
-    about_faults = [Phrase(N_("Faults throughout: {faults}."), faults=listed(included))] if included else []
-    if len(lasting) < len(lab.document.actions) or cast(Config, lab.document.options).nemesis.rate_per_s:
-        about_faults.append(Phrase(N_("Temporary faults are left out.")))
     return [
         Phrase(slo, slo=slo_text(now.trial.slo)),
         Phrase(N_("Load: {load}."), load=load_text(*load_of(now.trial.config, now.measured))),
-        *(about_faults or [Phrase(N_("No faults from the scenario."))]),
         *more,
-        Phrase(N_("One seed, {time} measured."), time=seconds(now.measured.span_s)),
+        Phrase(N_("One seed, {time} measured."), time=f"{number(now.measured.span_s)} s"),
     ]

@@ -101,6 +101,18 @@ def at_equilibrium(config: Config, busy_cores: Mapping[str, float], actions: Ite
     return config
 
 
+def with_targets(config: Config, actions: list[Action]) -> Config:
+    """`config` in which the instances that `actions` name exist from the start, and are not scaled in."""
+    for part in config.parts:
+        if (count := fewest_instances(part.name, actions)) > 1:
+            config = edited(config, part.name, instances=max(count, len(instances(part))))
+            if scaling := getattr(part, "autoscaling", None):
+                config = edited(
+                    config, part.name, autoscaling=scaling.model_copy(update={"min_instances": max(count, scaling.min_instances)})
+                )
+    return config
+
+
 def autoscales(config: Config) -> bool:
     """Whether the number of instances of a service follows its load."""
     return any(part.kind == "service" and part.autoscaling for part in config.parts)

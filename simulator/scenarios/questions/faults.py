@@ -1,17 +1,16 @@
-"""The faults of a scenario that have not been repaired by its end."""
+"""The faults of a scenario: those that have not been repaired by its end, and how to begin and repair one."""
 
 from collections.abc import Iterable
 from dataclasses import replace
 
 from simulator.engine.action import Action
-from simulator.engine.words import N_
-from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.questions.wording import number
 
 RESTARTS = ("restart", "restart_wiped")
 ON_INSTANCES = ("crash", "pause", "slower", "isolate", *RESTARTS)
 NETWORK = ("isolate", "cut", "mend", "delay_link", "lose", "partition")
 LOADS = ("rate", "attack")
+IN_CONFIG = (*LOADS, "deploy")
+"""A trial has these as changed options, not as actions."""
 LASTING = ("crash", "pause", "slower", "deploy", "zone_fails", *LOADS, "isolate", "cut", "delay_link", "lose", "partition")
 """Other actions either repair one of these or, like a cache flush, have only a temporary effect."""
 
@@ -27,18 +26,16 @@ REPAIRS = {
 }
 """The kinds of action that an action on the same target ends or replaces."""
 
-TEXTS = {
-    "crash": N_("{target} is down"),
-    "pause": N_("{target} is paused"),
-    "slower": N_("{target} is {factor}× slower"),
-    "zone_fails": N_("zone {zone} is down"),
-    "isolate": N_("{target} is isolated"),
-    "partition": N_("a network partition"),
-    "cut": N_("link {target} is down"),
-    "delay_link": N_("link {target} is delayed"),
-    "lose": N_("link {target} drops messages"),
-    "deploy": N_("the new version of {name} is {factor}× slower"),
+REPAIRED_BY = {
+    "crash": "restart",
+    "pause": "resume",
+    "zone_fails": "zone_returns",
+    **dict.fromkeys(("isolate", "partition"), "heal"),
+    **dict.fromkeys(("cut", "delay_link", "lose"), "mend"),
+    **{kind: kind for kind in ("slower", *LOADS)},
 }
+ALSO_REPAIRED = {"restart": ("zone_fails",), "zone_returns": ("crash", "pause"), "heal": NETWORK, "mend": NETWORK}
+"""The kinds of other faults that a repair may end."""
 
 
 def in_force(actions: Iterable[Action]) -> list[Action]:
@@ -72,16 +69,36 @@ def _repairs_a_part(action: Action, earlier: list[Action]) -> bool:
     return (action.kind in RESTARTS and "zone_fails" in kinds) or (action.kind == "mend" and bool({"isolate", "partition"} & kinds))
 
 
-def describe(faults: Iterable[Action]) -> list[Phrase]:
-    """A phrase for each fault."""
-    return [
-        Phrase(
-            TEXTS[fault.kind],
-            target=fault.target,
-            name=component_of(fault),
-            zone=fault.params.get("zone", 0),
-            factor=number(fault.params.get("factor", 1)),
-        )
-        for fault in faults
-        if fault.kind in TEXTS
-    ]
+def is_disturbance(action: Action) -> bool:
+    """Whether it harms the system, and can be repaired or passes by itself."""
+    return action.kind == "flush" or (action.kind in REPAIRED_BY and action.params.get("factor", 2) > 1 and action.params.get("share") != 0)
+
+
+def is_same(first: Action, second: Action) -> bool:
+    """Whether both are the same fault at the same place, at whatever time and strength."""
+    return (first.kind, first.target, first.params.get("zone")) == (second.kind, second.target, second.params.get("zone"))
+
+
+def length_ns(fault: Action, actions: Iterable[Action]) -> int | None:
+    """The time until one of `actions` ends the fault; None if none does."""
+    return min((action.at_ns - fault.at_ns for action in actions if action.at_ns > fault.at_ns and _ends(action, fault)), default=None)
+
+
+def episode(faults: list[Action], lasting: list[Action], from_ns: int, until_ns: int) -> list[Action]:
+    """The actions that put `faults` in force for a time, and leave the `lasting` ones as they are."""
+    usual = {action.target: action.params["factor"] for action in lasting if action.kind == "slower"}
+    starts, repairs = [], []
+    for fault in faults:
+        normal = {"factor": usual.get(fault.target, 1.0)} if "factor" in fault.params else {}
+        stronger = {name: min(1000.0, factor * fault.params[name]) for name, factor in normal.items()}
+        starts.append(replace(fault, at_ns=from_ns, params={**fault.params, **stronger}))
+        if kind := REPAIRED_BY.get(fault.kind):
+            repairs.append(
+                Action(until_ns, kind, "" if kind == "heal" else fault.target, fault.params if kind == "zone_returns" else normal)
+            )
+
+    def is_ended(fault: Action, repair: Action) -> bool:
+        return fault.kind in ALSO_REPAIRED.get(repair.kind, ()) and (fault.target == repair.target or "" in (fault.target, repair.target))
+
+    again = [replace(fault, at_ns=until_ns) for fault in lasting if any(is_ended(fault, repair) for repair in repairs)]
+    return [*starts, *repairs, *again]

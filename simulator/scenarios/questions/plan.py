@@ -11,7 +11,7 @@ from simulator.scenarios.questions import guesses, mitigations, what_if
 from simulator.scenarios.questions.answers import Answer
 from simulator.scenarios.questions.capacity import capacity
 from simulator.scenarios.questions.recovery import Cell, recovery_row
-from simulator.scenarios.questions.recovery_setup import Setup, set_up
+from simulator.scenarios.questions.recovery_setup import Setup, lasting_of, on_screen, set_up
 from simulator.scenarios.questions.sizing import size, sized_option
 from simulator.scenarios.questions.trials import Lab, Trial, situation
 from simulator.systems.architecture.config import Config
@@ -106,11 +106,6 @@ def map_tasks(document: ScenarioDocument, question: Question, setup: Setup) -> l
     return [*rows[:2], *(Task(variant, own) for variant in variants(document, question)), *rows[2:]]
 
 
-def healthy(document: ScenarioDocument) -> Trial:
-    """The situation without its faults, from which a recovery map starts."""
-    return replace(situation(document), actions=[])
-
-
 def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None) -> Answer | Setup | list[Cell]:
     """The result of a task. The rows of a recovery map need its `setup`."""
     document, found = lab.document, guesses_of(lab.document, question)
@@ -119,6 +114,7 @@ def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None
         trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
         return ANSWERS[question["key"]](lab, guesses.varied(trial, found, task.variant), question["component"])
     if setup is None:
-        return set_up(lab, healthy(document), question["component"], question["mitigation"])
-    trial = guesses.varied(healthy(document), found, task.variant)
+        shown = on_screen(document, question["component"])
+        return set_up(lab, situation(document, shown.lasting), question["component"], question["mitigation"], shown)
+    trial = guesses.varied(situation(document, lasting_of(document, setup)), found, task.variant)
     return recovery_row(lab, trial, setup, setup["loads"][task.row], task.is_mitigated)

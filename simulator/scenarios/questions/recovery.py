@@ -10,7 +10,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from dataclasses import replace
 from math import inf, sqrt
-from typing import TYPE_CHECKING, Literal, NamedTuple, TypedDict
+from typing import TYPE_CHECKING, Literal, NamedTuple, NotRequired, TypedDict
 
 from simulator.scenarios.document import MAX_SEED
 from simulator.scenarios.questions import edits
@@ -32,6 +32,18 @@ State = Literal["recovers", "slow", "never", "unstable"]
 """slow: the backlog is still shrinking at the horizon. unstable: the load is not sustained even without a disturbance."""
 
 
+class During(TypedDict):
+    """The effect of a disturbance while it lasts. failed, failed_late: the share of requests in all of it, and in its last quarter.
+
+    backlog: the requests or messages that are waiting at its end, or 0 if these are about as many as usual.
+    """
+
+    failed: float
+    failed_late: float
+    backlog: int
+    dead_letters: int
+
+
 class Cell(TypedDict):
     """The seed with the median outcome. Times count from the end of the disturbance, but in `queue` from its start.
 
@@ -47,6 +59,7 @@ class Cell(TypedDict):
     queue: list[tuple[float, int]]
     amplified: tuple[str, float] | None
     retrying: bool
+    during: NotRequired[During]
 
 
 class Normal(NamedTuple):
@@ -59,7 +72,7 @@ class Normal(NamedTuple):
 
 def recovery_row(lab: Lab, trial: Trial, setup: Setup, load: float, is_mitigated: bool) -> list[Cell]:
     """A cell for each length of the disturbance."""
-    calm, rate = cell_trial(trial, setup, load, 0, is_mitigated), load * setup["requests_per_load"]
+    calm, rate = cell_trial(trial, setup, load, None, is_mitigated), load * setup["requests_per_load"]
     normal, cell = _undisturbed(lab, calm, setup, rate)
     if normal is None:
         return [cell for _length in setup["lengths_s"]]
@@ -140,8 +153,19 @@ def _disturbed(lab: Lab, trial: Trial, setup: Setup, length_s: float, rate: floa
         queue=_chart([*during, *after], start_s),
         amplified=None,
         retrying=False,
+        during=_during(during[1], during[7], after[0], normal),
     )
     return _with_cause(cell, trial, _before(after, trend_s / 2), after[-1], normal) if state == "never" else cell
+
+
+def _during(start: Sample, late: Sample, end: Sample, normal: Normal) -> During:
+    def failed(since: Sample) -> float:
+        count = end.failed - end.dead_letters - since.failed + since.dead_letters
+        return count / max(1, count + end.ok - since.ok)
+
+    usual, waiting = (max(at.queued, at.sent - at.ok - at.failed + at.dead_letters) for at in (start, end))
+    backlog = waiting if waiting > 3 * max(usual, normal.queued) + 10 else 0
+    return During(failed=failed(start), failed_late=failed(late), backlog=backlog, dead_letters=end.dead_letters - start.dead_letters)
 
 
 def _has_breakers(trial: Trial) -> bool:

@@ -2,17 +2,18 @@
 
 from dataclasses import replace
 from math import ceil
-from typing import TypedDict
+from typing import NamedTuple, NotRequired, TypedDict, cast
 
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.parts.load.options import Poisson
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.questions import edits, mitigations
+from simulator.scenarios.questions import edits, faults, mitigations
 from simulator.scenarios.questions.answers import Tested, tested
 from simulator.scenarios.questions.capacity import find_capacity
-from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, STEADY, Lab, Trial, load_of
+from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, STEADY, Lab, Trial, lasting_faults, load_of, settling_s
 from simulator.scenarios.questions.wording import round_up, significant
 from simulator.systems.architecture.config import Config
 
@@ -21,7 +22,7 @@ TOP = 0.92
 LOAD_STEPS = (1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10)
 LENGTHS = {8: (0.5, 1, 2, 4, 6, 10, 15, 20), 6: (0.5, 1, 2, 5, 10, 20), 4: (1, 3, 10, 20)}
 """The lengths of the disturbance in time units, by the number of columns. The time unit is about one timeout."""
-TYPICAL_LENGTH = 10
+TYPICAL_LENGTH, MAX_LENGTH = 10, 100
 GRIDS = ((10, 8, 3), (10, 8, 1), (7, 6, 1), (4, 4, 1))
 """(loads, lengths, seeds), from the most expensive."""
 MAX_EVENTS, CELL_UNITS = 150_000_000, 40
@@ -34,9 +35,13 @@ TREND_REQUESTS = 8000
 class Setup(TypedDict):
     """Everything that the cells of a map share. Loads are in `unit`, ascending, and include the diagram's own `load`.
 
-    disturbance: "slower" by the factor `slowdown`, "pause" or "crash". capacity: None if no tested load saturated the system.
+    disturbance: "slower" by the factor `slowdown`, "pause", "crash", or the kind of `fault`.
+    capacity: None if no tested load saturated the system.
     rates: the mean rate of each client whose load varies. requests_per_load: requests per second for each unit of load.
     error_share: of the requests that fail at a load that is sustained. busy_cores_per_load: of each autoscaled service.
+
+    Earlier releases left the scenario's faults out, and stored none of the last four. fault, lasting: see OnScreen. own_length_s: that
+    of the fault, if the scenario ends it. saturates: `capacity` is where a component saturates, rather than where the SLO is missed.
     """
 
     component: str
@@ -57,6 +62,48 @@ class Setup(TypedDict):
     requests_per_load: float
     error_share: float
     busy_cores_per_load: dict[str, float]
+    fault: NotRequired[list[dict[str, object]]]
+    lasting: NotRequired[list[dict[str, object]]]
+    own_length_s: NotRequired[float | None]
+    saturates: NotRequired[bool]
+
+
+class OnScreen(NamedTuple):
+    """fault: the scenario's actions that are the map's disturbance, if any. lasting: its other faults that stay in force."""
+
+    fault: list[Action]
+    lasting: list[Action]
+
+
+def on_screen(document: ScenarioDocument, component: str = "") -> OnScreen:
+    """The fault that the scenario lists last, of `component` if one is given, with those of its kind and time."""
+    parts = cast(Config, document.options).parts
+    room = {part.name: max(len(edits.instances(part)), getattr(getattr(part, "autoscaling", None), "max_instances", 0)) for part in parts}
+    found = [
+        action
+        for action in document.deeds()
+        if faults.is_disturbance(action) and component in ("", _component(action))
+        if all(edits.fewest_instances(name, [action]) <= most for name, most in room.items())
+    ]
+    fault = [action for action in found if (action.at_ns, action.kind) == (found[-1].at_ns, found[-1].kind)]
+    others = [other for other in lasting_faults(document) if not any(faults.is_same(other, action) for action in fault)]
+    return OnScreen(fault, faults.in_force(others))
+
+
+def _component(action: Action) -> str:
+    return faults.component_of(action) if action.kind in faults.ON_INSTANCES else ""
+
+
+def fault_of(setup: Setup) -> list[Action]:
+    """The scenario's fault that is the disturbance. Empty if that is hypothetical."""
+    return [Action(**action) for action in setup.get("fault", ())]  # type: ignore[arg-type]
+
+
+def lasting_of(document: ScenarioDocument, setup: Setup) -> list[Action]:
+    """What is in force throughout every cell."""
+    if "lasting" in setup:
+        return [Action(**action) for action in setup["lasting"]]  # type: ignore[arg-type]
+    return [fault for fault in lasting_faults(document) if fault.kind in faults.IN_CONFIG]
 
 
 def steady(config: Config, rates: dict[str, float]) -> Config:
@@ -84,14 +131,17 @@ def _uses_recorded_work(config: Config) -> bool:
     return any('"law":"recorded"' in part.model_dump_json() for part in config.parts if part.kind != "clients")
 
 
-def set_up(lab: Lab, trial: Trial, component: str, mitigation: str) -> Setup:
-    """The setup for a diagram without faults. `component` and `mitigation` are chosen here if they are empty."""
+def set_up(lab: Lab, trial: Trial, component: str, mitigation: str, shown: OnScreen | None = None) -> Setup:
+    """The setup for a diagram with its lasting faults. `component` and `mitigation` are chosen here if they are empty."""
+    fault, lasting = shown or ([], [])
     rates = _mean_rates(lab, trial)
     trial = trial.with_config(steady(trial.config, rates))
     trial = replace(trial, slo=lab.default_slo(trial))
     now = tested(lab, trial)
     (load, unit), found = load_of(trial.config, now.measured), find_capacity(lab, trial, now)
     if found.passed is None or not found.first_to_saturate:
+        if trial.actions:
+            raise Mistake("question", N_("The other faults last, and the system misses the SLO at any load with them. Repair them first."))
         raise Mistake("question", N_("A recovery map needs a load that the system sustains, but none was found."))
     busy, component = found.passed.measured, component or found.first_to_saturate
     utilisation = busy.limiter.utilisation if busy.limiter and unit == "requests" else 1.0
@@ -101,7 +151,11 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str) -> Setup:
     loads, lengths, seeds = _grid(load, TOP * capacity, unit, events_per_load * time_unit_s * CELL_UNITS)
     requests_per_load = busy.requests_per_s / (load * found.factor)
     disturbance, slowdown = _disturbance(found.passed, component, min(1.0, 1 / found.factor))
-    start_s = max(10 * time_unit_s, lab.document.warm_up_s, AUTOSCALING_WARM_UP_S * edits.autoscales(trial.config))
+    lengths_s, own_length_s = [length * time_unit_s for length in LENGTHS[lengths]], None
+    if fault:
+        component, disturbance, slowdown = _component(fault[-1]), fault[-1].kind, fault[-1].params.get("factor", 1.0)
+        lengths_s, own_length_s = _with_own_length(lengths_s, fault[-1], lab.document, time_unit_s)
+    start_s = max(10 * time_unit_s, lab.document.warm_up_s, settling_s(trial), AUTOSCALING_WARM_UP_S * edits.autoscales(trial.config))
     return Setup(
         component=component,
         disturbance=disturbance,
@@ -112,7 +166,7 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str) -> Setup:
         unit=unit,
         capacity=significant(capacity, 2) if found.failed else None,
         loads=loads,
-        lengths_s=[length * time_unit_s for length in LENGTHS[lengths]],
+        lengths_s=lengths_s,
         time_unit_s=time_unit_s,
         start_s=ceil(start_s),
         seeds=seeds,
@@ -121,7 +175,22 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str) -> Setup:
         requests_per_load=requests_per_load,
         error_share=busy.errors,
         busy_cores_per_load={name: cores / (load * found.factor) for name, cores in lab.busy_cores(found.passed.trial).items()},
+        fault=[action.document() for action in fault],
+        lasting=[action.document() for action in lasting],
+        own_length_s=own_length_s,
+        saturates=unit == "requests" and utilisation > 0.5,
     )
+
+
+def _with_own_length(lengths_s: list[float], fault: Action, document: ScenarioDocument, unit_s: float) -> tuple[list[float], float | None]:
+    """(the lengths, of which the fault's own replaces the nearest; that length). A flush has none, and a lasting fault any."""
+    if fault.kind == "flush":
+        return [0.0], 0.0
+    if (length_ns := faults.length_ns(fault, document.deeds())) is None:
+        return lengths_s, None
+    own_s = significant(min(length_ns / S, MAX_LENGTH * unit_s))
+    nearest = min(lengths_s, key=lambda length_s: abs(length_s - own_s))
+    return [own_s if length_s == nearest else length_s for length_s in lengths_s], own_s
 
 
 def _disturbance(busy: Tested, component: str, own_load: float) -> tuple[str, float]:
@@ -151,20 +220,15 @@ def _grid(load: float, top: float, unit: str, cell_events_per_load: float) -> tu
     return loads, lengths, seeds
 
 
-def cell_trial(trial: Trial, setup: Setup, load: float, length_s: float, is_mitigated: bool) -> Trial:
-    """The trial of one cell, up to the horizon. With a length of 0 there is no disturbance."""
+def cell_trial(trial: Trial, setup: Setup, load: float, length_s: float | None, is_mitigated: bool) -> Trial:
+    """The trial of one cell, up to the horizon. Without a length there is no disturbance."""
     config = edits.with_load(steady(trial.config, setup["rates"]), load / setup["load"])
     config = edits.at_equilibrium(config, {name: cores * load for name, cores in setup["busy_cores_per_load"].items()})
     if is_mitigated:
         config = mitigations.mitigated(config, setup["mitigation"], setup["limits"])
-    kind, start_ns = setup["disturbance"], round(setup["start_s"] * S)
-    repair = {"crash": "restart", "pause": "resume"}.get(kind, kind)
-    steps = [(start_ns, kind, setup["slowdown"]), (start_ns + round(length_s * S), repair, 1.0)] if length_s else []
-    usual = {action.target: action.params["factor"] for action in trial.actions}  # a variant of the guesses may slow it down for good
-    actions = [
-        Action(at_ns, step, node, {"factor": factor * usual.get(node, 1.0)} if step == "slower" else {})
-        for at_ns, step, factor in steps
-        for node, role in config.instance_roles.items()
-        if role == setup["component"]
-    ]
-    return Trial(config, [*trial.actions, *actions], trial.seed, trial.slo, setup["start_s"] + length_s + setup["horizon_s"])
+    config, start_ns = edits.with_targets(config, [*trial.actions, *fault_of(setup)]), round(setup["start_s"] * S)
+    params = {"factor": setup["slowdown"]} if setup["disturbance"] == "slower" else {}
+    targets = [node for node, role in config.instance_roles.items() if role == setup["component"]]
+    fault = fault_of(setup) or [Action(0, setup["disturbance"], node, params) for node in targets]
+    actions = [] if length_s is None else faults.episode(fault, trial.actions, start_ns, start_ns + round(length_s * S))
+    return Trial(config, [*trial.actions, *actions], trial.seed, trial.slo, setup["start_s"] + (length_s or 0) + setup["horizon_s"])

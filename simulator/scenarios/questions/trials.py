@@ -17,7 +17,7 @@ from simulator.judges.service import MAX_ERROR_RATE
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions import edits
-from simulator.scenarios.questions.faults import LOADS, ON_INSTANCES, component_of, in_force
+from simulator.scenarios.questions.faults import IN_CONFIG, LOADS, ON_INSTANCES, component_of, in_force
 from simulator.scenarios.questions.wording import round_up, significant
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
@@ -75,17 +75,17 @@ def lasting_faults(document: ScenarioDocument) -> list[Action]:
     return [fault for fault in in_force(document.deeds()) if fault.kind not in ON_INSTANCES or fault.target in initial]
 
 
-def situation(document: ScenarioDocument) -> Trial:
-    """The user's diagram with its last load, and with the faults that are still in force at the end, from the start."""
+def situation(document: ScenarioDocument, faults: list[Action] | None = None) -> Trial:
+    """The user's diagram with `faults` from the start. By default these are the last load and the faults in force at the end."""
     config = cast(Config, document.options).model_copy(update={"nemesis": Config.model_fields["nemesis"].default})
-    faults = lasting_faults(document)
+    faults = lasting_faults(document) if faults is None else faults
     for deploy in (fault for fault in faults if fault.kind == "deploy"):
         config = edits.slowed(config, [], component_of(deploy), deploy.params["factor"], pauses=False)[0]
     for change in (fault for fault in faults if fault.kind in LOADS):
         for clients in config.clients:
             if clients.hostile == (change.kind == "attack") and clients.arrivals.law != "closed":
                 config = edits.edited(config, clients.name, arrivals=edits.scaled(clients.arrivals, change.params["factor"]))
-    return Trial(config, [fault for fault in faults if fault.kind not in (*LOADS, "deploy")], document.seed, document.objective)
+    return Trial(config, [fault for fault in faults if fault.kind not in IN_CONFIG], document.seed, document.objective)
 
 
 def is_steady(config: Config) -> bool:
@@ -119,14 +119,14 @@ class Lab:
         """`trial` with a duration and a warm-up. A load that varies keeps the duration of the scenario."""
         if trial.duration_s is not None:
             return trial
-        settling_s = max(self.document.warm_up_s, _settling_s(trial))
+        settled_s = max(self.document.warm_up_s, settling_s(trial))
         if not is_steady(trial.config):
             duration_s = self.document.duration_s
-            return replace(trial, duration_s=duration_s, warm_up_s=max(self.document.warm_up_s, min(settling_s, duration_s / 2)))
+            return replace(trial, duration_s=duration_s, warm_up_s=max(self.document.warm_up_s, min(settled_s, duration_s / 2)))
         arrivals = [clients.arrivals for clients in trial.config.clients if not clients.hostile]
         rate = sum(law.clients * 1000 / (law.think_ms + 10) if law.law == "closed" else getattr(law, "rate_per_s", 0) for law in arrivals)
         span_s = ceil(max(MIN_SPAN_S, min(MAX_SPAN_S, requests / max(rate, 1e-3), MAX_EVENTS / self.events_per_s(trial.config))))
-        warm_up_s = ceil(max(settling_s, span_s / 3, AUTOSCALING_WARM_UP_S * edits.autoscales(trial.config)))
+        warm_up_s = ceil(max(settled_s, span_s / 3, AUTOSCALING_WARM_UP_S * edits.autoscales(trial.config)))
         return replace(trial, duration_s=warm_up_s + span_s, warm_up_s=warm_up_s)
 
     def start(self, trial: Trial) -> Probe:
@@ -190,7 +190,7 @@ class Lab:
         return Objective(below_ms=round_up(max(MIN_SLO_MS, SLO_MARGIN * (light.p99_ms or 0))), failure_share=failure_share)
 
 
-def _settling_s(trial: Trial) -> float:
+def settling_s(trial: Trial) -> float:
     """The time that callers need to notice the faults, and a database to fail over."""
     if not trial.actions:
         return 0.0

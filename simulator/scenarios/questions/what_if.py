@@ -126,8 +126,8 @@ def warm(lab: Lab, trial: Trial, name: str) -> Answer:
     before, after = now.measured, provisioned(count).measured
     sentence = Phrase(
         N_(
-            "With a provisioned concurrency of {count}, cold starts go from {cold} % to {still} % of invocations and p99 from {before} to "
-            "{after}. The hourly cost goes from {cost} to {new_cost}."
+            "A provisioned concurrency of {count} takes cold starts from {cold} % to {still} % of invocations, p99 from {before} to "
+            "{after}, and the hourly cost from {cost} to {new_cost}."
         ),
         count=count,
         cold=percent(before.cold_share[name]),

@@ -1,7 +1,6 @@
-"""Numbers and lists as the answers to questions show them."""
+"""Numbers as the stored answers to questions have them."""
 
 from collections.abc import Sequence
-from functools import reduce
 from math import floor, log10
 
 from simulator.engine.words import N_
@@ -34,11 +33,6 @@ def latency(ms: float | None) -> str:
     return f"{number(ms)} ms" if ms < 1000 else f"{number(ms / 1000)} s"
 
 
-def seconds(value: float) -> str:
-    """A time with its unit."""
-    return f"{number(value)} s"
-
-
 def percent(share: float) -> str:
     """The number in front of a percent sign."""
     return number(100 * share, 2)
@@ -60,9 +54,3 @@ def slo_text(slo: Objective) -> Phrase:
         below=number(slo.below_ms, 6),
         most=most,
     )
-
-
-def listed(items: Sequence[str], most: int = 3) -> str:
-    """The first items with commas between them, and the number of the others."""
-    shown = reduce(lambda first, second: Phrase(N_("{first}, {second}"), first=first, second=second), items[:most])
-    return shown if len(items) <= most else Phrase(N_("{names} and {count} more"), names=shown, count=len(items) - most)

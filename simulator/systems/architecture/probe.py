@@ -1,6 +1,7 @@
 """Untraced runs for questions about a diagram: one that is measured as a whole, and one that its caller watches step by step."""
 
 from collections import deque
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -64,6 +65,7 @@ class Sample(NamedTuple):
     failed: int  # requests, and dead letters
     retries: int
     calls: tuple[int, ...]  # attempts, by component
+    dead_letters: int = 0
 
 
 class Probe:
@@ -87,16 +89,16 @@ class Probe:
         """The number of requests so far, including hostile ones."""
         return int(self._run.state.clients["sent"].sum())
 
-    def _advance(self, until_ns: int) -> None:
+    def _advance(self, until_ns: int, perform: Callable[[Action], object]) -> None:
         while self._actions and self._actions[0].at_ns < until_ns:
             action = self._actions.popleft()
             self._run.advance(action.at_ns)
-            self._run.apply(action)
+            perform(action)
         self._run.advance(until_ns)
         self._order.beat()
 
     def accepts(self, action: Action) -> bool:
-        """Perform an action at time 0, unless it would change nothing."""
+        """Perform an action now, unless it would change nothing."""
         try:
             self._run.apply(action)
         except ActionRefused:
@@ -104,8 +106,8 @@ class Probe:
         return True
 
     def sample(self, at_s: float) -> Sample:
-        """Advance to a time and read the counters. The order must have no warm-up."""
-        self._advance(min(round(at_s * S), self._order.duration_ns))
+        """Advance to a time and read the counters. Actions that do not apply are skipped. The order must have no warm-up."""
+        self._advance(min(round(at_s * S), self._order.duration_ns), self.accepts)
         state, requests = self._run.state, Requests(self._run)
         calls = np.bincount(state.links["target"], state.links["attempts"], len(state.components))
         return Sample(
@@ -116,6 +118,7 @@ class Probe:
             requests.failed + int(state.nodes["dead_letters"].sum()),
             int(state.links["retries"].sum()),
             tuple(map(int, calls)),
+            int(state.nodes["dead_letters"].sum()),
         )
 
     def measure(self) -> Measurement:
@@ -124,7 +127,7 @@ class Probe:
         step = max(1, order.duration_ns // order.samples)
         before = snapshot(run.state, current_backlog(run.state))
         for stop in sorted({*range(step, order.duration_ns, step), order.warm_ns, order.duration_ns} - {0}):
-            self._advance(stop)
+            self._advance(stop, run.apply)
             run.evidence.observe(stop, run.state)
             if stop == order.warm_ns:
                 before = snapshot(run.state, current_backlog(run.state))

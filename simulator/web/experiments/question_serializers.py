@@ -5,9 +5,11 @@ from rest_framework import serializers as s
 
 from simulator.runs import Mistake
 from simulator.web.api import shapes
+from simulator.web.api.schema import REPORT
 
 QUESTIONS = ("slower", "down", "size", "warm", "capacity", "recovery")
 MITIGATIONS = ("retry_budget", "load_shedding")
+DISTURBANCES = ("slower", "pause", "crash", "zone_fails", "isolate", "partition", "cut", "delay_link", "lose", "rate", "attack", "flush")
 TONES = ("good", "warning", "bad")
 
 
@@ -24,7 +26,7 @@ class NewQuestion(s.Serializer):
         allow_null=True,
         allow_blank=True,
         trim_whitespace=False,
-        help_text=N_("The component in question. For a recovery map, the one to disturb; by default the first to saturate."),
+        help_text=N_("The component in question. For a recovery map, the one to disturb, if not the scenario's last fault."),
     )
     mitigation = s.ChoiceField(choices=MITIGATIONS, required=False, allow_null=True)
 
@@ -84,9 +86,10 @@ class QuestionAnswer(s.Serializer):
 class RecoveryMap(s.Serializer):
     """`drawn.rows` and `mitigated.rows` have a list of cells for each of `loads`, or null until it has been computed."""
 
-    component = s.CharField()
+    component = s.CharField(allow_blank=True)
     components = s.ListField(child=s.CharField())
-    disturbance = s.ChoiceField(choices=("slower", "pause", "crash"))
+    disturbance = s.ChoiceField(choices=DISTURBANCES)
+    fault = s.CharField(allow_null=True)
     slowdown = s.FloatField()
     mitigation = s.ChoiceField(choices=MITIGATIONS)
     mitigations = s.ListField(child=s.CharField())
@@ -123,6 +126,7 @@ class TaskExperiment(s.Serializer):
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
     mine = s.BooleanField()
+    report = REPORT(allow_null=True)
 
 
 class QuestionShape(TaskExperiment):

@@ -16,7 +16,7 @@ from simulator.runs.models import Experiment
 from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import PAGING, Api, checked, paged
-from simulator.web.api.schema import REPORT, operation
+from simulator.web.api.schema import operation
 from simulator.web.experiments.question_serializers import TaskExperiment
 
 
@@ -35,8 +35,6 @@ class Repeated(s.Serializer):
 
 class RepeatsShape(TaskExperiment):
     """Repeats with other seeds. They are an experiment with the same id. `report` is null until all are done."""
-
-    report = REPORT(allow_null=True)
 
 
 def shown_repeats(row: Experiment, who: Who) -> dict[str, object]:

@@ -23,17 +23,17 @@ function Page({ first, urls }) {
   const refresh = () => ask("GET", url).then(setQuestion);
   const cancel = () => ask("POST", `${experiment}cancel/`).then(refresh);
   const share = () => askSure("PATCH", experiment, { visibility: "unlisted" }).then(refresh).catch(refused);
+  const component = question.component ?? (question.map?.fault ? "" : question.map?.component);
   async function askAgain(changes) {
     if (isGoing(question) && question.mine) await cancel().catch(refused);
-    const { component, mitigation } = question.map;
-    await opener.open(QUESTIONS, { like: question.id, question: "recovery", component, mitigation, ...changes });
+    await opener.open(QUESTIONS, { like: question.id, question: "recovery", component, mitigation: question.map.mitigation, ...changes });
   }
   return html`<header class="question-head">
       ${history.length > 1 && html`<button type="button" class="button quiet icon question-back" aria-label=${t("Back")}
         onClick=${() => history.back()}>${icon("down")}</button>`}
       <h1>${question.heading}</h1>
       <span class="quiet-text">${t("experiment on {title}", { title: question.title })}</span>
-      ${question.map && html`<${Choices} map=${question.map} disabled=${opener.busy} change=${askAgain} />`}
+      ${question.map && html`<${Choices} map=${question.map} component=${component} disabled=${opener.busy} change=${askAgain} />`}
       <span class="row question-tools">
         ${isGoing(question) && question.mine && html`<button type="button" class="button" onClick=${() => cancel().catch(refused)}>${t("Cancel")}</button>`}
         <a class="button" href=${`${url}results.csv`} download>${t("Download CSV")}</a>
@@ -49,10 +49,11 @@ function Page({ first, urls }) {
 }
 
 /** Another choice starts a new map. */
-function Choices({ map, disabled, change }) {
+function Choices({ map, component, disabled, change }) {
   const titles = { retry_budget: t("Retry budget"), load_shedding: t("Load shedding") };
-  return html`<label>${t("Disturb")} <select name="component" value=${map.component} disabled=${disabled}
+  return html`<label>${t("Disturb")} <select name="component" value=${component} disabled=${disabled}
       onChange=${(event) => change({ component: event.target.value })}>
+      ${map.fault && html`<option value="">${map.fault}</option>`}
       ${map.components.map((name) => html`<option value=${name}>${name}</option>`)}
     </select></label>
     ${map.mitigations.length > 1 && html`<label>${t("Mitigation")} <select name="mitigation" value=${map.mitigation} disabled=${disabled}

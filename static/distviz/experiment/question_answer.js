@@ -1,7 +1,6 @@
-// The answer to a question about an architecture: a sentence, the cases that were measured, and the assumptions.
+// The report of a question about an architecture, small enough for the inspector. Each measured case opens its run.
 
 import { html } from "../lib/html.js";
-import { percent, span, three } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { unattended } from "../lib/unattended.js";
 import { isGoing, QUESTIONS, useOpener } from "./question_api.js";
@@ -13,26 +12,24 @@ export function unbroken(text) {
 
 /** `apply(config)`: offered if the answer recommends a change. `linked`: links to the question's own page. */
 export function Answer({ question, apply, linked }) {
-  const { sentence, tone, cases, notes, guesses, assumptions, change } = question.answer;
+  const { severity, headline, basis, findings, warnings, tables: [cases] } = question.report;
+  const { change } = question.answer;
   const { open, busy, error } = useOpener();
-  const priced = cases.some(({ cost_per_h }) => cost_per_h > 0);
-  return html`<div class=${`question-answer ${tone}`}>
-    <p class="question-sentence">${unbroken(sentence)}</p>
+  return html`<div class=${`question-answer is-${severity}`}>
+    <p class="question-sentence">${unbroken(headline)}</p>
     ${change && apply && html`<button type="button" class="button primary" data-apply onClick=${() => apply(change.config)}>${change.title}</button>`}
     <table>
-      <thead><tr><td></td><th scope="col">p99</th><th scope="col">${t("Errors")}</th><th scope="col">${t("Cost/h")}</th></tr></thead>
-      <tbody>${cases.map((row, number) => html`<tr class=${row.meets_slo ? "" : "missed"}>
+      <thead><tr><td></td>${cases.columns.map(({ title }) => html`<th scope="col">${title}</th>`)}</tr></thead>
+      <tbody>${cases.rows.map(({ name, cells }, number) => html`<tr>
         <th scope="row"><button type="button" disabled=${busy} title=${t("Watch this run")}
-          onClick=${() => open(`${QUESTIONS}${question.id}/run/`, { case: number })}>${row.title}</button></th>
-        <td>${row.stable ? span(row.p99_ms === null ? null : row.p99_ms * 1e6) : t("unstable")}</td>
-        <td>${percent(row.errors, row.errors < 0.01 ? 2 : row.errors < 0.1 ? 1 : 0)}</td>
-        <td>${priced ? three(row.cost_per_h) : "–"}</td>
+          onClick=${() => open(`${QUESTIONS}${question.id}/run/`, { case: number })}>${name}</button></th>
+        ${cells.map((cell) => html`<td class=${cell.severity ? "missed" : ""}>${cell.text}</td>`)}
       </tr>`)}</tbody>
     </table>
     ${error && html`<p class="note warning">${error}</p>`}
-    ${notes.map((note) => html`<p>${unbroken(note)}</p>`)}
-    ${guesses && html`<p class="question-guesses">${unbroken(guesses)}</p>`}
-    <p class="question-assumptions">${unbroken(assumptions.join(" "))} ${linked && html`<a href=${question.url}>${t("Open as a page")}</a>`}</p>
+    ${findings.map(({ title }) => html`<p>${unbroken(title)}</p>`)}
+    ${warnings.map((text) => html`<p class="question-guesses">${unbroken(text)}</p>`)}
+    <p class="question-assumptions">${unbroken(basis)} ${linked && html`<a href=${question.url}>${t("Open as a page")}</a>`}</p>
   </div>`;
 }
 

@@ -3,6 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
+import { Findings, VerdictCard } from "../results/report.js";
 import { Progress, unbroken } from "./question_answer.js";
 import { QueueChart } from "./recovery_chart.js";
 import { Legend, placeText, RecoveryMap, Tally } from "./recovery_map.js";
@@ -45,23 +46,13 @@ export function Recovery({ question, url, opener }) {
       <a href="/systems/architecture/">${t("What is modelled, and what is left out")}</a></p>`;
 }
 
-/** Numbers with their units in bold. */
-function emphasised(sentence) {
-  return unbroken(sentence).split(/([\d,.]+\u00a0s)(?![a-z])/).map((part, number) => (number % 2 ? html`<b>${part}</b>` : part));
-}
-
 function Verdict({ question, apply, busy }) {
-  const { verdict, guesses, mitigation } = question.map;
-  const title = mitigation === "retry_budget" ? t("Add the retry budget to my diagram") : t("Add load shedding to my diagram");
-  return html`<section class=${`recovery-verdict ${verdict?.tone ?? ""}`}>
-    <div>
-      <div role="status">
-        ${verdict && html`<p class="recovery-sentence"><strong>${verdict.word}</strong> ${emphasised(verdict.sentence)}</p>
-          <p>${unbroken(verdict.details.join(" "))}</p>`}
-        ${verdict && guesses && html`<p class="recovery-guesses">${unbroken(guesses)}</p>`}
-      </div>
-      <${Progress} question=${question} />
-    </div>
-    ${verdict?.helps && html`<button type="button" class="button primary" disabled=${busy} onClick=${apply}>${title}</button>`}
-  </section>`;
+  const { report, map } = question;
+  const title = map.mitigation === "retry_budget" ? t("Add the retry budget to my diagram") : t("Add load shedding to my diagram");
+  return html`<div class="report recovery-verdict">
+    <div role="status">${report && html`<${VerdictCard} report=${report} />`}</div>
+    ${report && html`<${Findings} report=${report} />`}
+    ${map.verdict?.helps && html`<button type="button" class="button primary" disabled=${busy} onClick=${apply}>${title}</button>`}
+    <${Progress} question=${question} />
+  </div>`;
 }

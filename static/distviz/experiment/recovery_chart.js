@@ -24,7 +24,7 @@ function clipped(points, until) {
 
 /** Long enough to show each recovery, and no longer than the longest run. */
 function extent(cells, length_s) {
-  const wanted = Math.max(3 * length_s, ...cells.map(({ state, recovery_s }) => (state === "slow" ? Infinity : 1.3 * (length_s + (recovery_s ?? 0)))));
+  const wanted = Math.max(1, 3 * length_s, ...cells.map(({ state, recovery_s }) => (state === "slow" ? Infinity : 1.3 * (length_s + (recovery_s ?? 0)))));
   return Math.min(wanted, Math.max(length_s, ...cells.map(({ queue }) => queue.at(-1)[0])));
 }
 

@@ -8,9 +8,15 @@ import { LazyModule } from "../../../controls/lazy.js";
 const questions = new LazyModule(() => import("../questions/panel.js"));
 const Panel = questions.component("Questions");
 
+/** The server asks about the fault that is listed last, so the user's own follow those that the scenario schedules. */
+function scenarioOf({ wanted, desk }) {
+  const isOwn = ({ at_ns, kind }) => desk.lanes.value[0].run.journal.some((own) => own.at_ns === at_ns && own.kind === kind);
+  return wanted.value && { ...wanted.value, actions: [...wanted.value.actions].sort((a, b) => isOwn(a) - isOwn(b)) };
+}
+
 /** `component`: a name, or null for the whole system. */
 export function Questions({ workbench, component }) {
-  const scenario = workbench.wanted.value;
+  const scenario = scenarioOf(workbench);
   if (workbench.desk.blank || !scenario || (component && !scenario.config.parts.some(({ name }) => name === component))) return null;
   const given = { scenario, component, stale: workbench.stale.value, apply: (config) => workbench.applyConfig(config) };
   return html`<${Guard} View=${Panel} given=${given} title=${t("Questions")} />`;
@@ -20,7 +26,7 @@ export function Questions({ workbench, component }) {
 export async function askAbout(workbench, key, component) {
   workbench.show(component ? { components: [component] } : null);
   await questions.load();
-  await questions.exports?.ask(key, workbench.wanted.peek(), component);
+  await questions.exports?.ask(key, scenarioOf(workbench), component);
 }
 
 /** The questions as commands of a menu. */
