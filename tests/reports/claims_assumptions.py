@@ -37,17 +37,18 @@ assumption = Checkers()
 
 @dataclass
 class When:
-    """The times of an assumption. No `stop` means until the end of the run."""
+    """The times of an assumption. No `stop` means until the end of the run, unless `is_start_only`."""
 
     trace: Trace
     start: Shown | None
     stop: Shown | None
+    is_start_only: bool
 
     def matches(self, periods: Iterable[Span], may_begin_earlier: bool = False) -> bool:
         """Whether it is one of the periods. may_begin_earlier: another fault may have had the same effect already."""
         return any(
             (self.start.fits(start) or (may_begin_earlier and start < self.start.value))
-            and (self.stop.fits(stop) if self.stop else stop == inf)
+            and (self.stop.fits(stop) if self.stop else stop == inf or (self.is_start_only and stop >= self.start.low))
             for start, stop in periods
         )
 
@@ -64,9 +65,10 @@ class When:
 
 
 def check_assumption(trace: Trace, text: str) -> None:
-    """Raise FalseClaimError unless the trace shows it."""
+    """Raise FalseClaimError unless the trace shows it. Random faults may end a lasting fault, so with them "at" names only its start."""
     what, at, start, stop = TIMED.fullmatch(text).groups()
-    assumption.check(When(trace, (at or start) and Shown.read(at or start), stop and Shown.read(stop)), what)
+    is_start_only = bool(at and trace.document.config.get("nemesis", {}).get("rate_per_s"))
+    assumption.check(When(trace, (at or start) and Shown.read(at or start), stop and Shown.read(stop), is_start_only), what)
 
 
 def check_complete(trace: Trace, assumptions: Iterable[str]) -> None:

@@ -30,6 +30,11 @@ def require_latency(trace: Trace, statistic: str, shown: Shown) -> None:
     require(shown.fits(actual, actual * BUCKET if statistic.startswith("p") else 0), f"the {statistic} latency is {seconds(actual)}")
 
 
+def oldest_pending_ns(trace: Trace) -> float:
+    """The age of the oldest request that is pending at the end; 0 if none is."""
+    return trace.end_ns - trace.requests.pending.sent.min(initial=trace.end_ns)
+
+
 def crash_losses(trace: Trace) -> Requests:
     """The requests that failed in a way that only a crash causes."""
     return trace.requests.having(*CRASH_OUTCOMES)
@@ -170,13 +175,17 @@ def not_resumed(reading: Reading) -> None:
     require(reading.trace.outages and reading.trace.outages[-1][1] == inf, "the last operation succeeded")
 
 
-@claim("{N} {OPS} had been pending for (?:{TEXT} )?{T} when the run ended")
-def hanging(reading: Reading, count: int, up_to: str | None, age: Shown) -> None:
-    """That many for that long, unless the sentence says "up to"."""
-    ages = reading.trace.end_ns - reading.trace.requests.pending.sent
-    require(len(ages) and age.fits(ages.max()), f"the oldest was pending for {seconds(ages.max(initial=0))}")
-    actual = len(ages) if up_to == "up to" else sum(ages >= age.low)
-    require(count == actual, f"{actual} of the {len(ages)} pending ones had been pending for that long")
+@claim("no {OPS} succeeded, so there is no verdict")
+def no_verdict(reading: Reading) -> None:
+    """In the whole run, after the warm-up."""
+    require(not reading.trace.requests.ok, f"{len(reading.trace.requests.ok)} succeeded")
+
+
+@claim("the oldest pending {OPS} had waited {T} when the run ended")
+def hanging(reading: Reading, age: Shown) -> None:
+    """Since it was sent."""
+    actual = oldest_pending_ns(reading.trace)
+    require(actual and age.fits(actual), f"it had waited {seconds(actual)}")
 
 
 @claim("The run ended with {N} requests? overdue")
@@ -194,16 +203,18 @@ def p99(reading: Reading, shown: Shown) -> None:
     require_latency(reading.trace, "p99", shown)
 
 
-@claim("{P} of the failures occurred while instances of {NAME} were down")
+@claim("{P} of the failures are calls to {NAME} that reached no running instance or were lost in a crash")
 def failed_while_down(reading: Reading, share: Shown, part: str) -> None:
-    """At most those that overlapped the downtime, and at least those that a crash ended during it."""
-    trace, failures = reading.trace, reading.trace.requests.failed
-    overlapping, inside = np.zeros((2, len(failures)), bool)
-    for node in (node for node in trace.health if node.rpartition("-")[0] == part):
-        for start, stop in trace.while_node(node, lambda row: row["state"] != "up"):
-            overlapping |= (failures.sent <= stop) & (failures.done >= start)
-            inside |= (failures.sent >= start) & (failures.done <= stop) & np.isin(failures.outcome, CRASH_OUTCOMES)
-    require(share.within(inside.mean(), overlapping.mean()), f"{inside.mean():.0%} to {overlapping.mean():.0%} did")
+    """At most the failed requests with such a call, and at least those that a crash ended and that had no such call to another component.
+
+    A caller passes the outcome of a call on, so a call that was not lost counts only if it never began.
+    """
+    trace, calls, failures = reading.trace, reading.trace.branch.exported, reading.trace.requests.failed
+    never_began = np.isin(calls["outcome"], CRASH_OUTCOMES) & (calls["began_ns"] == inf)
+    hit = (never_began | np.isin(calls["outcome"], ("crashed", "lost"))) & (calls["caller"] != "")
+    here, elsewhere = (np.isin(failures.number, calls["request"][hit & mask]) for mask in (trace.callees == part, trace.callees != part))
+    least, most = (here & ~elsewhere & np.isin(failures.outcome, CRASH_OUTCOMES)).mean(), here.mean()
+    require(share.within(least, most), f"{least:.1%} to {most:.1%} are")
 
 
 @claim(

@@ -1,12 +1,14 @@
 """Checks sentences that count anomalies, losses and unhealthy partitions or blocks.
 
-Stale reads, lost updates and failed attempts are recounted from operations and node fields, and GAUGES and THREATS come from the
+Stale reads, lost updates, write skews and failed attempts are recounted from operations and node fields. GAUGES and THREATS come from the
 segments. For METRICS the trace has no record of its own, so the sentence is compared with the summary, which the systems' tests recount.
 """
 
 import re
 from collections import defaultdict
 from math import inf
+
+import numpy as np
 
 from tests.reports.claims_text import Shown, claim, require, seconds
 from tests.reports.claims_trace import Levels, Reading, Trace
@@ -32,7 +34,6 @@ METRICS = {
     "records? read more than once": ("read_again",),
     "records? skipped by consumers": ("passed_over",),
     "reads? that violates? causality": ("missed",),
-    "write skew anomal(?:y|ies)": ("write_skews",),
     "records? appended twice": ("twice",),
     "unavailable blocks? at the end": ("unavailable",),
 }
@@ -51,6 +52,8 @@ def recount(trace: Trace, noun: str) -> tuple[float, float]:
         return len(reads[0]), len(reads[1])
     if re.fullmatch("lost updates?", noun):
         return lost_updates(trace)
+    if re.fullmatch("write skews?", noun):
+        return write_skews(trace)
     if re.fullmatch("failed task attempts?", noun):
         count = len({row["attempt"] for change in trace.field("ended") for row in change["value"] if row["how"] == "failed"})
         return count, count
@@ -115,6 +118,22 @@ def lost_updates(trace: Trace) -> tuple[int, int]:
     return sum(count > 0 for count in keys_lost), sum(keys_lost) + unknown
 
 
+def write_skews(trace: Trace) -> tuple[int, int]:
+    """There is one if two transactions each read a version that only the other overwrote.
+
+    Longer cycles of dependencies are write skews too (G2-item), so the greatest count is that of the transactions on any cycle.
+    """
+    committed = [row["result"] for row in trace.operations if row["outcome"] == "ok"]
+    reads, writes = ([{(key, str(value)) for kind, key, value in steps if kind == wanted} for steps in committed] for wanted in "rw")
+    overwritten = [{version for version in read if version[0] in dict(written)} for read, written in zip(reads, writes, strict=True)]
+    missed = np.array([[bool((read - own) & other) for other in overwritten] for read, own in zip(reads, overwritten, strict=True)])
+    precedes = missed | np.array([[bool(written & read) for read in reads] for written in writes])
+    for middle in range(len(committed)):
+        precedes |= np.outer(precedes[:, middle], precedes[middle])
+    unknown = sum(row["outcome"] not in ("ok", "fail") for row in trace.operations)
+    return int((missed & missed.T).any()), precedes.trace() + unknown
+
+
 def unread_writes(trace: Trace) -> list[dict]:
     """The acknowledged writes that may be lost: no read returned them, though their key was read afterwards."""
     reads = defaultdict(list)
@@ -157,6 +176,14 @@ def counted(reading: Reading, count: int, noun: str) -> None:
     require(least <= count <= most, f"there were {least} to {most}")
     if noun.startswith("stale read") and "stale" in reading.trace.document.facts.gauges:
         require(count == reading.trace.gauge("stale").final, f"the stage counts {reading.trace.gauge('stale').final}")
+
+
+@claim("there (?:was|were) at least {N} {TEXT}")
+def counted_at_least(reading: Reading, count: int, noun: str) -> None:
+    """A lower bound, over the whole run."""
+    reading.subject = noun
+    most = recount(reading.trace, noun)[1]
+    require(0 < count <= most, f"there were at most {most}")
 
 
 @claim("The count rose between {T} and {T}")

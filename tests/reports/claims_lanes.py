@@ -37,11 +37,20 @@ class Lanes:
 
 @dataclass
 class Problem:
-    """What a lane "has". absent_below: a lane that "does not" has less than this share of it; 0 for none at all."""
+    """What a lane "has". absent_below: a lane that "does not" has less than this share of it; 0 for none at all.
+
+    is_minimum: the sentence says "at least".
+    """
 
     measure: Measure
     shown: Shown
     absent_below: float = 0
+    is_minimum: bool = False
+
+    def fits(self, trace: Trace, factor: float = 1) -> bool:
+        """Whether the trace has the amount that is shown, give or take a factor."""
+        least, most = self.measure(trace)
+        return self.shown.within(0 if self.is_minimum else least / factor, most * factor)
 
 
 def numbered(text: str, titles: tuple[str, ...]) -> str:
@@ -90,6 +99,17 @@ def _outage(_context: None, span: Shown) -> Problem:
 @has("an outage that does not end")
 def _endless_outage(_context: None) -> Problem:
     return _yes(lambda trace: trace.outages and trace.outages[-1][1] == inf and trace.outages[-1][0] < 0.97 * trace.end_ns)
+
+
+@has("an? {OPS} that hangs")
+def _hanging(_context: None) -> Problem:
+    """One that has waited longer than the p99 latency may hang. One that has waited far longer, and for a fifth of the run, does."""
+
+    def hangs(trace: Trace) -> Range:
+        age_ns, usual_ns = claims_clients.oldest_pending_ns(trace), trace.requests.latency_ns("p99") if trace.requests.ok else 0
+        return float(age_ns > max(10 * usual_ns, trace.end_ns / 5)), float(age_ns > usual_ns)
+
+    return Problem(hangs, Shown(1, 0))
 
 
 @has("a backlog of (?:up to )?{N} (?:request|message)s")
@@ -169,6 +189,11 @@ def _count(_context: None, count: int, noun: str) -> Problem:
     return Problem(lambda trace: claims_counts.recount(trace, noun), Shown(count, 0))
 
 
+@has("at least {N} {TEXT}")
+def _least_count(_context: None, count: int, noun: str) -> Problem:
+    return Problem(lambda trace: claims_counts.recount(trace, noun), Shown(count, 0), is_minimum=True)
+
+
 @lane_claim("in (?:every lane|{LANES}), {TEXT}")
 def in_lanes(lanes: Lanes, numbers: list[int] | None, sentence: str) -> None:
     """A sentence about one run holds for each of them, and so do those that follow it."""
@@ -244,14 +269,14 @@ def below_capacity(lanes: Lanes, numbers: list[int], server: str) -> None:
         require(server not in claims_queues.growing_queues(reading.trace), "its queue keeps growing")
 
 
-@lane_claim("It serves about {X} requests? a second when it is busy")
+@lane_claim("When it is busy, it serves about {X}/s")
 def server_capacity(lanes: Lanes, rate: Shown) -> None:
     """Estimated from the lane in which it served most."""
     actual, error = min((claims_queues.capacity(trace, lanes.subject) for trace in lanes.traces), key=lambda estimate: estimate[1])
     require(rate.fits(actual, actual * error), f"it serves about {actual:.3g}")
 
 
-@lane_claim("{LANES} sends it {X}, and {LANES} {X}")
+@lane_claim("{LANES} sends it {X}/s, and {LANES} {X}/s")
 def server_load(lanes: Lanes, first: list[int], first_rate: Shown, second: list[int], second_rate: Shown) -> None:
     """The sentence names no period: any last part of the run will do, as long as the server's speed was the final one."""
     for number, rate in ((first[0], first_rate), (second[0], second_rate)):
@@ -307,9 +332,9 @@ def have_problems(lanes: Lanes, text: str) -> list[Problem]:
         problem = has.check(lanes.traces, match[2])
         problems.append(problem)
         for trace in named:
-            require(problem.shown.within(*problem.measure(trace)), f"“{clause}”, but one has {problem.measure(trace)}")
-        for least, most in map(problem.measure, alike):
-            require(problem.shown.within(least / 2, most * 2), f"“{clause}”, but that has {least:.6g} to {most:.6g}")
+            require(problem.fits(trace), f"“{clause}”, but one has {problem.measure(trace)}")
+        for trace in alike:
+            require(problem.fits(trace, 2), f"“{clause}”, but that has {problem.measure(trace)}")
     return problems
 
 

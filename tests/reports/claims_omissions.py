@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from math import inf
 
 from simulator.engine.clock import S
+from tests.reports.claims_clients import oldest_pending_ns
 from tests.reports.claims_counts import stale_reads
 from tests.reports.claims_queues import growing_queues
 from tests.reports.claims_systems import chosen_ns, doubts
@@ -44,9 +45,12 @@ def _client_facts(trace: Trace) -> Iterator[Fact]:
     for start, stop in trace.outages:
         if min(stop, trace.end_ns) - start > long_ns:
             affected = requests.where((requests.done > start) & (requests.sent < stop))
-            if len(affected.failed) >= 5 or (affected.done.clip(max=trace.end_ns) - affected.sent).max(initial=0) > long_ns:
+            delayed = affected.where(affected.done.clip(max=trace.end_ns) - affected.sent > long_ns)
+            if len(affected.failed) == len(delayed.failed) == len(delayed) == 1:  # one timeout is not evidence of an outage
+                yield f"an operation failed after a long wait, at {seconds(delayed.done[0])}", f"{OUTAGE}|failed"
+            elif len(affected.failed) >= 5 or delayed:
                 yield f"clients waited and nothing succeeded from {seconds(start, stop)}", f"{OUTAGE}|pending"
-    if (age_ns := trace.end_ns - requests.pending.sent.min(initial=inf)) > long_ns:
+    if (age_ns := oldest_pending_ns(trace)) > long_ns:
         yield f"an operation has been pending for {seconds(age_ns)}", f"{OUTAGE}|pending|overdue|queue|backlog|keeps? up"
 
 

@@ -10,10 +10,12 @@ import numpy as np
 
 from simulator.engine.clock import S
 from tests.reports.claims_text import Shown, claim, require, seconds
-from tests.reports.claims_trace import EVERYWHERE, Levels, Reading, Trace
+from tests.reports.claims_trace import EVERYWHERE, Levels, Reading, Trace, spans
 
 ITEMS = "(?:request|message)s?"
 REFUSALS = ("rejected", "limited")
+FIGURE_SPAN_NS = 2 * S
+"""A figure of a component describes at most this much time before its sample."""
 STANDARD_ERRORS = 4
 """How far a service time that is estimated from the requests may be off."""
 
@@ -37,11 +39,10 @@ def keeps_up(reading: Reading) -> None:
     require(len(last.failed) <= len(last.ok), f"{len(last.failed)} of the last {len(last)} requests failed")
 
 
-@claim("the system does not keep up", "the load exceeds the capacity")
+@claim("the system does not keep up")
 def does_not_keep_up(reading: Reading) -> None:
     """Some queue is still growing in the last tenth of the run."""
     trace = reading.trace
-    reading.period = Shown(0.9 * trace.end_ns, 0), reading.end
     rising = [queue for queue in trace.queues.values() if queue.final > max(5, queue.between(0.9 * trace.end_ns, inf).min())]
     require(rising, "no queue grows at the end")
 
@@ -63,7 +64,7 @@ def queue_grows(reading: Reading, place: str, rate: Shown) -> None:
     require(queue.final > queue.between(0.8 * end_ns, inf).min(), f"it has stopped growing, at {queue.final}")
 
 
-@claim("the queues grow by about {X} (?:request|message)s? a second")
+@claim("the queues grow by about {X} a second")
 def queues_grow(reading: Reading, rate: Shown) -> None:
     """All together."""
     queue_grows(reading, EVERYWHERE, rate)
@@ -127,14 +128,14 @@ def length_at(reading: Reading, moment: Shown, count: int, place: str) -> None:
     require(count in lengths, f"{lengths.min()} to {lengths.max()} were")
 
 
-@claim("Serving them would take {T}")
+@claim("Serving them would take about {T}")
 def time_to_serve(reading: Reading, shown: Shown) -> None:
-    """At the rate at which the server has served since its speed last changed."""
+    """At the rate at which the server has served since its speed last changed. "About" allows two significant digits."""
     trace = reading.trace
     require(trace.health[reading.place][-1]["state"] in ("up", "draining"), f"{reading.place} is not serving")
     rate, error = capacity(trace, reading.place)
     actual = reading.levels.final / rate * S
-    require(shown.fits(actual, actual * error), f"it would take about {seconds(actual)}")
+    require(shown.fits(actual, actual * (error + 0.05)), f"it would take about {seconds(actual)}")
 
 
 @claim("Unstable: the offered load is {P} of the servers' capacity, so the queues grow for as long as the load lasts")
@@ -151,23 +152,8 @@ def offered_load(reading: Reading, share: Shown) -> None:
 @claim("Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts")
 def load_exceeds_capacity(reading: Reading) -> None:
     """Retries are load too, so this goes by the queues."""
-    require(_growth(reading, EVERYWHERE) > 0, "the queues do not grow")
-
-
-@claim("Unstable: {NAME} is overloaded, so its queue grows for as long as the load lasts")
-def server_overloaded(reading: Reading, server: str) -> None:
-    """In the period of the finding."""
-    require(_growth(reading, server) > 0, "its queue does not grow")
-
-
-@claim("Unstable: {N} servers are overloaded; the queue at {NAME} grows fastest")
-def servers_overloaded(reading: Reading, count: int, fastest: str) -> None:
-    """A queue that grew by 100 is certainly overloaded, and one that did not grow is not."""
-    growth = {name: _growth(reading, name) for name in reading.trace.queues if name.startswith("server")}
-    least, most = (sum(amount > limit for amount in growth.values()) for limit in (100, 0))
-    require(least <= count <= most, f"{least} to {most} queues grow")
-    slack = np.ptp(reading.trace.queues[fastest].near(reading.period[0], reading.trace.step_ns))
-    require(growth[fastest] + slack >= max(growth.values()), f"it grew by {growth[fastest]}, and another by {max(growth.values())}")
+    queue = reading.trace.queues[EVERYWHERE]
+    require(queue.final > queue.near(reading.period[0], 0)[-1], "the queues do not grow")
 
 
 @claim("{N} of {N} messages in {NAME} are overdue, dead-lettered or lost")
@@ -182,21 +168,26 @@ def overdue_messages(reading: Reading, count: int, of: int, queue: str) -> None:
     require(dead + lost <= count <= dead + lost + backlog, f"{dead} are dead letters, {lost} lost and {backlog} unprocessed")
 
 
-@claim("{NAME} would saturate first, at {P} utilisation now", "{NAME} would saturate first: (?:it is at |its busiest .* at )?{P} .*")
+@claim("{NAME} would saturate first, with a mean utilisation of {P}")
 def would_saturate(reading: Reading, part: str, share: Shown) -> None:
-    """ "Now" and the present tense mean the end of the run: any window of its last quarter will do."""
+    """Of its cores or its pool, over the run. No other component has more."""
     trace = reading.trace
-    recent = trace.sample_times >= 0.75 * trace.end_ns
-    used = [_column(trace, name, part)[recent] for name in ("utilisation", "pool_utilisation")]
-    ranges = " and ".join(f"{values.min():.1%} to {values.max():.1%}" for values in used)
-    require(any(share.within(values.min(), values.max()) for values in used), f"in the last quarter, its cores and pool are at {ranges}")
+    means = np.maximum(_mean(trace, "utilisation"), _mean(trace, "pool_utilisation"))
+    actual, busiest = means[list(trace.parts).index(part)], list(trace.parts)[means.argmax()]
+    require(share.fits(actual, actual / 100), f"its mean utilisation is {actual:.2%}")
+    require(share.fits(means.max(), actual / 100), f"{busiest} has {means.max():.2%}")
 
 
-@claim("No component is saturated")
-def none_saturated(reading: Reading) -> None:
-    """At the end."""
-    trace = reading.trace
-    require(trace.queues[EVERYWHERE].final < 50 and trace.figure("utilisation")[-1].max() < 0.99, "one is full or has a long queue")
+@claim("{NAME} was the bottleneck between {T} and {T}")
+def was_bottleneck(reading: Reading, part: str, start: Shown, stop: Shown) -> None:
+    """It was under strain at both ends of the period, and for most of it."""
+    trace, times = reading.trace, reading.trace.sample_times
+    inside = _strained(trace, part)[(start.low <= times) & (times <= stop.high)]
+    require(len(inside) and stop.low <= trace.end_ns, "that period is not in the run")
+    require(inside.mean() > 0.5, f"it was under strain for {inside.mean():.0%} of that time")
+    for moment in (start, stop):
+        is_near = abs(times - moment.value) <= moment.rounding + trace.step_ns
+        require(_strained(trace, part)[is_near].any(), f"it was not under strain at {seconds(moment.value)}")
 
 
 @claim(
@@ -306,9 +297,26 @@ def _require_backlog(reading: Reading, start: Shown, stop: Shown | None) -> None
         require(length <= inside.max() / 2, f"{length} were queued at {seconds(moment.value)}, and {inside.max()} at the peak")
 
 
-def _growth(reading: Reading, place: str) -> float:
-    queue = reading.trace.queues[place]
-    return queue.final - queue.near(reading.period[0], 0)[-1]
+def _mean(trace: Trace, figure: str) -> np.ndarray:
+    """By component, after the warm-up. The spans of successive samples overlap, so this takes adjacent ones, from the end."""
+    values, spans_ns = trace.figure(figure), trace.figure("span_ns", 1)[:, 0]
+    samples, until_ns = [], trace.end_ns
+    while until_ns > trace.document.warm_up_ns:
+        samples.append(trace.sample_times.searchsorted(until_ns))
+        until_ns -= spans_ns[samples[-1]]
+    return np.average(values[samples], axis=0, weights=spans_ns[samples])
+
+
+def _strained(trace: Trace, part: str) -> np.ndarray:
+    """For each sample, whether the component was full, had a queue or a fault, or failed a call in the span before it."""
+    calls, times = trace.branch.exported, trace.sample_times
+    is_full = np.maximum(_column(trace, "utilisation", part), _column(trace, "pool_utilisation", part)) > 0.9
+    signs = is_full | (trace.queues[part].last[1:] > 5)
+    for rows in _instances(trace, part):
+        for start, stop in spans((row["at_ns"], row["state"] != "up") for row in rows):
+            signs |= (start <= times) & (times <= stop)
+    moments = np.sort(np.append(times[signs], calls["done_ns"][(trace.callees == part) & (calls["outcome"] != "ok")]))
+    return moments.searchsorted(times, "right") > moments.searchsorted(times - FIGURE_SPAN_NS - trace.step_ns)
 
 
 def _column(trace: Trace, figure: str, part: str) -> np.ndarray:

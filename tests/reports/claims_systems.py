@@ -133,6 +133,21 @@ def job_incomplete(reading: Reading) -> None:
     require("ok" not in reading.trace.requests.outcome[-1:], "it completed")
 
 
+@claim("the first job completed in {T}")
+def first_job_completed(reading: Reading, span: Shown) -> None:
+    """There were several."""
+    jobs = reading.trace.requests
+    actual = [seconds(time_ns) for time_ns in jobs.done - jobs.sent]
+    require(len(jobs) > 1 and jobs.outcome[0] == "ok" and span.fits(jobs.done[0] - jobs.sent[0]), f"the jobs took {actual}")
+
+
+@claim("a later job did not complete")
+def later_job_incomplete(reading: Reading) -> None:
+    """Any but the first."""
+    outcomes = reading.trace.requests.outcome
+    require(any(outcomes[1:] != "ok"), f"the outcomes of the jobs are {outcomes.tolist()}")
+
+
 @claim("Completed {NAME} tasks: {N}")
 def completed_tasks(reading: Reading, kind: str, count: int) -> None:
     """By the gauge."""
@@ -208,7 +223,6 @@ def unprocessed(reading: Reading, count: int) -> None:
 @claim(
     "A system keeps up when none of its queues keeps growing",
     "Only a longer run can show when it drains, if ever",
-    "That is the oldest of those that are still pending",
     "That is the age of the oldest unprocessed record",
     "They have waited far longer than usual, and count as unsuccessful",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",

@@ -1,6 +1,6 @@
 """For each checker, a sentence that is false of a quick branch of test_claims.py. Any sentences before it are true, and give it context."""
 
-GROWTH = "The queues grow by about 22 requests a second. That is the mean from 45 s to 60 s. "
+GROWTH = "The queues grow by about 22 a second. That is the mean from 45 s to 60 s. "
 OUTAGE = "No request succeeded from 6.71 s to 8.22 s. "
 STALE_DATA = "The region's newest reading from one device was 15.4 s old at 20.5 s. "
 
@@ -10,24 +10,22 @@ RUNS = {
         "Attack traffic is not counted",
         "The system keeps up",
         "No queue keeps growing",
-        "The queues grow by about 900 requests a second",
+        "The queues grow by about 900 a second",
         "The queue at server-0 grows by about 7 a second",
-        "The queues grow by about 22 requests a second. That is the mean from 1 s to 60 s",
+        "The queues grow by about 22 a second. That is the mean from 1 s to 60 s",
         GROWTH + "At the end, 640 requests were queued",
-        GROWTH + "Unstable: server-3 is overloaded, so its queue grows for as long as the load lasts",
-        GROWTH + "Unstable: 30 servers are overloaded; the queue at server-7 grows fastest",
         GROWTH + "Unstable: the offered load is 500 % of the servers' capacity, so the queues grow for as long as the load lasts",
         GROWTH + "The backlog began at 55 s",
         GROWTH + "Its peak was 300, at 50 s",
         GROWTH + "At the peak, at 50 s, 641 requests were queued at the load balancer and its servers",
-        "The queue at server-9 grows by about 7 a second. Serving them would take 1 s",
+        "The queue at server-9 grows by about 7 a second. Serving them would take about 1 s",
         "3 requests were still queued at server-9 when the run ended",
         "At 10 s, 641 requests were queued at server-9",
         "server-0 was overloaded from 10 s to 20 s",
         "The run ended with 5,000 requests overdue",
         "The p99 latency is 1 ms",
-        "No component is saturated",
-        "1 request had been pending for 1 s when the run ended",
+        "The oldest pending request had waited 1 s when the run ended",
+        "No request succeeded, so there is no verdict",
     ],
     "architecture": [
         "The system does not keep up",
@@ -42,9 +40,10 @@ RUNS = {
         OUTAGE + "Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts",
         OUTAGE + "Service had not resumed when the run ended",
         "No request succeeded from 6.71 s to 8 s. Service resumed afterwards",
-        "100 % of the failures occurred while instances of web were down",
+        "100 % of the failures are calls to web that reached no running instance or were lost in a crash",
         "100 % of the failures are timeouts while waiting for nobody",
-        "web would saturate first, at 90 % utilisation now",
+        "web would saturate first, with a mean utilisation of 90 %",
+        "web was the bottleneck between 12 s and 18 s",
         "web is the bottleneck",
         "web is down",
         "web is not responding",
@@ -66,7 +65,14 @@ RUNS = {
         "That is close to random guessing",
         "The run ended with a digit with only 0 % accuracy",
     ],
-    "map_reduce": ["The job completed in 24 s", "Completed map tasks: 12", "There were 3 failed task attempts"],
+    "map_reduce": [
+        "The job completed in 24 s",
+        "The first job completed in 24 s",
+        "A later job did not complete",
+        "Completed map tasks: 12",
+        "There were 3 failed task attempts",
+        "There were at least 300 failed task attempts",
+    ],
     "multi_paxos": ["The run ended without a leader", "There was one at 3 s", "Clients sent 40 operations"],
     "paxos": [
         "No invariant violated in 4 s",
@@ -122,8 +128,8 @@ COMPARISONS = {
         "<0> has a growing queue at server-0",
         "<0> has growing queues, and <1> does not",
         "<0> keeps server-9 below its capacity",
-        "<0> keeps server-0 below its capacity. It serves about 900 requests a second when it is busy",
-        "<0> keeps server-0 below its capacity. <0> sends it 900, and <1> 3.3",
+        "<0> keeps server-0 below its capacity. When it is busy, it serves about 900/s",
+        "<0> keeps server-0 below its capacity. <0> sends it 900/s, and <1> 3.3/s",
     ],
     "architecture": [
         "No lane keeps up",
@@ -131,6 +137,7 @@ COMPARISONS = {
         "No request failed",
         "The crash cost 6 and 7 requests, all within 2 s",
         "<0> has 7 failed requests",
+        "<0> has a request that hangs",
         "<0> has an outage of 5 s",
         "<0> has an outage that does not end",
         "<0> has a higher p99 latency (9 s against 8 s)",
@@ -149,6 +156,7 @@ COMPARISONS = {
     "replicated_log": [
         "<0> has 2 offline partitions for a while",
         "<0> has 1 offline partition",
+        "<0> has at least 5 offline partitions",
         "<0> has a consumer lag of up to 100 s",
         "<0> has a consumer lag of 100 s at the end",
     ],
