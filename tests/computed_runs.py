@@ -14,10 +14,11 @@ folder: list[Path] = []
 
 
 class ComputedRun(NamedTuple):
-    """The segments as a worker stores them, and the summary as JSON."""
+    """The segments as a worker stores them, the summary as JSON, and the timeline for its report."""
 
     payloads: list[bytes]
     summary: str
+    timeline: object
 
 
 def computed(document: dict, journal: Sequence[dict] = ()) -> ComputedRun:
@@ -44,5 +45,8 @@ def _compute(request: str) -> ComputedRun:
 
     document, journal = json.loads(request)
     scenario = parse(document)
-    playing = play.prepare(scenario, journal=[play.act(scenario, action, field="journal") for action in journal])
-    return ComputedRun([pack(segment) for segment in playing.segments()], json.dumps(playing.summary()))
+    actions: list = []
+    for action in journal:  # an action may name a node that an earlier one added
+        actions.append(play.act(scenario, action, actions, field="journal"))
+    playing = play.prepare(scenario, journal=actions)
+    return ComputedRun([pack(segment) for segment in playing.segments()], json.dumps(playing.summary()), playing.timeline())

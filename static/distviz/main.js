@@ -28,6 +28,7 @@ const PAGES = {
   question: () => import("./experiment/question.js"),
   recording: () => import("./recordings/recording.js"),
   recordings: () => import("./recordings/recordings.js"),
+  repeats: () => import("./experiment/repeats.js"),
   runs: () => import("./results/run_list.js"),
   scenario: () => import("./setup/scenario.js"),
   site_stage: async ({ system }) => (await import("./course/site_stage.js")).starter(await byKernel(system, STAGES)()),

@@ -74,14 +74,15 @@ def crash_at_the_peak(page: Page, run: str) -> tuple[str, float]:
 
 
 def table_says_what_the_api_says(page: Page, comparison: dict) -> None:
-    """The table of differences has a column a lane, with the numbers of its summary."""
+    """The table of totals has a column a lane, with the numbers of its summary."""
     page.get_by_role("tab", name="Results").click()
-    table = page.get_by_role("region", name="Differences between the lanes")
-    failed = table.get_by_role("row", name=re.compile("^failed")).get_by_role("cell")
+    table = page.get_by_role("region", name=re.compile(" s to "))
+    failed = table.get_by_role("row", name=re.compile(r"^Failed (?!:)")).get_by_role("cell")
     for number, lane in enumerate(comparison["runs"]):
         expect(table.get_by_role("columnheader").nth(number + 1)).to_contain_text(lane["lane_title"])
         expect(failed.nth(number)).to_contain_text(f"{lane['summary']['failed']:,}")
-    expect(page.get_by_role("status").filter(has_text="requests")).not_to_be_empty()
+    report = page.request.get(f"/api/comparisons/{comparison['id']}/report/").json()
+    expect(page.locator(".report-verdict h2")).to_have_text(report["headline"])
 
 
 def export_says_what_the_api_says(page: Page, run: dict) -> None:

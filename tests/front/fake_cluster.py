@@ -3,6 +3,8 @@
 import json
 import uuid
 
+from simulator.engine.action import Action
+from simulator.reports.result import Result
 from simulator.standalone.systems import nodes_of, systems
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
@@ -39,8 +41,10 @@ class FakeCluster(FakeStage):
 
     def _add(self, run, options):
         self.runs[run["id"]], self.options[run["id"]] = run, options
-        self.payloads[run["id"]], told = computed(self.documents[run["id"]].document(), run["journal"])
-        summary = json.loads(told)
+        self.payloads[run["id"]], told, timeline = computed(self.documents[run["id"]].document(), run["journal"])
+        summary, document = json.loads(told), self.documents[run["id"]]
+        journal = [Action(**action) for action in run["journal"]]
+        self.results[run["id"]] = Result(document, summary, timeline, journal)
         run |= {"summary": summary, "digest": summary["digest"]}
 
     def data(self, **more):
@@ -65,4 +69,4 @@ class FakeCluster(FakeStage):
                 made.append(run)
         except Mistake as slip:
             return socket.send(json.dumps({"is": "error", "tag": message["tag"], "field": slip.field, "error": slip.sentence}))
-        return socket.send(json.dumps({"is": "branch", "tag": message["tag"], "runs": made, "comparison": str(uuid.uuid4()) if len(made) > 1 else None}))
+        return socket.send(json.dumps({"is": "branch", "tag": message["tag"], "runs": made, "comparison": self._compared(made)}))

@@ -5,6 +5,8 @@ import threading
 import uuid
 from functools import cache
 
+from simulator.reports.comparison import comparison_report
+from simulator.reports.run import run_report
 from simulator.standalone.stage.system_modules import system_file
 from tests.front.pages import WHO, module_of, system
 from tests.front.site import Answer, told
@@ -36,6 +38,8 @@ class FakeStage:
 
     def __init__(self, lanes, **run):
         self.runs, self.options, self.payloads = {}, {}, {}
+        self.results, self.lanes = {}, {}  # for reports: the Result of each run, and the runs of each comparison
+        self.repeats = lambda _asked: told({"results": []})
         self.heard: list[dict] = []
         self.news = threading.Condition()
         self.sockets: list = []
@@ -43,10 +47,22 @@ class FakeStage:
         self.late = False  # Branches are made, but the answer is on its way for as long as this holds
         self.answers: list = []
         self.cancelled: list[str] = []
-        self.comparison = {"id": str(uuid.uuid4()), "title": "Two strategies", "parent": None} if len(lanes) > 1 else None
         for lane, (title, options) in enumerate(lanes):
             self._add(self._run(options, lane=lane, lane_title=title if len(lanes) > 1 else "", **run), options)
         self.first = list(self.runs.values())
+        self.comparison = {"id": self._compared(self.first), "title": "Two strategies", "parent": None} if len(lanes) > 1 else None
+
+    def _compared(self, runs):
+        """The id of a new comparison of several runs; None for one."""
+        comparison = str(uuid.uuid4()) if len(runs) > 1 else None
+        self.lanes[comparison] = runs
+        return comparison
+
+    def report(self, key):
+        """The report of a run or comparison, by its id."""
+        if key in self.results:
+            return run_report(self.results[key]).document()
+        return comparison_report({run["lane_title"]: self.results[run["id"]] for run in self.lanes[key]}).document()
 
     def _run(self, options, **more):
         traffic = Traffic(**options)
@@ -86,6 +102,10 @@ class FakeStage:
 
     def _rest(self, asked):
         parts = asked.path.removeprefix("/api/runs/").strip("/").split("/")
+        if parts[-1] == "report":
+            return told(self.report(parts[-2]))
+        if asked.path.startswith("/api/repeats/"):
+            return self.repeats(asked)
         if parts[-1] == "cancel":
             self.cancelled.append(parts[0])
         if len(parts) == 1 or parts[-1] == "cancel":
@@ -148,6 +168,6 @@ class FakeStage:
             old = self.runs[parent]
             made.append(old | {"id": str(uuid.uuid4()), "parent": parent, "branch_at_ns": action["at_ns"], "journal": [*old["journal"], action]})
             self._add(made[-1], options)
-        comparison = str(uuid.uuid4()) if len(made) > 1 else None
+        comparison = self._compared(made)
         answer = json.dumps({"is": "branch", "tag": message["tag"], "runs": made, "comparison": comparison})
         return self.answers.append(answer) if self.late else socket.send(answer)

@@ -1,9 +1,12 @@
 """The status line of a run at many moments, computed by the browser's modules without a stage."""
 
 import json
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
 
+from simulator.engine.action import Action
+from simulator.reports.result import Result
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
 from simulator.standalone.codec import unpack
@@ -36,29 +39,30 @@ AT = """async (times) => {
   const { kernel, lanes } = window.desk;
   return times.map((t_ns) => {
     const status = lanes.length > 1 ? comparisonStatus(lanes, t_ns, window.desk) : kernel.standing(lanes[0], t_ns, window.desk);
-    const { tone, words, more, remedy, leader } = status;
-    return { tone, words, more: more ?? "", remedy: remedy?.title ?? null, leader: leader ?? null };
+    const { tone, label, words, more, remedy, leader } = status;
+    return { tone, label: label ?? "", words, more: more ?? "", remedy: remedy?.title ?? null, leader: leader ?? null };
   });
 }"""
 
 
 @dataclass
 class Recorded:
-    """A run as the page gets it, and its segments as they are stored."""
+    """A run as the page gets it, its segments as they are stored, and what its report is made from."""
 
     run: dict
     payloads: list[bytes]
+    result: Result | None = None
 
     def segments(self) -> list[dict]:
         """The segments, unpacked."""
         return [unpack(payload) for payload in self.payloads]
 
 
-def recorded(scenario: str | dict) -> Recorded:
-    """The run of a built-in scenario or of a document."""
+def recorded(scenario: str | dict, journal: Sequence[Action] = ()) -> Recorded:
+    """The run of a built-in scenario or of a document, with a user's actions."""
     document = parse(library.builtin()[scenario].document() if isinstance(scenario, str) else scenario)
-    plan = play.prepare(document).plan
-    payloads, summary = computed(document.document())
+    plan, actions = play.prepare(document).plan, [action.document() for action in journal]
+    payloads, summary, timeline = computed(document.document(), actions)
     return Recorded(
         {
             "system": document.system,
@@ -66,12 +70,13 @@ def recorded(scenario: str | dict) -> Recorded:
             "duration_ns": document.duration_ns,
             "state": "done",
             "actions": [action.document() for action in document.deeds()],
-            "journal": [],
+            "journal": actions,
             "window_ns": plan.window_ns,
             "sample_ns": plan.sample_ns,
             "summary": json.loads(summary),
         },
         payloads,
+        Result(document, json.loads(summary), timeline, journal),
     )
 
 
@@ -97,5 +102,5 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
 
 
 def lines(page, times_ns: list[int]) -> list[dict]:
-    """The status {tone, words, more, remedy, leader} of the loaded runs at each time."""
+    """The status {tone, label, words, more, remedy, leader} of the loaded runs at each time."""
     return page.evaluate(AT, times_ns)

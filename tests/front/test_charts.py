@@ -1,7 +1,4 @@
-"""The charts and results in a real browser: drawing, reading, seeking, sorting, comparing, exporting."""
-
-import csv
-from pathlib import Path
+"""The charts in a real browser: drawing, reading and seeking."""
 
 import pytest
 from playwright.sync_api import expect
@@ -102,57 +99,6 @@ def test_a_growing_run_keeps_its_plots(charts):
     expect(page.locator(".u-over[data-kept=yes]")).to_have_count(1)
     expect(page.get_by_text("Simulated 34 s of 60 s")).to_be_visible()
     expect(page.get_by_role("button", name="Cancel")).to_be_visible()
-
-
-@pytest.mark.proof
-def test_the_results_name_every_number(charts):
-    page = charts()
-    results = page.get_by_role("region", name="Results")
-    expect(results).to_contain_text("Load sustained: all queues are stable.")
-    expect(results).to_contain_text("Little's law: 1.23 requests in the system =")
-    unstable = page.evaluate("""async () => (await import("/static/distviz/systems/load_balancer/results/outcome_traffic.js"))
-      .littlesLaw({ stable: false, little: { l: 27.7, lambda_per_s: 94.6, w_s: 0.225, error: 0.23 } })""")
-    assert unstable.startswith("Little's law needs a steady state") and "=" not in unstable
-    for text in ("19,366", "41.4 ms", "62.2 ms", "71.2 %", "0.999", "0123456789abcdef"):
-        expect(results.get_by_text(text).first).to_be_visible()
-    expect(results.get_by_role("link", name="requests (CSV)")).to_have_attribute("href", "/api/runs/00000000-0000-0000-0000-000000000000/requests.csv")
-
-
-@pytest.mark.proof
-def test_servers_sort_by_any_column(charts):
-    page = charts()
-    table = page.get_by_role("region", name="By server")
-    table.get_by_role("button", name="mean queue length").click()
-    expect(table.get_by_role("rowheader").first).to_have_text("server-0")
-    table.get_by_role("button", name="sent").click()
-    expect(table.get_by_role("rowheader").first).to_have_text("server-7")
-    expect(table.get_by_role("columnheader", name="sent")).to_have_attribute("aria-sort", "descending")
-
-
-@pytest.mark.proof
-def test_a_comparison_is_summed_up_and_unstable_lanes_get_no_latency(charts):
-    page = charts("?lanes=3")
-    expect(page.locator(".comparison-verdict")).to_have_text(
-        "“random” (0.16 %) could not sustain the load: too many requests failed. “round robin” could not keep up with the load. "
-        "For the same 19,366 requests “power of two” had a p99 of 41.4 ms."
-    )
-    row = page.get_by_role("row", name="p99 latency")
-    expect(row.get_by_role("cell")).to_contain_text(["best: 41.4 ms", "59.9 ms", "unstable"])
-    expect(page.locator(".histogram path")).to_have_count(2)
-
-
-@pytest.mark.proof
-def test_the_table_of_differences_is_exported(charts, tmp_path: Path):
-    page = charts("?lanes=3")
-    with page.expect_download() as download:
-        page.get_by_role("button", name="Table (CSV)").click()
-    download.value.save_as(tmp_path / "table.csv")
-    with (tmp_path / "table.csv").open(newline="", encoding="utf-8") as file:
-        rows = {row[0]: row[1:] for row in csv.reader(file)}
-    assert rows["measure"] == ["power of two", "random", "round robin"]
-    assert rows["failed"] == ["0", "31", "62"]
-    assert rows["p99_ms"][2] == "unstable"
-    assert float(rows["utilisation"][1]) == 0.7223
 
 
 @pytest.mark.proof

@@ -1,4 +1,4 @@
-"""The numbers behind the charts: buckets, pooled percentiles, distributions, verdicts."""
+"""The numbers behind the charts: buckets, pooled percentiles, distributions."""
 
 import pytest
 
@@ -31,9 +31,6 @@ def ask(page, site):
         return page.evaluate(f"""async () => {{
             const {{ Series, quantile, valueAt }} = await import("/static/distviz/trace/series.js");
             const {{ distribution, shareBeyond, logTicks }} = await import("/static/distviz/results/distribution.js");
-            const {{ differences, tableCsv }} = await import("/static/distviz/results/differences.js");
-            const {{ traffic: {{ verdict, measures }} }} = await import("/static/distviz/systems/load_balancer/adapter_traffic.js");
-            const actors = await import("/static/distviz/results/conclusion_actors.js");
             const segment = {SEGMENT};
             const plan = {{ duration_ns: 10e9, window_ns: 1e9, sample_ns: 5e7 }};
             return ({expression});
@@ -130,74 +127,3 @@ def test_a_distribution_keeps_the_whole(ask):
     assert got.pop("sum") == pytest.approx(1)
     assert got.pop("half") == pytest.approx(0.5)
     assert got == {"bins": 57, "first": 1, "last": 0, "none": None, "nothing": None}
-
-
-LANE = """(title, p99, more = {}) => ({ title, summary: { sent: 100, failed: 0, stable: p99 !== null, throughput_per_s: 1, utilisation: 0.5, fairness: 1,
-    latency_ms: { mean: p99, p50: p99, p90: p99, p99, p99_9: p99, max: p99 }, digest: "d", ...more } })"""
-
-
-@pytest.mark.parametrize(
-    ("lanes", "sentence"),
-    [
-        ("[lane('A', 10), lane('B', 40)]", "For the same 100 requests “A” had a p99 of 10 ms, 75 % lower than “B”. No request failed."),
-        ("[lane('B', 40), lane('A', 10)]", "For the same 100 requests “A” had a p99 of 10 ms, 75 % lower than “B”. No request failed."),
-        ("[lane('A', 10), lane('B', 10.05)]", "For the same 100 requests “A” and “B” had almost the same p99, 10 ms. No request failed."),
-        ("[lane('A', 10), lane('B', null)]", "“B” could not keep up with the load. For the same 100 requests “A” had a p99 of 10 ms. No request failed."),
-        ("[lane('A', null), lane('B', null)]", "No configuration could keep up with the load. No request failed."),
-        ("[lane('A', 10, {failed: 50, ok: 50}), lane('B', 40)]",
-         "“A” (50 %) could not sustain the load: too many requests failed. For the same 100 requests “B” had a p99 of 40 ms."),
-        ("[lane('A', 10, {failed: 50, ok: 50}), lane('B', 10, {failed: 25, ok: 75})]", "No configuration sustained the load. Failed requests: “A” (50 %), “B” (25 %)."),
-        ("[lane('A', 10, {failed: 9, ok: 91, served: true}), lane('B', 40)]",
-         "Failed requests: 9 in “A”, 0 in “B”. For the same 100 requests “A” had a p99 of 10 ms, 75 % lower than “B”."),
-        ("[lane('A', 10, {objective: {met: true}}), lane('B', 40, {objective: {met: false}})]",
-         "For the same 100 requests “A” had a p99 of 10 ms, 75 % lower than “B”. No request failed. The SLO is met by “A”."),
-        ("[lane('A', 10, {sent: 90}), lane('B', 40)]", "With 90 to 100 requests “A” had a p99 of 10 ms, 75 % lower than “B”. No request failed."),
-        ("[lane('A', 10), {title: 'B', summary: null}]", ""),
-    ],
-)
-def test_the_sentence_says_what_the_numbers_say(ask, lanes, sentence):
-    assert ask(f"(() => {{ const lane = {LANE}; return verdict({lanes}); }})()") == sentence
-
-
-@pytest.mark.parametrize(("stale", "refused", "sentence"), [
-    ([0, 94], [69, 0], "Stale reads: 0 in “A”, 94 (30 %) in “B”. Failed or timed out: 69 in “A”, 0 in “B”. "
-                       "Successful operations: 31 in “A”, 100 in “B”. The p99 latency is 5 ms in “B”, 75 % lower than in “A”."),
-    ([0, 0], [0, 0], "100 operations succeeded in each run. The p99 latency is 5 ms in “B”, 75 % lower than in “A”. No invariant violated."),
-    ([0, 0], [100, 100], "Failed or timed out: 100 in “A”, 100 in “B”. No operation succeeded in any run. No invariant violated."),
-])
-def test_what_was_answered_wrongly_leads_then_what_was_refused_then_who_was_quick(ask, stale, refused, sentence):
-    got = ask(f"""(() => {{
-        const lane = (title, stale, refused, p99) => ({{ title, summary: {{
-            breaches: [], span_s: 10, operations: {{ ok: 100 - refused, fail: refused, info: 0, open: 0 }}, latency_ms: {{ count: 100 - refused, p99 }},
-            metrics: [{{ key: "stale", title: "Stale reads", value: stale }}, {{ key: "stale_share", title: "", value: stale ? 0.3 : 0 }}] }} }});
-        return actors.verdict([lane("A", {stale[0]}, {refused[0]}, 20), lane("B", {stale[1]}, {refused[1]}, 5)], {{ properties: [], wrong: ["stale"] }});
-    }})()""")
-    assert got == sentence
-
-
-def test_the_best_is_marked_only_where_there_is_one(ask):
-    got = ask(f"""(() => {{
-        const lane = {LANE};
-        const rows = differences(measures(), [lane('A', 10), lane('B', 40), lane('C', null, {{failed: 3}})].map((one) => one.summary));
-        return Object.fromEntries(rows.map(({{ measure, cells }}) => [measure.key, cells.map((cell) => [cell.text, cell.difference, cell.best])]));
-    }})()""")
-    assert got["p99_ms"] == [["10 ms", None, True], ["40 ms", "+300 %", False], ["unstable", "", False]]
-    assert got["failed"] == [["0", None, True], ["0", "=", True], ["3", "+3", False]]
-    assert got["served"] == [["yes", None, True], ["yes", None, True], ["no", None, False]]
-    assert got["utilisation"] == [["50 %", None, False], ["50 %", "=", False], ["50 %", "=", False]]
-
-
-def test_values_that_read_alike_are_equally_good(ask):
-    got = ask(f"""(() => {{
-        const lane = {LANE};
-        const rows = differences(measures(), [0.9996, 1, 0.99].map((fairness) => lane('A', 10, {{ fairness }}).summary));
-        return rows.find(({{ measure }}) => measure.key === "fairness").cells.map((cell) => [cell.text, cell.best]);
-    }})()""")
-    assert got == [["1", True], ["1", True], ["0.99", False]]
-
-
-def test_a_title_cannot_become_a_formula_in_the_exported_table(ask):
-    got = ask(f"(() => {{ const lane = {LANE}; return tableCsv(measures(), [lane('=1+1', 10), lane('a,\"b', 20)]); }})()")
-    assert got.splitlines()[0] == "measure,'=1+1,\"a,\"\"b\""
-    got = ask("tableCsv([], [' =1', '＝1', '-1.5', '-1-1'].map((title) => ({ title })))")
-    assert got.splitlines()[0] == "measure,' =1,'＝1,-1.5,'-1-1"

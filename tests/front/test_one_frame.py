@@ -149,10 +149,9 @@ def test_architecture_counts_pending_requests_and_has_no_latency_without_respons
     page.get_by_role("tab", name="Charts").click()
     expect(page.locator(".chart", has_text="Latency").locator(".chart-blank")).to_contain_text("No data")
     page.get_by_role("tab", name="Results").click()
-    cells = page.get_by_role("region", name="By component").locator("tbody td")
-    expect(cells.first).to_be_visible()  # the results view loads on demand
-    assert cells.all_inner_texts()[2:7] == ["–"] * 5
-    expect(page.locator(".view-results")).to_contain_text("app is saturated")
+    table = page.get_by_role("region", name="By component")
+    expect(table).to_contain_text("Utilisation")
+    expect(table).not_to_contain_text("Working")
     assert {part["worked_ms"] for part in stage.runs.first[0]["summary"]["parts"]} == {None}
 
 

@@ -281,9 +281,8 @@ def test_lanes_are_compared_by_readings_not_operations(page, stage):
     stage(OUTAGE, 19, lanes=[("Small", {}), ("Large", {"sites": {"count": 2}})])
     expect(page.locator(".verdict-strip")).to_contain_text("0 in “Large”.")
     page.get_by_role("tab", name="Results").click()
-    expect(page.locator(".comparison-verdict")).to_contain_text(re.compile(r"Dropped readings: \d+ in “Small”"))
-    expect(page.get_by_role("row", name="Dropped readings").locator(".best")).to_contain_text("best: 0")
-    expect(page.locator(".results")).not_to_contain_text(re.compile("succeeded|successful", re.IGNORECASE))
+    expect(page.locator(".report-verdict")).to_contain_text(re.compile(r"“Small” has \d+ dropped readings"))
+    expect(page.get_by_role("row", name=re.compile("^Dropped readings")).locator("td:has(.report-best)")).to_have_text("0")
 
 
 @pytest.mark.proof

@@ -198,7 +198,7 @@ def test_status_line_agrees_with_the_history(page, site, lane):
     start_ns, final_ns = lane.history[0]["invoked_ns"], lane.history[-1]["invoked_ns"]
     times = [start_ns - 1, start_ns + 1000, start_ns + 3 * S // 2, start_ns + 4 * S, final_ns, lane.run.duration_ns]
     given = {"data": RecordedStage(lane).data(), "payloads": [b64encode(payload).decode() for payload in lane.payloads], "times": times}
-    lines, unrepeatable, offered = evaluate(
+    lines, offered = evaluate(
         page,
         site,
         """
@@ -211,11 +211,10 @@ def test_status_line_agrees_with_the_history(page, site, lane):
         for (const [number, text] of given.payloads.entries()) await store.put(number, bytes(text));
         const text = ({ tone, words }) => `${tone} ${words}`.replace(/\\s/g, " ");
         const line = (run, t_ns) => text(kernel.standing({ run, store }, t_ns, { system }));
-        const output = { ...run.summary.output, valid: "yes", checks: [], repeatable: false };
         const frame = actors.frame(store, given.times[2]);
         const desk = { system, lanes: { peek: () => [{ run, store }] }, frame: () => frame, frames: () => [frame] };
         const groups = (target) => kernel.offers(desk, target).filter(({ params }) => params).map(({ params }) => params.groups);
-        return [given.times.map((t_ns) => line(run, t_ns)), line({ ...run, summary: { output } }, run.duration_ns),
+        return [given.times.map((t_ns) => line(run, t_ns)),
           [groups({ node: "n1" }), groups({ node: "c1", nodes: ["n0", "c1"] }),
             kernel.offers(desk, { node: "c1" }), frame.partitionable]];""",
         given,
@@ -227,9 +226,8 @@ def test_status_line_agrees_with_the_history(page, site, lane):
     assert lines[3:] == [
         "ok Recovery: no faults and no requests; the final reads begin in 1 s.",
         "ok Final reads: 3 clients are reading.",
-        "failed Finished, invalid: the check “No lost elements” failed.",
+        " Finished: no verdict yet.",  # until the stage has the report
     ]
-    assert unrepeatable.startswith("unknown Finished, no verdict: Two runs")
     assert offered == [["n1|n0,n2"], ["n0|n1,n2"], [], ["n0", "n1", "n2"]]
 
 

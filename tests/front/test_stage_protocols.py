@@ -158,17 +158,6 @@ def test_the_link_of_a_flag_opens_the_explanation(stage, site):
 
 
 @pytest.mark.proof
-def test_the_verdict_is_told_in_words(stage):
-    page, _ = stage()
-    page.get_by_role("tab", name="Results").click()
-    verdict = page.get_by_role("region", name="Verdict")
-    expect(verdict).to_contain_text("Invariant violated: Agreement: only a single value is chosen.")
-    expect(verdict.get_by_role("listitem").filter(has_text="Reached at")).not_to_have_count(0)
-    verdict.get_by_role("button", name="Jump there and explain").click()
-    expect(page.get_by_role("region", name="Why?")).to_be_visible()
-
-
-@pytest.mark.proof
 def test_the_log_shows_kinds_and_says_why(stage):
     page, fake = stage(t_ns=1_000_000_000)
     page.get_by_role("tab", name="Log", exact=True).click()
@@ -233,20 +222,9 @@ def test_the_palette_knows_what_can_be_done_to_every_node(stage):
 def test_a_run_is_held_to_the_promises_of_its_own_design_alone(stage):
     page, _ = stage(FakeCluster("hdfs-pipeline"))
     page.get_by_role("tab", name="Results").click()
-    promises = page.get_by_role("tabpanel").locator(".promises")
+    promises = page.get_by_role("region", name="Invariants")
     expect(promises).to_contain_text("Single writer: only one NameNode at a time writes the edit log.")
     expect(promises).not_to_contain_text("lease on a chunk")
-
-
-@pytest.mark.proof
-def test_lanes_are_summed_up_by_their_promises(stage):
-    fake = FakeCluster("paxos-lost-disk", [("Lost disk", {}), ("Slow", {"retry_ms": 900.0})])
-    page, _ = stage(fake)
-    expect(page.get_by_role("article")).to_have_count(2)
-    page.get_by_role("tab", name="Results").click()
-    expect(page.locator(".comparison-verdict")).to_contain_text("Invariant violated in “")
-    table = page.get_by_role("region", name="Differences between the lanes")
-    expect(table.get_by_role("row", name=re.compile("^invariants violated"))).to_be_visible()
 
 
 @pytest.mark.proof

@@ -42,5 +42,5 @@ def test_results_mark_the_servers(page, site):
     FakeCluster(DOCUMENT).open(page, site, t_ns=S)
     page.get_by_role("tab", name="Results").click()
     expect(page.get_by_role("region", name="By server").get_by_role("rowheader")).to_have_text(
-        ["server-0", "server-1", "server-2 backup", "server-3 disabled"]
+        ["server-0", "server-1", "server-2 (backup)", "server-3 (disabled)"]
     )

@@ -133,16 +133,12 @@ def test_comparison_shows_worst_lane_first(page, site):
 
 
 @pytest.mark.proof
-def test_outage_shows_in_status_live_region_and_results_with_restart_button(page, site):
+def test_outage_shows_in_status_and_live_region_with_restart_button(page, site):
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0", "server-1")))
     fake.open(page, site, t_ns=3 * S)
     strip = page.get_by_role("group", name="Current status")
     expect(strip).to_have_class(re.compile("failed"))
     expect(page.locator(".lane [aria-live]")).to_have_text(re.compile("^Outage: no quorum"))
-    page.get_by_role("tab", name="Results").click()
-    expect(page.get_by_role("region", name="Verdict").locator(".note.error")).to_have_text(
-        re.compile(r"^Outage at [\d.]+ s: no quorum .* No invariant violated\.$")
-    )
     strip.get_by_role("button", name="Restart server-0").click()
     assert {"kind": "restart", "target": "server-0"}.items() <= fake.acts()[0].items()
 
@@ -185,14 +181,6 @@ def test_dead_consumer_suggests_restart(page, site):
     load(page, site, recorded(CASES["one consumer"][0]))
     before, after = lines(page, [7 * S, 25 * S])
     assert (before["leader"], after["leader"], after["remedy"]) == (None, None, "Restart consumer-1")
-
-
-@pytest.mark.proof
-def test_results_of_a_comparison_open_with_its_outage(page, site):
-    FakeCluster("paxos-duel", lanes=[("One", {"proposers": 1}), ("Two", {})]).open(page, site, t_ns=20 * S)
-    expect(page.locator(".verdict-strip.failed")).to_contain_text("Livelock in “Two” at")
-    page.get_by_role("tab", name="Results").click()
-    expect(page.locator(".comparison-verdict")).to_have_text(re.compile("^Livelock in “Two” at"))
 
 
 @pytest.mark.proof

@@ -1,4 +1,4 @@
-"""The verdict strip above every view: one sentence on the state at the cursor, and one suggested next step."""
+"""The verdict strip above every view but Results: one sentence on the state at the cursor, and one suggested next step."""
 
 import re
 
@@ -30,7 +30,7 @@ def test_overload_shows_on_every_tab_and_offers_comparison(page, site):
     fake.open(page, site, t_ns=30_000_000_000, trial=trial)
     site.answer("/api/comparisons/", lambda call: asked.append(call.json()) or told({"id": "made"}))
     site.answer("/compare/made/", lambda _call: told({}))
-    for view in ("Topology", "Charts", "Results", "Log"):
+    for view in ("Topology", "Charts", "Log"):
         page.get_by_role("tab", name=view, exact=True).click()
         expect(strip(page)).to_contain_text(re.compile(r"Overload: server-9 cannot keep up: 1\d\d requests are queued there"))
     strip(page).get_by_role("button", name="Compare with: Peak EWMA").click()
@@ -50,25 +50,3 @@ def test_invariant_violation_shows_once_it_occurs_and_links_to_cause(page, site)
     expect(page).to_have_url(re.compile("why="))
     seek(page, 1.2)
     expect(strip(page)).not_to_contain_text("Invariant violated")
-
-
-@pytest.mark.proof
-def test_a_healthy_moment_is_not_shown_above_bad_results(page, site):
-    config = {
-        "arrivals": {"law": "deterministic", "rate_per_s": 20},
-        "servers": [{"count": 1}],
-        "service": {"law": "deterministic", "mean_ms": 10},
-    }
-    fake = FakeCluster(
-        {
-            "format": "distviz-scenario/1",
-            "system": "load_balancer",
-            "duration_s": 10,
-            "config": config,
-            "actions": [{"at_ns": 5_000_000_000, "kind": "crash", "target": "server-0"}],
-        }
-    )
-    fake.open(page, site, t_ns=2_000_000_000)
-    expect(strip(page)).to_contain_text("Healthy:")
-    page.get_by_role("tab", name="Results").click()
-    expect(strip(page)).to_contain_text("The results cover the whole run. Playback is at 2")

@@ -229,7 +229,8 @@ export class LocalTests {
   }
 
   async #load(test) {
-    const { runs } = await this.feed.data(runIdOf(test));
+    const { runs, reports } = await this.feed.data(runIdOf(test));
+    Object.assign(this.desk.reports.given, reports);
     const lanes = lanesOf(runs, this.desk.system);
     await this.feed.fill(runs[0].id, lanes[0].store, test.segments);
     return lanes;

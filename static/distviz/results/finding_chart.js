@@ -37,7 +37,7 @@ function valueText(value, unit) {
 }
 
 const KINDS = { line, bars, events, intervals };
-const named = ({ title }, text) => (title ? t("{name}: {value}", { name: title, value: text }) : text);
+const named = ({ title }, text) => (title ? t("{what}: {value}", { what: title, value: text }) : text);
 
 /** An estimate for bold text of 12 px. */
 const widthOf = (text) => [...text].reduce((sum, letter) => sum + (letter > "\u2e7f" ? 12 : 7.4), 0);
@@ -81,7 +81,7 @@ function timeAxis({ chart: { from_ns, until_ns }, marks, width }, x, left, botto
     const goesLeft = widthOf(title) > after && before > after;
     const room = goesLeft ? before : after;
     return html`<g class="mark"><title>${title}</title><path class="stem" d=${`M${at} 14V${bottom}`} /><path d=${`M${at} 4l5 5-5 5-5-5z`} />
-      ${room > 36 && html`<text x=${at + (goesLeft ? -10 : 10)} y="13" text-anchor=${goesLeft ? "end" : "start"}>${shortened(title, 1.12 * room)}</text>`}</g>`;
+      ${room > 70 && html`<text x=${at + (goesLeft ? -10 : 10)} y="13" text-anchor=${goesLeft ? "end" : "start"}>${shortened(title, 1.12 * room)}</text>`}</g>`;
   })}`;
 }
 
@@ -113,13 +113,17 @@ function line(given) {
   return { height: HEIGHT, content, labels: curves.map(({ full }) => full) };
 }
 
-/** Each label is above the part of its curve that it spans, or as near to it as the other labels allow. */
+/** Each label is as near to the end of its curve as it can be without covering another label or, if possible, a curve. */
 function endLabels(curves, bottom) {
-  const wanted = ({ known, end, text }) => Math.min(...known.filter(([x]) => x >= end[0] - 8 - widthOf(text)).map(([, y]) => y)) - 8;
-  const placed = curves.map((curve) => ({ ...curve, y: wanted(curve) })).sort((a, b) => a.end[1] - b.end[1]);
-  placed.forEach((one, index) => (one.y = Math.max(one.y, index ? placed[index - 1].y + LINE_HEIGHT : TOP - 5)));
-  placed.toReversed().forEach((one, index, lower) => (one.y = Math.min(one.y, index ? lower[index - 1].y - LINE_HEIGHT : bottom - 7)));
-  return placed.map(({ end, y, text, colour }) => label(Math.max(end[0] - 8, widthOf(text)), y, text, colour, "end"));
+  const [taken, points] = [[], curves.flatMap(({ known }) => known)];
+  return curves.toSorted((a, b) => a.end[1] - b.end[1]).map(({ end, text, colour }) => {
+    const right = Math.max(end[0] - 8, widthOf(text));
+    const below = points.filter(([x]) => x > right - widthOf(text) && x < right + 4);
+    const cost = (y) => Math.abs(y - 4 - end[1]) + (y > end[1] ? 6 : 0) + (below.some(([, at]) => at > y - 13 && at < y + 6) ? 60 : 0)
+      + (taken.some((other) => Math.abs(other - y) < LINE_HEIGHT) ? 1000 : 0);
+    taken.push(multiples(TOP - 6, bottom - 5, 1).reduce((best, y) => (cost(y) < cost(best) ? y : best)));
+    return label(right, taken.at(-1), text, colour, "end");
+  });
 }
 
 /** A row for each series, with its title on the left, or above if that would leave too little room. `y(index)`: the middle of its marks. */
@@ -146,7 +150,7 @@ function bars(given) {
     const [end, within, top] = [x(Math.max(0, values[index])), x(Math.max(0, Math.min(values[index], limit ?? high))), y(index) - thickness / 2];
     const excess = end > within ? t("{value} above the limit", { value: valueText(values[index] - limit, unit) }) : "";
     const crossesLimit = limit !== null && end <= x(limit) && end + 8 + widthOf(texts[index]) > x(limit);
-    return html`<rect x=${left} y=${top} width=${within - left} height=${thickness} fill=${colour} />
+    return html`<rect x=${left} y=${top} width=${Math.max(0, within - left)} height=${thickness} fill=${colour} />
       ${excess && html`<rect class="excess" x=${within} y=${top + 0.5} width=${end - within} height=${thickness - 1} fill=${colour} stroke=${colour} />`}
       ${excess && widthOf(excess) + 8 < end - within && html`<text class="excess-title" x=${(within + end) / 2} y=${y(index) + 4} fill=${colour} text-anchor="middle">${excess}</text>`}
       ${label((crossesLimit ? x(limit) : end) + 8, y(index) + 4, texts[index], colour)}`;
@@ -157,19 +161,22 @@ function bars(given) {
   return { height: bottom + BOTTOM, content, labels: [...series.map((one, index) => named(one, texts[index])), limit_title].filter(Boolean) };
 }
 
+/** A violation is one of the crosses, and gets a ring. Other findings are about the period of all of them. */
 function events(given) {
   const { chart, series, width, finding } = given;
-  const { left, bottom, y, titles } = rowsOf(given, TOP, HEIGHT - TOP - BOTTOM);
-  const counts = series.map(({ t_ns }) => `${t_ns.length < MAX_EVENTS ? "" : "≥ "}${number(t_ns.length)}`);
-  const texts = finding.evidence?.failed ? counts.map((count) => t("{count} failed", { count })) : counts;
-  const right = width - 14 - Math.max(...texts.map(widthOf));
-  const x = linear(chart.from_ns, chart.until_ns, left, right);
+  const { left, bottom, y, titles } = rowsOf(given, TOP, Math.min(2, series.length) * 48);
+  const texts = series.map(({ t_ns }) => {
+    const count = `${t_ns.length < MAX_EVENTS ? "" : "≥ "}${number(t_ns.length)}`;
+    return finding.evidence?.failed ? t("{count} failed", { count }) : t("{count} in total", { count });
+  });
+  const x = linear(chart.from_ns, chart.until_ns, left, width - 16 - Math.max(...texts.map(widthOf)));
   const times = series.flatMap(({ t_ns }) => t_ns);
+  const [first, last] = [Math.max(chart.from_ns, Math.min(finding.from_ns ?? Infinity, ...times)), Math.max(chart.from_ns, ...times)].map(x);
   const crosses = ({ t_ns }, index) => t_ns.map((at_ns) => `M${(x(at_ns) - 3.5).toFixed(1)} ${y(index) - 3.5}l7 7m0-7l-7 7`).join("");
-  const from_ns = Math.max(chart.from_ns, Math.min(finding.from_ns ?? Infinity, ...times));
-  const content = html`${times.length > 1 && band(x(from_ns), x(Math.max(...times)) + 6, bottom)}${timeAxis(given, x, left, bottom)}
-    <path class="crosses" d=${series.map(crosses).join("")} />
-    ${series.map(({ colour }, index) => label(right + 12, y(index) + 4, texts[index], colour))}${titles}`;
+  const emphasis = finding.severity === "violation" ? html`<circle class="ring" cx=${x(finding.at_ns)} cy=${y(finding.lanes[0] ?? 0)} r="10" />`
+    : times.length > 1 && band(first, last + 6, bottom);
+  const content = html`<g class="is-failure">${emphasis}</g>${timeAxis(given, x, left, bottom)}<path class="crosses" d=${series.map(crosses).join("")} />
+    ${series.map(({ colour }, index) => label(last + 16, y(index) + 4, texts[index], series.length > 1 ? colour : "var(--ink-2)"))}${titles}`;
   return { height: bottom + BOTTOM, content, labels: series.map((one, index) => named(one, texts[index])) };
 }
 
@@ -179,11 +186,14 @@ function intervals(given) {
   const { left, bottom, y, titles } = rowsOf(given, 0, 26 * series.length);
   const values = series.flatMap((one) => one.values).filter(Number.isFinite);
   const [least, most] = values.length ? [Math.min(...values), Math.max(...values)] : [0, 0];
-  const margin = 0.12 * (most - least || Math.abs(most) || 8);
-  const [low, high] = [least >= 0 ? Math.max(0, least - margin) : least, most + margin];
+  const widest = Math.max(0, ...series.map(({ values: [, from, to] }) => to - from || 0));
+  const margin = Math.max(0.12 * (most - least || Math.abs(most) || 8), (3.5 * widest - (most - least)) / 2); // room for the labels
+  const low = least >= 0 ? Math.max(0, least - margin) : least;
+  const high = low + most - least + 2 * margin;
   const x = linear(low, high, left + 6, width - RIGHT);
   const ticks = ticksOf(low, high, Math.max(2.5, (width - left) / 70), values).map((value) => [x(value), valueText(value, unit)]);
-  const texts = series.map(({ values: [mean, from, to] }) => (to > from ? `${valueText(mean, unit)} ± ${valueText(Number(((to - from) / 2).toPrecision(2)), unit)}` : valueText(mean, unit)));
+  const texts = series.map(({ values: [mean, from, to] }) => (to > from
+    ? `${valueText(mean, unit === "1/s" ? "" : unit)} ± ${valueText(Number(((to - from) / 2).toPrecision(2)), unit)}` : valueText(mean, unit)));
   const mark = (one, index) => {
     if (!Number.isFinite(one.values[0])) return label(left + 6, y(index) + 4, texts[index], one.colour);
     const [mean, from, to] = [0, 1, 2].map((at) => x(one.values[at] ?? one.values[0]));

@@ -33,7 +33,7 @@ export function Predictions({ lanes }) {
 }
 
 /** The distinct sentences of [[lane title, sentences]]. One that applies to only some lanes names them. */
-export function byLanes(lanes) {
+function byLanes(lanes) {
   return [...new Set(lanes.flatMap(([, sentences]) => sentences))].map((warning) => {
     const titles = lanes.filter(([, sentences]) => sentences.includes(warning)).map(([title]) => title);
     return titles.length === lanes.length ? warning : t("{lanes}: {warning}", { lanes: titles.join(t(", ")), warning });

@@ -53,11 +53,3 @@ function stateWords({ state, at_ns, always }, going, duration_ns) {
   if (always) return going ? t("Holds so far:") : t("Holds:");
   return going ? t("Not reached yet:") : t("Not reached:");
 }
-
-/** The verdict in one sentence: "No invariant violated." */
-export function verdictWords(lane, system) {
-  const promises = standing(lane, system).filter(({ always }) => always);
-  const broken = promises.filter(({ state }) => state === "broken");
-  if (broken.length === 0) return isGoing(lane.run) ? t("No invariant violated so far.") : t("No invariant violated.");
-  return broken.length === 1 ? t("Invariant violated: {sentence}", { sentence: broken[0].sentence }) : t("{count} invariants violated.", { count: broken.length });
-}

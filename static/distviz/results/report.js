@@ -19,14 +19,14 @@ const SIGNS = {
 };
 
 /** colours: the name of a CSS variable for each lane; by default those of the stage. show(finding): opens its moment; optional.
- *  beside: a card to put beside the totals. */
-export function Report({ report, colours, show, beside }) {
+ *  linkOf(finding): optional, {title, run()} for a finding without a moment. beside: a card to put beside the totals. */
+export function Report({ report, colours, show, linkOf, beside }) {
   const lanes = lanesOfReport(report, colours);
-  const totals = report.tables.find(({ transposed }) => transposed);
+  const totals = beside && report.tables.find(({ transposed }) => transposed);
   return html`<div class="report">
     <${VerdictCard} report=${report} lanes=${lanes} />
-    <${Findings} report=${report} lanes=${lanes} show=${show} />
-    ${(totals || beside) && html`<div class="report-totals" data-lanes=${lanes.length}>
+    <${Findings} report=${report} lanes=${lanes} show=${show} linkOf=${linkOf} />
+    ${beside && html`<div class="report-totals" data-lanes=${lanes.length}>
       ${totals && html`<${ReportTable} table=${totals} lanes=${lanes} />`}${beside}</div>`}
     <${Tables} tables=${report.tables.filter((table) => table !== totals)} lanes=${lanes} />
   </div>`;
@@ -57,13 +57,14 @@ function Sign({ severity }) {
 }
 
 /** A card for each finding. */
-export function Findings({ report, lanes = lanesOfReport(report), show }) {
+export function Findings({ report, lanes = lanesOfReport(report), show, linkOf }) {
   return report.findings.length > 0 && html`<div class="report-findings">${report.findings.map((finding, index) => html`
-    <${FindingCard} key=${`${index} ${finding.title}`} finding=${finding} lanes=${lanes} marks=${report.marks} show=${show} />`)}</div>`;
+    <${FindingCard} key=${`${index} ${finding.title}`} finding=${finding} lanes=${lanes} marks=${report.marks} show=${show} linkOf=${linkOf} />`)}</div>`;
 }
 
-function FindingCard({ finding, lanes, marks, show }) {
+function FindingCard({ finding, lanes, marks, show, linkOf }) {
   const { severity, title, detail, steps, chart, at_ns } = finding;
+  const link = show && at_ns !== null ? { title: t("Show me at {time}", { time: timeText(at_ns) }), run: () => show(finding) } : linkOf?.(finding);
   return html`<article class=${`report-card report-finding is-${severity}`}><div>
     <div class="report-finding-text">
       <${Sign} severity=${severity} />
@@ -72,8 +73,7 @@ function FindingCard({ finding, lanes, marks, show }) {
       ${steps.length > 0 && html`<ol>${steps.map((step, index) => html`<li key=${index}>${step}</li>`)}</ol>`}
     </div>
     ${chart && html`<${FindingChart} chart=${chart} finding=${finding} lanes=${lanes} marks=${marks} />`}
-    ${show && at_ns !== null && html`<button type="button" class="report-link" onClick=${() => show(finding)}>
-      ${t("Show me at {time}", { time: timeText(at_ns) })}</button>`}
+    ${link && html`<button type="button" class="report-link" onClick=${() => link.run()}>${link.title}</button>`}
   </div></article>`;
 }
 
@@ -84,7 +84,7 @@ export function Tables({ tables, lanes }) {
 }
 
 /** Keeps a number and its unit on one line. */
-function unbroken(text) {
+export function unbroken(text) {
   return text.replace(/(\d) (%|ns|µs|ms|s|min|h)(?![a-z])/g, "$1\u00a0$2");
 }
 

@@ -64,6 +64,7 @@ class Renderer {
   async picture(t_ns, signal) {
     signal?.throwIfAborted();
     for (const lane of this.desk.lanes.peek()) await this.#loaded(lane, t_ns, signal);
+    await this.desk.statusAt(t_ns)?.loading;
     const { context, slide } = this;
     slide.draw(context, t_ns, this.pace_ns, (canvases, { x, y, width, height }) => {
       for (const canvas of canvases) context.drawImage(canvas, x, y, width, height);

@@ -19,17 +19,14 @@ import { Body } from "../inspector/content_actors.js";
 import { fateWords } from "../inspector/message.js";
 import { figures, findings, statusLine, workload } from "./status_line_actors.js";
 import { log, logKinds } from "./event_log_actors.js";
-import { measures } from "../results/measures_actors.js";
 import { folds, metrics } from "../results/metrics_actors.js";
 import { Told } from "./screen_reader_text_actors.js";
-import { verdict } from "../results/conclusion_actors.js";
 import { say } from "../inspector/values.js";
 
 const LONG_S = 30;
 const WATCHED_S = 240; // how long it takes to watch a long Run
 
 const spacetime = new LazyModule(() => import("../spacetime/spacetime.js"));
-const outcome = new LazyModule(() => import("../results/outcome_actors.js"));
 const Spacetime = spacetime.component("Spacetime");
 const History = new LazyModule(() => import("../history/history.js")).component("History");
 
@@ -40,8 +37,7 @@ export const actors = {
   Body,
   Told,
   newSeries: (store) => new ClusterSeries(store, store.system),
-  Verdict: outcome.component("Verdict"),
-  Outcome: outcome.component("Outcome"),
+  Outcome: () => null,
   whole: {},
   tabs: () => [{ key: "spacetime", title: t("Space-time"), View: Spacetime }, { key: "history", title: t("History"), View: History }],
   order: ["topology", "spacetime", "log", "charts", "history", "results"],
@@ -82,13 +78,10 @@ export const actors = {
     [`/api/runs/${run.id}/chrome-trace.json`, t("Chrome trace (Perfetto)")],
     [`/api/runs/${run.id}/series.csv`, t("time series (CSV)")],
   ],
-  measures,
-  verdict,
   standing: statusLine,
   findings,
   workload,
   figures,
-  note: () => t("★ marks the best value in each row; percentages are relative to the first lane. All lanes use the same seed, clients and actions. Each configuration is run only once, so small differences may be noise."),
   signs: () => [
     ["out", t("a message in flight; its shape shows its kind, and its colour its ballot or term")],
     ["failed", t("a lost message")],

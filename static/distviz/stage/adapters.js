@@ -11,7 +11,8 @@
 //   pace(store)                   the speed at which the eye can follow things; null: any, undefined: not known yet
 //   tabs(), order                 [{key, title, View}] beside the usual ones, View takes {desk}; the keys of all in order
 //   Body, titleOf(desk, target)   the inspector: its content ({desk, selection, t_ns, version}) and its heading
-//   standing(lane, t_ns, desk)    the status line of a lane: `statusOf` of lib/status.js, with `more`: a second sentence, and `leader`; or null
+//   standing(lane, t_ns, desk)    the status line of a lane: `statusOf` of lib/status.js, with `more`: a second sentence, and `leader`; or null.
+//                                 From the end of the run, or with `hasEnded`, the report's headline replaces its words
 //   findings(context)             of actors: its findings, from {frame, run, store, system, progress, service, late, faults}; the last three are findings too
 //   workload                      of actors: which operations count, and their name; see status_line_actors.js. `of(run, segment)`: what differs in a run
 //   figures(lanes, t_ns)          a sentence with the numbers in which lanes differ
@@ -40,9 +41,9 @@
 //   anomalies                     what clients saw that was wrong, as flags on the scrubber (history/anomalies.js), or null
 // Numbers
 //   newSeries(store), folds(series), metrics(system)    for the charts
-//   Verdict                       {lane, kernel, system, open}: what can be judged before the run is over
-//   Outcome, files(run), histogram(summary)   for the results
-//   measures(summaries), verdict(lanes, system), note()   for comparisons
+//   Outcome                       {desk, lane, system, alone}: the system's own sections below the report, on the Results view
+//   evidenceOf(finding, lane)     optional: {title, run(desk)}, the link of a finding that has no moment
+//   files(run), histogram(summary)   the exports and the latency distribution there
 //
 //   ExtraCharts                   optional: {lanes}, shown before the time series
 // A workbench (systems/<key>/workbench.js), on which the setup is edited while it runs

@@ -137,6 +137,7 @@ function Stage({ desk, acting, pictures }) {
   const { inspecting } = desk;
   const lanes = desk.lanes.value;
   const panels = panelsOf(desk);
+  const hasCursor = desk.tab.value !== "results"; // the results cover the whole run
   // On a narrow screen the inspector is a sheet that comes up for what was selected.
   useEffect(() => {
     let timer = null;
@@ -159,14 +160,14 @@ function Stage({ desk, acting, pictures }) {
     ${desk.local && html`<${desk.local.Strip} desk=${desk} />`}
     <div class="stage-body">
       <div class="stage-main">
-        <${panels.VerdictStrip} desk=${desk} acting=${acting} />
+        ${hasCursor && html`<${panels.VerdictStrip} desk=${desk} acting=${acting} />`}
         <${Views} desk=${desk} acting=${acting} pictures=${pictures} />
       </div>
-      <${StoryPanel} desk=${desk} acting=${acting} />
+      ${hasCursor && html`<${StoryPanel} desk=${desk} acting=${acting} />`}
       ${desk.challenge && html`<${Guard} View=${ChallengePanel} given=${{ desk }} title=${desk.challenge.title} />`}
-      <${panels.Inspector} desk=${desk} open=${inspecting} />
+      ${hasCursor && html`<${panels.Inspector} desk=${desk} open=${inspecting} />`}
     </div>
-    <${Transport} desk=${desk} acting=${acting} />
+    ${hasCursor && html`<${Transport} desk=${desk} acting=${acting} />`}
     <${Menu} desk=${desk} acting=${acting} />
     <${Palette} desk=${desk} acting=${acting} />
     ${desk.dialog.value === "help" && html`<${Guard} View=${Help} given=${{ desk, acting }} title=${t("Help")} />`}
@@ -200,7 +201,7 @@ function Tools({ desk, acting, inspecting }) {
     ${desk.lesson && desk.who?.may_create && desk.lesson.state.value?.role !== "follows" && tool("class", t("Follow me"), t("share your view live with a class"), () => desk.lesson.lead(), desk.lesson.state.value?.role === "leads" ? "true" : null)}
     ${tool("search", t("Find a command"), "Ctrl+K", () => (desk.dialog.value = "palette"))}
     ${tool("help", t("Help"), "?", () => (desk.dialog.value = "help"))}
-    ${tool("panel", t("Inspector"), "", () => (inspecting.value = !inspecting.value), inspecting.value ? "true" : "false")}
+    ${desk.tab.value !== "results" && tool("panel", t("Inspector"), "", () => (inspecting.value = !inspecting.value), inspecting.value ? "true" : "false")}
     <button type="button" class="button quiet icon stage-more" aria-label=${t("More controls")} title=${t("More controls")} aria-pressed=${String(desk.moreControls.value)}
       onClick=${() => (desk.moreControls.value = !desk.moreControls.value)}>${icon("more")}</button>
   </div>`;
@@ -226,7 +227,7 @@ function Tabs({ desk }) {
 
 /** Requests all modules of a view at once, so that its nested components do not load one after the other. */
 function loadView(kernel, tab) {
-  const components = { charts: [Charts], results: [Results, kernel.Verdict, kernel.Outcome] }[tab] ?? [kernel.tabs().find(({ key }) => key === tab)?.View];
+  const components = { charts: [Charts], results: [Results, kernel.Outcome] }[tab] ?? [kernel.tabs().find(({ key }) => key === tab)?.View];
   for (const component of components) component?.load?.();
 }
 
@@ -244,7 +245,7 @@ function Views({ desk, acting, pictures }) {
       ${kernel.Beside && html`<${kernel.Beside} desk=${desk} />`}`)}
     ${kernel.tabs().map(({ key, View }) => view(key, current === key && guarded(View, { desk, acting })))}
     ${view("charts", current === "charts" && guarded(Charts, { lanes: desk.lanes, cursor, readout: desk.readout, frames: () => desk.frames(), seek, kernel, system }))}
-    ${view("results", current === "results" && guarded(Results, { lanes: desk.lanes, cursor, kernel, system, open: (row) => desk.explain(row), experiment: experimentOf(desk), readOnly: Boolean(desk.reader) }))}
+    ${view("results", current === "results" && guarded(Results, { desk }))}
     ${view("log", current === "log" && guarded(Log, { desk }))}
   </div>`;
 }

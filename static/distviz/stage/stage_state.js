@@ -6,6 +6,7 @@ import { AUTO, Clock, SPEEDS, defaultSpeed } from "../trace/clock.js";
 import { highlights } from "../trace/highlights.js";
 import { pacing } from "../trace/pacing.js";
 import { TraceStore } from "../trace/store.js";
+import { Reports } from "./reports.js";
 import { wholeOf } from "./timeline_span.js";
 import { statusAt } from "./status_line.js";
 
@@ -41,6 +42,7 @@ export class Desk {
     this.challenge = challenge ?? null;
     this.lanes = signal(lanesOf(runs.map((run) => this.#seen(run)), system));
     this.comparison = signal(comparison);
+    this.reports = new Reports(more.reports, !more.feed);
     this.cursor = signal(0);
     /** The time of every state and number on the stage: the cursor when paused; while playing it follows in steps, and only what moves runs ahead. */
     this.readout = signal(0);
@@ -241,6 +243,11 @@ export class Desk {
   /** The states of all lanes at the readout; null where one has none there. */
   frames() {
     return this.lanes.peek().map((lane, index) => this.frame(index));
+  }
+
+  /** The report of all lanes, or of the one in `lanes`; see reports.js. */
+  report(lanes = this.lanes.value) {
+    return this.reports.of(lanes, this.comparison.value);
   }
 
   /** The status line of all lanes at a moment. */

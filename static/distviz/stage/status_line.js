@@ -1,14 +1,12 @@
-// Status line logic shared by both kernels: service failures, several lanes, and the worst moment of a run.
+// Status line logic shared by both kernels: service failures, several lanes, and the verdict at the end.
 
-import { moment, number, span } from "../lib/format.js";
-import { DEGRADED, FAILED, HEALTHY, OUTAGE, VIOLATION, finding, quoted, sentences } from "../lib/status.js";
+import { number, span } from "../lib/format.js";
+import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding, quoted, sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
 import { latched, switched } from "../trace/progress.js";
 
 const MIN_FAILURES = 5; // fewer consecutive failures can be random
-const SEARCH_POINTS = 100; // times at which a run is sampled for its worst state
-
-const searched = new WeakMap();
+const TONES = { violation: "failed", failure: "failed", warning: "unknown", ok: "ok" };
 
 /** The finding, if any, that clients are not being served. `progress`: from `progressAt`; `faulty`: whether a fault is known. The
  *  workload provides the clauses never(), stalled(values), failed(values) and, if it has no individual requests, pending(values). It
@@ -51,10 +49,16 @@ export const REQUESTS = {
   failed: (values) => t("{count} of {all} requests failed in the last {time}", values),
 };
 
-/** The status line of the lanes on the stage. It depends on the past, so there is no verdict while earlier segments are still loading. */
+/** The status line of the lanes on the stage. It depends on the past, so there is none while earlier segments are still loading.
+ *  At the end it is the report's headline, and the next step is to view the results. */
 export function statusAt(lanes, t_ns, desk) {
   const status = lanes.length === 1 ? desk.kernel.standing(lanes[0], t_ns, desk) : comparisonStatus(lanes, t_ns, desk);
   const loading = lanes.some(({ store }) => store.contiguous < store.shownAt(t_ns));
+  if (status && (t_ns >= desk.duration_ns || status.hasEnded)) {
+    const { report, loading: request } = desk.report(lanes);
+    if (report) return { ...status, tone: TONES[report.severity] ?? "", words: report.headline, more: "", impact: "", level: DEGRADED, remedy: null };
+    if (request) return { tone: "", words: t("Loading the results…"), loading: request };
+  }
   return status && loading ? { tone: "", words: t("Loading the run up to this moment…"), loading } : status;
 }
 
@@ -73,44 +77,4 @@ export function comparisonStatus(lanes, t_ns, desk) {
     t("{label} in {lanes}.", { label, lanes: quoted(where((state) => others.includes(state) && state.label === label)) }));
   const first = t("{label} in {lanes}: {facts}.", { ...worst, lanes: others.length ? quoted(where((state) => !others.includes(state))) : t("all runs") });
   return { tone: worst.tone, words: first, more: sentences(...rest, figures) };
-}
-
-/** The status during the longest of a run's worst periods, ignoring invariants, with `time` and `recovered`; null without a trace. */
-export function worstOf({ run, store }, { kernel, system }) {
-  if (searched.get(store)?.done !== Boolean(run.summary)) searched.set(store, { done: Boolean(run.summary), cache: new Map() });
-  const { cache } = searched.get(store);
-  const { duration_ns } = store;
-  const withoutRequests = Object.create(store, { requests: { value: () => null } }); // the search must not unpack every segment again
-  const faults = store.segments().flatMap(({ tables }) => tables.actions ?? []).slice(0, SEARCH_POINTS).map(({ at_ns }) => at_ns + 1);
-  const times = [...Array.from({ length: SEARCH_POINTS }, (_, step) => ((step + 1) * duration_ns) / SEARCH_POINTS), ...faults].sort((a, b) => a - b);
-  const periods = [];
-  for (const at_ns of times.filter((time) => time <= duration_ns)) {
-    if (store.numberAt(at_ns) > store.contiguous) break; // results are cached, so all earlier segments must be loaded
-    if (!cache.has(at_ns)) cache.set(at_ns, kernel.standing({ run, store: withoutRequests }, at_ns, { kernel, system, duration_ns: Infinity }));
-    const status = cache.get(at_ns);
-    const state = { ...(status.level === VIOLATION ? status.besides : status), at_ns };
-    if (periods.at(-1)?.[0].level === state.level) periods.at(-1).push(state);
-    else periods.push([state]);
-  }
-  const length = (states) => states.at(-1).at_ns - states[0].at_ns;
-  const [longest] = periods.toSorted((a, b) => b[0].level - a[0].level || length(b) - length(a));
-  const state = longest?.at(longest[0].level > DEGRADED ? -1 : longest.length >> 1);
-  return state ? { ...state, time: moment(state.at_ns, duration_ns), recovered: periods.at(-1)[0].level === HEALTHY } : null;
-}
-
-/** The conclusion about several lanes, {tone, words}; null until all are done. It leads with a violation, else the worst failure, else
- *  the ranking. */
-export function concluded(lanes, { kernel, system }) {
-  const verdict = kernel.verdict(lanes.map(({ title, run }) => ({ title, summary: run.summary })), system);
-  if (!verdict) return null;
-  if (lanes.some(({ run }) => run.summary.breaches?.length)) return { tone: "failed", words: verdict };
-  const unserved = lanes.some(({ run: { summary } }) => (summary.served ?? summary.stable) === false);
-  const [worst] = lanes.map((lane) => ({ level: HEALTHY, ...worstOf(lane, { kernel, system }), lanes: quoted([lane]) })).sort((a, b) => b.level - a.level);
-  const lead = worst.level >= (unserved ? OUTAGE : FAILED) ? t("{label} in {lanes} at {time}: {facts}.", worst) : "";
-  return { tone: unserved ? "failed" : worst.tone ?? "ok", words: sentences(lead, verdict) };
-}
-
-/** Formats a result of `worstOf` as the opening of the results; "" for a run that was healthy throughout. */
-export function worstWords(worst) {
-  return worst?.level ? sentences(t("{label} at {time}: {facts}.", worst), worst.recovered && t("The system recovered.")) : "";
 }

@@ -186,7 +186,7 @@ function useDrawing(desk, track, entries) {
   const [version, setVersion] = useState(0);
   const span = desk.span.value;
   useEffect(() => {
-    const watcher = new ResizeObserver(() => setSize([track.current.clientWidth, track.current.clientHeight]));
+    const watcher = new ResizeObserver(([{ target }]) => setSize([target.clientWidth, target.clientHeight]));
     watcher.observe(track.current);
     const stop = onThemeChange(() => setTheme(readTheme()));
     return () => {

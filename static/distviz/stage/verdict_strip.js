@@ -1,12 +1,11 @@
-// The status line above every view: the state at the cursor and one suggested next step.
+// The status line above every view but Results: the state at the cursor and one suggested next step.
 
 import { computed, html, useMemo } from "../lib/html.js";
-import { moment } from "../lib/format.js";
 import { sentences } from "../lib/status.js";
 import { t, tn } from "../lib/text.js";
 import { barred } from "./actions.js";
 import { openMenu } from "./commands.js";
-import { concluded, statusAt } from "./status_line.js";
+import { statusAt } from "./status_line.js";
 import { alternatives, compareWith } from "./alternatives.js";
 
 /** `first`: {title, run}, a more specific step that a system offers before the usual one. */
@@ -15,13 +14,13 @@ export function VerdictStrip({ desk, acting, first = null }) {
   const current = useMemo(() => computed(() => {
     const lanes = desk.lanes.value;
     for (const { store } of lanes) store.revision.value;
-    return now_ns.value === null ? null : statusOrConclusion(desk, lanes, now_ns.value);
+    return now_ns.value === null ? null : statusAt(lanes, now_ns.value, desk);
   }), []).value;
   const next = current && !current.loading && nextStep(desk, acting, current);
   const warnings = new Set(desk.lanes.value.flatMap(({ run }) => run.summary?.warnings ?? [])).size;
   return html`<div class=${`verdict-strip ${current?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
     <p title=${current && sentences(current.words, current.more)}>${emphasised(current)}${current?.more && html` <span>${current.more}</span>`}</p>
-    ${warnings > 0 && desk.tab.value !== "results" && html`<button type="button" class="tag unknown"
+    ${warnings > 0 && html`<button type="button" class="tag unknown"
       onClick=${() => (desk.tab.value = "results")}>${tn("{count} warning", "{count} warnings", warnings, { count: warnings })}</button>`}
     ${first && html`<button type="button" class="button small primary" onClick=${first.run}>${first.title}</button>`}
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
@@ -34,23 +33,10 @@ function emphasised(status) {
   return html`<strong>${status.impact}</strong>${status.words.slice(status.impact.length)}`;
 }
 
-/** At the very end of a comparison, its conclusion replaces the momentary status. */
-function statusOrConclusion(desk, lanes, t_ns) {
-  const status = statusAt(lanes, t_ns, desk);
-  return (lanes.length > 1 && !status?.loading && t_ns >= desk.duration_ns && concluded(lanes, desk)) || besideResults(desk, lanes, t_ns, status);
-}
-
-/** A healthy moment is not shown above the results of a run that went wrong. */
-function besideResults(desk, lanes, t_ns, status) {
-  const wentWrong = ({ run: { summary } }) => summary && ((summary.served ?? summary.stable) === false || summary.objective?.met === false || summary.breaches?.length > 0);
-  if (status?.tone !== "ok" || desk.tab.value !== "results" || !lanes.some(wentWrong)) return status;
-  return { ...status, tone: "", more: "", words: t("The results cover the whole run. Playback is at {time}.", { time: moment(t_ns, desk.duration_ns) }) };
-}
-
 /** In order of preference: an explanation, an alternative to compare, a remedy for the fault, a fault to inject. */
 function nextStep(desk, acting, { next, remedy, leader, level }) {
   if (next) return next;
-  const results = desk.tab.value === "results" ? null : { title: t("View results"), run: () => (desk.tab.value = "results") };
+  const results = { title: t("View results"), run: () => (desk.tab.value = "results") };
   if (desk.lanes.value.length > 1) return results;
   const [other] = alternatives(desk);
   if (other && !desk.challenge && !desk.workbench?.edited) return { title: alternativeText(other), run: () => compareWith(desk, other) };

@@ -1,10 +1,9 @@
-// A page of charts and results on made-up Segments, for the tests: ?lanes=1..4, ?live (not finished), ?rate=.
+// A page of charts on made-up Segments, for the tests: ?lanes=1..4, ?live (not finished), ?rate=.
 
 import { html, render, signal } from "/static/vendor/preact.js";
 import { Charts } from "/static/distviz/results/charts.js";
 import { traffic as kernel } from "/static/distviz/systems/load_balancer/adapter_traffic.js";
 import { Progress } from "/static/distviz/stage/run_progress.js";
-import { Results } from "/static/distviz/results/summary.js";
 import { TraceStore } from "/static/distviz/trace/store.js";
 
 const query = new URLSearchParams(location.search);
@@ -74,29 +73,11 @@ function requests(from_ns, until_ns, crashed, lane) {
   return columns;
 }
 
-function summary(lane) {
-  const edges_ms = Array.from({ length: 161 }, (_, i) => 0.1 * 10 ** (i / 32));
-  const mean = 9 + 4 * lane;
-  const stable = lane !== 2;
-  const at = (share) => (stable ? -mean * Math.log(1 - share) : null);
-  return {
-    sent: 19366, ok: 19366 - lane * 31, failed: lane * 31, in_system: 0,
-    outcomes: { timeout: lane * 20, crashed: lane * 11, refused: 0, rejected: 0, no_server: 0 },
-    latency_ms: { mean: stable ? mean : null, p50: at(0.5), p90: at(0.9), p99: at(0.99), p99_9: at(0.999), max: stable ? mean * 11.3 : null, count: 19000 },
-    throughput_per_s: 101.23 - lane, utilisation: 0.7123 + lane / 100, fairness: 0.99931 - lane / 50, span_s: 60, warm_up_s: 0,
-    little: { l: 1.23, lambda_per_s: 101.2, w_s: 0.0121, error: 0.0003 }, stable,
-    stability: stable ? "Load sustained: all queues are stable." : "Unstable: server-0 is given more work than it can do.",
-    servers: Array.from({ length: SERVERS }, (_, i) => ({ id: `server-${i}`, sent: 2400 + i * 7, ok: 2390 + i, failed: i, utilisation: 0.7 + i / 50, mean_queue: (9 - i) / 8, max_queue: 3 + i })),
-    histogram: { edges_ms, counts: edges_ms.slice(1).map((edge, i) => Math.round(19000 * (Math.exp(-edges_ms[i] / mean) - Math.exp(-edge / mean)))) },
-    events: 123456, engine_version: 1, digest: "0123456789abcdef".repeat(4),
-  };
-}
-
 function run(lane) {
   return {
     id: `00000000-0000-0000-0000-00000000000${lane}`, ...PLAN, state: LIVE ? "running" : "done", progress_ns: 33e9, title: "One slow server", seed: 1,
     actions: [{ at_ns: 20e9, kind: "crash" }], journal: [{ at_ns: 30e9, kind: "restart" }], mine: true,
-    comparison: LANES > 1 ? "11111111-1111-1111-1111-111111111111" : null, summary: LIVE ? null : summary(lane), error: null,
+    comparison: LANES > 1 ? "11111111-1111-1111-1111-111111111111" : null, summary: null, error: null,
   };
 }
 
@@ -106,7 +87,7 @@ const lanes = signal(Array.from({ length: LANES }, (_, i) => ({
 const cursor = signal(4.21e9);
 Object.assign(globalThis, { lanes, cursor });
 render(html`<${Charts} lanes=${lanes} kernel=${kernel} cursor=${cursor} seek=${(t_ns) => { cursor.value = t_ns; }} />`, document.getElementById("charts"));
-const Below = () => html`<${Progress} runs=${lanes.value.map((lane) => lane.run)} /><${Results} lanes=${lanes} kernel=${kernel} cursor=${cursor} />`;
+const Below = () => html`<${Progress} runs=${lanes.value.map((lane) => lane.run)} />`;
 render(html`<${Below} />`, document.getElementById("results"));
 for (let number = 0; number < (LIVE ? 33 : 60); number += 1) {
   for (const lane of lanes.value) await lane.store.put(number, new Uint8Array([number]));

@@ -2,7 +2,6 @@
 
 import { moment } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { LazyModule } from "../../controls/lazy.js";
 import { refinements } from "../../trace/cluster.js";
 import { withLevels } from "./levels.js";
 import { workload } from "./clients.js";
@@ -27,12 +26,10 @@ refinements.set("architecture", ({ t_ns, nodes }, trace) => {
 /** Nothing is shown above the picture, whose goodput panel and badges say it; see stage/adapters.js. */
 export const headline = () => [];
 
-const Outcome = new LazyModule(() => import("./results.js")).component("Outcome");
-
 /** See stage/adapters.js. */
 export function adapt(kernel) {
   return {
-    findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, Outcome, OperationDetails: Waterfall, selectionOf,
+    findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, OperationDetails: Waterfall, selectionOf,
     signs, hands: () => ({ ...kernel.hands(), signs: signNotes() }), slowedMessages: false,
     offers: (desk, target) => kernel.offers(desk, target).flatMap((offer) => (offer.spec.kind === "deploy" ? deployOffers(desk, offer) : applies(desk, offer) ? [offer] : [])),
   };

@@ -9,7 +9,7 @@ import { RESOURCES } from "./blocking.js";
 
 /** Causes that are not a lack of capacity. */
 const FAILING = ["slow", "errors", "network"];
-const LONG = 20; // queued requests, and at least three for each core
+const LONG = 20; // queued requests, and at least three for each core, as in simulator/judges/backlog.py
 const BUSY = 0.9;
 /** The share of a function's calls from which its throttling is worth a clause of its own. */
 const THROTTLED = 0.01;

@@ -1,7 +1,6 @@
 // The stage of an edge system. Few of its runs have client operations, so it reports data age instead.
 
 import { number } from "../../lib/format.js";
-import { byLane, sentences } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 import { drawTaskTier, drawSymbol } from "./devices.js";
 import { ageText } from "./format.js";
@@ -13,11 +12,6 @@ import { ScreenReaderText } from "./screen_reader_text.js";
 import { TASKS, cutWords, figures, findings } from "./status.js";
 
 export { Picture } from "./picture.js";
-
-/** The metrics that compare lanes, most significant first, and whether higher (1) or lower (-1) is better. */
-const BETTER = { ever_broken: -1, alarms_dropped: -1, changes_lost: -1, false_wills: -1, twice: -1, connected: 1, dropped: -1, age_s: -1, arrived_share: 1, task_ms: -1, uplink_b_s: -1 };
-const MAX_COMPARED = 2;
-const ALIKE = 0.05;
 
 const writeAge = (seconds) => ageText(seconds * 1e9);
 
@@ -58,16 +52,7 @@ export function adapt(kernel) {
       t("The thicker an uplink's line, the higher its bandwidth."), ...kernel.hands().signs,
     ] }),
     metrics: (system) => kernel.metrics(system, { age: writeAge, oldest: writeAge }).map((metric) => (["operations", "latency"].includes(metric.key) ? { ...metric, in: hasTasks } : metric)),
-    measures: (summaries, system) => ranked(kernel.measures(summaries, system), summaries),
-    verdict: (lanes, system) => verdict(kernel.verdict(lanes, system), lanes, kernel.measures(lanes.map(({ summary }) => summary), system)),
   };
-}
-
-/** Orders the rows of a comparison: violated invariants, then the significant metrics in which the lanes differ, then the rest. */
-function ranked(measures, summaries) {
-  const [broken, ...others] = measures.map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better }));
-  const discriminates = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
-  return [broken, ...others.filter(discriminates), ...others.filter((measure) => !discriminates(measure))];
 }
 
 function hasTasks(store) {
@@ -82,17 +67,6 @@ function signs() {
     [sign({ grade: 0, update: "updated" }), t("updated")], [sign({ grade: 0, update: "broken" }), t("broken by the update")],
     [(context, theme) => drawTaskTier(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: a bar means on the device, one chevron at the edge site, two chevrons in the cloud")],
   ];
-}
-
-/** The `usual` conclusion of a comparison, followed by the most significant metrics in which its lanes differ. */
-function verdict(usual, lanes, measures) {
-  if (!usual) return "";
-  const rows = Object.keys(BETTER).map((key) => lanes.map(({ summary }) => summary.metrics.find((metric) => metric.key === key))).filter((row) => {
-    const values = row.map((metric) => metric?.value).filter(Number.isFinite);
-    return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
-  });
-  const valueText = (row, metric) => measures.find(({ key }) => key === row.find(Boolean).key).say(metric?.value);
-  return sentences(usual, ...rows.slice(0, MAX_COMPARED).map((row) => byLane(row.find(Boolean).title, lanes, (_, lane) => valueText(row, row[lane]))));
 }
 
 export const fieldLabels = () => ({

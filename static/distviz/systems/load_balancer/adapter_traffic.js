@@ -15,17 +15,13 @@ import { serversAt } from "../../trace/servers.js";
 import { Series } from "../../trace/series.js";
 import { deedWords, nodesOf, roleOf, stateWord } from "../../stage/actions.js";
 import { Body } from "./inspector/content_traffic.js";
-import { measuresOf } from "./results/measures_traffic.js";
 import { METRICS } from "./results/metrics_traffic.js";
 import { keyOf } from "../../stage/key_measure.js";
 import { Told } from "./screen_reader_text_traffic.js";
-import { LazyModule } from "../../controls/lazy.js";
 import { contrast, figures, statusLine } from "./status.js";
 import { nextOf } from "./next_event.js";
-import { verdict } from "./results/conclusion_traffic.js";
 
 const HUBS = { clients: () => t("Clients"), balancer: () => t("Balancers") };
-const outcome = new LazyModule(() => import("./results/outcome_traffic.js"));
 
 export const traffic = {
   Picture,
@@ -41,8 +37,7 @@ export const traffic = {
   addedBeats,
   Told,
   newSeries: (store) => new Series(store),
-  Outcome: outcome.component("Outcome"),
-  Verdict: outcome.component("Verdict"),
+  Outcome: () => null,
   whole: { node: "clients" },
   tabs: () => [],
   order: ["topology", "charts", "results", "log"],
@@ -82,12 +77,9 @@ export const traffic = {
     [`/api/runs/${run.id}/series.csv`, t("time series (CSV)")],
     [`/api/runs/${run.id}/series.json`, t("time series (JSON)")],
   ],
-  measures: measuresOf,
-  verdict,
   standing: statusLine,
   figures,
   contrast,
-  note: () => t("★ marks the best value in each row; percentages are relative to the first configuration. All configurations use the same seed, arrivals, service times and actions. Each is run only once, so small differences may be noise."),
   signs: () => [
     ["out", t("a request in flight, outcome not yet known")],
     ["home", t("a response on its way back")],

@@ -5,7 +5,6 @@ import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, quote
 import { t, tn } from "../../lib/text.js";
 import { lastSample } from "../../trace/gauges.js";
 import { latched, progressAt, switched, windowOf } from "../../trace/progress.js";
-import { isServed } from "../../results/service.js";
 import { REQUESTS, fewFailures, serviceFindings } from "../../stage/status_line.js";
 import { strategyTitle } from "./marks/strategy.js";
 import { approximate } from "./marks/text.js";
@@ -15,16 +14,15 @@ import { sameRequests } from "./story.js";
 import { frameAt } from "./trace/flow.js";
 import { responsesUpTo } from "./trace/responses.js";
 
-const LONG = 10; // queued requests per slot at one server; half as many per slot overall
+const LONG = 10; // queued requests per slot at one server; half as many per slot overall. As in simulator/judges/backlog.py
 const CLEAR_RATIO = 1.2; // between two latencies, from which one is called lower
 const CLEAR_SHARE = 0.01; // of all requests: the difference in failures from which they matter more than latency
 
 const rows = ({ tables: { samples } }) => Array.from(samples.t_ns, (t_ns, row) => [t_ns, samples.ok[row], samples.failed[row], samples.in_system?.[row] ?? 0, 1e6 * samples.mean_ms?.[row]]);
 
-/** See stage/adapters.js. At the end of the run its overall verdict is shown, unless the current state is worse. */
-export function statusLine(lane, t_ns, { duration_ns }) {
+/** See stage/adapters.js. */
+export function statusLine(lane, t_ns) {
   const { run, store } = lane;
-  const { summary } = run;
   const now = frameAt(store, t_ns);
   if (!now) return null;
   const progress = progressAt(lane, { rows }, t_ns);
@@ -36,9 +34,7 @@ export function statusLine(lane, t_ns, { duration_ns }) {
     finding(HEALTHY, t("{rate} requests/s ({time} average), {count} queued", { rate: three(now.rate_per_s), time: span(now.rate_over_ns), count: number(now.queued) }), { ifHealthy: symptoms.length > 0 }),
     fewFailures(progress, REQUESTS),
   ]);
-  if (t_ns < duration_ns || !summary || status.level > (isServed(summary) ? HEALTHY : FAILED)) return { ...status, symptoms, now };
-  const words = summary.stable ? summary.service ?? summary.stability : summary.stability;
-  return { ...statusOf([finding(isServed(summary) ? HEALTHY : FAILED, words)]), words };
+  return { ...status, symptoms, now };
 }
 
 function unavailable({ servers, balancers }, counts) {
@@ -108,10 +104,10 @@ export function figures(lanes, t_ns) {
 }
 
 /** See stage/adapters.js. One sentence on the two lanes that differ most, in overload, else failures, else latency. It uses the figures
- *  that the lanes show. null during an outage, at the end of the run, and until every lane has a p99. */
+ *  that the lanes show. null during an outage, and until every lane has a p99. */
 export function contrast(lanes, states, t_ns) {
   const all = lanes.map((lane, index) => ({ ...states[index], lane, responses: responsesUpTo(lane.store, t_ns) }));
-  if (all.some(({ now, level, responses }) => !now || level >= OUTAGE || !responses?.count)) return null;
+  if (all.some(({ level, responses }) => level >= OUTAGE || !responses?.count)) return null;
   const sides = all.map((side) => ({
     ...side, name: lanes.every(({ title, run }) => title === strategyTitle(run)) ? side.lane.title : quoted([side.lane]),
     overloaded: side.symptoms.some(({ isOverload }) => isOverload),

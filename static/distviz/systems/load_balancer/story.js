@@ -68,6 +68,6 @@ function tail({ duration_ns }, lanes, at_ns) {
 function results(desk, lanes) {
   return {
     at_ns: desk.duration_ns, title: t("Results"), turn: { label: t("View results"), view: "results" },
-    text: desk.kernel.verdict(lanes.map(({ title, run }) => ({ title, summary: run.summary })), desk.system) || t("The summary appears when all runs have finished."),
+    text: desk.report(lanes).report?.headline ?? t("The summary appears when all runs have finished."),
   };
 }

@@ -1,4 +1,4 @@
-// The checks of a finished test, and how it was recorded. The inspector and the results both show them.
+// The checks of a finished test, and how it was recorded.
 
 import { html } from "../../lib/html.js";
 import { sentences } from "../../lib/status.js";
@@ -10,14 +10,14 @@ import { showCounterexample } from "./status.js";
 const STATES = { yes: "held", no: "broken", unknown: "open" };
 const AGAIN = "distviz maelstrom again --run run.json --bin PROGRAM";
 
-/** `brief`: leave out the sentences of checks that passed. */
-export function Checks({ desk, run, brief = false }) {
+/** For the inspector, so without the sentences of checks that passed. */
+export function Checks({ desk, run }) {
   const titles = { yes: t("Passed:"), no: t("Failed:"), unknown: t("Undecided:") };
   return html`<ul class="promises">${checksOf(run).map((check, index) => {
     const breach = check.verdict === "no" && run.summary.breaches.find(({ template }) => template === check.template);
     return html`<li key=${index} class=${`promise ${STATES[check.verdict]}`}><span class="promise-sign" aria-hidden="true"></span>
       <div><p><b>${titles[check.verdict]}</b> ${check.title}</p>
-        ${(!brief || check.verdict !== "yes") && html`<p class="promise-how">${sentenceText(check)}</p>`}
+        ${check.verdict !== "yes" && html`<p class="promise-how">${sentenceText(check)}</p>`}
         <p class="check-links">
           ${check.conflict?.length > 0 && html`<button type="button" class="link-button" onClick=${() => showCounterexample(desk, check)}>
             ${t("Show the counterexample")}</button>`}

@@ -52,7 +52,7 @@ function Overview({ desk, lane: { run }, frame }) {
   const { totals, exact } = frame;
   const output = run.summary?.output;
   return html`${output && html`<section><h3>${t("Verdict of the whole test: {verdict}", { verdict: verdictTitle(run) })}</h3>
-    <${Checks} desk=${desk} run=${run} brief /></section>`}
+    <${Checks} desk=${desk} run=${run} /></section>`}
     <${Facts} caption=${t("Current counters")} rows=${[
       [t("operations in progress"), number(frame.in_progress)], [t("messages in flight"), about(number(frame.in_flight), exact)],
       [t("messages sent"), about(number(totals.sent), exact)],

@@ -9,7 +9,7 @@ import { refinements } from "../../trace/cluster.js";
 import { SERVICE, SETUP_CLIENT, homeOf, impairmentText, partitionText, serverIds } from "./cluster.js";
 import { Body, OperationDetails } from "./inspector.js";
 import { adaptSegment, talkingPairs } from "./segments.js";
-import { outsideLoad, statusLine, throughputMeasure } from "./status.js";
+import { evidenceOf, outsideLoad, statusLine, throughputMeasure } from "./status.js";
 
 export { Picture } from "./picture.js";
 
@@ -30,7 +30,7 @@ export function adapt(kernel) {
     },
     standing: statusLine,
     keyMeasure: (store, system) => (store.config.network.latency_ms ? kernel.keyMeasure(store, system) : throughputMeasure()),
-    Verdict: results.component("Verdict"),
+    evidenceOf,
     Outcome: results.component("Outcome"),
     panels: { Trail: TestTrail },
     tabs: () => kernel.tabs().map((tab) => (tab.key === "history" ? { ...tab, View: History } : tab)),

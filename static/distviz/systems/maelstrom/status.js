@@ -1,29 +1,28 @@
-// The status line of a test: its phase, what the clients see, the active faults and the verdict.
+// The status line of a test: its phase, what the clients see, and the active faults.
 
 import { number, span } from "../../lib/format.js";
 import { signal } from "../../lib/html.js";
-import { DEGRADED, HEALTHY, VIOLATION, named } from "../../lib/status.js";
+import { DEGRADED, HEALTHY, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { clusterFrame } from "../../trace/cluster.js";
 import { illsOf } from "../../trace/usual.js";
 import { impairmentText, serverIds } from "./cluster.js";
-import { decidingCheck, phaseOf, phaseTitle, testTimes, verdictOf } from "./phases.js";
-import { sentenceText } from "./program_text.js";
+import { checksOf, decidingCheck, phaseOf, phaseTitle, testTimes, verdictOf } from "./phases.js";
 
 const WINDOW_NS = 1e9;
-const TONES = { [HEALTHY]: "ok", [DEGRADED]: "unknown", [VIOLATION]: "failed" };
+const TONES = { [HEALTHY]: "ok", [DEGRADED]: "unknown" };
 
 /** The check whose counterexample the history is to show next, or null. */
 export const requestedCheck = signal(null);
 
 /** See `standing` in stage/adapters.js. */
-export function statusLine(lane, t_ns, { tab, system }) {
+export function statusLine(lane, t_ns, { system }) {
   const { run, store } = lane;
   const frame = clusterFrame(store, t_ns);
   if (!frame) return null;
   const phase = phaseOf(store, frame);
-  const evidence = evidenceStep(run, tab?.value);
-  if (phase === "finished") return { ...verdictStatus(run), next: evidence };
+  const evidence = evidenceStep(run);
+  if (phase === "finished") return { ...status(HEALTHY, phaseTitle(phase), t("no verdict yet")), tone: "", next: evidence, hasEnded: true };
   const faults = activeFaults(frame);
   const late = frame.open.filter(({ invoked_ns }) => t_ns - invoked_ns >= Math.max(WINDOW_NS, 10e6 * store.config.network.latency_ms));
   const isPolling = phase === "final reads" && store.config.workload === "kafka"; // its final read takes many requests
@@ -64,35 +63,22 @@ function outlook(run) {
 }
 
 function status(level, label, facts) {
-  const words = t("{label}: {facts}.", { label, facts });
-  const found = { level, tone: TONES[level], label, facts, words, impact: label };
-  return { ...found, besides: found };
-}
-
-function verdictStatus(run) {
-  const output = run.summary?.output;
-  if (!output) return { ...status(HEALTHY, phaseTitle("finished"), t("no verdict yet")), tone: "" };
-  const check = decidingCheck(run);
-  const count = output.operations.count;
-  if (!check) {
-    const facts = tn("every check passed on {count} operation", "every check passed on {count} operations", count,
-      { count: number(count) });
-    return status(HEALTHY, t("Finished, valid"), facts);
-  }
-  const facts = sentenceText(check).replace(/[.。]$/, "");
-  if (check.verdict !== "no") return status(DEGRADED, t("Finished, no verdict"), facts);
-  const label = t("Finished, invalid");
-  const failed = check.group === "protocol" ? status(VIOLATION, label, facts)
-    : { ...status(VIOLATION, label, t("the check “{title}” failed", { title: check.title })), more: sentenceText(check) };
-  return { ...failed, besides: status(HEALTHY, phaseTitle("finished"), "") };
+  return { level, tone: TONES[level], label, facts, words: t("{label}: {facts}.", { label, facts }), impact: label };
 }
 
 /** The step that leads to the evidence for the verdict. */
-function evidenceStep(run, tab) {
+function evidenceStep(run) {
   if (!run.summary?.output) return undefined;
-  const check = decidingCheck(run);
-  if (check?.conflict?.length) return { title: t("Show the counterexample"), run: (desk) => showCounterexample(desk, check) };
-  return tab === "results" ? undefined : { title: t("View results"), run: (desk) => (desk.tab.value = "results") };
+  return counterexampleStep(decidingCheck(run)) ?? { title: t("View results"), run: (desk) => (desk.tab.value = "results") };
+}
+
+function counterexampleStep(check) {
+  return check?.conflict?.length ? { title: t("Show the counterexample"), run: (desk) => showCounterexample(desk, check) } : undefined;
+}
+
+/** See stage/adapters.js. */
+export function evidenceOf({ evidence }, { run }) {
+  return counterexampleStep(checksOf(run).find(({ model }) => model === evidence.check));
 }
 
 function progressText(phase, store, { t_ns, open }) {

@@ -1,16 +1,15 @@
-// Results of a MapReduce job: its output, checked against a sequential run, above the usual figures.
+// Results of a MapReduce job: its output, checked against a sequential run.
 
 import { number } from "../../lib/format.js";
 import { html, useState } from "../../lib/html.js";
 import { t, tn } from "../../lib/text.js";
-import { Outcome as ActorOutcome } from "../../results/outcome_actors.js";
 import { errorText, jobTitle, valueText } from "./records.js";
 
 const FOLDED = 12;
 
 export function Outcome({ lane }) {
   const { output } = lane.run.summary;
-  return html`${output && html`<${JobOutput} output=${output} />`}<${ActorOutcome} lane=${lane} />`;
+  return output && html`<${JobOutput} output=${output} />`;
 }
 
 /** `output`: see `job_output` in simulator/systems/map_reduce/measures.py. */
@@ -19,7 +18,7 @@ function JobOutput({ output }) {
   const { job, rows, records, errors, files, reducers } = output;
   const title = t("Job output: {job}", { job: jobTitle(job) });
   const values = { files: number(files), all: number(reducers), count: number(records) };
-  return html`<section class="job-output" aria-label=${title}><h2>${title}</h2>
+  return html`<section class="report-card job-output" aria-label=${title}><h2>${title}</h2>
     <p>${tn("{count} record in {files} of {all} output files.", "{count} records in {files} of {all} output files.", records, values)} ${" "}
       ${errors > 0 ? html`<b class="job-error">${tn("{count} record differs from a sequential run.", "{count} records differ from a sequential run.", errors, { count: number(errors) })}</b>`
         : files < reducers ? html`<b class="job-error">${t("The output is incomplete.")}</b>` : t("The output matches a sequential run.")}</p>

@@ -5,7 +5,7 @@ import { html, useEffect, useState } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
 import { findRequest } from "../trace/request.js";
 import { LaneTable } from "../../../inspector/lane_table.js";
-import { outcomeTitle } from "../results/measures_traffic.js";
+import { outcomeTitle } from "../trace/outcomes.js";
 import { why } from "./request_explanation.js";
 
 export function Request({ desk, k, chosen_ns: chosen, t_ns }) {

@@ -6,7 +6,7 @@ import { boxAt, rowOf, rowY } from "../layouts/fan.js";
 import { LONG, drawHeap, heapOf, queueDot, smallestUnit } from "../marks/heap.js";
 import { condition } from "../marks/server.js";
 import { approximate, block, rateText, write, writeBlock } from "../marks/text.js";
-import { outcomeTitle } from "../results/measures_traffic.js";
+import { outcomeTitle } from "../trace/outcomes.js";
 import { waitAt } from "../trace/flow.js";
 
 const DOMINANT = 0.6; // the share of all queued requests from which one queue is drawn as a heap

@@ -1,0 +1,15 @@
+// The page of the repeats of a run or comparison with other seeds.
+
+import { html, render } from "../lib/html.js";
+import { Unfinished, useRepeats } from "../results/repeats.js";
+import { Report } from "../results/report.js";
+
+function Page({ first }) {
+  const [{ repeats, error }] = useRepeats(first);
+  return html`<div class="stack repeats-page">${repeats?.report && html`<${Report} report=${repeats.report} />`}
+    <${Unfinished} repeats=${repeats} error=${error} /></div>`;
+}
+
+export function start(root, { repeats }) {
+  render(html`<${Page} first=${repeats} />`, root.querySelector("#repeats"));
+}

@@ -1,0 +1,74 @@
+// "Could this be luck?": starts the repeats of a run or comparison with other seeds, and shows their progress and their report.
+
+import { percent } from "../lib/format.js";
+import { html, useEffect, useState } from "../lib/html.js";
+import { Refusal, ask } from "../lib/rest.js";
+import { t } from "../lib/text.js";
+import { FindingChart, unbroken } from "./report.js";
+import { LaneName, lanesOfReport } from "./report_lanes.js";
+
+const REPEATS = "/api/repeats/";
+const POLL_MS = 500;
+const SHORT_TITLE = 22;
+
+const isGoing = (repeats) => repeats?.state === "queued" || repeats?.state === "running";
+
+/** [{repeats, error}, receive(a promise of REPEATS)]. While they run they are polled, also after a server error. */
+export function useRepeats(first) {
+  const [state, setState] = useState({ repeats: first });
+  const receive = (promise) => promise.then((repeats) => setState({ repeats }), (error) => {
+    if (!(error instanceof Refusal)) throw error;
+    setState(({ repeats }) => ({ repeats: [401, 403, 404].includes(error.status) ? null : repeats, error: error.message }));
+  });
+  useEffect(() => {
+    const timer = isGoing(state.repeats) && setTimeout(() => receive(ask("GET", `${REPEATS}${state.repeats.id}/`)), state.error ? 6 * POLL_MS : POLL_MS);
+    return () => clearTimeout(timer);
+  }, [state]);
+  return [state, receive];
+}
+
+/** source: {run: id} or {comparison: id}. */
+export function RepeatsCard({ source, colours }) {
+  const [{ repeats, error }, receive] = useRepeats(null);
+  const [isBusy, setBusy] = useState(true);
+  const send = (promise) => {
+    setBusy(true);
+    receive(promise).finally(() => setBusy(false));
+  };
+  useEffect(() => send(ask("GET", `${REPEATS}?${new URLSearchParams(source)}`).then(({ results }) => results[0] ?? null)), []);
+  const report = repeats?.report;
+  const invitation = source.run ? t("This is one run. Repeat it with the same configuration and actions, but other random seeds.")
+    : t("This is one run of each lane. Repeat them with the same actions, but other random seeds.");
+  return html`<section class="report-card repeats" aria-label=${t("Could this be luck?")}>
+    <div class="repeats-head">
+      <div role="status"><h3>${report?.headline ?? t("Could this be luck?")}</h3><p>${report?.basis ?? invitation}</p></div>
+      ${report || isGoing(repeats) ? html`<a class="report-link" href=${repeats.url}>${t("Open the experiment")}</a>`
+        : html`<button type="button" class="button primary" disabled=${isBusy} onClick=${() => send(ask("POST", REPEATS, source))}>${t("Repeat with 10 seeds")}</button>`}
+    </div>
+    ${report && html`<${Estimates} report=${report} lanes=${lanesOfReport(report, colours)} />`}
+    <${Unfinished} repeats=${repeats} error=${error} />
+  </section>`;
+}
+
+/** The progress of the repeats, or why they have no report. */
+export function Unfinished({ repeats, error }) {
+  const text = isGoing(repeats) && t("{share} simulated", { share: percent(repeats.done / repeats.total) });
+  const problem = error || (repeats && !text && !repeats.report && (repeats.error || t("The repeats were stopped before they finished.")));
+  return html`${text && html`<progress class="progress" aria-label=${text} max=${repeats.total} value=${repeats.done}></progress><p>${text}</p>`}
+    ${problem && html`<p class="note warning" role="alert">${problem}</p>`}`;
+}
+
+/** The figures side by side. The lanes are named once, in the order of their marks. */
+function Estimates({ report: { findings, warnings }, lanes }) {
+  const figure = ({ title, detail, evidence, chart }) => {
+    const series = lanes.map((_, lane) => chart.series.find((one) => one.lane === lane) ?? { lane, values: [] });
+    return html`<div key=${title}><h4>${unbroken(title)}</h4><${FindingChart} chart=${{ ...chart, series }} lanes=${lanes} bare />
+      ${detail && html`<span class=${`tag ${evidence.clear ? "ok" : ""}`}>${detail}</span>`}</div>`;
+  };
+  return html`<div class="repeats-figures">
+      ${lanes.length > 1 && html`<ul class=${lanes.every(({ title }) => title.length <= SHORT_TITLE) ? "short" : ""}>
+        ${lanes.map((lane) => html`<li key=${lane.title} style=${{ color: lane.colour }}><${LaneName} lane=${lane} /></li>`)}</ul>`}
+      ${findings.filter(({ chart }) => chart).map(figure)}</div>
+    ${findings.filter(({ chart }) => !chart).map(({ title, detail }) => html`<p key=${title} class="note"><b>${title}</b><br />${detail}</p>`)}
+    ${warnings.map((text) => html`<p key=${text} class="note warning">${text}</p>`)}`;
+}
