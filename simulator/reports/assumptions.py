@@ -211,11 +211,14 @@ def _only_repairs(fault: Fault, has_ended: bool) -> bool:
 
 
 def _as_it_happened(fault: Fault, result: Result) -> Fault:
-    """A crash point takes effect later or never, and random faults may repair what an action did."""
-    outages = result.timeline.get("outages", ()) if result.timeline and fault.kind in ("crash", "crash_at") else ()
-    for node, from_ns, until_ns in outages:
-        if node == fault.action.target and from_ns >= fault.action.at_ns:
+    """A crash point takes effect later or never, any crash ends a pause, and random faults may repair what an action did."""
+    for node, from_ns, until_ns in result.timeline.get("outages", ()) if result.timeline else ():
+        if node != fault.action.target or from_ns < fault.action.at_ns:
+            continue
+        if fault.kind in ("crash", "crash_at"):
             return replace(fault, kind="crash", action=replace(fault.action, at_ns=from_ns, params={}), until_ns=until_ns)
+        if fault.kind == "pause" and from_ns < (fault.until_ns or result.end_ns) and not _has_nemesis(result):
+            return replace(fault, until_ns=from_ns)
     return replace(fault, has_known_end=False) if _has_nemesis(result) else fault
 
 

@@ -300,6 +300,9 @@ def _merged(lanes: Lanes, problem: Problem) -> Finding:
     if len({(fact.claim, fact.detail) for fact in facts.values()}) > 1:
         where = lanes.names[problem.lane]
         detail = joined(sentence(Phrase(N_("in {lanes}, {claim}"), lanes=where, claim=problem.worst.claim)), detail)
+    for fact in lanes.facts[problem.lane]:
+        if fact.subject == problem.worst.subject and fact.severity.is_problem and fact is not problem.worst:
+            detail = joined(detail, sentence(Phrase(N_("in {lanes}, {claim}"), lanes=lanes.names[problem.lane], claim=fact.claim)))
     return replace(finding, title=capitalised(_summary(lanes, problem)), detail=detail, lanes=tuple(facts))
 
 

@@ -204,11 +204,11 @@ def _unanswered(result: Result) -> Iterator[Fact]:
         claim = Phrase(N_("{missed} of {messages} messages in {queue} are overdue, dead-lettered or lost"), **values)
         count = int(values["missed"].replace(",", ""))
     elif overdue:
-        claim, count = Phrase(N_("the run ended with {units} overdue"), units=units(result, overdue)), overdue
+        claim, count = Phrase(N_("the run ended with {units} left unanswered"), units=units(result, overdue)), overdue
     else:
         return
-    detail = Phrase(N_("They have waited far longer than usual, and count as unsuccessful."))
-    label = Phrase(N_("{count} overdue at the end"), count=number(count))
+    detail = Phrase(N_("They count as unsuccessful."))
+    label = Phrase(N_("{count} unanswered at the end"), count=number(count))
     yield Fact("overdue", Severity.FAILURE, claim, quantities.successes(True), label, count, detail, {"count": count})
 
 

@@ -77,7 +77,8 @@ def _included(document: ScenarioDocument, answer: Answer) -> list[str]:
 
 
 def _answer_report(document: ScenarioDocument, answer: Answer, guessed: list[Phrase]) -> Report:
-    none = Phrase(N_("no other faults") if lasting_faults(document) else N_("no faults"))
+    none = N_("temporary faults left out") if recovery.leaves_out(document, lasting_faults(document)) else N_("no faults")
+    none = Phrase(N_("no other faults") if lasting_faults(document) else none)
     assumed = [*(_included(document, answer) or [none]), *guessed]
     is_priced = any(case["cost_per_h"] for case in answer["cases"])
     if answer["result"]["kind"] == "load":

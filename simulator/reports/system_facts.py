@@ -167,9 +167,10 @@ def _state(result: Result, state: State) -> Iterator[Fact]:
         )
     elif not state.only_at_end and (period := _period(values, 1)):
         first_ns, last_ns, peak_ns, peak = period
-        label, window = counted(peak, state.forms), (max(0, first_ns - result.window_ns), min(result.end_ns, last_ns + result.window_ns))
+        over_ns = next((at_ns for at_ns, _value in values if at_ns > last_ns), None)  # unknown while the node that counts is down
+        label, window = counted(peak, state.forms), (max(0, first_ns - result.window_ns), over_ns or result.end_ns)
         claim = Phrase(N_("{fact} at {time}"), fact=Phrase(THERE_WERE[peak != 1], what=label), time=time(peak_ns))
-        said = Phrase(N_("That began after {start} and was over by {end}."), **interval(*window))
+        said = Phrase(N_("That began after {start} and was over by {end}."), **interval(*window)) if over_ns else ""
         label, evidence = Phrase(N_("{what} for a while"), what=label), {"gauge": state.gauge, "count": peak}
         yield Fact("passed_state", WARNING, claim, quantity, label, peak, said, evidence, window, peak_ns, f"state {state.gauge}")
 

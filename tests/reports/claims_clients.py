@@ -188,12 +188,12 @@ def hanging(reading: Reading, age: Shown) -> None:
     require(actual and age.fits(actual), f"it had waited {seconds(actual)}")
 
 
-@claim("The run ended with {N} requests? overdue")
-def overdue(reading: Reading, count: int) -> None:
-    """The sentence sets no limit. Overdue is certainly more than the p90 latency, and ten times the maximum is certainly overdue."""
+@claim("The run ended with {N} requests? left unanswered")
+def unanswered(reading: Reading, count: int) -> None:
+    """At most all that are pending, and at least those that have waited ten times the longest latency."""
     trace = reading.trace
     ages = trace.end_ns - trace.requests.pending.sent
-    least, most = sum(ages > 10 * trace.requests.latency_ns("max")), sum(~(ages <= trace.requests.latency_ns("p90")))
+    least, most = sum(ages > 10 * trace.requests.latency_ns("max")), len(ages)
     require(least <= count <= most, f"{least} to {most} were")
 
 

@@ -206,7 +206,7 @@ def first_anomaly(reading: Reading, moment: Shown) -> None:
     require(first_ns >= moment.low, f"there was one at {seconds(first_ns)}")
 
 
-@claim("The run ended with {N} (?!unprocessed|requests? overdue){TEXT}")
+@claim("The run ended with {N} (?!unprocessed|requests? left){TEXT}")
 def final_state(reading: Reading, count: int, noun: str) -> None:
     """The gauge's last value."""
     reading.levels = levels_of(reading.trace, noun)

@@ -51,7 +51,7 @@ def _client_facts(trace: Trace) -> Iterator[Fact]:
             elif len(affected.failed) >= 5 or delayed:
                 yield f"clients waited and nothing succeeded from {seconds(start, stop)}", f"{OUTAGE}|pending"
     if (age_ns := oldest_pending_ns(trace)) > long_ns:
-        yield f"an operation has been pending for {seconds(age_ns)}", f"{OUTAGE}|pending|overdue|queue|backlog|keeps? up"
+        yield f"an operation has been pending for {seconds(age_ns)}", f"{OUTAGE}|pending|overdue|unanswered|queue|backlog|keeps? up"
 
 
 def _load_facts(trace: Trace) -> Iterator[Fact]:

@@ -224,7 +224,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "A system keeps up when none of its queues keeps growing",
     "Only a longer run can show when it drains, if ever",
     "That is the age of the oldest unprocessed record",
-    "They have waited far longer than usual, and count as unsuccessful",
+    "They count as unsuccessful",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
 )
 def definition(_reading: Reading) -> None:

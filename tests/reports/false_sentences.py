@@ -22,7 +22,7 @@ RUNS = {
         "3 requests were still queued at server-9 when the run ended",
         "At 10 s, 641 requests were queued at server-9",
         "server-0 was overloaded from 10 s to 20 s",
-        "The run ended with 5,000 requests overdue",
+        "The run ended with 5,000 requests left unanswered",
         "The p99 latency is 1 ms",
         "The oldest pending request had waited 1 s when the run ended",
         "No request succeeded, so there is no verdict",

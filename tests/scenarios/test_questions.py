@@ -120,7 +120,7 @@ def test_a_fault_that_was_repaired_is_left_out():
     raw = shop()
     raw["actions"].append({"at_ns": 20 * S, "kind": "restart", "target": "cache-0"})
     found = report(raw, "size", "db")
-    assert found.headline == "With no faults, db needs 1 core, as it has now." and "Temporary faults are left out." in found.basis
+    assert found.headline == "With temporary faults left out, db needs 1 core, as it has now."
 
 
 def test_a_component_can_be_down_in_a_zone_that_has_failed():

@@ -36,7 +36,10 @@ def failure_origins(run: Run, bottleneck: Bottleneck | None, served: bool) -> Fa
     if served or not rows or _is_explained(rows[0][1], rows[0][2], bottleneck):
         return report
     count, component_id, reason = rows[0]
-    template, values = REASONS[reason][1], {"share": f"{100 * count // counts.sum()}", "part": run.program.names[component_id]}
+    if reason == "down" and run.program.components[run.program.names[component_id]].kind == "clients":  # no callee is to blame
+        return report
+    share = min(round(100 * count / counts.sum()), 99 if rows[1:] else 100)
+    template, values = REASONS[reason][1], {"share": f"{share}", "part": run.program.names[component_id]}
     return {**report, "failures": template.format(**values), "failures_template": template, "failures_values": values}
 
 
