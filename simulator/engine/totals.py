@@ -3,9 +3,9 @@
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, S
 from simulator.engine.measure import Measure
+from simulator.engine.percentiles import PERCENTILES
 from simulator.engine.words import N_
 
-PERCENTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 MEASURES = (
     Measure("breaches", N_("Invariants violated"), "", -1),
     Measure("latency_ms.p99", N_("p99"), "ms", -1),
@@ -46,8 +46,8 @@ def summary(run) -> dict:
 
 
 def percentile_ms(ordered_ns, q: float) -> float:
-    """The quantile `q` of sorted latencies, by nearest rank."""
-    return ordered_ns[-(-len(ordered_ns) * round(q * 100) // 100) - 1] / MS
+    """The quantile `q` of sorted latencies, by nearest rank. The rank is computed in integers, so that it is exact."""
+    return ordered_ns[-(-len(ordered_ns) * round(q * 10**6) // 10**6) - 1] / MS
 
 
 def latency_ms(latencies_ns) -> dict:

@@ -17,20 +17,11 @@ def metric(key: str, title: str, value: float | None, unit: str = "") -> Metric:
     return Metric(key=key, title=title, value=value, unit=unit)
 
 
-class Percentiles(TypedDict):
-    """Latencies of successful requests in ms; None if there was none."""
+Percentiles = dict[str, float | None]
+"""The mean and each of PERCENTILES for successful requests, in ms; None if there was none."""
 
-    mean: float | None
-    p50: float | None
-    p90: float | None
-    p99: float | None
-
-
-class Latency(Percentiles):
-    """Percentiles with the maximum and the number of requests."""
-
-    max: float | None
-    count: int
+Latency = Percentiles
+"""The same with "max" and "count", the number of requests."""
 
 
 class RequestSummary(TypedDict):

@@ -4,6 +4,7 @@ import numpy as np
 
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, NEVER, S
+from simulator.engine.percentiles import PERCENTILES
 from simulator.engine.words import N_
 from simulator.parts.jit.tables import Bools, Floats
 from simulator.parts.load.histogram import Histogram
@@ -68,9 +69,8 @@ def summary(run: Run) -> Summary:
 def percentiles_ms(histogram: Histogram) -> Percentiles:
     """The mean and the percentiles of a histogram of nanoseconds."""
     if not histogram.count:
-        return Percentiles(mean=None, p50=None, p90=None, p99=None)
-    p50, p90, p99 = (histogram.quantile(share) / MS for share in (0.5, 0.9, 0.99))
-    return Percentiles(mean=histogram.mean / MS, p50=p50, p90=p90, p99=p99)
+        return dict.fromkeys(("mean", *PERCENTILES))
+    return {"mean": histogram.mean / MS} | {name: histogram.quantile(share) / MS for name, share in PERCENTILES.items()}
 
 
 def _users(state: State) -> UsersReport:

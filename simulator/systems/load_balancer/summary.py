@@ -6,6 +6,7 @@ import numpy as np
 
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, S
+from simulator.engine.percentiles import PERCENTILES
 from simulator.judges.stability import Stability
 from simulator.parts.load.histogram import Histogram
 from simulator.systems.load_balancer.config.workload import names
@@ -14,8 +15,6 @@ from simulator.systems.load_balancer.kernel import balancer_arrays
 from simulator.systems.load_balancer.layout import COUNTED, OK, OUTCOMES
 from simulator.systems.load_balancer.recorder import sent as all_sent
 from simulator.systems.load_balancer.standby import flags, is_active
-
-PERCENTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99, "p99_9": 0.999}
 
 
 class OverTime(NamedTuple):
