@@ -5,8 +5,9 @@ from html import escape
 from typing import NamedTuple, TypedDict, cast
 
 from simulator.python_api.experiment_summary import Summary, place
-from simulator.python_api.experiment_tables import Quantity, formatted, outcome, sized_title
+from simulator.python_api.experiment_tables import Quantity, sized_title
 from simulator.python_api.tables import Table, printable
+from simulator.reports import units
 from simulator.standalone.experiment_report.plots import COLOURS, HIGH, LEFT, MARKS, WIDE, Scale, plot_elements
 from simulator.standalone.experiment_report.report import x_axis
 
@@ -102,9 +103,9 @@ def sizing_chart(summary: Summary) -> Drawing:
 
 
 def _bar(summary: Summary, at: list[int], row: dict[str, object], quantity: Quantity) -> Bar:
-    estimate, verdict = quantity.of(row), outcome(summary, row)
+    estimate = quantity.of(row)
     name = ", ".join(filter(None, [place(summary, at), f"{sized_title(summary)} = {row['servers']}" if summary["sizing"] else ""]))
-    return Bar(name, estimate, formatted(estimate) or ("unstable" if verdict == "unstable" else "no value"))
+    return Bar(name, estimate, units.estimate(*estimate) if estimate else "unstable" if row.get("stable") is False else "no value")
 
 
 def _lines(lines: list[Series], x_title: str, y_title: str, notes: list[str]) -> Drawing:

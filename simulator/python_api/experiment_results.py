@@ -18,9 +18,13 @@ from simulator.python_api.experiment_summary import Summary, summarise
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
+from simulator.reports.experiment import experiment_report
+from simulator.reports.experiment_tables import brief
+from simulator.reports.model import Report
 from simulator.scenarios.experiments.plan import cell_document
 from simulator.scenarios.experiments.results import WorstSeed
 from simulator.standalone.experiments import tables
+from simulator.standalone.experiments.results import grid_of
 
 if TYPE_CHECKING:
     from simulator.python_api.experiment_chart import Drawing
@@ -40,10 +44,15 @@ class Experiment:
         self._data, self._summary = data, cast(Summary, self.summary)
         self._positions = [cell.at for cell in data.cells]
 
+    @cached_property
+    def report(self) -> Report:
+        """The verdict with its assumptions, findings and tables."""
+        return experiment_report(grid_of(self._data, self.scenario.document, self._summary["answer"]), self.warnings)
+
     @property
     def verdict(self) -> str:
-        """The headline: which configuration is best, or how many servers are needed."""
-        return self._summary["answer"]["sentence"]
+        """The headline of the report."""
+        return str(self.report.headline)
 
     @property
     def warnings(self) -> list[str]:
@@ -57,7 +66,10 @@ class Experiment:
 
     @cached_property
     def differences(self) -> Table:
-        """The means of the differences per seed, b minus a, between the compared values. `significant` includes the Holm correction."""
+        """`b_mean` minus `a_mean` for the compared values: means of the seeds' own values, unlike the pooled percentiles of `cells`.
+
+        `significant` includes the Holm correction.
+        """
         return experiment_tables.differences(self._summary)
 
     @cached_property
@@ -71,7 +83,7 @@ class Experiment:
 
     @cached_property
     def load_limits(self) -> Table:
-        """If an axis varies the load: the highest load that is stable, that is sustained and that meets the SLO, and the knee."""
+        """If an axis varies the load: the highest load that is stable, also within the error limit and within the SLO, and the knee."""
         return experiment_tables.load_limits(self._summary)
 
     @cached_property
@@ -82,7 +94,12 @@ class Experiment:
     @cached_property
     def overview(self) -> Table:
         """The main estimates of each configuration as text, with their 95 % intervals."""
-        return experiment_tables.overview(self._summary, self.cells, self._positions)
+        whole = self.report.tables[0]
+        table, columns = brief(whole), {"cell": [row.cells[-1].value for row in whole.rows]}
+        rows = ([row.name, *(cell.text for cell in row.cells)] for row in table.rows)
+        for title, *texts in zip([table.head, *(column.title for column in table.columns)], *rows, strict=True):
+            columns[f"{title} [{len(columns)}]" if title in columns else str(title)] = [*map(str, texts)]
+        return Table(columns)
 
     def chart(self, metric: str | None = None) -> str:
         """An SVG image of `metric`, such as "mean_ms". The default is p99 latency, a system's first metric, or a sizing's result."""
@@ -130,22 +147,12 @@ class Experiment:
         return text.getvalue()
 
     def __repr__(self) -> str:
-        return display.as_text(self.verdict, self._parts())
+        return "\n".join([display.report_text(self.report), repr(self.overview), self.report.tables[0].note])
 
     def _repr_html_(self) -> str:
-        parts = (part._repr_html_() if isinstance(part, Table) else f"<p>{escape(part)}</p>" for part in self._parts())
-        chart = self._drawing(None).svg(standalone=False)
-        return f'<div class="tex2jax_ignore mathjax_ignore"><p><strong>{escape(self.verdict)}</strong></p>{chart}{"".join(parts)}</div>'
-
-    def _parts(self) -> list[str | Table]:
-        seeds = f"{'At most ' if self._summary['sizing'] else ''}{self._summary['seeds']:,} seeds per configuration"
-        pooled = [] if "metrics" in self._summary else [experiment_tables.POOLED]
-        return [
-            self.overview,
-            f"{seeds}; ± is the 95 % confidence interval.",
-            *pooled,
-            *(f"Warning: {warning}" for warning in self.warnings),
-        ]
+        chart, note = self._drawing(None).svg(standalone=False), escape(self.report.tables[0].note)
+        figures = f'<div class="tex2jax_ignore mathjax_ignore">{chart}{self.overview._repr_html_()}<p>{note}</p></div>'
+        return display.report_html(self.report) + figures
 
     def _drawing(self, metric: str | None) -> "Drawing":
         from simulator.python_api import experiment_chart

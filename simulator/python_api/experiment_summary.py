@@ -9,7 +9,8 @@ from pydantic import JsonValue
 from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.results import Estimate, LatencyPoint, LoadLimit, Metric, MetricPoint, SizingTarget
+from simulator.scenarios.experiments.results import LatencyPoint, LoadLimit, Metric, MetricPoint, Size, SizingTarget
+from simulator.scenarios.experiments.results import Probe as Probe  # a released name
 from simulator.scenarios.recordings.recording import Recording
 from simulator.standalone.advice.warnings import grid_warnings
 from simulator.standalone.experiments import results
@@ -31,26 +32,6 @@ class LabelledAxis(TypedDict):
     unit: str
     load: bool
     values: list[AxisValue]
-
-
-class Probe(TypedDict):
-    """A server count that a sizing tested."""
-
-    servers: int
-    cell: int
-    holds: bool | None
-    undecided: bool
-    share: Estimate | None
-    percentile_ms: float | None
-
-
-class Size(TypedDict):
-    """The result of a sizing for one combination of the axes' values."""
-
-    at: list[int]
-    servers: int | None
-    said: str
-    probes: list[Probe]
 
 
 class Answer(TypedDict, total=False):
@@ -79,7 +60,7 @@ class Summary(TypedDict):
 
 def summarise(data: LocalExperiment, document: ScenarioDocument, recordings: Mapping[str, Recording]) -> dict[str, object]:
     """The summary of a complete experiment, as plain JSON values."""
-    answer = results.sizing_answer(data, document) if data.plan["sizing"] else results.grid_answer(results.grid_conclusion(data))
+    answer = results.answer_of(data)
     totals = {
         total: sum(cast(int, record.get(name, 0)) for cell in data.cells for record in cell.records)
         for total, name in (("events", "events"), ("requests", "sent"))
@@ -116,16 +97,10 @@ def place(summary: Summary, at: list[int] | list[int | None]) -> str:
 def value_name(axis: LabelledAxis, index: int) -> str:
     """The name of an axis value that can be understood without the axis' title."""
     value = axis["values"][index]
-    if "setting" in value:
-        return value["setting"]
-    return f"{axis['title']} = {value_label(axis, index)}" if isinstance(value["value"], int | float | None) else value["label"]
-
-
-def value_label(axis: LabelledAxis, index: int) -> str:
-    """The label of an axis value, with its unit if it is a number."""
-    value = axis["values"][index]
+    if "setting" in value or not isinstance(value["value"], int | float | None):
+        return value.get("setting", value["label"])
     unit = axis["unit"] if type(value["value"]) in (int, float) else ""
-    return value["label"] + ("/s" if unit in ("1/s", "/s") else f" {unit}".rstrip())
+    return f"{axis['title']} = {value['label']}" + ("/s" if unit == "1/s" else f" {unit}".rstrip())
 
 
 def _reading(document: ScenarioDocument, recordings: Mapping[str, Recording]) -> dict[str, object] | None:

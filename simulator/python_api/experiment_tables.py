@@ -1,21 +1,18 @@
-"""The tables that are derived from an experiment's answer, and the short one that it displays."""
+"""The tables that are derived from an experiment's answer."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from math import floor, log10
 from statistics import fmean
 from typing import cast
 
-from simulator.python_api.experiment_summary import Summary, value_label
+from simulator.python_api.experiment_summary import Summary
 from simulator.python_api.tables import Table
+from simulator.reports.experiment_tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES
 from simulator.scenarios.experiments.results import LatencyPoint, MetricPoint, PairedDifference, Position
+from simulator.standalone.experiment_report.labels import shown_in
 
 Row = dict[str, object]
-DIFFERENCE_COLUMNS = ("a", "b", "metric", "difference", "half", "seeds", "p", "significant")
-SHOWN_METRICS = 4
-POOLED = "Percentiles are those of the requests of all seeds together; their intervals and differences come from each seed's own."
-NOISE = 1e-9
-"""An interval this small relative to its mean is rounding error."""
+DIFFERENCE_COLUMNS = ("a", "b", "metric", "difference", "half", "seeds", "p", "significant", "a_mean", "b_mean")
 
 
 @dataclass(frozen=True)
@@ -38,30 +35,16 @@ class Quantity:
         return None if mean is None else (mean * self.factor, half and half * self.factor)
 
 
-LATENCY_QUANTITIES = (
-    Quantity("p99_ms", "p99 latency", "ms"),
-    Quantity("mean_ms", "Mean latency", "ms"),
-    Quantity("goodput_per_s", "Goodput", "requests/s"),
-    Quantity("failure_share", "Errors", "%", 100),
-    Quantity("p50_ms", "p50 latency", "ms"),
-    Quantity("p90_ms", "p90 latency", "ms"),
-    Quantity("p99_9_ms", "p99.9 latency", "ms"),
-    Quantity("throughput_per_s", "Throughput", "requests/s"),
-    Quantity("offered_per_s", "Offered load", "requests/s"),
-    Quantity("utilisation", "Utilisation", "%", 100),
-    Quantity("server_hours", "Server-hours"),
-)
-
-
 def quantities(summary: Summary, cells: Table) -> dict[str, Quantity]:
     """The estimated quantities by metric key, the most important first."""
     if "metrics" in summary:
-        from simulator.standalone.experiment_report.labels import shown_in
-
         return {
-            metric["key"]: Quantity(f"metrics.{metric['key']}", metric["title"], *shown_in(dict(metric))) for metric in summary["metrics"]
+            metric["key"]: Quantity(f"metrics.{metric['key']}", metric["title"], *shown_in(metric["unit"])) for metric in summary["metrics"]
         }
-    known = {quantity.column: quantity for quantity in LATENCY_QUANTITIES}
+    known = {}
+    for of in (*BRIEF, *MAIN_ESTIMATES, *FURTHER_ESTIMATES):
+        name = f"{of.key.partition('.')[2]}_ms" if of.unit == "ms" else of.key
+        known[name] = Quantity(name, of.title, *(("requests/s", 1) if of.unit == "1/s" else shown_in(of.unit)))
     return known | {name: Quantity(name, name) for name in cells.columns if f"{name}_half" in cells.columns and name not in known}
 
 
@@ -82,6 +65,8 @@ def differences(summary: Summary) -> Table:
                     "seeds": found["count"],
                     "p": found["p"],
                     "significant": found["significant"],
+                    "a_mean": found["mean_a"],
+                    "b_mean": found["mean_a"] + found["difference"],
                 }
                 for metric in answer["measures"]
                 if (found := by_metric.get(metric))
@@ -116,7 +101,7 @@ def ranking(summary: Summary, cells: Table, replications: Table) -> Table:
 
 
 def load_limits(summary: Summary) -> Table:
-    """The highest stable and sustained load, and the knee, for each combination of the other axes' values."""
+    """The highest load that is stable and within the error limit, and the knee, for each combination of the other axes' values."""
     return Table.from_rows(
         _values(summary, limit["at"]) | {name: value for name, value in limit.items() if name not in ("at", "axis", "power")}
         for limit in summary["answer"].get("loads", ())
@@ -137,67 +122,23 @@ def sizes(summary: Summary) -> Table:
     return Table.from_rows(rows, () if rows else ("servers", "cell", "verdict"))
 
 
-def overview(summary: Summary, cells: Table, positions: Sequence[list[int]]) -> Table:
-    """The main estimates of each cell, formatted for reading. `positions` has each cell's indices on the axes."""
-    shown = list(quantities(summary, cells).values())[:SHOWN_METRICS]
-    servers = cast(list[int], cells["servers"]) if summary["sizing"] else [0] * len(cells)
-    order = sorted(range(len(cells)), key=lambda number: (positions[number], servers[number]))
-    rows = [cells[number] for number in order]
-    columns = [("cell", [row["cell"] for row in rows])]
-    columns += [
-        (axis["title"], [value_label(axis, positions[number][index]) for number in order]) for index, axis in enumerate(summary["axes"])
-    ]
-    columns += [(sized_title(summary), [row["servers"] for row in rows])] if summary["sizing"] else []
-    columns += [(quantity.title, [formatted(quantity.of(row)) for row in rows]) for quantity in shown]
-    columns.append(("Seeds with violations" if "metrics" in summary else "Result", [outcome(summary, row) for row in rows]))
-    titles = [title for title, _values in columns]
-    return Table({title if titles.index(title) == index else f"{title} [{index}]": values for index, (title, values) in enumerate(columns)})
-
-
 def sized_title(summary: Summary) -> str:
     """The title of the quantity that a sizing varies."""
     return "Load" if summary["sizing"] and summary["sizing"].get("largest") else "Servers"
 
 
-def outcome(summary: Summary, row: Row) -> object:
-    """The verdict of a cell in a word or two, or its number of seeds with a violation."""
-    if "metrics" in summary:
-        return row["broken_seeds"]
-    if not row["stable"]:
-        return "unstable"
-    probes = (probe for size in summary["answer"].get("sizes", ()) for probe in size["probes"] if probe["cell"] == row["cell"])
-    if probe := next(probes, None):
-        return "inconclusive" if probe["undecided"] else "SLO met" if probe["holds"] else "SLO missed"
-    if "objective_met" in row:
-        return "SLO met" if row["objective_met"] else "SLO missed"
-    return "sustained" if row["served"] else "not sustained"
-
-
-def formatted(estimate: tuple[float, float | None] | None) -> str | None:
-    """A mean with four significant digits, and the half-width of its interval with two."""
-    if estimate is None:
-        return None
-    mean, half = estimate
-    return _digits(mean, 4) + (f" ± {_digits(half, 2)}" if half and half > NOISE * abs(mean) else "")
-
-
-def _digits(value: float, count: int) -> str:
-    """Without an exponent or trailing zeros."""
-    text = f"{value:,.{min(12, max(0, count - 1 - floor(log10(abs(value))))) if value else 0}f}"
-    return text.rstrip("0").rstrip(".") if "." in text else text
-
-
 def _metric_ranks(point: MetricPoint) -> Iterator[tuple[str, int, str]]:
     for metric, rank in point["ranks"].items():
-        for status in ("best", "undecided", "behind", "lacking"):
-            yield from ((metric, index, status) for index in rank[status])
+        groups = {"best": rank["best"], "undecided": rank["undecided"], "behind": rank["behind"], "lacking": rank["lacking"]}
+        yield from ((metric, index, status) for status, indices in groups.items() for index in indices)
 
 
 def _latency_ranks(point: LatencyPoint, cells: Table) -> Iterator[tuple[str, int, str]]:
     for metric, best in point["bests"].items():
         means = [cast(float | None, cells[number][metric]) for number in point["cells"]]
         for index in sorted(range(len(means)), key=lambda index: (index not in point["served"], means[index] is None, means[index], index)):
-            yield metric, index, "best" if index == best else "sustained" if index in point["served"] else "not sustained"
+            failing = "error limit exceeded" if cells[point["cells"][index]]["stable"] else "not sustained"
+            yield metric, index, "best" if index == best else "sustained" if index in point["served"] else failing
 
 
 def _values(summary: Summary, at: Position | list[int]) -> Row:

@@ -45,7 +45,7 @@ def write_report(page: Page, report: Report, context: Sequence[str] = (), tables
         write_table(page, table)
 
 
-def write_table(page: Page, table: Table) -> None:
+def write_table(page: Page, table: Table, max_rows: int = ROWS_SHOWN) -> None:
     """A table in the layout that suits it: a list of checks, a list of figures, or columns."""
     page.section(table.title)
     marked = page.screen.is_terminal
@@ -60,10 +60,10 @@ def write_table(page: Page, table: Table) -> None:
     else:
         align = "".join("<" if column.unit == "text" else ">" for column in table.columns)
         page.table(
-            (table.head, *(column.title for column in table.columns)), [(name, *cells) for name, cells in rows[:ROWS_SHOWN]], f"<{align}"
+            (table.head, *(column.title for column in table.columns)), [(name, *cells) for name, cells in rows[:max_rows]], f"<{align}"
         )
-        if len(rows) > ROWS_SHOWN:
-            page.prose(Styled(f"{counted(len(rows) - ROWS_SHOWN, 'more row')} in --json.", "dim"))
+        if len(rows) > max_rows:
+            page.prose(Styled(f"{counted(len(rows) - max_rows, 'more row')} in --json.", "dim"))
     if marked and any(cell.best for row in table.rows for cell in row.cells):
         page.prose(Styled("* The best value in this run. One seed cannot show whether a difference is significant.", "dim"))
     if table.note:

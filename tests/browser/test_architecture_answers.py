@@ -65,9 +65,9 @@ def test_experiment_reports_max_load_within_slo(page):
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     assert [load["largest_met"] for load in said["answer"]["loads"]] == [120, 180]
-    expect(page.locator(".experiment-sentence")).to_contain_text(
-        "The highest load that meets the SLO is 180 requests/s or more with counter: Instances 2; "
-        "with counter: Instances 1 it is 120 requests/s."
+    expect(page.locator(".report-verdict h2")).to_contain_text(
+        "meets the SLO up to 180 requests/s (the highest load tested) with counter: Instances 2, "
+        "but only up to 120 requests/s with counter: Instances 1"
     )
 
 
@@ -78,7 +78,7 @@ def test_sizing_reports_instance_count_and_cost(page):
     page.get_by_role("button", name="Find the number of instances").click()
     said = result(page)
     assert [size["servers"] for size in said["answer"]["sizes"]] == [2]
-    expect(page.locator(".experiment-sentence")).to_contain_text("is 2, with 180 requests/s. The total cost is 2 per hour.")
+    expect(page.locator(".report-verdict h2")).to_contain_text("is 2, at a total cost of 2 per hour.")
 
 
 @pytest.mark.proof
@@ -89,7 +89,7 @@ def test_sizing_finds_maximum_load(page):
         page.get_by_label(name, exact=True).fill(value)
     page.get_by_role("button", name="Find the maximum load").click()
     assert [size["servers"] for size in result(page)["answer"]["sizes"]] == [107]
-    expect(page.locator(".experiment-sentence")).to_contain_text("within 80 ms is 107 requests/s or more.")
+    expect(page.locator(".report-verdict h2")).to_contain_text("within 80 ms is 107 requests/s or more.")
 
 
 @pytest.mark.proof

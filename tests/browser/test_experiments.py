@@ -4,6 +4,7 @@ import csv
 import io
 import json
 import re
+from html import unescape
 from pathlib import Path
 
 import pytest
@@ -49,7 +50,7 @@ def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_ope
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     assert [len(axis["values"]) for axis in said["axes"]] == [4, 3] and all(cell["done"] == 4 for cell in said["cells"])
-    expect(page.locator(".experiment-sentence")).to_have_text(re.sub(r"\s", " ", said["answer"]["sentence"]))
+    expect(page.locator(".report-verdict h2")).to_have_text(re.sub(r"\s", " ", said["answer"]["sentence"]))
     reads_off_the_band(page, said)
     takes_everything_away(page, said)
     opens_the_worst_cell(page, said)
@@ -88,7 +89,7 @@ def takes_everything_away(page: Page, said: dict) -> None:
     for name, table in rows.items():
         assert columns_of(files[f"{name}.parquet"]).keys() == table[0].keys()
         assert {len(values) for values in columns_of(files[f"{name}.parquet"]).values()} == {len(table)}
-    assert said["answer"]["sentence"] in files["report.html"].decode()
+    assert said["answer"]["sentence"] in unescape(files["report.html"].decode())
     script = files["notebook.py"].decode()
     compile(script, "notebook.py", "exec")
     page.get_by_text("For notebooks").click()
@@ -124,7 +125,7 @@ def test_a_drawn_rate_is_the_load_of_an_experiment_of_four_strategies(page):
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     assert [tuple(point) for point in said["config"]["arrivals"]["points"]] == points
-    expect(page.locator(".experiment-sentence")).to_have_text(re.sub(r"\s", " ", said["answer"]["sentence"]))
+    expect(page.locator(".report-verdict h2")).to_have_text(re.sub(r"\s", " ", said["answer"]["sentence"]))
     assert "p99 latency" in said["answer"]["sentence"]
     rows = page.locator(".experiment-table").first.locator("tbody tr")
     expect(rows).to_have_count(4)
@@ -155,7 +156,7 @@ def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page
     found = {said["axes"][0]["values"][size["at"][0]]["label"]: size["servers"] for size in sizes}
     assert said["sizing"]["lost"] == 1 and 7 < found["Least connections"] <= found["Random"]
     expect(page.locator(".experiment-size-answer")).to_have_text([f"{size['servers']} servers" for size in sizes])
-    expect(page.locator(".experiment-sentence")).to_have_text(re.sub(r"\s", " ", said["answer"]["sentence"]))
+    expect(page.locator(".report-verdict h2")).to_have_text(re.sub(r"\s", " ", said["answer"]["sentence"]))
     for size in sizes:
         verdicts = {probe["servers"]: probe["holds"] for probe in size["probes"]}
         assert verdicts[size["servers"]] is True and verdicts.get(size["servers"] - 1) is not True

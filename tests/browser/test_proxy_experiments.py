@@ -56,7 +56,7 @@ def test_the_default_sweep_answers_for_the_current_strategy_and_load(page, scena
     expect(page.get_by_label("Smooth weighted round robin (current)", exact=True)).to_be_checked()
     page.get_by_label("Seeds", exact=True).fill("2")
     page.get_by_role("button", name="Start the experiment").click()
-    assert finished(page)["answer"]["sentence"].startswith("At the scenario's load, ")
+    assert "at the scenario's load, " in finished(page)["answer"]["sentence"].lower()
 
 
 @pytest.mark.proof

@@ -2,6 +2,10 @@
 
 from math import exp
 
+from simulator.reports.experiment import experiment_report
+from simulator.reports.experiment_grid import Configuration, Grid
+from simulator.scenarios.document import FORMAT, parse
+
 STRATEGIES = ("Power of two", "Random", "Round robin", "Least connections")
 LOADS = (400, 500, 600, 700, 800, 900, 1000, 1100)
 SEEDS = 10
@@ -9,7 +13,6 @@ ID = "11111111-2222-3333-4444-555555555555"
 CAPACITY = 1000
 STRENGTH = (0.3, 1.0, 0.6, 0.22)
 COUNTED = 38_000
-P99 = "The highest sustained load is 900 requests/s. At 6 of 8 points Least connections has the lowest p99 latency, significantly below all others."
 
 
 def est(mean: float, half: float | None = None, count: int = SEEDS) -> dict:
@@ -50,21 +53,28 @@ def grid(done: int = SEEDS, **more) -> dict:
     """An EXPERIMENT of four strategies and eight loads; `done`: seeds of each cell so far."""
     cells = [cell(row * len(LOADS) + column, [row, column], load, STRENGTH[row], done) for row in range(len(STRATEGIES)) for column, load in enumerate(LOADS)]
     going = done < SEEDS
-    return {
+    return _with_report({
         "id": ID, "url": f"/experiments/{ID}/", "state": "running" if going else "done", "phase": "replications" if going else None, "kind": "grid",
         "title": "Round robin with one slow server", "system": "load_balancer", "scenario": "one-slow", "config": {}, "duration_ns": 60_000_000_000, "warm_up_s": None,
         "first_seed": 1, "seeds": SEEDS, "axes": axes(), "sizing": None, "objective": None, "cells_total": len(cells), "done": len(cells) * done, "total": len(cells) * SEEDS,
         "events": 9_000_000, "requests": len(cells) * done * COUNTED, "seconds": 12.3, "stamp": 40 + done, "error": None, "visibility": "private", "mine": True,
         "created": "2026-01-01T10:00:00+00:00", "cells": cells, "answer": _answer(cells) if done > 1 else None,
         "assumptions": ["Arrivals are an open stream: nobody waits for an answer before asking again.", "The first part of each run, found by MSER-5, is left out."],
-    } | more
+    } | more)
+
+
+def _with_report(made: dict) -> dict:
+    """The report is the real one of these numbers."""
+    axes = [{"path": axis["path"], "values": [value["value"] if axis["load"] else value["label"] for value in axis["values"]]} for axis in made["axes"]]
+    cells = [Configuration(cell["number"], cell["at"], cell | {"outcomes": {}} if cell["done"] else None, cell["servers"]) for cell in made["cells"]]
+    document, plan = parse({"format": FORMAT, "system": "load_balancer"}), {"axes": axes, "sizing": made["sizing"]}
+    return made | {"report": experiment_report(Grid(document, plan, cells, made["answer"], made["state"] == "running")).document()}
 
 
 def _answer(cells: list[dict]) -> dict:
     return {
         "compared": 0, "measures": ["mean_ms", "p99_ms", "failure_share"], "points": [_point(cells, column) for column in range(len(LOADS))],
         "loads": [{"at": [row, None], "axis": 1, "largest_stable": 900, "open": False, "largest_served": 900 if row else None, "served_open": False, "knee": 700 if row else 800, "knee_open": False, "power": []} for row in range(len(STRATEGIES))],
-        "sentence": P99, "sentences": {"p99_ms": P99, "mean_ms": "At 6 of 8 points Least connections has the lowest mean latency, significantly below all others."},
     }
 
 
@@ -83,7 +93,7 @@ def _point(cells: list[dict], column: int) -> dict:
 def _diff(a: float, b: float) -> dict:
     gap = b - a
     significant = abs(gap) > 1
-    return {"difference": gap, "half": 0.8 if gap else 0.0, "count": SEEDS, "p": 0.001 if significant else 0.4, "significant": significant,
+    return {"difference": gap, "half": 0.8 if gap else 0.0, "count": SEEDS, "p": 0.001 if significant else 0.4, "significant": significant, "mean_a": a,
             "lower": ("a" if gap > 0 else "b") if significant else None}
 
 
@@ -116,5 +126,5 @@ def sizing() -> dict:
         said = f"{answers[row]} servers hold." if answers[row] else "None of 1 to 12 servers holds."
         sizes.append({"at": [row], "servers": answers[row], "said": said, "over": True, "probes": probes})
     asked = {"servers": "servers.0.count", "low": 1, "high": 18, "percentile": 0.99, "below_ms": 60, "failure_share": 0.001, "lost": 1}
-    return grid() | {"kind": "sizing", "axes": axes()[:1], "sizing": asked, "cells": cells, "cells_total": len(cells),
-                     "answer": {"sizes": sizes, "sentence": "Least connections needs the fewest servers: 8, with one of them lost."}}
+    return _with_report(grid() | {"kind": "sizing", "axes": axes()[:1], "sizing": asked, "cells": cells, "cells_total": len(cells),
+                     "answer": {"sizes": sizes}})

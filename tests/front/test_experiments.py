@@ -198,8 +198,9 @@ def test_a_changed_document_is_sent_whole_though_its_scenario_is_known(shown):
 
 @pytest.mark.proof
 def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
-    page, _asked = result(shown, made.grid())
-    expect(page.locator(".experiment-sentence")).to_have_text(made.P99)
+    page, _asked = result(shown, grid := made.grid())
+    expect(page.locator(".report-verdict h2")).to_have_text(grid["report"]["headline"])
+    expect(page.locator(".report-finding h3")).to_have_text([finding["title"] for finding in grid["report"]["findings"]])
     chart = page.get_by_role("slider", name="p99 latency vs Rate")
     chart.press("ArrowRight")
     expect(chart).to_have_attribute("aria-valuetext", re.compile("^400/s; Power of two 52.8 ± 2.1 ms; Random 73 ± 3 ms|^400/s; Power of two 52.8"))
@@ -208,12 +209,10 @@ def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
 
 
 @pytest.mark.proof
-def test_the_sentence_is_about_what_the_chart_shows(shown):
+def test_the_chart_offers_the_columns_of_the_report(shown):
     page, _asked = result(shown, made.grid())
-    page.get_by_label("Metric").select_option("mean latency")
-    expect(page.locator(".experiment-sentence")).to_contain_text("lowest mean latency")
-    page.get_by_label("Metric").select_option("utilisation")
-    expect(page.locator(".experiment-sentence")).to_contain_text("lowest p99 latency")
+    page.get_by_label("Metric").select_option("p99.9 latency")
+    expect(page.get_by_role("slider", name="p99.9 latency vs Rate")).to_be_visible()
     expect(page.locator(".experiment-legend").get_by_role("row", name=re.compile("^Power of two 8"))).to_contain_text("below 400/s")
 
 
@@ -261,11 +260,11 @@ def test_an_unstable_cell_never_gets_a_latency(shown):
 def test_differences_are_told_from_whichever_side_one_looks(shown):
     page, _asked = result(shown, made.grid())
     pairs = page.get_by_role("region", name="Paired differences on the same seeds")
-    expect(pairs.get_by_role("row", name="Random")).to_contain_text("+70.2 ± 0.8 ms (+235.6 %)")
-    expect(pairs.get_by_role("row", name="Random").get_by_text("significantly higher")).to_have_count(2)
+    expect(pairs.get_by_role("row", name="Random")).to_contain_text("+70.2 ± 0.8 ms 29.8 ms → 100 ms")
+    expect(pairs.get_by_role("row", name="Random").get_by_text("significantly worse")).to_have_count(2)
     expect(pairs.get_by_role("row", name="Random").get_by_text("no difference")).to_have_count(1)
     page.get_by_label("compared with").select_option("Random")
-    expect(pairs.get_by_role("row", name="Least connections")).to_contain_text("−70.2 ± 0.8 ms (−70.2 %)")
+    expect(pairs.get_by_role("row", name="Least connections")).to_contain_text("−70.2 ± 0.8 ms 100 ms → 29.8 ms")
 
 
 @pytest.mark.proof

@@ -2,6 +2,9 @@
 
 from simulator.engine.clock import ns_from_s
 from simulator.judges.tail import NOTHING, Tail
+from simulator.reports.experiment import experiment_report
+from simulator.reports.experiment_grid import Configuration, Grid
+from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import cell as cells, sizing
 from simulator.scenarios.experiments.plan import cell_document, cells as cells_of, needs_pilot, planned, warm_ups
@@ -26,6 +29,12 @@ def measured(document: ScenarioDocument, plan: dict, warm_ns: int, numbers=None,
         found, slower = record(document, plan["first_seed"] + number, warm_ns, {}, limit_ms)
         records, tail = cells.added(records, [found]), tail.plus(slower)
     return {"facts": cells.facts(records, tail), "records": records, "tail": tail.pack(), "warm_ns": warm_ns}
+
+
+def report_of(document: ScenarioDocument, plan: dict, answer: dict, found: list[dict] = ()) -> Report:
+    """The report of an answer and, for a grid, its Cells."""
+    numbered = enumerate(zip(cells_of(plan["axes"]), found, strict=False))
+    return experiment_report(Grid(document, plan, [Configuration(number, at, cell["facts"]) for number, (at, cell) in numbered], answer))
 
 
 def sized(document: ScenarioDocument, **wanted) -> tuple[dict, list[dict]]:

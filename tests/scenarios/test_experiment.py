@@ -12,7 +12,7 @@ from simulator.scenarios.experiments.cell import is_stable
 from simulator.scenarios.experiments.plan import cell_document, cells, compared_axis, expected_requests, load_axis, planned, slot, warm_ups
 from simulator.scenarios.experiments.replication import least_warm_up, pilot, record
 from simulator.scenarios.mistake import Mistake
-from tests.scenarios.experiments import grid, sized
+from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
 
 SMALL = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Small", "duration_s": 5,
@@ -303,8 +303,8 @@ def test_no_number_is_enough():
     plan, found = sized(scenario(config(4, [{"count": 1}]), 500), axes=[axis("strategy", {"name": "random"}, {"name": "round_robin"})],
                         sizing={"low": 5, "high": 8, "below_ms": 50}, seeds=5)
     assert [(size["servers"], size["over"]) for size in found] == [(None, True), (None, True)]
-    assert (said := sizing.sentence(scenario(config(4, [{"count": 1}]), 500), plan, found)).startswith("Even with the maximum number")
-    assert "cannot serve 99 % of requests within 50 ms" in said
+    assert report_of(scenario(config(4, [{"count": 1}]), 500), plan, {"sizes": found}).headline == (
+        "The system cannot serve 99 % of requests within 50 ms even with the maximum number of servers (8).")
 
 
 # What they say
@@ -323,10 +323,9 @@ def test_the_findings_and_their_sentence():
     gap = found[4]["facts"]["latency_ms"]["mean"]["mean"] - found[1]["facts"]["latency_ms"]["mean"]["mean"]
     assert first["mean_ms"]["difference"] == pytest.approx(gap, rel=1e-9)
     assert {load["largest_stable"] for load in answer["loads"]} == {8} and not any(load["open"] for load in answer["loads"])
-    said = str(findings.sentence(base, plan, answer, found))
-    assert said == ("The highest sustained load is 8 requests/s. "
-                    "Least connections has a significantly lower p99 latency than all others that sustain the load, "
-                    "for 2 of the 3 settings of the other options.")
+    assert report_of(base, plan, answer, found).headline == (
+        "The system keeps up with the load up to 8 requests/s; "
+        "Least connections has a significantly lower p99 latency than all others in 2 of 2 comparable settings.")
 
 
 def test_the_assumptions_fit_what_was_asked(document):

@@ -14,6 +14,7 @@ from simulator.scenarios.experiments.proposal import proposed_axes
 from simulator.scenarios.library import builtin
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import simulate
+from tests.scenarios.experiments import report_of
 
 JOB = {"format": "distviz-scenario/1", "system": "map_reduce", "title": "A job", "duration_s": 60}
 JOBS = {"path": "job", "values": ["word_count", "sort", "grep"]}
@@ -45,10 +46,11 @@ def around(mean: float, jitter: float = 0.0, **more) -> dict:
 
 
 def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
-    """(ranking result, summary sentence)."""
+    """(ranking result, headline)."""
     document = parse(JOB)
-    found, sentences = ranking.conclusion(document, planned(document, {"axes": list(axes), "seeds": 4}), cells)
-    return found, sentences["job_s"]
+    plan = planned(document, {"axes": list(axes), "seeds": 4})
+    found = ranking.answer(document, plan, cells)
+    return found, report_of(document, plan, found, cells).headline
 
 
 # One seed
@@ -119,15 +121,15 @@ def test_paired_seeds_separate_overlapping_intervals():
     assert all(cell["facts"]["metrics"][0]["estimate"]["half"] > 30 for cell in cells)
     assert found["points"][0]["ranks"]["job_s"] == {"best": [1], "behind": [0, 2], "undecided": [], "lacking": []}
     assert found["points"][0]["pairs"][0]["metrics"]["job_s"]["difference"] == pytest.approx(-2)
-    assert sentence == "Time: best with Sort (105 s); significantly worse with Word count (107 s) and Search (110 s)."
+    assert sentence == "“Time” is best with Sort (105 s), and significantly worse with Word count (107 s) and Search (110 s)."
 
 
 @pytest.mark.parametrize(
     ("better", "sentence"),
     [
-        (1, "Time: best with Search (93.1 %) and Sort (93 %); significantly worse with Word count (11 %)."),
-        (0, "Time: highest with Search (93.1 %) and Sort (93 %); significantly lower with Word count (11 %)."),
-        (-1, "Time: best with Word count (11 %); significantly worse with Sort (93 %) and Search (93.1 %)."),
+        (1, "“Time” is best with Search (93.1 %) and Sort (93 %), and significantly worse with Word count (11 %)."),
+        (0, "“Time” is highest with Search (93.1 %) and Sort (93 %), and significantly lower with Word count (11 %)."),
+        (-1, "“Time” is best with Word count (11 %), and significantly worse with Sort (93 %) and Search (93.1 %)."),
     ],
 )
 def test_ranking_follows_metric_direction(better, sentence):
@@ -137,16 +139,16 @@ def test_ranking_follows_metric_direction(better, sentence):
 
 def test_noise_alone_yields_no_winner():
     _found, sentence = answered([around(100, 3), around(101, -3), around(100.5)], JOBS)
-    assert sentence == "Time: no significant difference between the 3 configurations."
+    assert sentence.startswith("“Time” does not differ significantly between Word count (105 s), ")
 
 
 def test_bad_mean_with_high_variance_is_not_ranked_best():
     assert answered([around(900, 2000), around(100), around(200)], JOBS)[1] == (
-        "Time: best with Sort (105 s); significantly worse with Search (205 s). Too uncertain to rank: Word count (905 s)."
+        "“Time” is best with Sort (105 s), and significantly worse with Search (205 s), while Word count (905 s) cannot be ranked."
     )
 
 
-def test_tied_metric_suggests_significant_ones_and_empty_metric_is_omitted():
+def test_empty_metric_is_omitted():
     cells = [around(100) for _job in JOBS["values"]]
     for copies, cell in enumerate(cells):
         for record in cell["records"]:
@@ -156,17 +158,19 @@ def test_tied_metric_suggests_significant_ones_and_empty_metric_is_omitted():
             ]
         cell["facts"] = metric_replication.facts(parse(JOB), cell["records"])
     found, sentence = answered(cells, JOBS)
-    assert found["measures"] == ["job_s", "copies"] and sentence.endswith("3 configurations. Metrics with significant differences: Copies.")
+    assert found["measures"] == ["job_s", "copies"] and sentence.startswith("“Time” does not differ significantly")
 
 
 def test_cell_with_missing_values_is_not_ranked():
     sometimes = cell(1.0, None, 1.0, 1.0)
     assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
-        "Time: best with Sort (105 s); significantly worse with Search (205 s). "
-        "Not ranked because some seeds produced no value: Word count."
+        "“Time” has no value for some seeds in 1 of 3 configurations (Word count); "
+        "“Time” is best with Sort (105 s), and significantly worse with Search (205 s)."
     )
-    assert answered([sometimes, around(100), sometimes], JOBS)[1] == "Time: only Sort (105 s) produced a value for every seed."
-    assert answered([sometimes] * 3, JOBS)[1] == "Time: no configuration produced a value for every seed."
+    assert answered([sometimes, around(100), sometimes], JOBS)[1] == (
+        "“Time” has no value for some seeds in 2 of 3 configurations (Word count and Search)."
+    )
+    assert answered([sometimes] * 3, JOBS)[1] == "“Time” has no value for some seeds in every configuration."
 
 
 def test_points_with_the_same_ranking_are_grouped():
@@ -174,19 +178,29 @@ def test_points_with_the_same_ranking_are_grouped():
     found, sentence = answered([around(mean) for row in means for mean in row], SLOW, JOBS)
     assert found["compared"] == 1 and [point["cells"] for point in found["points"]] == [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
     assert sentence == (
-        "Time (with Slow workers = 0): no significant difference between the 3 configurations. "
-        "Time (with Slow workers = 1 and 2): best with Sort; significantly worse with Word count and Search."
+        "For Slow workers = 1 and Slow workers = 2, “Time” is best with Sort, and significantly worse with Word count and Search."
     )
-    assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("Time at all 3 points: best with Sort;")
+    assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("“Time” is best with Sort,")
 
 
 def test_ranking_reports_invariant_violations():
     found, sentence = answered([around(100, broken={1: 5, 4: 9}), around(200), around(300)], JOBS)
-    assert found["broken"] == 2 and sentence.endswith("An invariant was violated in 2 of 12 replications, with Word count.")
+    assert found["broken"] == 2 and sentence.startswith("An invariant was violated in 1 of 3 configurations (Word count); “Time” is best")
+
+
+def test_wrong_results_come_before_the_ranking_and_a_trade_off_is_named():
+    cells = [around(100), around(200), around(300)]
+    for again, cell in zip((3, 0, 0), cells, strict=True):
+        for record in cell["records"]:
+            record["metrics"].append({"key": "again", "title": "Repeated", "unit": "", "better": -1, "value": again})
+        cell["facts"] = metric_replication.facts(parse(JOB), cell["records"])
+    first, _ranking, last = answered(cells, JOBS)[1].split("; ")
+    assert first == "An average run has up to 3 re-executed map tasks in 1 of 3 configurations (Word count)"
+    assert last == "there is a trade-off: Word count is significantly better in “Time”, and Sort in “Repeated”."
 
 
 def test_single_cell_reports_its_mean():
-    assert answered([around(12_340)], {"path": "workers", "values": [4]})[1] == "Time: 12,345 s on average."
+    assert answered([around(12_340)], {"path": "workers", "values": [4]})[1] == "“Time” is 12,345 s on average."
 
 
 # Planning

@@ -9,7 +9,7 @@ from simulator.scenarios.experiments import findings, verdicts
 from simulator.scenarios.experiments.plan import planned
 from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.mistake import Mistake
-from tests.scenarios.experiments import grid, sized
+from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
 
 RATES = {"path": "arrivals.rate_per_s", "values": [4.0, 7.0, 20.0]}
@@ -42,8 +42,7 @@ def test_served_load_can_still_miss_slo():
     plan, cells = grid(base, axes=[{**RATES, "values": [4.0, 9.5]}], seeds=3, warm_up_s=10)
     (load,) = findings.answer(base, plan, cells)["loads"]
     assert (load["largest_served"], load["largest_met"]) == (9.5, 4.0)
-    said = str(findings.sentence(base, plan, findings.answer(base, plan, cells), cells))
-    assert said.startswith("The highest load that meets the SLO is 4 requests/s.")
+    assert report_of(base, plan, findings.answer(base, plan, cells), cells).headline == "The system meets the SLO up to 4 requests/s."
 
 
 def test_sizing_defaults_to_scenario_slo():

@@ -2,9 +2,10 @@
 
 import pytest
 
+from simulator.reports.experiment_sizing import size_sentence
 from simulator.scenarios.document import FORMAT, parse
-from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.server_groups import main_group, pool_size
+from tests.scenarios.experiments import report_of
 
 PLAN = {"axes": [], "sizing": {"servers": "servers.1.count", "low": 1, "high": 9, "percentile": 0.99, "below_ms": 100, "lost": 0}}
 
@@ -16,13 +17,13 @@ def pool(*groups):
 def test_the_largest_active_group_is_sized_and_the_total_is_reported():
     document = pool({"count": 2}, {"count": 3}, {"count": 5, "backup": True}, {"count": 1, "speed": 0.5})
     assert main_group(document) == "servers.1.count"
-    sentence = sizing.sentence(document, PLAN, [{"at": [], "servers": 4, "over": True}])
-    assert sentence.endswith("is 4. This counts only server group 2. With the other groups, the total is 7 (now: 6).")
+    size = {"at": [], "servers": 4, "over": True, "probes": [], "pool": pool_size(document, PLAN, [], 4)}
+    assert report_of(document, PLAN, {"sizes": [size]}).headline.endswith("is 4 in group 2, or 7 in total (now: 6).")
 
 
 def test_a_single_active_group_needs_no_total():
     document = pool({"count": 2, "backup": True}, {"count": 3})
-    assert sizing.sentence(document, PLAN, [{"at": [], "servers": 4, "over": True}]).endswith(" is 4.")
+    assert pool_size(document, PLAN, [], 4) is None
 
 
 def test_the_total_follows_an_axis_that_varies_another_group():
@@ -33,13 +34,14 @@ def test_the_total_follows_an_axis_that_varies_another_group():
 @pytest.mark.parametrize(
     ("servers", "probed", "undecided", "text"),
     [
-        (4, 3, False, "4 is enough; 3 is not."),
-        (4, 3, True, "4 is enough; the result for 3 is inconclusive."),
-        (None, 9, False, "Even the maximum of 9 is not enough."),
-        (None, 9, True, "No tested value was shown to meet the SLO; the result for 9 is inconclusive."),
+        (4, 3, False, "4 is enough, and 3 is not."),
+        (4, 3, True, "4 is enough, and the result for 3 is inconclusive."),
+        (None, 9, False, "Even 9 is not enough."),
+        (None, 9, True, "No tested value was shown to meet the SLO: the result for 9 is inconclusive."),
     ],
 )
 def test_an_inconclusive_count_is_not_called_insufficient(servers, probed, undecided, text):
     size = {"at": [], "servers": servers, "over": True, "probes": [{"servers": probed, "holds": False, "undecided": undecided}]}
-    assert sizing.said(PLAN, size) == text
-    assert ("inconclusive" in sizing.sentence(pool({"count": 2}, {"count": 3}), PLAN, [size])) == (undecided and servers is None)
+    assert size_sentence(PLAN["sizing"], size) == text
+    report = report_of(pool({"count": 2}, {"count": 3}), PLAN, {"sizes": [size]})
+    assert report.severity == ("ok" if servers else "undecided" if undecided else "failure")

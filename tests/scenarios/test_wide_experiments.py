@@ -10,7 +10,7 @@ from simulator.scenarios.experiments import findings, pairs, ranking
 from simulator.scenarios.experiments.assumptions import LEADERS_ONLY, assumptions
 from simulator.scenarios.experiments.design import LATENCY, METRICS
 from simulator.scenarios.experiments.plan import all_pairs, planned
-from tests.scenarios.experiments import grid
+from tests.scenarios.experiments import grid, report_of
 from tests.scenarios.test_metric_experiments import JOB, around
 
 POOL = parse(
@@ -54,14 +54,14 @@ def test_leader_only_comparison_agrees_with_all_pairs(monkeypatch):
     [point], [complete] = found["points"], whole["points"]
     assert point["pairs"] == [pair for pair in complete["pairs"] if 2 in (pair["a"], pair["b"])] and len(point["pairs"]) == 4
     assert point["bests"] == complete["bests"] == {"mean_ms": 2, "p99_ms": 2}
-    assert findings.sentence(POOL, plan, found, cells) == findings.sentence(POOL, plan, whole, cells)
+    assert report_of(POOL, plan, found, cells).headline == report_of(POOL, plan, whole, cells).headline
     assert LEADERS_ONLY in [assumption.template for assumption in assumptions(POOL, plan)]
 
 
 def test_metrics_of_many_values_are_ranked_against_the_leader():
     document, means = parse(JOB), [100 + (place * 37) % 70 for place in range(1, 71)]
     plan = planned(document, {"axes": [{"path": "workers", "values": list(range(1, 71))}], "seeds": 4})
-    found, _sentences = ranking.conclusion(document, plan, (around(mean) for mean in means))
+    found = ranking.answer(document, plan, (around(mean) for mean in means))
     [point] = found["points"]
     assert not all_pairs(document, plan) and [(pair["a"], pair["b"]) for pair in point["pairs"]] == [(place, 69) for place in range(69)]
     assert point["ranks"]["job_s"]["best"] == [69] and len(point["ranks"]["job_s"]["behind"]) == 69

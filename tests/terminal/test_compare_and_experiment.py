@@ -79,7 +79,7 @@ def test_an_experiment_is_that_of_the_api_in_every_format(tmp_path):
         assert [float(one["p99_ms"]) for one in csv.DictReader(file)] == expected.cells["p99_ms"]
     for output in (text, piped(*EXPERIMENT)):
         assert row(output, "16")[0] == "Random"
-        assert value(row(output, "16")[1].split(" ±")[0]) == pytest.approx(expected.cells["p99_ms"][0], rel=0.001)
+        assert row(output, "16")[1] == expected.overview["p99 latency"][0]
 
 
 @pytest.mark.proof

@@ -61,7 +61,7 @@ def test_the_first_paint_holds_the_sentence_and_every_cell(visitor, done):
     said = visitor.get(f"/api/experiments/{done.pk}/").json()
     text = visitor.get(f"/experiments/{done.pk}/").content.decode()
     assert said["answer"]["sentence"] in text and "http-equiv" not in text
-    assert text.count('<th scope="row">') == 4 and "Random · 40 requests/s" in text
+    assert text.count('<th scope="row">') == 4 and 'Random</th><td class="number">40/s' in text
     assert "2 × 2 configurations, each with 2 seeds and a pilot run" in text and said["total"] == 2 * 2 * 3
     assert data_in(text)["experiment"] == said
 
@@ -77,7 +77,7 @@ def test_a_sizing_says_its_answers_without_a_script(visitor):
     experiment = finish(service.create_experiment(DOCUMENT, who_of(visitor), SIZING))
     text = visitor.get(f"/experiments/{experiment.pk}/").content.decode()
     sizes = visitor.get(f"/api/experiments/{experiment.pk}/").json()["answer"]["sizes"]
-    assert all(size["said"] in text for size in sizes) and "Sizing: up to 5 seeds" in text
+    assert all(size["said"].rstrip(".") in text for size in sizes) and "Sizing: up to 5 seeds" in text
 
 
 @pytest.mark.proof

@@ -55,7 +55,7 @@ def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
     assert said["metrics"][0] == {"key": "job_s", "title": "Job duration", "unit": "s", "better": -1}
     assert said["cells"][1]["metrics"]["job_s"]["mean"] == pytest.approx(fmean(run["metrics"][0]["value"] for run in runs))
     assert [cell["broken"] for cell in said["cells"]] == [0, 0, 3, 3] and said["answer"]["broken"] == 6
-    assert said["answer"]["sentence"].endswith("violated in 6 of 12 replications, with Planted bug = output_is_not_renamed.")
+    assert said["answer"]["sentence"].count("invariant was violated in 2 of 4 configurations (Planted bug = output_is_not_renamed); ") == 1
     assert list(said["answer"]["sentences"]) == [metric["key"] for metric in said["metrics"]]
     assert not OF_LOAD.search(json.dumps([said["cells"], said["answer"], said["assumptions"]]))
 
@@ -106,13 +106,13 @@ def test_resubmitted_export_reproduces_results(visitor, done):
 
 @pytest.mark.proof
 def test_report_and_page_show_metrics_without_load_terms(visitor, begun):
-    assert "Not finished yet" in visitor.get(f"{begun}report.html").content.decode()
+    assert "result is shown once" in visitor.get(f"{begun}report.html").content.decode()
     finish(Experiment.objects.get().pk)
     mean = visitor.get(begun).json()["cells"][0]["metrics"]["job_s"]["mean"]
     report = visitor.get(f"{begun}report.html").content.decode().partition("<body>")[2].partition("Modelled")[0]
     page = visitor.get(begun.removeprefix("/api")).content.decode().partition("<noscript>\n")[2].partition("</noscript>")[0]
-    assert f"{mean:.4g}" in report and "Job duration (s): second minus first" in report and "<svg" in report
-    assert f"{mean:.1f} ±" in page and "Job duration" in page
+    assert f"{mean:.1f}" in report and "Paired differences" in report and "<svg" in report
+    assert f"{mean:.1f}" in page and "Job duration" in page
     assert not OF_LOAD.search(re.sub("<[^>]*>", " ", report + page))
 
 

@@ -4,10 +4,10 @@ import re
 
 import pytest
 
+from simulator.reports.units import estimate
 from simulator.runs import service
 from simulator.scenarios.document import bare
 from simulator.standalone.advice.changes import comparison_changes
-from simulator.standalone.experiment_report import report
 from simulator.web.runs import comparison_lanes
 from tests.web.conftest import who_of
 from tests.web.proxy_files import ENVOY, HAPROXY, NGINX
@@ -61,7 +61,10 @@ def test_the_headline_compares_with_the_current_strategy_at_the_scenarios_load(v
     [
         ([], "At the scenario's load, no other strategy has a significantly lower p99 latency than Smooth weighted round robin (current)"),
         ([loads(10, 25)], "At 25 requests/s (the tested load nearest to the scenario's), no other strategy"),
-        ([loads(60, 70)], "None of the strategies sustains 60 requests/s"),
+        (
+            [loads(60, 70)],
+            "The error limit of 0.1 % is exceeded in every configuration; at 60 requests/s (the tested load nearest",
+        ),
         ([{"path": "servers.0.count", "values": [5, 6]}], "Smooth weighted round robin (current) has a significantly lower"),
     ],
 )
@@ -84,7 +87,7 @@ def test_a_sizing_gives_totals_and_puts_exact_lines_first(visitor):
     assert all(cell["pool"] == {"group": 2, "total": cell["servers"] + 1, "today": 4} for cell in sizing["cells"])
     assert [choice["exact"] for choice in sizing["changes"]] == [True, False]
     assert sizing["changes"][0]["title"] == f"Weighted least connections, {count + 1} servers in total ({count} in group 2)"
-    assert f"<td>{count + 1} ({count} in group 2)</td>" in html and html.count("lines differ from the simulation") == 1
+    assert f">{count + 1} ({count} in group 2)</td>" in html and html.count("lines differ from the simulation") == 1
 
 
 def test_a_lane_with_inexact_lines_never_precedes_an_exact_improvement():
@@ -109,14 +112,6 @@ def test_the_report_of_a_log_has_percentages_and_each_warning_once(visitor):
     grid, html = experiment(visitor, {"scenario": key, "seeds": 3, "axes": [{"path": "strategy", "values": [CURRENT, LEAST]}]})
     assert grid["answer"]["sentence"].startswith("At today's load, ")
     assert grid["recording"]["warnings"] and {html.count(warning) for warning in grid["warnings"]} == {1}
-    assert "Utilisation (%)" in html and f"<td>{100 * grid['cells'][0]['utilisation']['mean']:.4g} <small>" in html
-    assert not re.search(r"\de-\d", html.partition("All configurations")[2].partition("</table>")[0])
+    assert estimate(grid["cells"][0]["utilisation"]["mean"], grid["cells"][0]["utilisation"]["half"], "share") in html
+    assert not re.search(r"\de-\d", html.partition("<h2>Configurations")[2].partition("</table>")[0])
     assert "?confirm=true" in visitor.get(f"/api/experiments/{grid['id']}/report.html").json()["hint"]
-
-
-@pytest.mark.parametrize(
-    ("mean", "half", "text"),
-    [(0.4072, 1.6e-16, "0.4072"), (1.2e-05, 3.4e-06, "0.000012 <small>± 0.0000034</small>"), (12345.6, 151, "12,346 <small>± 150</small>")],
-)
-def test_the_report_writes_numbers_without_exponents_or_rounding_noise(mean, half, text):
-    assert report._said({"mean": mean, "half": half}) == text

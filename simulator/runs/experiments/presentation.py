@@ -11,7 +11,7 @@ from simulator.standalone.advice.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.task_kinds import task_kind
 from simulator.standalone.experiments.results import axes_json  # noqa: F401
-from simulator.standalone.experiments.results import grid_answer, grid_conclusion, results_json, settings_json, sizing_answer, whole_cell_json
+from simulator.standalone.experiments.results import answer_of, results_json, settings_json, whole_cell_json
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
@@ -30,7 +30,7 @@ PARTLY = 100
 SMALL_REPLICATIONS, SMALL_CELLS = 2_000, 60
 """The web server sums up an experiment of this size itself; a larger one is a job."""
 
-_answers: SingleFlight[tuple[UUID, int], tuple | None] = SingleFlight(4)
+_answers: SingleFlight[tuple[UUID, int], dict | None] = SingleFlight(4)
 """By experiment and stamp: the stamp decides what is in the database."""
 
 _warnings: SingleFlight[UUID, list] = SingleFlight(64)
@@ -74,17 +74,14 @@ def cell_json(cell: ExperimentCell) -> dict:
 
 
 def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
-    """What an Experiment says as a whole; None while a Cell has fewer than two seeds, or many of them are not finished."""
+    """The numbers of an Experiment as a whole; None while a Cell has fewer than two seeds, or many of them are not finished."""
     if row.plan["kind"] == "sizing":
-        return web_jobs.call(sizing_answer, row, document) if row.done > SMALL_REPLICATIONS else sizing_answer(row, document)
+        return web_jobs.call(answer_of, row, small=row.done <= SMALL_REPLICATIONS)
     cells = row.cells.count()
     if row.unfinished and (cells > PARTLY or row.done < 2 * cells):
         return None
-    if row.done > SMALL_REPLICATIONS or cells > SMALL_CELLS:
-        found = web_jobs.shared(_answers, (row.pk, row.stamp), grid_conclusion, row)
-    else:
-        found = _answers.do((row.pk, row.stamp), partial(grid_conclusion, row))
-    return grid_answer(found)
+    small = row.done <= SMALL_REPLICATIONS and cells <= SMALL_CELLS
+    return web_jobs.shared(_answers, (row.pk, row.stamp), answer_of, row, small=small)
 
 
 def _remaining(row: Experiment) -> float | None:
@@ -94,7 +91,7 @@ def _remaining(row: Experiment) -> float | None:
         return None
     left = row.total - row.done
     if row.plan["kind"] == "sizing":
-        left = web_jobs.call(_probes_left, row) if row.done > SMALL_REPLICATIONS else _probes_left(row)
+        left = web_jobs.call(_probes_left, row, small=row.done <= SMALL_REPLICATIONS)
     return round(seconds / row.done * left, 1)
 
 

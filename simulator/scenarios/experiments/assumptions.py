@@ -39,8 +39,8 @@ PAIRED = N_("Differences are paired by seed. Significance is tested at the 5 % l
             "point and metric.")
 LEADERS_ONLY = N_("There are too many configurations to compare every pair, so each is compared only with those that have the best means.")
 KNEE = N_("The knee is the tested load with the highest ratio of throughput to mean latency (Kleinrock's power metric).")
-SERVED = N_("A load counts as sustained if all queues are stable and at most {most} % of requests fail.")
-LARGEST = N_("The highest sustained load is the highest tested load such that it and all lower tested loads are sustained.")
+SERVED = N_("A configuration is within the error limit if at most {most} % of its requests fail.")
+LARGEST = N_("A load counts as the highest stable one, or the highest within the error limit or SLO, only if all lower tested loads are too.")
 MONOTONE = N_("The binary search tests only some server counts. It assumes that adding servers never makes the results worse.")
 MORE_LOAD = N_("The binary search tests only some loads. It assumes that a higher load never improves the results.")
 SHARE = N_("A request is on time if it succeeds within the latency threshold. Failed requests count as late, as do all requests in a "

@@ -1,10 +1,11 @@
 """One Cell of an Experiment: what its seeds measured so far, and the numbers with their intervals that come of it.
 
 FACTS, JSON values: {"done", "unstable": seeds, "stable": true | false | None (no seed yet), "stability": the judge's sentence as
-{"template", "values"} | None, "latency_ms": {"mean", "p50", "p90", "p99", "p99_9"} | None, one ESTIMATE for each of RATES,
+{"template", "values"} | None, "latency_ms": an ESTIMATE for each of LATENCIES | None, one ESTIMATE for each of RATES,
 "outcomes": {how requests failed: share}, "extras": {name: ESTIMATE}, "requests", "events", "worst": {"seed", "at_ns", "in_system"},
 "answered", "unanswered": requests of all seeds, where there is an objective "within": ESTIMATE of the share that was in time, "asked";
-where there are queues "messages": judges.messages.Queues of all seeds; with a closed loop "users": judges.service.Users of all seeds}
+where there are queues "messages": judges.messages.Queues of all seeds; with a closed loop "users": judges.service.Users of all seeds;
+where an invariant was violated "broken": in how many seeds, "breaches": the same by invariant}
 ESTIMATE: {"mean", "half" (95 %, None for fewer than two seeds; prediction_interval.py says of what), "count"}. Records are in the order of their seeds, so the same
 seeds make the same bytes, in whatever order they came.
 
@@ -14,8 +15,10 @@ few short runs at 110 % load it sees half. Fewer unstable seeds are left out of 
 alone say that the work cannot be done, one seed is enough.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
+from simulator.engine.percentiles import PERCENTILES
 from simulator.judges import capacity, messages
 from simulator.judges.statistics import mean_intervals
 from simulator.judges.tail import Tail
@@ -25,7 +28,7 @@ from simulator.scenarios.experiments.prediction_interval import widened, widenin
 UNSTABLE_AT_LEAST = 2
 UNSTABLE_SHARE = 0.2
 RATES = ("throughput_per_s", "goodput_per_s", "offered_per_s", "failure_share", "utilisation", "server_hours")
-LATENCIES = {"mean": "mean_ms", "p50": "p50_ms", "p90": "p90_ms", "p99": "p99_ms", "p99_9": "p99_9_ms"}
+LATENCIES = {name: f"{name}_ms" for name in ("mean", *PERCENTILES)}
 
 
 def added(records: Sequence[dict], more: Iterable[dict]) -> list[dict]:
@@ -39,6 +42,7 @@ def facts(records: Sequence[dict], tail: Tail) -> dict:
     stable = None if not records else is_stable(len(unstable), len(records)) and not any(map(certain, unstable))
     sent, over = sum(record["sent"] for record in records), sum(record["ok"] + record["failed"] for record in records)
     outcomes = sorted({name for record in records for name in record["outcomes"]})
+    violated = [record["breaches"] for record in records if "breaches" in record]
     rates = estimates({name: [measure(record, name) for record in records] for name in (*RATES, "within")})
     return widened({
         "done": len(records), "unstable": len(unstable), "stable": stable,
@@ -52,6 +56,7 @@ def facts(records: Sequence[dict], tail: Tail) -> dict:
         "asked": sum(record.get("asked", 0) for record in records),
         **({"messages": queued} if (queued := messages.total(record.get("messages", {}) for record in records)) else {}),
         **({"users": [*map(sum, zip(*users))]} if (users := [record["users"] for record in records if "users" in record]) else {}),
+        **({"broken": len(violated), "breaches": dict(Counter(key for keys in violated for key in keys))} if violated else {}),
     }, widening(records))
 
 
@@ -115,7 +120,7 @@ def _latencies(records: Sequence[dict], tail: Tail) -> dict | None:
         return None
     pooled = latencies(tail)
     seeds = estimates({key: [record.get(name) for record in records] for key, name in LATENCIES.items()})
-    return {key: seeds[key] if key == "mean" else seeds[key] | {"mean": pooled[LATENCIES[key]]} for key in LATENCIES}
+    return {key: seeds[key] if key == "mean" else seeds[key] | {"mean": pooled[LATENCIES[key]]} for key in LATENCIES if seeds[key]}
 
 
 def _extras(records: Sequence[dict]) -> dict:

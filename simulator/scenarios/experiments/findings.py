@@ -1,30 +1,23 @@
-"""What a grid says as a whole: who is better on the same seeds, and what load each bears. headlines.py puts it into a sentence.
-
-ANSWER, JSON values: {"compared": axis whose values are compared | None, "measures", "points": [POINT], "loads": [LOAD]}
-POINT: {"at": a Cell's indices, None on the compared axis, "cells": their numbers, "served": indices of the values that serve the load,
-"bests": {a measure of latency: index of that value among them which is significantly below all others | None}, "best": the same of
-the mean, "pairs": [{"a", "b", one PairedDifference (results.py) | None a measure, "stable"}]}
-LOAD: {"at": indices, None on the load axis, "axis", "largest_stable": value | None, "open", "largest_served", "served_open", the same of
-the objective where there is one: "largest_met", "met_open", "knee": value | None, "knee_open", "power": [...]}
-"""
+"""What a grid says as a whole: who is better on the same seeds, and what load each bears. results.py has the type, LatencyAnswer."""
 
 from collections.abc import Iterable, Sequence
 
 from simulator.judges.knee import load
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments import headlines, verdicts
+from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.cell import measure
 from simulator.scenarios.experiments.pairs import PackedColumn, diffs, lines, pairs_of
 from simulator.scenarios.experiments.plan import all_pairs, compared_axis, load_axis
 from simulator.scenarios.experiments.prediction_interval import widening_of_differences
-from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.experiments.results import LatencyFacts
 
 MEASURES = ("mean_ms", "p99_ms", "failure_share")
+RANKED = ("p99_ms", "mean_ms")
 STABLE = {(True, True): "both", (True, False): "a", (False, True): "b", (False, False): "neither"}
 
 
 def answer(document: ScenarioDocument, plan: dict, cells: Iterable[dict]) -> dict:
-    """The ANSWER of all Cells in order, each {"facts", "records"} with two seeds or more. It keeps the records of one at a time."""
+    """The LatencyAnswer of all Cells in order, each {"facts", "records"} with two seeds or more. It keeps the records of one at a time."""
     cells, every = [_packed(cell) for cell in cells], all_pairs(document, plan)
     compared, loads = compared_axis(document, plan), load_axis(document, plan)
     objective = verdicts.objective_of(document, plan)
@@ -38,9 +31,10 @@ def answer(document: ScenarioDocument, plan: dict, cells: Iterable[dict]) -> dic
     }
 
 
-def sentence(document: ScenarioDocument, plan: dict, found: dict, cells: Sequence[dict], by: str = "p99_ms") -> Phrase:
-    """One or two sentences that sum an ANSWER up, latencies being told apart by the measure `by`."""
-    return headlines.headline(document, plan, found, cells, by)
+def ranked(facts: Sequence[LatencyFacts], served: Iterable[int], name: str) -> dict[int, float]:
+    """The latency `name`, one of RANKED, of the values that serve the load, by index and lowest first."""
+    found = {place: latency[name.removesuffix("_ms")]["mean"] for place in served if (latency := facts[place]["latency_ms"])}
+    return dict(sorted(found.items(), key=lambda item: item[1]))
 
 
 def _packed(cell: dict) -> dict:
@@ -51,18 +45,13 @@ def _packed(cell: dict) -> dict:
 def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[bool], every: bool) -> dict:
     here = [cells[number] for number in numbers]
     served = [place for place, number in enumerate(numbers) if able[number]]
-    pairs = pairs_of(len(here), None if every else _leaders(served, here))
+    leaders = [next(iter(ranked([cell["facts"] for cell in here], served, name)), 0) for name in RANKED]
+    pairs = pairs_of(len(here), None if every else leaders)
     found = {name: _differences(here, pairs, name) for name in MEASURES}
     rows = [{"a": a, "b": b, **{name: found[name][place] for name in MEASURES},
              "stable": STABLE[here[a]["facts"]["stable"], here[b]["facts"]["stable"]]} for place, (a, b) in enumerate(pairs)]
-    bests = {name: _best(served, here, rows, name) for name in headlines.MEASURES}
+    bests = {name: _best(served, here, rows, name) for name in RANKED}
     return {"at": at, "cells": numbers, "served": served, "best": bests["mean_ms"], "bests": bests, "pairs": rows}
-
-
-def _leaders(served: Sequence[int], here: Sequence[dict]) -> list[int]:
-    """For each measure of latency the value with the lowest mean among those that serve the load; the first if none does."""
-    latencies = {place: here[place]["facts"]["latency_ms"] for place in served if here[place]["facts"]["latency_ms"]}
-    return [min(latencies, key=lambda place: latencies[place][name.removesuffix("_ms")]["mean"], default=0) for name in headlines.MEASURES]
 
 
 def _differences(here: Sequence[dict], pairs: list[tuple], name: str) -> list[dict | None]:

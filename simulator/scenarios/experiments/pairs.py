@@ -4,6 +4,7 @@ from array import array
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, product
 from math import comb, prod
+from statistics import fmean
 from typing import Literal
 
 from simulator.judges.paired import Difference, differences, holm
@@ -53,11 +54,12 @@ def lines(plan: Plan, along: int) -> Iterator[tuple[Position, list[int]]]:
 
 def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.0) -> list[PairedDifference | None]:
     """The difference of each pair, or None if it has fewer than two seeds in common. Holm correction also counts the untested pairs."""
-    testable = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
-    by_pair = dict(zip(testable, _paired(columns, testable, widening), strict=True))
+    common = {pair: seeds for pair in pairs if len(seeds := _common(columns, pair)) >= 2}
+    by_pair = dict(zip(common, _paired(columns, common, widening), strict=True))
     untested = comb(len(columns), 2) - len(pairs)
-    significant = dict(zip(testable, holm([by_pair[pair].p for pair in testable], untested=untested), strict=True))
-    return [_diff(by_pair[pair], significant[pair]) if pair in by_pair else None for pair in pairs]
+    significant = dict(zip(common, holm([found.p for found in by_pair.values()], untested=untested), strict=True))
+    means = {pair: fmean(map(columns[pair[0]].__getitem__, seeds)) for pair, seeds in common.items()}
+    return [_diff(by_pair[pair], significant[pair], means[pair]) if pair in by_pair else None for pair in pairs]
 
 
 def _common(columns: Sequence[Column], pair: Pair) -> list[int]:
@@ -66,19 +68,19 @@ def _common(columns: Sequence[Column], pair: Pair) -> list[int]:
     return [seed for seed in columns[pair[0]] if seed in other]
 
 
-def _paired(columns: Sequence[Column], pairs: Sequence[Pair], widening: float) -> list[Difference]:
-    """The paired difference of each pair. Vectorised in the usual case that all pairs have the same seeds."""
-    seeds = [_common(columns, pair) for pair in pairs]
+def _paired(columns: Sequence[Column], pairs: Mapping[Pair, list[int]], widening: float) -> list[Difference]:
+    """The paired difference of each pair on its seeds. Vectorised in the usual case that all pairs have the same seeds."""
+    seeds = list(pairs.values())
     if pairs and all(shared == seeds[0] for shared in seeds):
         table = [[column.get(seed, 0.0) for seed in seeds[0]] for column in columns]
         return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=widening)
     return [
         differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=widening)[0]
-        for (a, b), common in zip(pairs, seeds, strict=True)
+        for (a, b), common in pairs.items()
     ]
 
 
-def _diff(difference: Difference, significant: bool) -> PairedDifference:
+def _diff(difference: Difference, significant: bool, mean_a: float) -> PairedDifference:
     lower: Literal["a", "b"] | None = None if not significant else "b" if difference.mean < 0 else "a"
     return {
         "difference": difference.mean,
@@ -87,4 +89,5 @@ def _diff(difference: Difference, significant: bool) -> PairedDifference:
         "p": difference.p,
         "significant": significant,
         "lower": lower,
+        "mean_a": mean_a,
     }

@@ -1,15 +1,16 @@
 """Replications of a Scenario: the pilot that finds the warm-up, and the record of one seed, JSON values only.
 
 RECORD: {"seed", "stable", "sent", "ok", "failed", "events", "span_s", "utilisation", "offered_per_s", "goodput_per_s",
-"throughput_per_s", "server_hours", "worst_ns", "worst_in_system", "outcomes", "extras"}, of a stable one "mean_ms", "p50_ms",
-"p90_ms", "p99_ms", "p99_9_ms" (null where nothing was answered), of an unstable one "template" and "values" of the judge's
+"throughput_per_s", "server_hours", "worst_ns", "worst_in_system", "outcomes", "extras"}, of a stable one "mean_ms" and each
+of PERCENTILES (null where nothing was answered), of an unstable one "template" and "values" of the judge's
 sentence; "unanswered": requests that failed, or that hang at the end; where a limit was asked for, "asked": those of which one
-knows whether they kept it, and "within": the share of these that did, 0 of an unstable one.
+knows whether they kept it, and "within": the share of these that did, 0 of an unstable one; "breaches": the keys of violated invariants, if any.
 """
 
 from collections.abc import Callable, Mapping
 from math import ceil
 
+from simulator.engine import percentiles
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import MS
 from simulator.engine.replication import Order, Replication
@@ -32,7 +33,7 @@ LEAST_SHARE = 0.01
 LEAST_SHARE_OF_LOSS = 0.1
 """The same where servers are down from the beginning: those who must notice it have noticed it by then."""
 
-PERCENTILES = {"p50_ms": 0.5, "p90_ms": 0.9, "p99_ms": 0.99, "p99_9_ms": 0.999}
+PERCENTILES = {f"{name}_ms": share for name, share in percentiles.PERCENTILES.items()}
 
 
 def pilot(document: ScenarioDocument, seed: int, inputs: Mapping, beat: Callable[[], None] = lambda: None) -> int:

@@ -78,6 +78,7 @@ class PairedDifference(TypedDict):
     """The mean of b minus a on the same seeds, with the half-width of its 95 % interval.
 
     significant: at the 5 % level, with Holm correction over the pairs of one line and metric. lower: the significantly lower side.
+    mean_a: the mean of a's values on these seeds. For a percentile it differs from the cell's, which is pooled over all seeds.
     """
 
     difference: float
@@ -86,22 +87,21 @@ class PairedDifference(TypedDict):
     p: float
     significant: bool
     lower: Literal["a", "b"] | None
+    mean_a: float
 
 
 class WorstSeed(TypedDict):
-    """The worst seed of a cell, and the time to open its run at."""
+    """The worst seed of a cell, and the time to open its run at: that of an invariant violation, if there is one."""
 
     seed: int
     at_ns: int | None
 
 
-# Latency experiments: the fields that typed code reads. cell.py and findings.py describe all of them.
-
-LatencyMetric = Literal["p99_ms", "mean_ms"]
+# Latency experiments
 
 
 class LatencyFacts(TypedDict):
-    """The statistics of a cell. Older versions stored none of the optional fields."""
+    """The statistics of a cell, as far as typed code reads them; see cell.py. Older versions stored none of the optional fields."""
 
     done: int
     unstable: int
@@ -119,42 +119,52 @@ class LatencyFacts(TypedDict):
     within: NotRequired[Estimate | None]
     messages: NotRequired[dict[str, list[int]]]
     users: NotRequired[list[int]]
-
-
-class LatencyCell(TypedDict):
-    """A cell without its records."""
-
-    facts: LatencyFacts
+    broken: NotRequired[int]
+    breaches: NotRequired[dict[str, int]]
 
 
 class LatencyPair(TypedDict):
-    """The differences between the values with indices `a` and `b` on the compared axis."""
+    """The differences between the values with indices `a` and `b` on the compared axis. stable: which of the two are."""
 
     a: int
     b: int
-    p99_ms: PairedDifference | None
     mean_ms: PairedDifference | None
+    p99_ms: PairedDifference | None
+    failure_share: PairedDifference | None
+    stable: Literal["both", "a", "b", "neither"]
 
 
 class LatencyPoint(TypedDict):
-    """The compared values at one point. served: those that serve the load. bests: the one significantly below all others, if any."""
+    """The compared values at one point of the other axes. served: those that are stable and within the error limit.
+
+    bests: by latency metric, the one of them that is significantly below all others, if any. best: that of the mean.
+    """
 
     at: Position
     cells: list[int]
     served: list[int]
-    bests: dict[LatencyMetric, int | None]
+    best: int | None
+    bests: dict[str, int | None]
     pairs: list[LatencyPair]
 
 
 class LoadLimit(TypedDict):
-    """The highest load that is served, and that meets the SLO if there is one. "open": it is the highest load that was tested."""
+    """The highest load that is stable, that is also within the error limit (served), and that meets the SLO if there is one.
+
+    knee: the served load with the highest power, the ratio of throughput to mean latency. open: the limit may be above the tested loads.
+    """
 
     at: Position
     axis: int
+    largest_stable: float | None
+    open: bool
     largest_served: float | None
     served_open: bool
     largest_met: NotRequired[float | None]
     met_open: NotRequired[bool]
+    knee: float | None
+    knee_open: bool
+    power: list[float | None]
 
 
 class LatencyAnswer(TypedDict):
@@ -164,6 +174,43 @@ class LatencyAnswer(TypedDict):
     points: list[LatencyPoint]
     loads: list[LoadLimit]
     served: int
+
+
+# Sizings
+
+
+class PoolSize(TypedDict):
+    """The sized group, counted from 1, and the active servers of all groups: with the tested count, and in the scenario."""
+
+    group: int
+    total: int
+    today: int
+
+
+class Probe(TypedDict):
+    """A server count or load that was tested. holds: None until it is known. undecided: it does not hold for lack of evidence.
+
+    share: of the requests that succeeded in time. percentile_ms: the latency at the target percentile, with failures as infinitely slow.
+    """
+
+    servers: int
+    holds: bool | None
+    undecided: bool
+    cell: int
+    share: Estimate | None
+    percentile_ms: float | None
+
+
+class Size(TypedDict):
+    """The fewest servers, or the highest load, at one point of the axes. over: whether the search has ended. said: as a sentence."""
+
+    at: list[int]
+    servers: int | None
+    pool: NotRequired[PoolSize]
+    cost_per_h: NotRequired[float]
+    over: bool
+    said: str
+    probes: list[Probe]
 
 
 # Metric experiments
@@ -225,12 +272,17 @@ class MetricPair(TypedDict):
     metrics: dict[str, PairedDifference | None]
 
 
-Rank = dict[Literal["best", "behind", "undecided", "lacking"], list[int]]
-"""The indices of the compared values in four groups, best mean first (highest first if neither direction is better).
+class Rank(TypedDict):
+    """The indices of the compared values in four groups, best mean first (highest first if neither direction is better).
 
-behind: significantly worse than another value. best: ranked above the first of those. undecided: the other ranked values, whose
-variance is too high. lacking: not ranked, because a seed has no value.
-"""
+    behind: significantly worse than another value. best: ranked above the first of those. undecided: the other ranked values, whose
+    variance is too high. lacking: not ranked, because a seed has no value.
+    """
+
+    best: list[int]
+    behind: list[int]
+    undecided: list[int]
+    lacking: list[int]
 
 
 class MetricPoint(TypedDict):

@@ -9,22 +9,13 @@ on one side, at the latest after all seeds. Since it is looked at several times,
 
 from collections.abc import Mapping, Sequence
 
-from simulator.engine.words import N_
-from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.axes import amount, called, cells as cells_of, name_of
+from simulator.scenarios.experiments.axes import cells as cells_of
 from simulator.scenarios.experiments.cell import is_stable, unanswered_share
-from simulator.scenarios.experiments.headlines import AND, OR_MORE, joined, listed
 from simulator.scenarios.experiments.prediction_interval import interval
-from simulator.scenarios.experiments.server_groups import PoolSize, pool_size, total_note
-from simulator.scenarios.mistake import Phrase
 
 LOOK = 5
 PILOT = -1
 """Stands for the pilot among the numbers of seeds."""
-
-ONE_LOST = N_("One of them is down for the whole run.")
-LOST = N_("{lost} of them are down for the whole run.")
-NONE_PROVEN = N_("No tested value was shown to meet the SLO; the result for {value} is inconclusive.")
 
 
 def looks(seeds: int) -> list[int]:
@@ -137,111 +128,3 @@ def _cost(records: Sequence[dict]) -> dict[str, float]:
 def _verdicts(plan: dict, known: Mapping[int, dict]) -> dict[int, bool]:
     said = {servers: verdict(plan, probe["records"])[0] for servers, probe in known.items()}
     return {servers: holds for servers, holds in said.items() if holds is not None}
-
-
-# In words
-
-
-def said(plan: dict, size: dict, pool: PoolSize | None = None) -> Phrase:
-    """What has been found out about one Cell; with `pool`, also the total of all server groups."""
-    result = _result(plan["sizing"], size)
-    return joined([result, total_note(pool)]) if pool else result
-
-
-def _inconclusive(sizing: dict, size: dict) -> int | None:
-    """The value just beyond the answer, or the end of the range if there is no answer, if its test was inconclusive."""
-    if size["servers"] is None:
-        value = sizing["low" if sizing.get("largest") else "high"]
-    else:
-        value = size["servers"] + (1 if sizing.get("largest") else -1)
-    return value if any(probe["servers"] == value and probe["undecided"] for probe in size.get("probes", ())) else None
-
-
-def _result(sizing: dict, size: dict) -> Phrase:
-    if not size["over"]:
-        return Phrase(N_("Still searching."))
-    inconclusive = _inconclusive(sizing, size)
-    if inconclusive is not None and size["servers"] is None:
-        return Phrase(NONE_PROVEN, value=inconclusive)
-    if inconclusive is not None and not sizing.get("largest"):
-        sentence = N_("{servers} is enough; the result for {fewer} is inconclusive.")
-        return _priced(Phrase(sentence, servers=size["servers"], fewer=inconclusive), size)
-    if sizing.get("largest"):
-        return _carried(sizing, size["servers"])
-    if size["servers"] is None:
-        return Phrase(N_("Even the maximum of {high} is not enough."), high=sizing["high"])
-    if size["servers"] == sizing["low"]:
-        return _priced(Phrase(N_("{servers} is enough (the bottom of the search range)."), servers=size["servers"]), size)
-    return _priced(Phrase(N_("{servers} is enough; {fewer} is not."), servers=size["servers"], fewer=size["servers"] - 1), size)
-
-
-def _carried(sizing: dict, load: int | None) -> Phrase:
-    if load is None:
-        return Phrase(N_("Even the minimum load of {low} is too high."), low=sizing["low"])
-    if load == sizing["high"]:
-        return Phrase(N_("A load of {load} meets the target (the top of the search range)."), load=load)
-    return Phrase(N_("A load of {load} meets the target; {more} may not."), load=load, more=load + 1)
-
-
-def _priced(said: Phrase, size: dict) -> Phrase:
-    """`said` with what the whole costs, where that is known."""
-    return joined([said, Phrase(N_("The total cost is {cost} per hour."), cost=f"{size['cost_per_h']:,.4g}")]) if "cost_per_h" in size else said
-
-
-def sentence(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Phrase:
-    """One sentence that sums all Cells up, and what it takes for granted where servers are lost."""
-    answer, lost = _answer(document, plan, found), plan["sizing"]["lost"]
-    fewest = min((size for size in found if size["servers"] is not None), key=lambda size: size["servers"], default=None)
-    if fewest and all(size["over"] for size in found) and (pool := pool_size(document, plan, fewest["at"], fewest["servers"])):
-        answer = joined([answer, total_note(pool)])
-    return joined([answer, Phrase(ONE_LOST) if lost == 1 else Phrase(LOST, lost=lost)]) if lost and all(size["over"] for size in found) else answer
-
-
-def _answer(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Phrase:
-    sizing = plan["sizing"]
-    name = called(document, sizing["servers"])
-    promise = {"share": f"{100 * sizing['percentile']:.6g}", "below": f"{sizing['below_ms']:,.6g}",
-               "what": Phrase(N_("instances of {part}"), part=name) if name else Phrase(N_("servers"))}
-    enough = [size for size in found if size["servers"] is not None]
-    inconclusive = [value for size in found if (value := _inconclusive(sizing, size)) is not None]
-    if inconclusive and not enough and all(size["over"] for size in found):
-        return Phrase(NONE_PROVEN, value=inconclusive[0])
-    if sizing.get("largest"):
-        return _largest(document, plan, found, promise)
-    if not all(size["over"] for size in found):
-        return Phrase(N_("Searching for the minimum number of {what} needed to serve {share} % of requests within {below} ms."), **promise)
-    if not enough:
-        sentence = N_("Even with the maximum number of {what} ({high}), the system cannot serve {share} % of requests within {below} ms.")
-        return Phrase(sentence, high=sizing["high"], **promise)
-    fewest = min(size["servers"] for size in enough)
-    if not plan["axes"]:
-        sentence = N_("The minimum number of {what} needed to serve {share} % of requests within {below} ms is {servers}.")
-        return _priced(Phrase(sentence, servers=fewest, **promise), enough[0])
-    names = [_named(document, plan, size["at"]) for size in enough if size["servers"] == fewest]
-    sentence = N_("The minimum number of {what} needed to serve {share} % of requests within {below} ms is {servers}, with {name}.")
-    told = Phrase(sentence, name=listed(names), servers=fewest, **promise)
-    return _priced(told, enough[0]) if len(found) == 1 else told
-
-
-def _largest(document: ScenarioDocument, plan: dict, found: Sequence[dict], promise: dict) -> Phrase:
-    """The same of a load."""
-    path, carried = plan["sizing"]["servers"], [size for size in found if size["servers"] is not None]
-    if not all(size["over"] for size in found):
-        return Phrase(N_("Searching for the maximum load at which {share} % of requests are served within {below} ms."), **promise)
-    if not carried:
-        sentence = N_("Even at {load}, the system cannot serve {share} % of requests within {below} ms.")
-        return Phrase(sentence, load=amount(document, path, plan["sizing"]["low"]), **promise)
-    most = max(carried, key=lambda size: size["servers"])
-    load = amount(document, path, most["servers"])
-    if most["servers"] == plan["sizing"]["high"]:
-        load = Phrase(OR_MORE, load=load)
-    if not plan["axes"]:
-        sentence = N_("The maximum load at which {share} % of requests are served within {below} ms is {load}.")
-        return Phrase(sentence, load=load, **promise)
-    names = [_named(document, plan, size["at"]) for size in carried if size["servers"] == most["servers"]]
-    sentence = N_("The maximum load at which {share} % of requests are served within {below} ms is {load}, with {name}.")
-    return Phrase(sentence, load=load, name=listed(names), **promise)
-
-
-def _named(document: ScenarioDocument, plan: dict, at: Sequence[int]) -> Phrase:
-    return joined([name_of(document, axis["path"], axis["values"][place]) for axis, place in zip(plan["axes"], at, strict=True)], AND)

@@ -25,7 +25,7 @@ def objective_of(document: ScenarioDocument, plan: Plan) -> Objective | None:
     )
 
 
-def _request_counts(facts: LatencyFacts) -> tuple[int, int]:
+def request_counts(facts: LatencyFacts) -> tuple[int, int]:
     """The (successful, unsuccessful) requests of all seeds."""
     if "answered" in facts:
         return facts["answered"], facts["unanswered"]
@@ -38,7 +38,7 @@ def served(facts: LatencyFacts | None, objective: Objective | None) -> LoadVerdi
     if not facts or facts["stable"] is None:
         return None
     max_error_rate = objective.failure_share if objective else MAX_ERROR_RATE
-    succeeded, failed = _request_counts(facts)
+    succeeded, failed = request_counts(facts)
     requests = service.judge(facts["stable"], succeeded, failed, max_error_rate, unfinished=facts["requests"] - succeeded - failed)
     return with_messages(
         service.with_users(requests, _users(facts), max_error_rate), facts.get("messages", {}), max_error_rate, facts["stable"]
@@ -49,7 +49,7 @@ def check_slo(facts: LatencyFacts | None, objective: Objective | None) -> SloRes
     """Check the cell against the SLO. None if there is no SLO or nothing was measured against it."""
     if objective is None or not facts or facts["stable"] is None or (within := facts.get("within")) is None:
         return None
-    succeeded, failed = _request_counts(facts)
+    succeeded, failed = request_counts(facts)
     total = facts.get("asked", succeeded + failed)
     requests = objectives.judge(objective, facts["stable"], RequestCounts(total, round(within["mean"] * total), failed))
     requests = objectives.unless(requests, service.stuck(_users(facts), objective.failure_share))

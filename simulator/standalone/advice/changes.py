@@ -17,7 +17,7 @@ MAX_CHOICES, MAX_CANDIDATES = 8, 40
 """How many of an experiment's configurations are offered, and among how many of the best."""
 
 Choice = dict[str, object]
-"""{"title", "lane" or "cell", "suitable": whether it sustains the load and meets the SLO} and the keys of Changes.document."""
+"""{"title", "lane" or "cell", "suitable": whether it is stable and within the error limit and SLO} and the keys of Changes.document."""
 
 
 def comparison_changes(lanes: Sequence[tuple[str, Mapping[str, object] | None]]) -> list[Choice]:

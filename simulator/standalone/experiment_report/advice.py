@@ -27,7 +27,9 @@ def changes(choices: Sequence[ProxyChanges]) -> SafeString:
     """The section as HTML, with the best configuration expanded. Empty without a proxy configuration."""
     if not choices:
         return mark_safe("")
-    unsuitable = format_html('<p class="unstable">{}</p>', _("This configuration did not sustain the load or missed the SLO."))
+    unsuitable = format_html(
+        '<p class="unstable">{}</p>', _("This configuration was unstable, exceeded the error limit or missed the SLO.")
+    )
     entries = format_html_join(
         "\n",
         "<details{}><summary>{}</summary>{}{}{}</details>",

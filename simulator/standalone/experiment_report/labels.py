@@ -25,7 +25,6 @@ def servers_title(cell: Mapping[str, object]) -> str:
     return ngettext("{count} server", "{count} servers", count).format(count=count)
 
 
-def shown_in(metric: Mapping[str, object]) -> tuple[str, float]:
-    """The unit in which a metric is shown, and the factor that converts its values."""
-    unit = str(metric["unit"])
+def shown_in(unit: str) -> tuple[str, float]:
+    """The unit in which a chart shows a metric, and the factor that converts its values."""
     return {"share": ("%", 100), "yes": ("%", 100), "1/s": ("/s", 1)}.get(unit, (unit, 1))

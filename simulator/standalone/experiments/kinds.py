@@ -39,8 +39,8 @@ class ExperimentKind(Protocol):
 
     # Presentation
 
-    def conclusion(self, row: ExperimentData, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
-        """The result of a grid with at least two seeds in every cell, and its headline for each metric."""
+    def answer(self, row: ExperimentData, document: ScenarioDocument) -> Mapping[str, object]:
+        """The result of a grid with at least two seeds in every cell."""
 
     def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions behind the result."""

@@ -1,6 +1,6 @@
 """Latency experiments: a system under load, with verdicts on stability and the SLO."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import cast
 
 from pydantic import JsonValue
@@ -16,7 +16,6 @@ from simulator.scenarios.experiments.axes import unit_of, value_at
 from simulator.scenarios.experiments.cell import LATENCIES, RATES
 from simulator.scenarios.experiments.cell import facts as cell_facts
 from simulator.scenarios.experiments.current import is_current_strategy
-from simulator.scenarios.experiments.headlines import MEASURES
 from simulator.scenarios.experiments.proposal import shortlisted, strategy_axes, with_lane_choices
 from simulator.scenarios.experiments.results import Axis, AxisOption, Estimate, LatencyFacts, Plan
 from simulator.scenarios.experiments.server_groups import pool_size
@@ -84,17 +83,10 @@ class LatencyExperiment:
         """Rates, stability, and the percentiles of the merged histogram."""
         return cell_facts([dict(record) for record in cell.records], tail)
 
-    def conclusion(self, row: ExperimentData, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+    def answer(self, row: ExperimentData, document: ScenarioDocument) -> Mapping[str, object]:
         """The highest load served and the paired latency differences."""
-        cells: list[dict[str, object]] = []
-
-        def read_cells() -> Iterator[dict[str, object]]:
-            for cell in row.read_cells("records"):
-                cells.append({"facts": cell.facts})  # the records of all cells would not fit in memory
-                yield {"facts": cell.facts, "records": cell.records}
-
-        conclusion = findings.answer(document, dict(row.plan), read_cells())
-        return conclusion, {measure: findings.sentence(document, dict(row.plan), conclusion, cells, measure) for measure in MEASURES}
+        cells = ({"facts": cell.facts, "records": cell.records} for cell in row.read_cells("records"))
+        return findings.answer(document, dict(row.plan), cells)
 
     def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions about warm-up, stability and percentiles."""
@@ -133,6 +125,7 @@ class LatencyExperiment:
                 "failure_budget": result.failure_budget,
                 "timely_share": facts["within"],
             },
+            "broken": facts.get("broken", 0),
             "warm_up_s": _warm_up_s(cell),
             "latency_ms": facts.get("latency_ms"),
             **{name: facts.get(name) for name in CELL_FIELDS},

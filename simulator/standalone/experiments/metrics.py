@@ -44,10 +44,10 @@ class MetricExperiment:
         """The estimate of each metric, and the violations."""
         return metric_replication.facts(document, _records(cell))
 
-    def conclusion(self, row: ExperimentData, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+    def answer(self, row: ExperimentData, document: ScenarioDocument) -> Mapping[str, object]:
         """The ranking of the configurations on each metric."""
         cells = (MetricCell(facts=_facts(cell), records=_records(cell)) for cell in row.read_cells("records"))
-        return ranking.conclusion(document, row.plan, cells)
+        return ranking.answer(document, row.plan, cells)
 
     def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions about missing values, violations and ranking."""

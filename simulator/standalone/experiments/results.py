@@ -5,7 +5,11 @@ from typing import cast
 
 from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
+from simulator.reports.experiment import experiment_report, headlines
+from simulator.reports.experiment_grid import Configuration, Grid
+from simulator.reports.experiment_sizing import size_sentence
 from simulator.reports.language import gettext
+from simulator.reports.model import Report
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.axes import label_of, title_of
@@ -26,8 +30,6 @@ from simulator.standalone.told import in_language, said, with_log_warnings
 FORMAT = "distviz-experiment/1"
 
 Json = dict[str, object]
-Conclusion = tuple[Mapping[str, object], dict[str, Phrase]]
-"""The result of a grid, and its untranslated headline for each metric."""
 
 
 def settings_json(row: ExperimentData, document: ScenarioDocument) -> Json:
@@ -59,14 +61,17 @@ def results_json(
     """The results so far. `reading` is the translated provenance of the replayed log, and `warnings` are those of the configurations."""
     kind = kind_of(document)
     other_warnings = [*calibration_warnings(row.document), *guess_warnings(document), *map(said, warnings)]
+    grid, all_warnings = grid_of(row, document, answer), with_log_warnings(reading, other_warnings)
+    report = experiment_report(grid, all_warnings)
     return {
         **kind.experiment_fields(row, document),
         "cells": [_cell(row, document, cell) for cell in cells],
-        "answer": answer,
+        "answer": answer and answer | _sentences(grid, report),
+        "report": report.document(),
         "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
         "recording": reading,
         "calibration": calibration_of(row.document),
-        "warnings": with_log_warnings(reading, other_warnings),
+        "warnings": all_warnings,
         "changes": experiment_changes(row, document, answer),
     }
 
@@ -101,37 +106,39 @@ def axes_json(document: ScenarioDocument, plan: Plan) -> list[Json]:
     ]
 
 
-def grid_conclusion(row: ExperimentData) -> Conclusion | None:
-    """The conclusion of a grid; None while a cell has fewer than two seeds."""
+def grid_of(row: ExperimentData, document: ScenarioDocument, answer: Mapping[str, object] | None) -> Grid:
+    """What the report is made from."""
+    cells = [Configuration(cell.number, cell.at, cell.facts, cell.servers) for cell in row.read_cells()]
+    return Grid(document, row.plan, cells, answer, row.unfinished, has_guesses=bool(guess_warnings(document)))
+
+
+def answer_of(row: ExperimentData) -> Json | None:
+    """The numbers of `answer`, so far. None while a cell of a grid has fewer than two seeds."""
+    document = parse(row.document)
+    if row.plan["sizing"]:
+        return {"sizes": _sizes(row, document)}
     if any([cell.facts is None or cell.facts["done"] in (0, 1) for cell in row.read_cells()]):
         return None
-    document = parse(row.document)
-    return kind_of(document).conclusion(row, document)
+    return dict(kind_of(document).answer(row, document))
 
 
-def grid_answer(conclusion: Conclusion | None) -> Json | None:
-    """The translated `answer` of a grid."""
-    if conclusion is None:
-        return None
-    sentences = {metric: sentence.say(gettext) for metric, sentence in conclusion[1].items()}
-    return {**conclusion[0], "sentence": next(iter(sentences.values()), ""), "sentences": sentences}
-
-
-def sizing_answer(row: ExperimentData, document: ScenarioDocument) -> Json:
-    """The translated `answer` of a sizing, so far."""
-    known, plan = probes(row), dict(row.plan)
-    sizes = sizing.sizes(plan, known)
-    pools = [pool_size(document, row.plan, size["at"], size["servers"]) for size in sizes]
-    rows = [
+def _sizes(row: ExperimentData, document: ScenarioDocument) -> list[Json]:
+    known = probes(row)
+    return [
         {
             **size,
-            **({"pool": pool} if pool else {}),
-            "said": sizing.said(plan, size, pool).say(gettext),
+            **({"pool": pool} if (pool := pool_size(document, row.plan, size["at"], size["servers"])) else {}),
             "probes": [probe | _probe(row, known[tuple(size["at"])][probe["servers"]]) for probe in size["probes"]],
         }
-        for size, pool in zip(sizes, pools, strict=True)
+        for size in sizing.sizes(dict(row.plan), known)
     ]
-    return {"sizes": rows, "sentence": sizing.sentence(document, plan, sizes).say(gettext)}
+
+
+def _sentences(grid: Grid, report: Report) -> Json:
+    """The texts of `answer`, which are those of the report."""
+    if target := grid.plan["sizing"]:
+        return {"sizes": [{**size, "said": said(size_sentence(target, size))} for size in grid.sizes], "sentence": said(report.headline)}
+    return {"sentence": said(report.headline), "sentences": {metric: said(text) for metric, text in headlines(grid).items()}}
 
 
 def _probe(row: ExperimentData, probe: Json) -> Json:

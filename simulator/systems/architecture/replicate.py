@@ -16,6 +16,7 @@ from simulator.judges.load import account
 from simulator.judges.tail import NOTHING
 from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.invariants import violations
 from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, Outcome
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.simulation import Architecture
@@ -114,6 +115,8 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
         "worst_in_system": int(levels[worst]),
         "unanswered": missed,
     }
+    if violated := violations(run):
+        scalars["breaches"] = sorted(violated)
     if messages := message_results(run, assessment):
         scalars["messages"] = messages
     if (users := hanging_users(run, assessment.unfinished)).users:

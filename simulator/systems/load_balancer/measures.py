@@ -4,7 +4,7 @@ from simulator.engine.measure import Measure
 from simulator.engine.words import N_
 
 MEASURES = (
-    Measure("served", N_("Load sustained"), "yes", 1),
+    Measure("served", N_("Stable and within the error limit"), "yes", 1),
     Measure("stable", N_("No queue grows without bound"), "yes", 1),
     Measure("latency_ms.p99", N_("p99"), "ms", -1),
     Measure("failed", N_("Failed"), "", -1),

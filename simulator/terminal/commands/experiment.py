@@ -127,14 +127,15 @@ class Command(TerminalCommand):
             raise CommandError(_in_flags(error, scenario.document, values)) from None
 
     def _text(self, result: "Experiment") -> str:
-        from simulator.terminal.experiment_report import write_experiment
+        from simulator.reports.experiment_tables import brief
         from simulator.terminal.page import Page
-        from simulator.terminal.run_report import write_ending
+        from simulator.terminal.report_page import described, write_ending, write_report, write_table
 
-        page = Page(self.screen)
-        verdict = write_experiment(page, result)
+        page, report, document = Page(self.screen), result.report, result.scenario.document
+        write_report(page, report, described(document, document.model_copy(update={"config": {}})), tables=False)  # an axis may be the bug
+        write_table(page, brief(report.tables[0]), len(result.cells))
         if self.screen.is_terminal:
-            write_ending(page, verdict, self._next())
+            write_ending(page, report, self._next())
         return page.render()
 
     def _next(self) -> Iterator[tuple[str, str]]:

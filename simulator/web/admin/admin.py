@@ -333,9 +333,9 @@ class RunAdmin(WorkAdmin):
         """The comparison that it is a lane of."""
         return work_actions.linked(run.comparison)
 
-    @admin.display(description=__("load sustained"), boolean=True)
+    @admin.display(description=__("stable and within the error limit"), boolean=True)
     def served(self, run):
-        """Whether its load was; unknown for a protocol."""
+        """Unknown for a protocol."""
         return (run.summary or {}).get("served")
 
     @admin.display(description=__("SLO met"), boolean=True)

@@ -34,8 +34,9 @@ def _field(hint: object, prefix: str, **options: object) -> serializers.Field:
         return serializers.ListField(child=_field(arguments[0], prefix), **options)
     if origin in (dict, Mapping):
         return serializers.DictField(child=_field(arguments[1], prefix), **options)
-    if origin is Literal or (isinstance(hint, type) and issubclass(hint, Enum)):
-        choices = arguments or [member.value for member in hint]  # type: ignore[attr-defined]
-        return serializers.CharField(help_text=" | ".join(choices), **options)
+    if origin is Literal:
+        return serializers.ChoiceField(choices=arguments, **options)
+    if isinstance(hint, type) and issubclass(hint, Enum):
+        return serializers.CharField(help_text=" | ".join(member.value for member in hint), **options)
     assert isinstance(hint, type), f"{hint} has no JSON form"
     return (SCALARS.get(hint) or shape_of(hint, prefix))(**options)

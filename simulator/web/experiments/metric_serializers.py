@@ -1,10 +1,12 @@
-"""Serializers for estimates, paired differences and metric experiments."""
+"""Serializers for the cells of metric experiments."""
 
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import PolymorphicProxySerializer
 from rest_framework import serializers as s
 
+from simulator.scenarios.experiments import results
 from simulator.web.api import shapes
+from simulator.web.api.typed_shapes import shape_of
 
 
 def either(name: str, of_latencies: type[s.Serializer], of_metrics: type[s.Serializer], **more: bool) -> s.Serializer:
@@ -12,41 +14,12 @@ def either(name: str, of_latencies: type[s.Serializer], of_metrics: type[s.Seria
     return PolymorphicProxySerializer(component_name=name, serializers=[of_latencies, of_metrics], resource_type_field_name=None, **more)
 
 
-class Estimate(s.Serializer):
-    """A mean with its 95 % confidence interval, from mean - half to mean + half. `half` is null for fewer than two seeds."""
-
-    mean = s.FloatField()
-    half = s.FloatField(allow_null=True)
-    count = s.IntegerField(help_text=N_("Number of seeds used."))
+def typed(kind: type) -> type[s.Serializer]:
+    """The shape of one of the types in scenarios/experiments/results.py."""
+    return shape_of(kind, "Experiment")
 
 
-class DiffShape(s.Serializer):
-    """The paired difference of two configurations on the same seeds: b minus a."""
-
-    difference = s.FloatField()
-    half = s.FloatField()
-    count = s.IntegerField()
-    p = s.FloatField(help_text=N_("From a two-sided paired t-test."))
-    significant = s.BooleanField(
-        help_text=N_("Whether the difference is significant at the 5 % level, with Holm correction across all pairs at this point.")
-    )
-    lower = s.ChoiceField(choices=("a", "b"), allow_null=True)
-
-
-class MetricShape(s.Serializer):
-    """A system-specific metric that the experiment estimates."""
-
-    key = s.CharField()
-    title = s.CharField()
-    unit = s.CharField(allow_blank=True)
-    better = s.IntegerField(help_text=N_("1: higher is better; -1: lower is better; 0: neither."))
-
-
-class WorstSeed(s.Serializer):
-    """The seed with the earliest invariant violation, and its time. Without violations, the seed with the worst metrics."""
-
-    seed = s.IntegerField()
-    at_ns = s.IntegerField(allow_null=True)
+Estimate, WorstSeed, MetricShape, MetricPoint = map(typed, (results.Estimate, results.WorstSeed, results.Metric, results.MetricPoint))
 
 
 class BrokenPromise(s.Serializer):
@@ -87,39 +60,3 @@ class WholeMetricCell(MetricCell):
     config = shapes.Free()
     actions = shapes.JournalAction(many=True)
     replications = MetricReplication(many=True)
-
-
-class MetricPair(s.Serializer):
-    """The paired differences between two values of the compared axis."""
-
-    a = s.IntegerField()
-    b = s.IntegerField()
-    metrics = s.DictField(child=DiffShape(allow_null=True), help_text=N_("Indexed by metric key; null if there is no value."))
-
-
-class RankShape(s.Serializer):
-    """The compared values ranked on one metric, best mean first. If neither direction is better, the highest comes first."""
-
-    best = s.ListField(
-        child=s.IntegerField(),
-        help_text=N_("The configurations tied for best: all those ranked above the first significantly worse configuration."),
-    )
-    behind = s.ListField(
-        child=s.IntegerField(), help_text=N_("Configurations that are significantly worse than at least one other configuration.")
-    )
-    undecided = s.ListField(
-        child=s.IntegerField(),
-        help_text=N_("Configurations with a worse mean, but too much variance for the difference to be significant."),
-    )
-    lacking = s.ListField(child=s.IntegerField(), help_text=N_("Configurations that are not ranked because some seeds produced no value."))
-
-
-class MetricPoint(s.Serializer):
-    """The compared values at one point of the other axes."""
-
-    at = s.ListField(
-        child=s.IntegerField(allow_null=True), help_text=N_("The index on each axis; null for the axis whose values are being compared.")
-    )
-    cells = s.ListField(child=s.IntegerField())
-    ranks = s.DictField(child=RankShape())
-    pairs = MetricPair(many=True)

@@ -47,7 +47,7 @@ cells = table("results")
 replications = table("replications")
 
 if __name__ == "__main__":
-    print(experiment["answer"]["sentence"] if experiment["answer"] else experiment["state"])
+    print(experiment["report"]["headline"], *(f"- {{finding['title']}}" for finding in experiment["report"]["findings"]), sep="\\n")
     print(cells)
 '''
 

@@ -13,7 +13,7 @@ experiment_new.html     GET /experiments/new/?scenario=<key> or ?recording=<key>
 
 experiment.html         GET /experiments/<uuid>/         what came out, so far
     experiment  EXPERIMENT (presentation.py)
-    facts       FACTS (page_data.py): the same as rows and sentences, for the first paint and where there is no script
+    facts       FACTS (page_data.py): what was asked, and how much is done
     page_data   {..., "experiment": EXPERIMENT}
 
 question.html           GET /experiments/<uuid>/         the same address, for a question about an architecture

@@ -3,9 +3,14 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
+from simulator.scenarios.experiments import results
+from simulator.scenarios.experiments.cell import LATENCIES
 from simulator.web.api import shapes
-from simulator.web.experiments.metric_serializers import DiffShape, Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either
+from simulator.web.api.schema import REPORT
+from simulator.web.experiments.metric_serializers import Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either, typed
 from simulator.web.recordings.proxy_serializers import AdviceFields
+
+PoolShape, PointShape, LoadShape, SizeShape = map(typed, (results.PoolSize, results.LatencyPoint, results.LoadLimit, results.Size))
 
 
 class AxisWanted(s.Serializer):
@@ -76,14 +81,6 @@ class Choice(s.Serializer):
     current = s.BooleanField(required=False, help_text=N_("Marks the strategy of the proxy configuration and the scenario's load."))
 
 
-class PoolShape(s.Serializer):
-    """The active servers of all groups, in this configuration (`total`) and in the scenario (`today`). `servers` counts only `group`."""
-
-    group = s.IntegerField()
-    total = s.IntegerField()
-    today = s.IntegerField()
-
-
 class PathShape(s.Serializer):
     """A config option that can be used as an axis."""
 
@@ -150,14 +147,9 @@ class ProposalShape(s.Serializer):
     budget = ExperimentBudget()
 
 
-class Latency(s.Serializer):
-    """Latencies of successful requests in ms. Percentiles are pooled over all seeds."""
-
-    mean = Estimate()
-    p50 = Estimate()
-    p90 = Estimate()
-    p99 = Estimate()
-    p99_9 = Estimate()
+Latency = type("Latency", (s.Serializer,), {
+    "__doc__": "Latencies of successful requests in ms. Percentiles are pooled over all seeds.", **{name: Estimate() for name in LATENCIES}})
+SeedLatencies = type("SeedLatencies", (s.Serializer,), {name: s.FloatField(allow_null=True) for name in LATENCIES.values()})
 
 
 class WorstMoment(s.Serializer):
@@ -185,6 +177,7 @@ class CellShape(s.Serializer):
     served = s.BooleanField(allow_null=True, help_text=N_("True if the configuration is stable and the success rate is at least 99.9 %, "
                                                           "or the SLO's target if it sets one."))
     service = s.CharField(allow_null=True, help_text=N_("The verdict, written out as a sentence."))
+    broken = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
     objective = HeldShape(allow_null=True, help_text=N_("Null if there is no SLO."))
     warm_up_s = s.FloatField(allow_null=True)
     latency_ms = Latency(allow_null=True)
@@ -208,7 +201,7 @@ class TailShape(s.Serializer):
     share = s.ListField(child=s.FloatField())
 
 
-class ReplicationShape(s.Serializer):
+class ReplicationShape(SeedLatencies):
     """One seed of a cell."""
 
     seed = s.IntegerField()
@@ -216,11 +209,6 @@ class ReplicationShape(s.Serializer):
     sent = s.IntegerField()
     ok = s.IntegerField()
     failed = s.IntegerField()
-    mean_ms = s.FloatField(allow_null=True)
-    p50_ms = s.FloatField(allow_null=True)
-    p90_ms = s.FloatField(allow_null=True)
-    p99_ms = s.FloatField(allow_null=True)
-    p99_9_ms = s.FloatField(allow_null=True)
     throughput_per_s = s.FloatField()
     goodput_per_s = s.FloatField()
     offered_per_s = s.FloatField()
@@ -242,77 +230,13 @@ class WholeCell(CellShape):
 ANY_WHOLE_CELL = either("AnyWholeCell", WholeCell, WholeMetricCell)
 
 
-class PairShape(s.Serializer):
-    """The paired differences between two values of the compared axis; null if either lacks the metric."""
-
-    a = s.IntegerField()
-    b = s.IntegerField()
-    mean_ms = DiffShape(allow_null=True)
-    p99_ms = DiffShape(allow_null=True)
-    failure_share = DiffShape(allow_null=True)
-    stable = s.ChoiceField(choices=("both", "a", "b", "neither"))
-
-
-class PointShape(s.Serializer):
-    """The compared values at one point of the other axes."""
-
-    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_(
-        "The index on each axis; null for the axis whose values are being compared."))
-    cells = s.ListField(child=s.IntegerField())
-    served = s.ListField(child=s.IntegerField(), help_text=N_("The axis values with which the system sustains the load."))
-    best = s.IntegerField(allow_null=True, help_text=N_("Among the values that sustain the load, the one whose mean latency is "
-                                                        "significantly lower than that of all others."))
-    bests = s.DictField(child=s.IntegerField(allow_null=True), help_text=N_("The best value for each latency metric."))
-    pairs = PairShape(many=True)
-
-
-class LoadShape(s.Serializer):
-    """The highest load served at one point of the other axes."""
-
-    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("The index on each axis; null for the load axis."))
-    axis = s.IntegerField()
-    largest_stable = s.FloatField(allow_null=True)
-    open = s.BooleanField(help_text=N_("True if the system is still stable at the highest load tested, so the actual limit may be higher."))
-    largest_served = s.FloatField(allow_null=True)
-    served_open = s.BooleanField(help_text=N_("True if even the highest load tested is sustained, so the actual limit may be higher."))
-    largest_met = s.FloatField(allow_null=True, required=False, help_text=N_(
-        "The highest load that meets the SLO. Present only if an SLO is set."))
-    met_open = s.BooleanField(required=False)
-    knee = s.FloatField(allow_null=True, help_text=N_("The sustained load with the highest ratio of throughput to mean latency."))
-    knee_open = s.BooleanField(help_text=N_("True if even the highest load tested is sustained, so the actual knee may be higher."))
-    power = s.ListField(child=s.FloatField(allow_null=True))
-
-
-class ProbeShape(s.Serializer):
-    """One server count that was tested."""
-
-    servers = s.IntegerField()
-    holds = s.BooleanField(allow_null=True, help_text=N_("Null: not known yet."))
-    undecided = s.BooleanField()
-    cell = s.IntegerField()
-    share = Estimate(allow_null=True, help_text=N_("Fraction of requests that succeeded within the latency threshold."))
-    percentile_ms = s.FloatField(allow_null=True, help_text=N_("Latency at the target percentile; failed requests count as infinitely "
-                                                               "slow."))
-
-
-class SizeShape(s.Serializer):
-    """The minimum number of servers at one point of the axes."""
-
-    at = s.ListField(child=s.IntegerField())
-    servers = s.IntegerField(allow_null=True)
-    pool = PoolShape(required=False)
-    over = s.BooleanField()
-    said = s.CharField()
-    probes = ProbeShape(many=True)
-
-
 class AnswerShape(s.Serializer):
     """The overall result: `points` and `loads` for a grid, `sizes` for a sizing."""
 
-    sentence = s.CharField()
+    sentence = s.CharField(help_text=N_("The headline of the report."))
     sentences = s.DictField(child=s.CharField(), required=False, help_text=N_(
         "The summary sentence for each latency metric or system metric."))
-    served = s.IntegerField(required=False, help_text=N_("Number of configurations in which the load is sustained."))
+    served = s.IntegerField(required=False, help_text=N_("Number of configurations that are stable and within the error limit."))
     broken = s.IntegerField(required=False, help_text=N_("Replications that violated an invariant."))
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     measures = s.ListField(child=s.CharField(), required=False)
@@ -376,5 +300,6 @@ class ExperimentShape(EntryShape, AdviceFields):
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     cells = either("AnyCell", CellShape, MetricCell, many=True)
     answer = AnswerShape(allow_null=True)
+    report = REPORT(required=False)
     assumptions = s.ListField(child=s.CharField())
     calibration = shapes.Free(allow_null=True, help_text=N_("Measured and simulated latencies, if the diagram was imported from traces."))

@@ -68,7 +68,7 @@ class ProxyChangesShape(s.Serializer):
     title = s.CharField()
     lane = s.IntegerField(required=False)
     cell = s.IntegerField(required=False)
-    suitable = s.BooleanField(help_text=N_("Whether this configuration sustained the load and met the SLO."))
+    suitable = s.BooleanField(help_text=N_("Whether this configuration was stable, stayed within the error limit and met the SLO."))
     product = s.CharField()
     edits = s.ListField(child=s.DictField(), help_text=N_("Each has file, line, place, remove and add. Empty if nothing needs to change."))
     notes = s.ListField(child=s.CharField())

@@ -6,19 +6,17 @@ import { extraTitle, extraWords } from "./extras.js";
 import { number, percent, span } from "../lib/format.js";
 import { ask } from "../lib/rest.js";
 import { icon } from "../lib/icons.js";
-import { MEASURES, interval } from "./measures.js";
+import { cellInterval, interval } from "./measures.js";
 import { countWords } from "./sizing.js";
 
-const COLUMNS = () => [t("mean"), "p50", "p99", "p99.9", t("succeeded"), t("failed"), t("utilisation")];
-
 /** The panel of a cell, with its title and the way to close it; it scrolls into view. */
-export function CellPanel({ model, cell, close, children }) {
+function CellPanel({ model, cell, close, children }) {
   const place = useRef(null);
   useEffect(() => place.current?.scrollIntoView({ block: "nearest" }), [cell.number]);
   const title = titleOf(model, cell);
   return html`<section class="panel experiment-cell" aria-labelledby="cell-title" ref=${place}>
     <div class="experiment-caption">
-      <h2 id="cell-title">${title} <${Tag} cell=${cell} /></h2>
+      <h2 id="cell-title">${title} <${ResultTag} result=${model.resultOf(cell.number)} /></h2>
       <button type="button" class="button quiet icon" onClick=${close} aria-label=${t("Close: {title}", { title })}>${icon("close")}</button>
     </div>
     ${children}
@@ -29,24 +27,45 @@ export function CellView({ model, chosen, url, close }) {
   const cell = model.byNumber.get(chosen);
   const whole = useCell(url, cell);
   if (!cell) return null;
+  const latencies = model.measures.filter(({ latency }) => latency);
   return html`<${CellPanel} model=${model} cell=${cell} close=${close}>
     ${cell.service && html`<p class=${cell.served ? "quiet-text small" : "note warning"}>${[cell.service, cell.stable === false && cell.stability].filter(Boolean).join(" ")}</p>`}
     ${cell.objective && html`<p class=${cell.objective.met ? "quiet-text small" : "note warning"}>${cell.objective.sentence}</p>`}
     ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open this run at its worst moment")}
       about=${tn("seed {seed} at {time}: {count} request in the system", "seed {seed} at {time}: {count} requests in the system", cell.worst.in_system, { seed: cell.worst.seed, time: span(cell.worst.at_ns), count: number(cell.worst.in_system) })} />`}
-    ${cell.done > 0 && html`<dl class="figures">${MEASURES.filter((measure) => !(measure.latency && cell.stable === false)).map((measure) => html`<div class="figure" key=${measure.key}>
+    ${cell.done > 0 && html`<dl class="figures">${model.measures.filter((measure) => !(measure.latency && cell.stable === false)).map((measure) => html`<div class="figure" key=${measure.key}>
       <dt>${measure.title()}</dt><dd>${interval(measure, measure.of(cell))}</dd></div>`)}
       ${Object.entries(cell.extras ?? {}).map(([name, est]) => html`<div class="figure" key=${name}><dt>${extraTitle(name)}</dt><dd>${extraWords(name, est)}</dd></div>`)}</dl>`}
     <p class="quiet-text small">${facts(cell)}</p>
-    ${whole && html`<${Seeds} cell=${cell} rows=${whole.replications} url=${url} columns=${COLUMNS()} Cells=${SeedCells} />`}
+    ${whole && html`<${Seeds} cell=${cell} rows=${whole.replications} url=${url} columns=${[...latencies.map(({ title }) => title()), t("succeeded"), t("failed"), t("utilisation")]} Cells=${seedCells(latencies)} />`}
   <//>`;
 }
 
-/** What is wrong with a cell, in a word; nothing where its load is served, or its promises kept. */
-export function Tag({ cell }) {
-  if (cell.broken) return html`<span class="tag failed">${t("invariant violated")}</span>`;
-  if (cell.stable === false) return html`<span class="tag failed">${t("unstable")}</span>`;
-  return cell.served === false && html`<span class="tag failed">${t("not sustained")}</span>`;
+export function MetricCell({ model, chosen, url, close }) {
+  const { measures } = model;
+  const cell = model.byNumber.get(chosen);
+  const whole = useCell(url, cell);
+  const Cells = ({ row }) => html`${measures.map(({ name, say }) => html`<td class="number" key=${name}>${typeof row.metrics[name] === "number" ? say(row.metrics[name]) : "–"}</td>`)}
+    <td class="number">${row.breaches.length ? html`<span class="tag failed">${t("first at {time}", { time: span(row.worst_ns) })}</span>` : "–"}</td>`;
+  return html`<${CellPanel} model=${model} cell=${cell} close=${close}>
+    ${cell.breaches.map(({ property, sentence, seeds }) => html`<p class="note warning" key=${property}>
+      ${t("Violated in {count} of {seeds} seeds: {promise}", { count: number(seeds), seeds: number(cell.done), promise: sentence })}</p>`)}
+    ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open the run with the worst result")} about=${worstText(cell.worst)} />`}
+    ${cell.done > 0 && html`<dl class="figures">${measures.map((measure) => html`<div class="figure" key=${measure.key}>
+      <dt>${measure.title()}</dt><dd>${cellInterval(measure, cell)}</dd></div>`)}</dl>`}
+    <p class="quiet-text small">${t("{done} of {seeds} seeds", { done: number(cell.done), seeds: number(cell.seeds) })}</p>
+    ${whole && html`<${Seeds} cell=${cell} rows=${whole.replications} url=${url} columns=${[...measures.map(({ title }) => title()), t("Invariants violated")]} Cells=${Cells} />`}
+  <//>`;
+}
+
+function worstText({ seed, at_ns }) {
+  return at_ns === null ? t("seed {seed}", { seed }) : t("seed {seed} violates an invariant at {time}", { seed, time: span(at_ns) });
+}
+
+/** A cell of the report's column "result". */
+export function ResultTag({ result }) {
+  const tone = { ok: "ok", undecided: "unknown", failure: "failed", violation: "failed" }[result?.severity] ?? "";
+  return result?.value && !["keeps_up", "no_violation"].includes(result.value) && html`<span class=${`tag ${tone}`}>${result.text}</span>`;
 }
 
 /** The places of a cell on the axes, in words. */
@@ -80,7 +99,7 @@ function facts(cell) {
 }
 
 /** Makes a Run of the worst seed and shows it at its worst moment. */
-export function OpenRun({ cell, url, label, about }) {
+function OpenRun({ cell, url, label, about }) {
   const [wrong, setWrong] = useState("");
   const [busy, setBusy] = useState(false);
   const open = () => openRun(`${url}cells/${cell.number}/run/`, {}, setBusy, setWrong);
@@ -102,7 +121,7 @@ async function openRun(url, body, setBusy, setWrong) {
 }
 
 /** Each seed of the cell by itself, and a way to its Run. `columns`: the titles of what `Cells` writes of a row. */
-export function Seeds({ cell, rows, url, columns, Cells }) {
+function Seeds({ cell, rows, url, columns, Cells }) {
   const [wrong, setWrong] = useState("");
   if (!rows?.length) return null;
   return html`<details class="experiment-seeds"><summary>${t("Results by seed")}</summary>
@@ -116,9 +135,9 @@ export function Seeds({ cell, rows, url, columns, Cells }) {
     </table></div></details>`;
 }
 
-function SeedCells({ row }) {
+function seedCells(latencies) {
   const time = (ms) => (ms === null || ms === undefined ? "–" : span(ms * 1e6));
-  return html`${row.stable ? html`<td class="number">${time(row.mean_ms)}</td><td class="number">${time(row.p50_ms)}</td><td class="number">${time(row.p99_ms)}</td><td class="number">${time(row.p99_9_ms)}</td>`
-      : html`<td colspan="4"><span class="tag failed">${t("unstable")}</span></td>`}
+  return ({ row }) => html`${row.stable ? latencies.map(({ name }) => html`<td class="number" key=${name}>${time(row[`${name}_ms`])}</td>`)
+      : html`<td colspan=${latencies.length}><span class="tag failed">${t("unstable")}</span></td>`}
     <td class="number">${number(row.ok)}</td><td class="number">${number(row.failed)}</td><td class="number">${percent(row.utilisation, 1)}</td>`;
 }

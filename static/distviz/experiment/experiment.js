@@ -4,17 +4,17 @@ import { html, render, signal, useEffect, useMemo, useState } from "../lib/html.
 import { t } from "../lib/text.js";
 import { ask } from "../lib/rest.js";
 import { Assumptions, Files } from "./downloads.js";
-import { CellView } from "./cell.js";
+import { CellView, MetricCell } from "./cell.js";
 import { Grid } from "./grid.js";
 import { Head } from "./header.js";
 import { Lines } from "./load_curves.js";
 import { MetricLines } from "./metric_chart.js";
-import { MetricCell, MetricTables } from "./metric_tables.js";
 import { firstPlace, merged, modelOf } from "./model.js";
 import { Sizes } from "./sizing_results.js";
 import { Tables } from "./table.js";
 import { Tails } from "./latency_tails.js";
 import { Guard } from "../controls/error_boundary.js";
+import { Findings } from "../results/report.js";
 import { ReadingNote } from "../recordings/reading_note.js";
 
 const POLL_MS = 1000;
@@ -24,7 +24,7 @@ const GOING = ["queued", "running"];
 function Result({ state, urls }) {
   const experiment = state.value;
   const model = useMemo(() => modelOf(experiment), [experiment]);
-  const [key, setMeasure] = useState(model.studied ? null : "p99");
+  const [key, setMeasure] = useState("latency_ms.p99");
   const measure = model.measures.find((one) => one.key === key) ?? model.measures[0]; // of metrics there is none before the first seed
   const [chosen, setChosen] = useState(null);
   const [placed, setPlace] = useState(null);
@@ -35,12 +35,13 @@ function Result({ state, urls }) {
   const cells = Boolean(measure) && experiment.cells.length > 0;
   const numbers = cells && experiment.cells.some(({ done }) => done > 0);
   return html`<div class="experiment stack">
-    <${Head} experiment=${experiment} url=${url} measure=${measure} put=${(news) => (state.value = merged(state.value, news))} />
+    <${Head} experiment=${experiment} url=${url} put=${(news) => (state.value = merged(state.value, news))} />
     ${experiment.kind === "sizing" && view(Sizes, t("Number of servers"))}
     ${experiment.kind === "grid" && numbers && model.load !== null && (model.studied ? view(MetricLines, measure.title()) : view(Lines, t("Latency vs load")))}
     ${experiment.kind === "grid" && cells && view(Grid, t("All configurations"))}
     ${chosen !== null && view(model.studied ? MetricCell : CellView, t("Configuration details"), { close: () => setChosen(null) })}
-    ${experiment.kind === "grid" && numbers && view(model.studied ? MetricTables : Tables, t("Results"))}
+    ${experiment.kind === "grid" && numbers && view(Tables, t("Results"))}
+    ${experiment.answer && html`<div class="report"><${Findings} report=${experiment.report} /></div>`}
     ${numbers && !model.studied && view(Tails, t("Tail latency"))}
     ${experiment.changes?.length > 0 && html`<${Changes} choices=${experiment.changes} />`}
     <${ReadingNote} reading=${experiment.recording} />

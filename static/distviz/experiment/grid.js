@@ -1,4 +1,4 @@
-// Every cell of the grid at once: how far it is, and one measure as a colour; what is unstable or not served is marked.
+// Every cell of the grid at once: how far it is, and one measure as a colour; what is unstable or over the error limit is marked.
 
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -29,7 +29,8 @@ export function Grid({ experiment, model, measure, setMeasure, chosen, choose })
     <p class="experiment-key"><span class="experiment-key-title">${axes[across].title}${axes[across].unit ? ` (${unitName(axes[across].unit)})` : ""} →</span>
       ${scale.known && html`<span class="experiment-ramp" aria-hidden="true"></span><span>${measure.say(scale.low)} – ${measure.say(scale.high)}</span>`}
       ${!model.studied && html`<span><span class="experiment-sign unstable" aria-hidden="true"></span>${t("unstable: the queues keep growing, so no latency is reported")}</span>`}
-      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${model.studied ? t("an invariant was violated with at least one seed") : t("not sustained: too many requests failed")}</span>
+      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${[!model.studied && t("error limit exceeded"),
+        (model.studied || model.cells.some(({ broken }) => broken)) && t("an invariant was violated with at least one seed")].filter(Boolean).join(" / ")}</span>
       ${model.studied && html`<span>${t("* some seeds produced no value")}</span>`}
       <span><span class="experiment-sign part" aria-hidden="true"></span>${t("some seeds are still running")}</span></p>
   </section>`;
@@ -59,7 +60,7 @@ function Cell({ cell, measure, scale, chosen, choose, spoken, current, place }) 
   const tint = est && est.mean !== null && !unstable ? `color-mix(in srgb, var(--accent) calc(${scale.share(est.mean).toFixed(3)} * var(--tint-most)), var(--surface))` : null;
   const unserved = isFlawed(cell);
   const value = cell.done === 0 ? t("no seeds finished yet") : unstable ? t("unstable") : cellInterval(measure, cell);
-  const words = cell.broken ? t("{value}, invariant violated", { value }) : unserved ? t("{value}, not sustained", { value }) : value;
+  const words = cell.broken ? t("{value}, invariant violated", { value }) : unserved ? t("{value}, over the error limit", { value }) : value;
   const part = cell.done < cell.seeds;
   return html`<td class=${unstable ? "unstable" : unserved ? "unserved" : ""} style=${{ background: tint ?? "" }}>
     <button type="button" id=${`cell-${place}`} tabindex=${current ? "0" : "-1"} aria-pressed=${cell.number === chosen} aria-label=${`${spoken}: ${words}`} title=${`${spoken}: ${words}`} onClick=${() => choose(cell.number)}>

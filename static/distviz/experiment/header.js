@@ -1,4 +1,4 @@
-// The top of an Experiment: the sentence that sums it up, how far it is, and the way to stop it.
+// The top of an Experiment: its verdict, how far it is, and the way to stop it.
 
 import { html, useState } from "../lib/html.js";
 import { t, tn } from "../lib/text.js";
@@ -6,7 +6,7 @@ import { number, short, span } from "../lib/format.js";
 import { sloText } from "../lib/slo.js";
 import { ask } from "../lib/rest.js";
 import { unattended } from "../lib/unattended.js";
-import { Warnings } from "../recordings/reading_note.js";
+import { VerdictCard } from "../results/report.js";
 import { asks } from "./sizing.js";
 
 const STATES = {
@@ -15,8 +15,7 @@ const STATES = {
 };
 const PHASES = { warm_up: () => t("estimating the warm-up period of each configuration"), replications: () => t("running the replications"), probes: () => t("testing server counts") };
 
-/** `measure`: what the chart shows; the sentence is about the same, where it can be. */
-export function Head({ experiment, url, put, measure }) {
+export function Head({ experiment, url, put }) {
   const [wrong, setWrong] = useState("");
   const going = ["queued", "running"].includes(experiment.state);
   const cancel = () => ask("POST", `${url}cancel/`).then(put, (error) => {
@@ -27,8 +26,8 @@ export function Head({ experiment, url, put, measure }) {
   const calibration = experiment.recording?.calibration; // a negative verdict is among the warnings
   const awaits = typeof experiment.compiled === "number";
   const [done, total] = awaits ? [experiment.compiled, 1] : [experiment.done, Math.max(1, experiment.total)];
-  return html`<section class=${`panel experiment-answer ${experiment.state}`} aria-labelledby="answer">
-    <h2 id="answer" class="visually-hidden">${t("Result")}</h2>
+  return html`<div role="status"><${VerdictCard} report=${experiment.report} /></div><section class=${`panel experiment-answer ${experiment.state}`} aria-labelledby="answer">
+    <h2 id="answer" class="visually-hidden">${t("Progress")}</h2>
     <div class="hunt-progress">
       <span class=${`tag ${tone}`}>${awaits ? t("Compiling (one-off)") : experiment.state === "running" && experiment.phase ? PHASES[experiment.phase]() : title()}</span>
       ${going && html`<progress class="progress" max=${total} value=${done} aria-label=${awaits ? t("Compiling (one-off)") : t("Replications completed")}></progress>`}
@@ -37,20 +36,10 @@ export function Head({ experiment, url, put, measure }) {
     </div>
     ${experiment.sizing && html`<p class="experiment-asked">${asks(experiment.sizing)}</p>`}
     ${!experiment.sizing && experiment.objective && html`<p class="experiment-asked">${t("SLO: {promise}", { promise: sloText(experiment.objective) })}</p>`}
-    <p class="experiment-sentence" role="status">${sentence(experiment, going, measure)}</p>
-    <${Warnings} warnings=${experiment.warnings} />
     ${calibration?.trusted && html`<p class="quiet-text small">${calibration.sentence}</p>`}
     ${experiment.unattended && html`<p class="note warning" role="status">${unattended()}</p>`}
-    ${going && experiment.answer && html`<p class="quiet-text small">${t("Preliminary results: the confidence intervals narrow as more seeds finish.")}</p>`}
     ${(wrong || experiment.error) && html`<p class="note warning" role="alert">${wrong || experiment.error}</p>`}
   </section>`;
-}
-
-function sentence({ answer, state }, going, measure) {
-  const said = answer?.sentences?.[measure?.latency ? `${measure.key}_ms` : measure?.key] ?? answer?.sentence;
-  if (said) return said.replace(/(\d) (%|ns|µs|ms|s|min|h)(?![a-z])/g, "$1\u00a0$2");
-  if (going) return t("The result appears once every configuration has run with two seeds.");
-  return state === "done" ? "" : t("The experiment ended before every configuration had run with two seeds. Partial results are below.");
 }
 
 function progress({ done, total, requests, seconds, remaining_s, kind, state }) {

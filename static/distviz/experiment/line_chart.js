@@ -98,7 +98,7 @@ function Legend({ lines, hidden, turn, say, xTick, lowest, setLit, x }) {
   const told = lines.some(({ said }) => said);
   const promised = lines.some(({ said }) => said?.met_open !== undefined);
   return html`<table class="experiment-legend">
-    <thead><tr><th scope="col"><span class="visually-hidden">${t("Configuration")}</span></th>${told && html`<th scope="col" class="number">${t("knee")}</th><th scope="col" class="number">${t("highest sustained")}</th>`}${promised && html`<th scope="col" class="number">${t("highest within SLO")}</th>`}
+    <thead><tr><th scope="col"><span class="visually-hidden">${t("Configuration")}</span></th>${told && html`<th scope="col" class="number">${t("knee")}</th><th scope="col" class="number">${t("highest stable, within error limit")}</th>`}${promised && html`<th scope="col" class="number">${t("highest within SLO")}</th>`}
       <th scope="col" class="number at">${x === null ? t("at the pointer") : t("at {load}", { load: xTick(x) })}</th></tr></thead>
     <tbody>${lines.map((line) => html`<tr key=${line.key} onPointerEnter=${() => setLit(line.key)} onPointerLeave=${() => setLit(null)} onFocusIn=${() => setLit(line.key)} onFocusOut=${() => setLit(null)}>
       <th scope="row"><button type="button" aria-pressed=${!hidden.has(line.key)} title=${t("Show or hide this line")} onClick=${() => turn(line.key)}><${LineSample} mark=${line.mark} /> <span>${line.title || t("all")}</span></button></th>

@@ -26,7 +26,7 @@ export function Lines({ experiment, model, measure, setMeasure, chosen, choose, 
     </div>
     <${Chart} lines=${lines} log=${log} title=${title} xTitle=${`${axis.title}${axis.unit ? ` (${unitName(axis.unit)})` : ""}`} chosen=${chosen} pick=${choose}
       xTick=${(value) => quantity(number(value, 6), axis.unit)} yTick=${(value) => tick(measure, value)} say=${(point) => said(measure, point)} lowest=${quantity(number(Math.min(...axis.values.map(({ value }) => value)), 6), axis.unit)} />
-    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A ring marks the knee, where the ratio of throughput to latency peaks. A vertical bar next to a point marks the highest load that is sustained or meets the SLO. A struck-through point marks a load that is not sustained because too many requests failed. A cross above the plot marks an unstable configuration, which has no value to plot. Click a point to see the details of its configuration.")}</p>
+    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A ring marks the knee, where the ratio of throughput to latency peaks. A vertical bar next to a point marks the highest load that is stable and within the error limit, or meets the SLO. A struck-through point is over the error limit. A cross above the plot marks an unstable configuration, which has no value to plot. Click a point to see the details of its configuration.")}</p>
   </section>`;
 }
 
@@ -35,8 +35,9 @@ function tick(measure, value) {
   return measure.units[0][1] === "%" ? percent(value, 3) : value >= 10000 ? three(value / 1000) + "k" : number(value, 4);
 }
 
-function said(measure, { est, unstable, unserved, y }) {
+function said(measure, { est, unstable, unserved, broken, y }) {
   if (unstable) return t("unstable");
   if (y === null) return "–";
-  return unserved ? t("{value}, not sustained", { value: interval(measure, est) }) : interval(measure, est);
+  if (broken) return t("{value}, invariant violated", { value: interval(measure, est) });
+  return unserved ? t("{value}, over the error limit", { value: interval(measure, est) }) : interval(measure, est);
 }

@@ -1,19 +1,24 @@
 // An Experiment as its views need it: which axis is the load, which is compared, and the cell at a place of the grid.
 
 import { quantity } from "../lib/format.js";
-import { MEASURES, metricMeasure } from "./measures.js";
+import { measuresOf } from "./measures.js";
 
 /** {axes, compared, load, across, rest, cellAt(at), title(axis, index), setting(axis, index), cells, measures, studied}.
  *  studied: whether the measures are the system's own metrics, and not those of requests under load.
- *  compared: index of the axis whose values are told apart by lines; load: of the axis along x; rest: those between. null where there is none. */
+ *  compared: index of the axis whose values are told apart by lines; load: of the axis along x; rest: those between. null where there is none.
+ *  reported(number): a cell's row in the report's table; resultOf(number): its entry in the column "result". */
 export function modelOf(experiment) {
   const { axes, cells } = experiment;
   const byPlace = new Map(cells.map((cell) => [cell.at.join(), cell]));
   const studied = Boolean(experiment.metrics);
   const load = studied ? besideAxis(axes, experiment.compared) : xAxis(axes);
   const compared = studied ? experiment.compared : comparedAxis(axes, experiment.answer?.compared, load);
+  const [{ columns, rows }] = experiment.report.tables;
+  const result = columns.findIndex(({ key }) => key === "result");
+  const reported = new Map(rows.map((row) => [row.cells.at(-1).value, row.cells]));
   return {
-    axes, cells, load, compared, sizing: experiment.sizing, studied, measures: studied ? experiment.metrics.map(metricMeasure) : MEASURES,
+    reported: (number) => reported.get(number) ?? [], resultOf: (number) => reported.get(number)?.[result],
+    axes, cells, load, compared, sizing: experiment.sizing, studied, measures: measuresOf(experiment.report),
     rest: axes.map((axis, index) => index).filter((index) => index !== load && index !== compared),
     cellAt: (at) => byPlace.get(at.join()) ?? null,
     title: (axis, index) => labelOf(axes[axis], axes[axis].values[index]),
@@ -78,10 +83,10 @@ function pointOf(cell, x, measure) {
   const unstable = cell.stable === false;
   const y = est && !(unstable && measure.latency) ? est.mean : null;
   const half = y === null ? null : est.half;
-  return { x, y, low: half === null ? null : y - half, high: half === null ? null : y + half, est, unstable: unstable && y === null, unserved: isFlawed(cell), cell: cell.number };
+  return { x, y, low: half === null ? null : y - half, high: half === null ? null : y + half, est, unstable: unstable && y === null, unserved: isFlawed(cell), broken: cell.broken, cell: cell.number };
 }
 
-/** Whether a cell's numbers come with a flaw: its load is not served, or a seed broke a promise. */
+/** Whether a cell's numbers come with a flaw: it is over the error limit, or a seed violated an invariant. */
 export function isFlawed(cell) {
   return (cell.stable === true && cell.served === false) || cell.broken > 0;
 }

@@ -130,8 +130,3 @@ export function sizingProblems(sizing) {
 export function percentileName(share) {
   return PERCENTILES[share] ?? `p${Number((100 * share).toPrecision(6))}`;
 }
-
-/** The key of a percentile among the latencies of a cell; null where cells do not have it. */
-export function percentileKey(share) {
-  return { 0.5: "p50", 0.9: "p90", 0.99: "p99", 0.999: "p99_9" }[share] ?? null;
-}

@@ -3,15 +3,16 @@
 import { html } from "../lib/html.js";
 import { t, tn } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
-import { number, percent, roundStep, span } from "../lib/format.js";
-import { interval, measureOf } from "./measures.js";
-import { countWords, percentileKey, percentileName, soughtBy } from "./sizing.js";
+import { number, roundStep, span } from "../lib/format.js";
+import { titleOf } from "./cell.js";
+import { interval, time } from "./measures.js";
+import { countWords, percentileName, soughtBy } from "./sizing.js";
+import { Configurations } from "./table.js";
 
 const HEIGHT = 124;
 const BOX = { left: 56, right: 12, top: 20, bottom: 24 };
 
 const TITLES = { servers: () => t("Number of servers"), instances: () => t("Number of instances"), load: () => t("Maximum load") };
-const HEADS = { servers: () => t("Servers"), instances: () => t("Instances"), load: () => t("Load") };
 const NOUNS = { servers: (count) => (count === 1 ? t("server") : t("servers")), instances: (count) => tn("instance", "instances", count), load: () => t("requests/s") };
 
 export function Sizes({ experiment, model, chosen, choose }) {
@@ -30,15 +31,14 @@ export function Sizes({ experiment, model, chosen, choose }) {
       <span><span class="experiment-sign undecided" aria-hidden="true"></span>${t("inconclusive after all seeds: treated as insufficient")}</span>
       <span>${t("Each marker shows the {percentile} latency for one tested value, with its 95 % confidence interval. The dashed line is the {limit} threshold. Values at which the system is unstable appear at the top edge.", { percentile: percentileName(sizing.percentile), limit: span(sizing.below_ms * 1e6) })}</span>
       ${group && html`<span>${t("The horizontal axis counts the servers of group {group} only.", { group })}</span>`}</p>
-    ${sizes.length > 0 && html`<${Probes} sizes=${sizes} model=${model} sizing=${sizing} choose=${choose} />`}
+    ${sizes.length > 0 && html`<${Probes} table=${experiment.report.tables[0]} ...${{ sizes, model, sizing, choose, chosen }} />`}
   </section>`;
 }
 
 /** A probe with what its cell says of the percentile. */
 function told(probe, model, sizing) {
   const cell = model.byNumber.get(probe.cell) ?? null;
-  const key = percentileKey(sizing.percentile);
-  const est = (key && cell?.latency_ms?.[key]) || (probe.percentile_ms === null ? null : { mean: probe.percentile_ms, half: null, count: 0 });
+  const est = cell?.latency_ms?.[percentileName(sizing.percentile).replace(".", "_")] ?? (probe.percentile_ms === null ? null : { mean: probe.percentile_ms, half: null, count: 0 });
   const unstable = cell?.stable === false;
   const tone = probe.holds ? "holds" : probe.undecided ? "undecided" : probe.holds === false ? "breaks" : "open";
   return { ...probe, est: unstable ? null : est, unstable, tone, pool: cell?.pool };
@@ -89,7 +89,7 @@ function Mark({ probe, sizing, scale, chosen, choose }) {
 
 function probeWords(probe, sizing) {
   const verdict = { holds: t("sufficient"), breaks: t("insufficient"), undecided: t("undecided"), open: t("being tested") }[probe.tone];
-  return [countWords(sizing, probe.servers, probe.pool), verdict, probe.unstable ? t("unstable") : probe.est ? interval(measureOf("mean"), probe.est) : ""].filter(Boolean).join(t(", "));
+  return [countWords(sizing, probe.servers, probe.pool), verdict, probe.unstable ? t("unstable") : probe.est ? interval(time, probe.est) : ""].filter(Boolean).join(t(", "));
 }
 
 function tried(sizing) {
@@ -97,26 +97,8 @@ function tried(sizing) {
 }
 
 /** The same as a table. */
-function Probes({ sizes, model, sizing, choose }) {
-  const rows = sizes.flatMap((size) => [...size.probes].sort((a, b) => a.servers - b.servers).map((probe) => ({ probe: told(probe, model, sizing), title: size.at.map((index, axis) => model.title(axis, index)).join(" · "), found: probe.servers === size.servers })));
-  const verdicts = { holds: ["ok", t("sufficient")], breaks: ["failed", t("insufficient")], undecided: ["unknown", t("undecided")], open: ["", t("being tested")] };
-  return html`<details class="experiment-seeds"><summary>${tried(sizing)}</summary>
-    <div class="table-wrap" tabindex="0" role="region" aria-label=${tried(sizing)}><table class="table">
-      <thead><tr><th scope="col">${t("Configuration")}</th><th scope="col" class="number">${HEADS[soughtBy(sizing)]()}</th><th scope="col" class="number">${percentileName(sizing.percentile)}</th><th scope="col" class="number">${t("served within {limit}", { limit: span(sizing.below_ms * 1e6) })}</th><th scope="col" class="number">${t("Seeds")}</th><th scope="col">${t("Verdict")}</th></tr></thead>
-      <tbody>${rows.map(({ probe, title, found }) => html`<tr key=${probe.cell}><th scope="row"><button type="button" class="link-button" onClick=${() => choose(probe.cell)}>${title || t("the scenario")}</button></th>
-        <td class="number">${found ? html`<strong>${countOf(probe)}</strong>` : countOf(probe)}</td>
-        <td class="number">${probe.unstable ? t("unstable") : interval(measureOf("mean"), probe.est)}</td>
-        <td class="number">${shareWords(probe.share)}</td><td class="number">${number(model.byNumber.get(probe.cell)?.done ?? 0)}</td>
-        <td><span class=${`tag ${verdicts[probe.tone][0]}`}>${verdicts[probe.tone][1]}</span></td></tr>`)}</tbody>
-    </table></div></details>`;
-}
-
-function countOf({ servers, pool }) {
-  const count = number(servers);
-  return pool ? t("{total} ({count} in group {group})", { total: number(pool.total), count, group: pool.group }) : count;
-}
-
-function shareWords(est) {
-  if (!est || est.mean === null) return "–";
-  return est.half === null ? percent(est.mean, 2) : `${number(100 * est.mean, 2)} ± ${percent(est.half, 2)}`;
+function Probes({ table, sizes, model, sizing, choose, chosen }) {
+  const rows = sizes.flatMap(({ probes }) => probes.map(({ cell }) => model.byNumber.get(cell)).filter(Boolean)).map((cell) => ({ cell, title: titleOf(model, cell) }));
+  return table.rows.length > 0 && html`<details class="experiment-seeds"><summary>${tried(sizing)}</summary>
+    <${Configurations} ...${{ table, model, rows, choose, chosen }} label=${tried(sizing)} /></details>`;
 }

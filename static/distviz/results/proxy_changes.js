@@ -19,7 +19,7 @@ export function ProxyChanges({ choices }) {
         onClick=${() => setIndex(at)}>${t("Use: {choice}", { choice: each.title })}<${Inexact} choice=${each} /></button>`)}</div>`}
     ${choices.length === 1 && choice.title && html`<p>${choice.title}<${Inexact} choice=${choice} /></p>`}
     ${choices.length > 1 && html`<p class="field-help">${t("Sorted by result, best first, with exact matches ahead of the others. Differences may be within random variation.")}</p>`}
-    ${choice.suitable === false && html`<p class="note warning">${t("This configuration did not sustain the load or missed the SLO.")}</p>`}
+    ${choice.suitable === false && html`<p class="note warning">${t("This configuration was unstable, exceeded the error limit or missed the SLO.")}</p>`}
     ${choice.edits.length > 0 && html`<${Diff} edits=${choice.edits} />`}
     ${choice.notes.length > 0 && html`<ul class="notes">
       ${choice.notes.map((note) => html`<li key=${note} class="note ${choice.exact ? "" : "warning"}">${note}</li>`)}</ul>`}

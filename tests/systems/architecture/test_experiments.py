@@ -6,11 +6,11 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import findings, sizing
+from simulator.scenarios.experiments import findings
 from simulator.scenarios.experiments.axes import options
 from simulator.scenarios.experiments.replication import record
 from tests.builtin import builtin
-from tests.scenarios.experiments import grid, sized
+from tests.scenarios.experiments import grid, report_of, sized
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -68,10 +68,18 @@ def test_highest_load_meeting_the_slo_matches_theory():
     found = findings.answer(document, plan, cells)
     assert found["loads"][0]["largest_met"] == tried[1]
     assert not found["loads"][0]["met_open"]
-    assert str(findings.sentence(document, plan, found, cells)).startswith("The highest load that meets the SLO is")
+    assert report_of(document, plan, found, cells).headline.startswith("The system meets the SLO up to")
     for load, cell in zip(tried, cells, strict=True):
         within = cell["facts"]["within"]
         assert abs(within["mean"] - (1 - late(load, 100, 3, 0.06))) <= within["half"], "theory lies within the interval"
+
+
+@pytest.mark.proof
+def test_a_violated_invariant_is_reported():
+    document = builtin()["architecture-outbox"]
+    plan, cells = grid(document, axes=[{"path": "parts.0.arrivals.rate_per_s", "values": [10]}], seeds=2)
+    report = report_of(document, plan, findings.answer(document, plan, cells), cells)
+    assert report.severity == "violation" and "Dual-write consistency" in report.findings[0].detail
 
 
 @pytest.mark.proof
@@ -80,7 +88,7 @@ def test_sizing_finds_the_theoretical_maximum_load():
     document = tills(seconds=100, cores=3)
     plan, (size,) = sized(document, sizing={"servers": LOAD, "low": 150, "high": 300})
     assert 0.9 * theory < size["servers"] <= theory, "what is undecided does not count as carried"
-    assert str(sizing.sentence(document, plan, [size])).endswith(f"is {size['servers']} requests/s.")
+    assert report_of(document, plan, {"sizes": [size]}).headline.endswith(f"is {size['servers']} requests/s.")
 
 
 @pytest.mark.proof

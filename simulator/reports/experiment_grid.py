@@ -1,0 +1,143 @@
+"""What the report of an experiment is made from, and the names of its configurations."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from math import prod
+from typing import NamedTuple, cast
+
+from simulator.engine.words import N_
+from simulator.judges.objective import Objective
+from simulator.reports.model import Finding, Severity, Value
+from simulator.reports.sentences import capitalised, listed
+from simulator.reports.units import number
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.experiments import verdicts
+from simulator.scenarios.experiments.axes import name_of, setting_of
+from simulator.scenarios.experiments.results import LatencyFacts, MetricFacts, Plan, Size
+from simulator.scenarios.mistake import Phrase
+
+MAX_NAMED = 3
+
+
+class Configuration(NamedTuple):
+    """A cell. facts: its statistics, None before its first seed. servers: the value that a sizing tests."""
+
+    number: int
+    at: Sequence[int]
+    facts: Mapping[str, object] | None
+    servers: int | None = None
+
+    @property
+    def latency(self) -> LatencyFacts:
+        """`facts` in a latency experiment."""
+        return cast(LatencyFacts, self.facts or {})
+
+    @property
+    def metrics(self) -> MetricFacts:
+        """`facts` in a metric experiment."""
+        return cast(MetricFacts, self.facts or {})
+
+
+@dataclass(frozen=True)
+class Claim:
+    """A finding as a clause. leads: it belongs in the headline. metric: only in the headline about this metric, if one is given.
+
+    One without a kind is only for the headline about its metric.
+    """
+
+    kind: str
+    severity: Severity
+    text: str
+    leads: bool = True
+    metric: str = ""
+    detail: str = ""
+    evidence: Mapping[str, Value] = field(default_factory=dict)
+
+    def finding(self) -> Finding:
+        """For the report."""
+        return Finding(self.kind, self.severity, capitalised(self.text), self.detail, self.evidence)
+
+
+@dataclass(frozen=True)
+class Grid:
+    """An experiment with its cells in order. answer: a LatencyAnswer, a MetricAnswer or {"sizes"}; None while there are too few seeds."""
+
+    document: ScenarioDocument
+    plan: Plan
+    cells: Sequence[Configuration]
+    answer: Mapping[str, object] | None
+    unfinished: bool = False
+    has_guesses: bool = False
+
+    @property
+    def of_metrics(self) -> bool:
+        """Whether it measures the system's own metrics, rather than latency under load."""
+        return bool(self.document.facts.experiment_metrics)
+
+    @cached_property
+    def slo(self) -> Objective | None:
+        """The target of a sizing, or else the scenario's SLO."""
+        return verdicts.objective_of(self.document, self.plan)
+
+    @property
+    def sizes(self) -> list[Size]:
+        """The results of a sizing."""
+        return cast(list[Size], (self.answer or {}).get("sizes", []))
+
+    def name(self, axis: int, index: int) -> Phrase:
+        """A value of an axis, as it can be understood without the axis' title."""
+        path, value = self.plan["axes"][axis]["path"], self.plan["axes"][axis]["values"][index]
+        return (name_of if type(value) in (int, float) and not self.of_metrics else setting_of)(self.document, path, value)
+
+    def names(self, axis: int, indices: Sequence[int]) -> str:
+        """Several values of an axis, with its title only once: "Attackers = 2 and 4"."""
+
+        def short(name: Phrase) -> Phrase:
+            return Phrase("{label}{unit}", **name.values) if {"label", "unit"} <= name.values.keys() else name
+
+        return shortlist([short(self.name(axis, index)) if place else self.name(axis, index) for place, index in enumerate(indices)])
+
+    def compared(self, *indices: int) -> str:
+        """Some values of the compared axis."""
+        return self.names(cast(int, (self.answer or {})["compared"]), indices)
+
+    def place(self, at: Sequence[int | None]) -> str:
+        """A position, without the axes whose index is None or that have only one value."""
+        axes = self.plan["axes"]
+        return dotted([self.name(axis, index) for axis, index in enumerate(at) if index is not None and axes[axis]["values"][1:]])
+
+    def where(self, cells: Sequence[Configuration]) -> Phrase:
+        """Such as "in 2 of 6 configurations (900 requests/s)". Cells that are all combinations of some values are named by those."""
+        if len(cells) == len(self.cells):
+            return Phrase(N_("in every configuration"))
+        values = [sorted({cell.at[axis] for cell in cells}) for axis in range(len(self.plan["axes"]))]
+        if prod(map(len, values)) == len({tuple(cell.at) for cell in cells}):
+            some = [axis for axis, indices in enumerate(values) if len(indices) < len(self.plan["axes"][axis]["values"])]
+            names = dotted([self.names(axis, values[axis]) for axis in some])
+        else:
+            names = "" if cells[2:] else listed(self.place(cell.at) for cell in cells)
+        template = N_("in {count} of {all} configurations ({names})") if names else N_("in {count} of {all} configurations")
+        return Phrase(template, count=number(len(cells)), all=number(len(self.cells)), names=names)
+
+
+def shortlist(names: Sequence[str]) -> str:
+    """Such as "A, B and C". A long list ends with a count of the rest."""
+    more = len(names) - MAX_NAMED
+    return listed([*names[:MAX_NAMED], Phrase(N_("{count} more"), count=number(more))] if more > 1 else names)
+
+
+def dotted(names: Sequence[str]) -> str:
+    """The values of several axes."""
+    return Phrase("{first} · {second}", first=names[0], second=dotted(names[1:])) if names[1:] else next(iter(names), "")
+
+
+def at_place(place: str, claim: str) -> str:
+    """`claim` for one point of the grid."""
+    return Phrase(N_("for {place}, {claim}"), place=place, claim=claim) if place else claim
+
+
+def trade_off(first: str, metric: str, second: str, other: str) -> Phrase:
+    """Two configurations that each beat the other."""
+    template = N_("there is a trade-off: {first} is significantly better in {metric}, and {second} in {other}")
+    return Phrase(template, first=first, metric=metric, second=second, other=other)

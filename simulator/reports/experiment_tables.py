@@ -1,0 +1,214 @@
+"""The tables of an experiment: its configurations, the paired differences and the highest loads."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import islice
+from typing import cast
+
+from simulator.engine.words import N_
+from simulator.reports import columns
+from simulator.reports.columns import column
+from simulator.reports.experiment_grid import Configuration, Grid, dotted
+from simulator.reports.experiment_latency import state_of
+from simulator.reports.experiment_metrics import metrics_of
+from simulator.reports.model import Cell, Column, Row, Severity, Table
+from simulator.reports.sentences import joined
+from simulator.reports.units import UNKNOWN, estimate, number
+from simulator.scenarios.experiments import metric_replication
+from simulator.scenarios.experiments.axes import amount, label_of, title_of, unit_of
+from simulator.scenarios.experiments.cell import LATENCIES
+from simulator.scenarios.experiments.results import Estimate, LatencyPoint, LoadLimit, MetricPoint, PairedDifference
+from simulator.scenarios.experiments.server_groups import pool_size
+from simulator.scenarios.experiments.verdicts import check_slo, request_counts
+from simulator.scenarios.mistake import Phrase
+
+MAX_PAIRS = 100
+MAX_LIVE_ROWS = 100
+"""A larger table has no rows until the experiment is over, because a page asks for it every second."""
+
+GOODPUT = column("goodput_per_s", N_("Goodput"), "1/s", 1)
+ERRORS = column("failure_share", N_("Error rate"), "share", -1)
+TIMELY = columns.SLO[1]
+MAIN_ESTIMATES = (
+    *(columns.LATENCIES[name] for name in LATENCIES),
+    GOODPUT,
+    ERRORS,
+    columns.UTILISATION,
+    column("server_hours", N_("Server-hours"), "", -1),
+)
+FURTHER_ESTIMATES = (columns.THROUGHPUT, column("offered_per_s", N_("Offered load"), "1/s"))
+BRIEF = (columns.P99, columns.LATENCIES["mean"], GOODPUT, ERRORS)
+"""The estimates of a latency experiment. A key is the dotted path of the estimate in the JSON of a cell."""
+PAIRED = {"mean_ms": columns.LATENCIES["mean"], "p99_ms": columns.P99, "failure_share": ERRORS}
+RESULT = column("result", N_("Result"), "text")
+COST = column("cost", N_("Server-hours per million responses"), "", -1)
+SEEDS, NUMBER = column("done", N_("Seeds")), column("number", N_("Number"))
+
+RESULTS = {
+    "growing": (N_("unstable"), Severity.FAILURE),
+    "errors": (N_("error limit exceeded"), Severity.FAILURE),
+    "undecided": (N_("undecided"), Severity.UNDECIDED),
+    "slo": (N_("SLO missed"), Severity.FAILURE),
+    "met": (N_("SLO met"), Severity.OK),
+    "keeps_up": (N_("stable"), Severity.OK),
+    "testing": (N_("being tested"), None),
+    "no_violation": (N_("no invariant violated"), Severity.OK),
+}
+MEANS = N_("Values are means over the seeds; ± is the 95 % confidence interval.")
+POOLED = N_(
+    "A percentile is pooled: it is that of the requests of all seeds together. Other values are means over the seeds. "
+    "± is the 95 % confidence interval."
+)
+PER_SEED = N_(
+    "Each difference is that of the two means beside it, which are taken over the seeds that have a value in both configurations."
+)
+NOT_POOLED = N_("For a percentile these are means of each seed's own percentile, so they differ from the pooled percentiles above.")
+
+
+def experiment_tables(grid: Grid) -> Iterator[Table]:
+    """The configurations, and those of the other tables that have rows."""
+    metrics = metrics_of(grid) if grid.of_metrics else []
+    own = {one["key"]: column(f"metrics.{one['key']}", one["title"], one["unit"], one["better"]) for one in metrics}
+    yield _configurations(grid, own if grid.of_metrics else None)
+    yield from (table for table in (_differences(grid, own or PAIRED), _loads(grid)) if table.rows)
+
+
+def brief(table: Table) -> Table:
+    """The configurations with their result and four main estimates, for a narrow screen."""
+    keys = [one.key for one in table.columns]
+    labels = keys.index(RESULT.key)
+    main = [keys.index(one.key) for one in BRIEF] if ERRORS in table.columns else range(labels + 1, table.main)[: len(BRIEF)]
+    shown = [*range(labels), *main, labels]
+    rows = tuple(Row(row.name, tuple(replace(row.cells[index], best=False) for index in shown)) for row in table.rows)
+    return replace(table, columns=tuple(table.columns[index] for index in shown), rows=rows, main=0)
+
+
+def _configurations(grid: Grid, own: Mapping[str, Column] | None) -> Table:
+    """A row's name is its value on the first axis, and the columns before RESULT have those on the others."""
+    main = [*own.values()] if own is not None else [*([TIMELY] if grid.slo else []), *MAIN_ESTIMATES, COST]
+    figures = [*main, *(FURTHER_ESTIMATES if own is None else ())]
+    head, *titles = _titles(grid)
+    labels = [Column(f"axis.{index}", title, "text") for index, title in enumerate(titles, 1)]
+    best, rows = set(_best(grid, own)), []
+    is_shown = not grid.unfinished or len(grid.cells) <= MAX_LIVE_ROWS
+    for cell in sorted(grid.cells, key=lambda cell: (cell.at, cell.servers or 0)) if is_shown else ():
+        name, *texts = _labels(grid, cell)
+        found, done = _estimates(grid, cell), cell.latency.get("done", 0)
+        values = (_figure(one, found.get(one.key), done if own else 0, (cell.number, one.key) in best) for one in figures)
+        counts = (Cell(count, number(count)) for count in (done, cell.number))
+        rows.append(Row(name, (*(Cell(text, text) for text in texts), _result(grid, cell), *values, *counts)))
+    title, note = Phrase(N_("Configurations")), Phrase(POOLED if own is None else MEANS)
+    shown = (*labels, RESULT, *figures, SEEDS, NUMBER)
+    return Table("configurations", title, shown, tuple(rows), head, note, main=len(labels) + 1 + len(main))
+
+
+def _titles(grid: Grid) -> list[str]:
+    titles: list[str] = [title_of(grid.document, axis["path"]) for axis in grid.plan["axes"]]
+    target = grid.plan["sizing"]
+    return [*titles, Phrase(N_("Load") if target.get("largest") else N_("Servers"))] if target else titles
+
+
+def _labels(grid: Grid, cell: Configuration) -> Iterator[str]:
+    for axis, index in zip(grid.plan["axes"], cell.at, strict=True):
+        value = axis["values"][index]
+        unit = unit_of(grid.document, axis["path"]) if type(value) in (int, float) else ""
+        suffix = "/s" if unit == "1/s" else f" {unit}".rstrip()
+        yield Phrase("{label}{suffix}", label=label_of(grid.document, axis["path"], value), suffix=suffix)
+    if cell.servers is not None:
+        pool = pool_size(grid.document, grid.plan, cell.at, cell.servers)
+        yield Phrase(N_("{total} ({count} in group {group})"), count=cell.servers, **pool) if pool else number(cell.servers)
+
+
+def _estimates(grid: Grid, cell: Configuration) -> Mapping[str, Estimate | None]:
+    """By column key."""
+    if not cell.facts:
+        return {}
+    if grid.of_metrics:
+        return {f"metrics.{key}": found for key, found in metric_replication.estimates(cell.metrics).items()}
+    found = cast(dict[str, Estimate | None], {**cell.facts, TIMELY.key: cell.facts.get("within")})
+    hours, (succeeded, _failed) = found.get("server_hours"), request_counts(cell.latency)
+    if hours and succeeded:
+        found[COST.key] = {"mean": 1e6 * hours["mean"] * hours["count"] / succeeded, "half": None, "count": hours["count"]}
+    return found | {f"latency_ms.{name}": value for name, value in (cell.latency["latency_ms"] or {}).items()}
+
+
+def _figure(of: Column, found: Estimate | None, seeds: int, best: bool) -> Cell:
+    if not found:
+        return Cell(None, UNKNOWN)
+    return Cell(found["mean"], _of_seeds(estimate(found["mean"], found["half"], of.unit), found["count"], seeds), best)
+
+
+def _of_seeds(text: str, count: int, seeds: int) -> str:
+    return Phrase(N_("{value} (in {count} of {seeds} seeds)"), value=text, count=count, seeds=seeds) if count < seeds else text
+
+
+def _result(grid: Grid, cell: Configuration) -> Cell:
+    if not cell.facts:
+        return Cell(None, UNKNOWN)
+    if broken := cell.metrics.get("broken"):
+        text = _of_seeds(Phrase(N_("invariant violated")), broken, cell.metrics["done"])
+        return Cell("violation", text, severity=Severity.VIOLATION)
+    state: str = "no_violation" if grid.of_metrics else state_of(cell.latency, grid.slo)
+    probe = next((probe for size in grid.sizes for probe in size["probes"] if probe["cell"] == cell.number), None)
+    if probe and state != "growing":  # a sizing decides by a test over the seeds
+        state = "undecided" if probe["undecided"] else {True: "met", False: "slo", None: "testing"}[probe["holds"]]
+    elif state == "keeps_up" and check_slo(cell.latency, grid.slo):
+        state = "met"
+    return Cell(state, Phrase(RESULTS[state][0]), severity=RESULTS[state][1])
+
+
+def _points(grid: Grid) -> Sequence[LatencyPoint | MetricPoint]:
+    return cast(Sequence[LatencyPoint | MetricPoint], (grid.answer or {}).get("points", ()))
+
+
+def _best(grid: Grid, own: Mapping[str, Column] | None) -> Iterator[tuple[int, str]]:
+    """(cell, column key) of the values that are significantly better than another of their point, and not behind any."""
+    for point in _points(grid):
+        if own is None:
+            bests = cast(LatencyPoint, point)["bests"] if cast(LatencyPoint, point)["served"][1:] else {}
+            yield from ((point["cells"][index], PAIRED[name].key) for name, index in bests.items() if index is not None)
+            continue
+        for key, rank in cast(MetricPoint, point)["ranks"].items():
+            if own[key].better and rank["behind"]:
+                yield from ((point["cells"][index], own[key].key) for index in rank["best"])
+
+
+def _differences(grid: Grid, paired: Mapping[str, Column]) -> Table:
+    def rows() -> Iterator[Row]:
+        for point in _points(grid):
+            for pair in point["pairs"]:
+                by_metric = cast(Mapping[str, PairedDifference | None], pair.get("metrics", pair))
+                if any(by_metric[name] for name in paired):
+                    names = Phrase("{first} → {second}", first=grid.compared(pair["a"]), second=grid.compared(pair["b"]))
+                    title = dotted([name for name in (grid.place(point["at"]), names) if name])
+                    yield Row(title, tuple(_difference(of, by_metric[name]) for name, of in paired.items()))
+
+    note = joined(Phrase(PER_SEED), "" if grid.of_metrics else Phrase(NOT_POOLED))
+    title = Phrase(N_("Paired differences (same seeds)"))
+    return Table("differences", title, tuple(paired.values()), tuple(islice(rows(), MAX_PAIRS)), note=note)
+
+
+def _difference(of: Column, found: PairedDifference | None) -> Cell:
+    if not found:
+        return Cell(None, UNKNOWN)
+    gap, before = found["difference"], found["mean_a"]
+    template = N_("{difference} ({first} → {second}), significant") if found["significant"] else "{difference} ({first} → {second})"
+    first, second = (estimate(mean, None, of.unit) for mean in (before, before + gap))
+    return Cell(gap, Phrase(template, difference=estimate(gap, found["half"], of.unit, signed=True), first=first, second=second))
+
+
+def _loads(grid: Grid) -> Table:
+    limits = cast(Sequence[LoadLimit], (grid.answer or {}).get("loads", ()))
+    shown = {column("largest_served", N_("Stable and within the error limit"), "", 1): "served_open"}
+    shown |= {column("largest_met", N_("SLO met"), "", 1): "met_open"} if grid.slo else {}
+    shown |= {column("knee", N_("Knee"), "", 1): "knee_open"}
+
+    def bound(limit: LoadLimit, key: str, is_open: str) -> Cell:
+        load = cast(float | None, limit.get(key))
+        if load is None:
+            return Cell(None, UNKNOWN if key == "knee" else Phrase(N_("below {load}"), load=grid.name(limit["axis"], 0)))
+        text = amount(grid.document, grid.plan["axes"][limit["axis"]]["path"], load)
+        return Cell(load, Phrase("≥ {load}", load=text) if limit.get(is_open) else text)
+
+    rows = tuple(Row(grid.place(limit["at"]), tuple(bound(limit, of.key, flag) for of, flag in shown.items())) for limit in limits)
+    return Table("loads", Phrase(N_("Highest load")), tuple(shown), rows)
