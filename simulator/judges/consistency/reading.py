@@ -66,8 +66,6 @@ def read(text: str) -> list[Read]:
     logged = any(isinstance(entry, dict) and of_log(entry.get("f"), entry.get("value")) for _line, entry in found)
     told = None if logged else transactional(found)
     made = _of_rows(found) if "invoked_ns" in first else entries.history(told or found)
-    if not made.operations:
-        raise Malformed(N_("Line {line}: the input contains no operations."), line=line)
     return [Read("", made, transactional=told is not None, begun="invoked_ns" in first or "client" in first)]
 
 

@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import cast
 
 from simulator.engine.words import N_
+from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.judges.delivery import judging
@@ -26,7 +27,8 @@ SATISFIED = {
 def check_log(records: Sequence[Record]) -> Checked:
     """A verdict for each guarantee in TITLES. An acknowledged record that even the final polls do not return counts as lost."""
     history = history_of(records)
-    found = {verdict.model: verdict for verdict in judging.judge(history, tuple(TITLES), _is_tolerated)}
+    evidence = Evidence.of(history.operations)
+    found = {verdict.model: evidence.applied(verdict) for verdict in judging.judge(history, tuple(TITLES), _is_tolerated)}
     unseen = found["at_least_once"].more["unseen"]
     if unseen and found["at_least_once"].verdict != NO:
         found["at_least_once"] = _unseen(history, records, unseen)

@@ -6,9 +6,10 @@ from collections.abc import Sequence
 from simulator.engine.chance import Stream
 from simulator.engine.words import N_
 from simulator.judges.consistency import by_key
+from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.judging import STEPS
-from simulator.judges.consistency.verdict import TITLES, UNKNOWN, YES, Verdict
+from simulator.judges.consistency.verdict import TITLES, YES
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
@@ -64,9 +65,8 @@ class LinKv(Workload):
         converted = history_of(history)
         verdict = with_operations(by_key.judge(converted, STEPS + STEPS_PER_OPERATION * len(history)), history, call_notation)
         denied = _denied_keys(converted, history)
-        if not any(record.outcome == "ok" for record in history):
-            verdict = Verdict(by_key.MODEL, UNKNOWN, N_("Undecided: no request succeeded."))
-        elif verdict.verdict == YES and denied:
+        verdict = Evidence.of(converted.operations).applied(verdict)
+        if verdict.verdict == YES and denied:
             template = N_(
                 "{sentence} Failed requests are not checked, but {node} replied that key {key} does not exist after a write to "
                 "it had been acknowledged."

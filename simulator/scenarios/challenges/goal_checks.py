@@ -8,6 +8,7 @@ from simulator.engine.measure import compared
 from simulator.engine.properties import Property
 from simulator.engine.system import System
 from simulator.engine.words import N_
+from simulator.judges.consistency.evidence import Evidence as HistoryEvidence
 from simulator.judges.consistency.judging import judge as judge_history
 from simulator.judges.consistency.verdict import NO, TITLES, UNKNOWN
 from simulator.scenarios.challenges.evidence import Evidence, RunSummary
@@ -135,8 +136,9 @@ def _describe_consistency(goal: ConsistencyGoal, _system: System) -> Phrase:
 
 @_check.register
 def _check_consistency(goal: ConsistencyGoal, evidence: Evidence) -> tuple[bool, Phrase]:
-    verdicts = judge_history(evidence.history(), [goal.model])
-    verdict = verdicts[0].verdict if verdicts else UNKNOWN
+    history = evidence.history()
+    verdicts = judge_history(history, [goal.model])
+    verdict = HistoryEvidence.of(history.operations).applied(verdicts[0]).verdict if verdicts else UNKNOWN
     if verdict == UNKNOWN:
         return False, Phrase(N_("{model}: the check was inconclusive."), model=Phrase(TITLES[goal.model]))
     violated = verdict == NO

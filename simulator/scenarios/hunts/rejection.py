@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from simulator.engine.system import System
 from simulator.engine.words import N_
+from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.judging import judge
 from simulator.judges.consistency.verdict import MODELS, NO, YES
@@ -22,11 +23,11 @@ def rejection(rows: Iterable[dict], model: str) -> dict | None:
 
 
 def checked(rows: Iterable[dict], model: str) -> tuple[bool, dict | None]:
-    """Whether the history was decided, and its `rejection`. A history in which no operation succeeded holds only vacuously."""
+    """Whether the history was decided, and its `rejection`."""
     history = of_rows(rows)
-    verdict = judge(history, (model,), STEPS)[0]
+    verdict = Evidence.of(history.operations).applied(judge(history, (model,), STEPS)[0])
     if verdict.verdict != NO:
-        return verdict.verdict == YES and any(one.outcome == "ok" for one in history.operations), None
+        return verdict.verdict == YES, None
     part = [history.by_id[id] for id in verdict.conflict or history.by_id]
     last = max((one for one in part if one.completed_ns is not None), key=lambda one: (one.completed_ns, one.id))
     return True, {"at_ns": last.completed_ns, "property": model, "template": verdict.template, "values": verdict.values,

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from simulator.engine.words import N_
+from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
 from simulator.judges.transactions.anomaly import (
     MODELS,
@@ -37,7 +38,7 @@ def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> 
     """
     result = judge(history, models, STEPS // share)
     rows = []
-    for verdict in result.verdicts:
+    for verdict in map(Evidence.of(history.operations).applied, result.verdicts):
         row = verdict.row()
         text = sentence(row.pop("template"), row.pop("values"))
         rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": text} | row)

@@ -90,7 +90,6 @@ def test_a_round_trip_through_jepsens_formats_changes_no_verdict(seed):
     ('{"id": 0, "client": "a", "f": "read", "invoked_ns": 5, "completed_ns": 4, "outcome": "ok"}', "Line 1: completed_ns cannot be 4."),
     ('{"id": 0, "f": "read", "invoked_ns": 5}', "Line 1: client is missing."),
     ('{"id": 0, "client": "a", "f": "read", "invoked_ns": 99999999999999999999}', "Line 1: invoked_ns cannot be 99999999999999999999."),
-    ('{"type": "info", "process": "nemesis", "f": "start"}', "Line 1: the input contains no operations."),
     ('{"type": "invoke", "process": 0, "f": "write", "value": 1e999}', "Line 1: invalid JSON number, or a value nested too deeply."),
     ("\n{:type :invoke, :f :write, :process 0, :value 1e999}", "Line 2: 1e999 is not a valid JSON number."),
     ("{:type :invoke, :f :write, :process 0, :value ##NaN}", "Line 1: ##NaN is not a valid JSON number."),
