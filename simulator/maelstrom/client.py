@@ -10,19 +10,11 @@ from simulator.maelstrom.messages import Message
 from simulator.maelstrom.post import Post
 from simulator.maelstrom.problems import SENTENCES
 from simulator.maelstrom.values import Body, Json, excerpt, frozen
-from simulator.maelstrom.workloads.base import Call, MalformedReplyError, Outcome, Record, Workload
+from simulator.maelstrom.workloads.base import Call, MalformedReplyError, Outcome, Record, Steps, Workload
 
 TIMEOUT = 0
 DEFINITE_ERRORS = (1, 10, 11, 12, 14, 20, 21, 22, 30)
-REPLY_FIELDS = {
-    "echo": "echo",
-    "generate": "id",
-    "read": "value",
-    "send": "offset",
-    "poll": "msgs",
-    "list_committed_offsets": "offsets",
-    "txn": "txn",
-}
+ENVELOPE = ("type", "msg_id", "in_reply_to")
 
 WRONG_TYPE = N_("{node} replied to {request} with {reply}. The reply must have the type {request}_ok, or be an error.")
 MALFORMED = N_("{node} replied to {request} with {reply}. Its field {field} must be {wanted}.")
@@ -103,7 +95,6 @@ class Client:
         elif kind != f"{self._request}_ok":
             self._failed(self._cause(WRONG_TYPE, reply, True), None)
         else:
-            self._note_extra_fields(reply)
             self._continue(reply)
 
     def timeout(self, _timer: str, _about: Hashable) -> None:
@@ -123,20 +114,21 @@ class Client:
         is_constant, self._late = self._late == (answered, self._msg_id - 1), (answered, self._msg_id)
         return not is_constant
 
-    def _note_extra_fields(self, reply: Body) -> None:
-        """They do no harm here, but the program would fail under Maelstrom."""
-        allowed = ("type", "msg_id", "in_reply_to", REPLY_FIELDS.get(self._request, ""))
-        if self._request == "read" and self._node.options.workload == "broadcast":
-            allowed = (*allowed[:-1], "messages")
-        extra = next((name for name in reply if name not in allowed), None)
-        if extra is not None and self._log.extra_field is None:
-            self._log.extra_field = Cause(EXTRA_FIELD, {"node": self._server, "request": self._request, "field": excerpt(extra, 40)})
+    def _resume(self, steps: Steps, reply: Body) -> Body:
+        """The workload takes the fields that it knows. Others do no harm here, but the program would fail under Maelstrom."""
+        fields = {name: value for name, value in reply.items() if name not in ENVELOPE}
+        try:
+            return steps.send(fields)
+        finally:
+            if fields and self._log.extra_field is None:
+                values: Body = {"node": self._server, "request": self._request, "field": excerpt(next(iter(fields)), 40)}
+                self._log.extra_field = Cause(EXTRA_FIELD, values)
 
     def _continue(self, reply: Body | None) -> None:
         assert self._open is not None
         steps = self._open[0].steps
         try:
-            request = next(steps) if reply is None else steps.send(reply)
+            request = next(steps) if reply is None else self._resume(steps, reply)
         except StopIteration as returned:
             self._complete("ok", returned.value, None)
         except MalformedReplyError as error:

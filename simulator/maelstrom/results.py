@@ -69,13 +69,12 @@ def results_of(facts: Facts) -> Results:
     """Check the test. After a problem, the history is incomplete and only that problem is reported."""
     figures = _figures(facts)
     if facts.problem:
-        return Results([_problem_check(facts.problem, facts.provenance)], figures)
+        return Results([_problem_check(facts.problem, facts.provenance)], _with_lag_warning(figures, facts))
     progress = _progress(facts)
     checked = facts.workload.check(facts.log.history)
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
-    figures |= checked.figures
-    figures["warnings"] = [*cast(list[Json], figures["warnings"]), *lag_warning(_quantiles(figures), facts.config, facts.provenance.lag)]
+    figures = _with_lag_warning(figures | dict(checked.figures), facts)
     return Results([*checks, *_availability(facts), *_targets(facts, figures)], figures)
 
 
@@ -97,18 +96,25 @@ def _figures(facts: Facts) -> Body:
 
 def _warnings(facts: Facts) -> Iterator[Cause]:
     yield from (cause for cause in facts.log.causes.values() if cause.is_bug)
-    diagnosis, lag = facts.provenance.diagnosis, facts.provenance.lag
+    diagnosis = facts.provenance.diagnosis
     if diagnosis and not facts.problem:
         yield Cause(SENTENCES[diagnosis.kind], dict(diagnosis.values))
     yield from _hung_nodes(facts.log)
     if facts.log.extra_field:
         yield facts.log.extra_field
-    if lag and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS):
-        sentence = N_(
-            "The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
-            "Close other programs, or lower --rate or --node-count."
-        )
-        yield Cause(sentence, {"lag": round(lag.max_ms)})
+
+
+def _with_lag_warning(figures: Body, facts: Facts) -> Body:
+    """At most one: a lag that is high in itself also covers what it adds to the stable latencies."""
+    lag, warnings = facts.provenance.lag, cast(list[Json], figures["warnings"])
+    if not (lag and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS)):
+        return figures | {"warnings": [*warnings, *lag_warning(_quantiles(figures), facts.config, lag)]}
+    sentence = N_(
+        "The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
+        "Close other programs, or lower --rate or --node-count."
+    )
+    warning: Json = {"template": sentence, "values": {"lag": round(lag.max_ms)}}
+    return figures | {"warnings": [*warnings, warning]}
 
 
 def _hung_nodes(log: ClientLog) -> Iterator[Cause]:

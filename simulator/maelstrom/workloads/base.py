@@ -11,7 +11,8 @@ from simulator.maelstrom.values import Body, Json
 
 Outcome: TypeAlias = Literal["ok", "fail", "info"]
 Steps: TypeAlias = Generator[Body, Body, Json]
-"""Yields request bodies without `msg_id`, receives the replies, and returns the result. It only sees replies of type `<request>_ok`."""
+"""Yields request bodies without `msg_id`, receives the replies, and returns the result. It only sees replies of type `<request>_ok`,
+and removes the fields that it knows from them: what remains is reported as extra."""
 
 
 class MalformedReplyError(Exception):

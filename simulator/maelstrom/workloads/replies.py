@@ -1,4 +1,4 @@
-"""Reads the fields of replies. Each function raises MalformedReplyError if the field is missing or has another type."""
+"""Takes fields out of replies. Each function raises MalformedReplyError if the field is missing or has another type."""
 
 from simulator.engine.words import N_
 from simulator.maelstrom.values import Body, Json
@@ -16,12 +16,12 @@ def fetched(request: Body, field: str) -> Steps:
     reply = yield request
     if field not in reply:
         raise MalformedReplyError(field, N_("any JSON value"))
-    return reply[field]
+    return reply.pop(field)
 
 
 def integer(reply: Body, field: str) -> int:
     """An integer. 1.0 and true are not integers."""
-    value = reply.get(field)
+    value = reply.pop(field, None)
     if type(value) is not int:
         raise MalformedReplyError(field, N_("an integer"))
     return value
@@ -29,7 +29,7 @@ def integer(reply: Body, field: str) -> int:
 
 def items(reply: Body, field: str, wanted: str) -> list[Json]:
     """A list. Null counts as empty, because that is how Go encodes an empty slice."""
-    value = reply.get(field, False)
+    value = reply.pop(field, False)
     if value is not None and not isinstance(value, list):
         raise MalformedReplyError(field, wanted)
     return value or []
@@ -37,7 +37,7 @@ def items(reply: Body, field: str, wanted: str) -> list[Json]:
 
 def entries(reply: Body, field: str, wanted: str) -> Body:
     """An object. Null counts as empty."""
-    value = reply.get(field, False)
+    value = reply.pop(field, False)
     if value is not None and not isinstance(value, dict):
         raise MalformedReplyError(field, wanted)
     return value or {}

@@ -6,8 +6,9 @@ from typing import ClassVar, cast
 
 from simulator.engine.chance import Stream
 from simulator.engine.words import N_
+from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
-from simulator.judges.consistency.verdict import NO, UNKNOWN, Verdict
+from simulator.judges.consistency.verdict import NO, Verdict
 from simulator.judges.transactions import anomaly
 from simulator.judges.transactions.judging import STEPS, CheckResult, judge
 from simulator.maelstrom.config import Config
@@ -73,11 +74,9 @@ class Transactions(Workload):
 
     def _isolation(self, history: Sequence[Record], levels: Sequence[str]) -> tuple[list[Verdict], list[str]]:
         """A verdict for each level, and the names of the anomalies that violate any of them."""
-        if not any(record.outcome == "ok" for record in history):
-            return [Verdict(level, UNKNOWN, N_("Undecided: no request succeeded.")) for level in levels], []
         converted = history_of(history)
         result = judge(converted, levels, STEPS + STEPS_PER_TRANSACTION * len(history), as_elle=True)
-        verdicts = [_named(verdict) for verdict in result.verdicts]
+        verdicts = [*map(_named, map(Evidence.of(converted.operations).applied, result.verdicts))]
         if any(verdict.verdict != NO for verdict in verdicts) and (violation := self._violation_of_all_levels(converted, result)):
             verdicts = [verdict if verdict.verdict == NO else replace(violation, model=verdict.model) for verdict in verdicts]
         names = [found.name for found in result.anomalies if any(level in anomaly.VIOLATED_LEVELS[found.name] for level in levels)]
@@ -89,7 +88,7 @@ class Transactions(Workload):
         raise NotImplementedError
 
     def _execute(self, client: int, txn: list[list[Json]]) -> Steps:
-        completed = (yield {"type": "txn", "txn": cast(Json, txn)}).get("txn")
+        completed = (yield {"type": "txn", "txn": cast(Json, txn)}).pop("txn", None)
         if not isinstance(completed, list) or len(completed) != len(txn) or not all(map(_completes, txn, completed)):
             wanted = SAME_OPERATIONS
         elif self.write == "append" and not all(
