@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from math import ceil
-from typing import TypedDict, cast
+from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.system import enlist_unlisted
@@ -18,6 +18,7 @@ from simulator.programs.recorder import Recorder
 from simulator.programs.runner import Trial
 from simulator.python_api.hunt_search import Tally, search_with, shrink_with
 from simulator.python_api.pool import Pool, Progress
+from simulator.reports.hunt import Step
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts import minimization
 from simulator.scenarios.hunts.search import search
@@ -28,15 +29,6 @@ STEPS_PER_S = 10
 """The time limit is shrunk to a multiple of a tenth of a second."""
 DEPEND_ON_LENGTH = (PROGRESS, AVAILABILITY, TARGETS)
 """A very short test can violate these although the program is correct, so their time limit stays."""
-
-
-class ActionFields(TypedDict):
-    """An action as a hunt reports it."""
-
-    at_ns: int
-    kind: str
-    target: str
-    params: dict[str, object]
 
 
 @dataclass(frozen=True)
@@ -89,7 +81,7 @@ def _reproduced(trial: Trial, invariant: str) -> Trial | None:
 
 
 def _with_actions(trial: Trial, actions: object) -> Trial:
-    return replace(trial, actions=[Action(**action) for action in cast(list[ActionFields], actions)])
+    return replace(trial, actions=[Action(**action) for action in cast(list[Step], actions)])
 
 
 def _shortest(trial: Trial, invariant: str, attempt: Callable[[Trial], Trial | None]) -> Trial:

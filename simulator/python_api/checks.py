@@ -18,6 +18,8 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
+from simulator.reports.history import histories_report
+from simulator.reports.model import Report
 from simulator.standalone.histories import files, verdicts
 from simulator.standalone.histories.isolation import LEVELS
 from simulator.standalone.histories.uploads import Hints, UploadedHistory, histories
@@ -36,10 +38,9 @@ class Check(Outcome):
     """The verdicts on one or several histories. `summary` has one entry per history, as `distviz judge --json` prints it."""
 
     def __init__(self, answers: Sequence[Row]) -> None:
+        self.report = histories_report([(str(answer["name"]), cast(Report, answer["report"])) for answer in answers])
         self._operations = [cast(list[Row], answer["operations"]) for answer in answers]
-        self.summary: list[Row] = json.loads(
-            json.dumps([answer | {"operations": len(rows)} for answer, rows in zip(answers, self._operations, strict=True)])
-        )
+        self.summary: list[Row] = json.loads(json.dumps([*map(verdicts.printed, answers)]))
 
     @property
     def ok(self) -> bool:
@@ -48,12 +49,8 @@ class Check(Outcome):
 
     @property
     def verdict(self) -> str:
-        """The models that are violated, undecided and hold. Over several histories, the worst result counts."""
-        results = {NO: "Violated", UNKNOWN: "Undecided", YES: "Holds"}
-        worst = {str(row["model"]): result for result in reversed(results) for _, row in self._rows() if row["verdict"] == result}
-        models = dict.fromkeys(str(row["model"]) for _, row in self._rows())
-        groups = ((word, [model for model in models if worst.get(model) == result]) for result, word in results.items())
-        return " ".join(f"{word}: {', '.join(group)}." for word, group in groups if group) or "No requested model applies to this history."
+        """The headline of the report."""
+        return str(self.report.headline)
 
     @property
     def table(self) -> Table:
@@ -93,17 +90,10 @@ class Check(Outcome):
         raise TypeError("A Check is neither true nor false: use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
-        return display.as_text(self.verdict, self._details())
+        return display.report_text(self.report)
 
     def _repr_html_(self) -> str:
-        return display.as_html(self.verdict, self._details())
-
-    def _details(self) -> list[str | Table]:
-        guessed = [f"Inferred initial value: {json.dumps(answer['initial'])}." for answer in self.summary[:1] if answer["guessed"]]
-        reasons = [f"{row['model']}: {row['reason']}" for row in self.table if row["result"] != RESULTS[YES]]
-        example = self.counterexample()
-        details: list[str | Table] = [*guessed, *reasons[: len(ALL_MODELS)]]
-        return [*details, "Counterexample:", example] if example else details
+        return display.report_html(self.report)
 
     def _rows(self) -> list[tuple[int, Row]]:
         return [(number, row) for number, answer in enumerate(self.summary) for row in cast(list[Row], answer["verdicts"])]
@@ -130,7 +120,7 @@ def check(
     hints = Hints(None if initial is ... else (json.loads(as_json(initial, "initial")),), data_type)
     with user_errors():
         found = [_of_run(history)] if isinstance(history, Run) and hints == Hints() else histories(_texts(history), hints)
-        return Check([verdicts.shown(parsed) | verdicts.judgement(parsed, wanted) for parsed in found])
+        return Check([verdicts.checked(parsed, wanted) for parsed in found])
 
 
 def _of_run(run: Run) -> UploadedHistory:
@@ -143,8 +133,6 @@ def _operations(run: Run) -> list[Row]:
     facts = run.scenario.document.facts
     if facts.unjudged or "operations" not in run.table_names:
         raise DistvizError(facts.unjudged or "This run has no client history: it records requests, not read and write operations.")
-    if not run.operations:
-        raise DistvizError("This run has no client operations to check.")
     return run.operations.rows
 
 

@@ -16,11 +16,11 @@ from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table
+from simulator.reports.hunt import Search, hunt_report
+from simulator.reports.model import Severity
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
 from simulator.scenarios.hunts.unchecked import unchecked_seeds
-from simulator.scenarios.hunts.verdict import hunt_verdict, schedule_advice
-from simulator.scenarios.mistake import counted
 from simulator.standalone.kernels import compile_at_once
 
 __all__ = ["Hunt", "hunt", "search_seeds"]
@@ -29,9 +29,9 @@ Row = dict[str, object]
 
 
 class Hunt(Outcome):
-    """The result of a fault-injection search. `summary` is what `distviz hunt --json` prints, and `scenario` has the nemesis on.
+    """The result of a fault-injection search. `distviz hunt --json` prints its `summary` and `report`.
 
-    `url` is the hunt's page if a server computed it.
+    `scenario` has the nemesis on. `url` is the hunt's page if a server computed it.
     """
 
     def __init__(
@@ -44,19 +44,19 @@ class Hunt(Outcome):
         self.summary: Row = json.loads(
             json.dumps(tally | {"model": model, "rate": self.rate, "interval": self.interval, "shrunk": shrinking})
         )
-        self._model, self._stop_at_first = model, stop_at_first
-        self._shrinking = shrinking if shrinking and shrinking["breach"] else None
+        found = Search.of(scenario.document, self.summary, stop_at_first)
+        self.report, self._model = hunt_report(found), model
+        self._shrinking = found.shrinking if found.shrinking and found.shrinking["breach"] else None
 
     @property
     def ok(self) -> bool:
         """Whether no seed had a violation and at least one could be checked. That does not prove the system correct."""
-        return hunt_verdict(self.scenario.document, self.summary).outcome == "passed"
+        return self.report.severity is Severity.OK
 
     @property
     def verdict(self) -> str:
-        """The result, and how many seeds could not be checked."""
-        verdict = hunt_verdict(self.scenario.document, self.summary)
-        return f"{verdict.sentence} {verdict.caveat}".strip()
+        """The headline of the report."""
+        return str(self.report.headline)
 
     @property
     def violation(self) -> Violation | None:
@@ -69,8 +69,7 @@ class Hunt(Outcome):
         """The violation in `minimal_run`. It is of the same invariant as `violation`, but its time and details may differ."""
         if self._shrinking is None:
             return None
-        found = cast(Row, self._shrinking["breach"]) | {"property": self._shrinking["property"]}
-        return Violation.of(found, cast(int, self._shrinking["seed"]))
+        return Violation.of(cast(Row, self._shrinking["breach"]) | {"property": self._shrinking["property"]}, self._shrinking["seed"])
 
     @property
     def failing_seed(self) -> int | None:
@@ -80,14 +79,9 @@ class Hunt(Outcome):
     @property
     def schedule(self) -> Table:
         """The minimal fault schedule: without any one of its actions, the violation does not occur, unless shrinking hit its limit."""
-        actions = cast(list[Row], self._shrinking["actions"]) if self._shrinking else []
-        return Table.from_rows(
-            (
-                {"at_s": cast(int, action["at_ns"]) / 1e9} | {name: action[name] for name in ("kind", "target", "params")}
-                for action in actions
-            ),
-            ("at_s", "kind", "target", "params"),
-        )
+        actions = self._shrinking["actions"] if self._shrinking else []
+        rows = ({"at_s": step["at_ns"] / 1e9, "kind": step["kind"], "target": step["target"], "params": step["params"]} for step in actions)
+        return Table.from_rows(rows, ("at_s", "kind", "target", "params"))
 
     @property
     def table(self) -> Table:
@@ -117,43 +111,20 @@ class Hunt(Outcome):
         """The run of the failing seed with only the minimal schedule. Save its `scenario` as a regression test."""
         if self._shrinking is None:
             return None
-        document = minimization.scheduled(self.scenario.document, self._shrinking)
+        document = minimization.scheduled(self.scenario.document, dict(self._shrinking))
         return simulate(Scenario(replace(self.scenario.inputs, document=document, seed=None)))
 
     def __bool__(self) -> bool:
         raise TypeError("A Hunt is neither true nor false: use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
-        return display.as_text(self.verdict, [*self._findings(), *(f"  {self._line(row)}" for row in self.schedule), *self._closing()])
+        return "\n".join([display.report_text(self.report), *self._hints()])
 
     def _repr_html_(self) -> str:
-        return display.as_html(self.verdict, [*self._findings(), *([self.schedule] if self.schedule else []), *self._closing()])
+        return display.report_html(self.report) + "".join(f"<p>{hint}</p>" for hint in self._hints())
 
-    def _findings(self) -> list[str]:
-        if self.violation is None:
-            return []
-        lines = [f"Failing seed {self.violation.seed}, with all its faults: {self.violation}"]
-        if self._shrinking is None:
-            return [*lines, "There is no minimal fault schedule: the violation does not recur when the faults are replayed."]
-        if not self.schedule:
-            return [*lines, "Minimal fault schedule: empty. This seed needs no fault."]
-        size = f"{len(self.schedule)} of {counted(len(cast(list[Row], self._shrinking['schedule'])), 'action')}"
-        minimal = self._shrinking["state"] == "done"
-        return [*lines, f"Minimal fault schedule ({size}):" if minimal else f"Reduced fault schedule ({size}; it may not be minimal):"]
-
-    def _closing(self) -> list[str]:
-        if self.violation:
-            faults = "only this schedule" if self.schedule else "no faults"
-            minimal = [f"With {faults}: {self.minimal_violation}"] if self.minimal_violation not in (None, self.violation) else []
-            advice = schedule_advice(self._shrinking, "stop_at_first" if self._stop_at_first else "") if self._shrinking else ""
-            return [*minimal, *filter(None, [advice]), f"To reproduce it, repeat the hunt with first_seed={self.violation.seed}, seeds=1."]
-        missed = [str(row["key"]) for row in self.table if row["kind"] == "coverage check" and not row["seeds"]]
-        return [f"Coverage checks that no seed reached: {', '.join(missed)}."] if missed else []
-
-    @staticmethod
-    def _line(action: Row) -> str:
-        params = [f"{name}={value}" for name, value in cast(Row, action["params"]).items()]
-        return f"{action['at_s']:.9f} s  {' '.join(filter(None, [str(action['kind']), str(action['target']), *params]))}"
+    def _hints(self) -> list[str]:
+        return [f"To reproduce it, repeat the hunt with first_seed={self.failing_seed}, seeds=1."] if self.violations else []
 
 
 def hunt(

@@ -15,7 +15,7 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
-from simulator.reports.model import Report
+from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, run_report
 from simulator.scenarios import play
@@ -95,8 +95,8 @@ class Run(Outcome):
 
         The test of a recorded program must also have a verdict.
         """
-        if self._undecided():
-            return False
+        if self.scenario.document.facts.replays_program:
+            return self.report.severity is Severity.OK
         slo = cast(Row | None, self.result.raw.get("objective"))
         return not self.violations and self.result.raw.get("served") is not False and (slo is None or slo["met"] is True)
 
@@ -196,15 +196,6 @@ class Run(Outcome):
     def _repr_html_(self) -> str:
         stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.result.raw["events"]))
         return display.report_html(self.report) + stage
-
-    def _undecided(self) -> list[str]:
-        """The reason, if this is the test of a program and it has no verdict."""
-        if not self.scenario.document.facts.replays_program:
-            return []
-        from simulator.standalone.histories.program_verdicts import undecided_reason
-
-        reason = undecided_reason(self.result.raw)
-        return [str(reason)] if reason else []
 
     def _again(self, read: run_tables.Reader) -> Table:
         with user_errors():

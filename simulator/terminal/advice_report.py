@@ -1,12 +1,19 @@
 """What a report says about its inputs: the log, the calibration, the prediction and the proxy configuration."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING, TypedDict, cast
 
 from simulator.reports.units import UNKNOWN, duration, number, quantity, titled
 from simulator.scenarios.mistake import counted
-from simulator.terminal.fields import Fields
-from simulator.terminal.page import Cell, Figure, Page, Styled, Tone
+from simulator.standalone.advice.simulation_advice import Advice
+from simulator.terminal.page import Figure, Page, Styled, Tone
 
+if TYPE_CHECKING:  # only a load balancer's advice loads the importers
+    from simulator.importers.proxies.changes import ChangesJson
+    from simulator.importers.proxies.report import Report, Row
+    from simulator.standalone.experiment_report.calibration import Entry
+
+Latencies = Mapping[str, float | None]
 _LATENCIES = {"p50_ms": "p50", "p90_ms": "p90", "p99_ms": "p99", "mean_ms": "Mean"}
 _COLUMNS = {
     "time": "time",
@@ -22,113 +29,137 @@ _SOURCES = {"log": "inferred from the log", "given": "as given", "guessed": "gue
 _DIFF_STYLES = {"+": "green", "-": "red", "#": "dim"}
 
 
-def write(page: Page, recording: Fields, advice: Fields) -> None:
-    """The sections that apply. advice: the fields of `Advice`."""
-    if recording:
-        _log(page, recording)
-    _calibration(page, recording.part("calibration"), advice)
-    _directives(page, advice.part("proxy_config"))
+class Calibration(TypedDict):
+    """The latencies of a log and of its replay."""
+
+    trusted: bool
+    log: Latencies
+    replay: Latencies
+
+
+class Log(TypedDict):
+    """What is shown of `provenance` in importers/logs/provenance.py."""
+
+    format_title: str | None
+    mapping: Mapping[str, object] | None
+    rows: int
+    refused: int
+    span_s: float
+    tick_s: float
+    time_is: str
+    mean_duration_s: float | None
+    mean_demand_s: float | None
+    work: str | None
+    setup: Mapping[str, object] | None
+    calibration: Calibration | None
+
+
+class Prediction(TypedDict):
+    """See `Prediction.document`. A figure has "value", "low" and "high"."""
+
+    p50_ms: Latencies | None
+    p99_ms: Latencies | None
+    mean_ms: Latencies | None
+    failed: Latencies
+    trusted: bool
+    notes: list[str]
+    logged: Latencies | None
+
+
+def write_advice(page: Page, log: Log | None, advice: Advice, overridden: bool) -> None:
+    """The sections that apply. overridden: whether the command line changed an option."""
+    if log:
+        _log(page, log)
+    _calibration(page, log["calibration"] if log else None, advice)
+    if advice.proxy_config:
+        _directives(page, cast("Report[str]", advice.proxy_config))
     page.section("Simulated setup")
-    for name in ("setup", "hint", "validation.sentence"):
-        if text := advice.text(name):
-            page.item(Tone.NOTE, text[:1].upper() + text[1:])
-    _prediction(page, advice.part("prediction"))
-    if advice.part("changes").items("edits") or advice.get("overridden"):
-        write_changes(page, advice.part("changes"))
+    for text in filter(None, (advice.setup, advice.hint, str(advice.validation["sentence"]) if advice.validation else "")):
+        page.item(Tone.NOTE, text[:1].upper() + text[1:])
+    if advice.prediction:
+        _prediction(page, cast(Prediction, advice.prediction))
+    if advice.changes and (advice.changes["edits"] or overridden):
+        write_changes(page, cast("ChangesJson[str]", advice.changes))
 
 
-def write_changes(page: Page, changes: Fields, title: str = "Lines to change") -> None:
+def write_changes(page: Page, changes: "ChangesJson[str]", title: str = "Lines to change") -> None:
     """The edits to a proxy's configuration as a diff."""
     page.section(title)
-    for line in changes.text("text").splitlines():
+    for line in changes["text"].splitlines():
         page.code(Styled(line, _DIFF_STYLES.get(line[:1], "")))
-    for note in changes.texts("notes"):
+    for note in changes["notes"]:
         page.item(Tone.NOTE, note)
 
 
-def _log(page: Page, recording: Fields) -> None:
+def _log(page: Page, log: Log) -> None:
     page.section("Log")
-    page.figures(_log_figures(recording))
-    mapping = recording.part("mapping")
-    columns = [f"{title} from {mapping.text(name)}" for name, title in _COLUMNS.items() if mapping.get(name) is not None]
-    for sentence in (
-        recording.text("work"),
-        f"Columns: {', '.join(columns)}." if columns else "",
-        f"Line format: {mapping.text('pattern')}" if mapping.get("pattern") else "",
-    ):
-        if sentence:
-            page.item(Tone.NOTE, sentence)
+    page.figures(_log_figures(log))
+    mapping = log["mapping"] or {}
+    columns = ", ".join(f"{title} from {mapping[name]}" for name, title in _COLUMNS.items() if mapping.get(name) is not None)
+    pattern = f"Line format: {mapping['pattern']}" if mapping.get("pattern") else ""
+    for sentence in filter(None, (log["work"], columns and f"Columns: {columns}.", pattern)):
+        page.item(Tone.NOTE, sentence)
 
 
-def _log_figures(recording: Fields) -> Iterator[Figure]:
-    yield Figure("Format", recording.text("format_title") or UNKNOWN)
-    yield Figure("Requests", number(recording.number("rows")))
-    yield Figure("Rejected rows", number(recording.number("refused")))
-    yield Figure("Period", quantity(recording.get("span_s"), "s"))
-    if recording.get("tick_s"):
-        yield Figure("Timestamp resolution", quantity(recording.get("tick_s"), "s"), f"marks each request's {recording.text('time_is')}")
-    yield Figure("Mean latency", quantity(recording.get("mean_duration_s"), "s"))
-    yield Figure("Mean service time", quantity(recording.get("mean_demand_s"), "s"))
-    if setup := recording.part("setup"):
+def _log_figures(log: Log) -> Iterator[Figure]:
+    yield Figure("Format", log["format_title"] or UNKNOWN)
+    yield Figure("Requests", number(log["rows"]))
+    yield Figure("Rejected rows", number(log["refused"]))
+    yield Figure("Period", quantity(log["span_s"], "s"))
+    if log["tick_s"]:
+        yield Figure("Timestamp resolution", quantity(log["tick_s"], "s"), f"marks each request's {log['time_is']}")
+    yield Figure("Mean latency", quantity(log["mean_duration_s"], "s"))
+    yield Figure("Mean service time", quantity(log["mean_demand_s"], "s"))
+    if setup := log["setup"]:
         for name, title in (("servers", "Servers"), ("workers", "Workers per server"), ("strategy", "Strategy")):
-            source = setup.text(f"{name}_from")
-            yield Figure(title, quantity(setup.get(name)), _SOURCES.get(source, source))
+            source = str(setup[f"{name}_from"])
+            yield Figure(title, quantity(setup[name]), _SOURCES.get(source, source))
 
 
-def _calibration(page: Page, of_log: Fields, advice: Fields) -> None:
-    traces = advice.part("traces")
+def _calibration(page: Page, of_log: Calibration | None, advice: Advice) -> None:
     page.section("Calibration")
-    if advice.get("calibration"):
-        judged = of_log or traces
-        page.item(Tone.NOTE if not judged else Tone.GOOD if judged.get("trusted") else Tone.WARNING, advice.text("calibration"))
-    if traces.get("changed"):
-        page.item(Tone.WARNING, "The diagram has been changed. These figures describe it as it was imported.")
-    if of_log.part("log"):
-        page.table(
-            ("", *_LATENCIES.values()),
-            [(titled(side), *(duration(of_log.number(f"{side}.{name}")) for name in _LATENCIES)) for side in ("log", "replay")],
-        )
-    page.table(
-        ("Endpoint", "Traces", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated"),
-        [
-            (
-                entry.text("name"),
-                number(entry.number("requests")),
-                *(duration(entry.number(f"{side}.{name}_ms")) for name in ("p50", "p99") for side in ("measured", "simulated")),
-            )
-            for entry in traces.rows("entries")
-        ],
-    )
+    if advice.calibration:
+        judged = of_log or advice.traces
+        page.item(Tone.NOTE if not judged else Tone.GOOD if judged["trusted"] else Tone.WARNING, advice.calibration)
+    if of_log:
+        rows = [(titled(side), *(duration(of_log[side][name]) for name in _LATENCIES)) for side in ("log", "replay")]
+        page.table(("", *_LATENCIES.values()), rows)
+    if advice.traces:
+        if advice.traces["changed"]:
+            page.item(Tone.WARNING, "The diagram has been changed. These figures describe it as it was imported.")
+        head = ("Endpoint", "Traces", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated")
+        page.table(head, map(_endpoint, cast("list[Entry]", advice.traces["entries"])))
 
 
-def _prediction(page: Page, prediction: Fields) -> None:
-    page.section("Prediction" if prediction.get("trusted") else "Prediction (only an indication)")
+def _endpoint(entry: "Entry") -> tuple[str, ...]:
+    latencies = (duration(side[name]) for name in ("p50_ms", "p99_ms") for side in (entry["measured"], entry["simulated"]))
+    return entry["name"], number(entry["requests"]), *latencies
+
+
+def _prediction(page: Page, prediction: Prediction) -> None:
+    page.section("Prediction" if prediction["trusted"] else "Prediction (only an indication)")
     rows = []
-    for name, title in (_LATENCIES | {"failed": "Failed"}).items():
-        figure, show = prediction.part(name), number if name == "failed" else duration
-        if figure.get("value") is not None:
-            value, low, high = (show(figure.number(part)) for part in ("value", "low", "high"))
-            rows.append((title, Styled(value, "bold"), f"{low} to {high}", show(prediction.number(f"logged.{name}"))))
+    for name in ("p50_ms", "p99_ms", "mean_ms", "failed"):
+        if figure := prediction[name]:
+            show = number if name == "failed" else duration
+            value, low, high = (show(figure[part]) for part in ("value", "low", "high"))
+            logged = show((prediction["logged"] or {}).get(name))
+            rows.append((_LATENCIES.get(name, "Failed"), Styled(value, "bold"), f"{low} to {high}", logged))
     page.table(("", "Predicted", "Interval", "In the log"), rows)
-    for note in prediction.texts("notes"):
+    for note in prediction["notes"]:
         page.item(Tone.WARNING, note)
 
 
-def _directives(page: Page, report: Fields) -> None:
-    page.section(f"Directives ({', '.join(filter(None, (report.text('product_name'), report.text('upstream'))))})")
-    rows: list[tuple[Cell, ...]] = [
-        (
-            _place(row),
-            Styled(row.text("status"), "" if row.text("status") == "used" else "bold"),
-            row.text("directive"),
-            Styled(row.text("note"), "dim"),
-        )
-        for row in report.rows("directives")
+def _directives(page: Page, report: "Report[str]") -> None:
+    page.section(f"Directives ({', '.join(filter(None, (report['product_name'], report['upstream'])))})")
+    rows = [
+        (_place(row), Styled(row["status"], "" if row["status"] == "used" else "bold"), row["directive"], Styled(row["note"], "dim"))
+        for row in report["directives"]
     ]
     page.table(("Line", "Status", "Directive", "Note"), rows, "><<<")
 
 
-def _place(row: Fields) -> str:
-    lines = row.texts("lines")
-    span = "default" if not lines else lines[0] if len(lines) == 1 else f"{lines[0]}..{lines[-1]} ({counted(len(lines), 'line')})"
-    return f"{row.text('file')}:{span}" if row.text("file") else span
+def _place(row: "Row[str]") -> str:
+    lines = row["lines"]
+    span = "default" if not lines else str(lines[0]) if len(lines) == 1 else f"{lines[0]}..{lines[-1]} ({counted(len(lines), 'line')})"
+    return f"{row['file']}:{span}" if row["file"] else span

@@ -3,14 +3,13 @@
 import json
 from collections.abc import Iterator, Sequence
 from math import inf
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Required, TypedDict, cast
 
 from simulator.engine.system import System, find_system, registered, system_keys
 from simulator.scenarios.files import BUILTIN, builtin_files
 from simulator.scenarios.spelling import did_you_mean
 from simulator.standalone.custom_systems import folder
 from simulator.terminal.command import CommandError
-from simulator.terminal.fields import Fields
 
 if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
@@ -19,29 +18,34 @@ Row = dict[str, object]
 _OF_THE_SCENARIO = (("duration_s", "Simulated time", "s"), ("warm_up_s", "Warm-up that is not measured", "s"), ("seed", "Seed", ""))
 
 
+class _Listed(TypedDict, total=False):
+    system: Required[str]
+    order: float
+    title: str | dict[str, str]
+    summary: str | dict[str, str] | None
+    concepts: list[str]
+
+
 def scenarios() -> list[Row]:
     """Built-in and custom scenarios by system, each system's in the order of the gallery."""
-    documents = {key: Fields(json.loads(file.read_bytes())) for key, file in builtin_files().items()}
-    documents |= {key: Fields(document.document()) for key, document in folder.scenarios().items()}
-    places = {
-        key: (fields.text("system"), fields.count("order") if "order" in fields.raw else inf, key) for key, fields in documents.items()
-    }
+    documents: dict[str, _Listed] = {key: json.loads(file.read_bytes()) for key, file in builtin_files().items()}
+    documents |= {key: cast(_Listed, document.document()) for key, document in folder.scenarios().items()}
     return [
         {
             "key": key,
-            "system": fields.text("system"),
-            "title": _english(fields, "title"),
-            "summary": _english(fields, "summary"),
-            "concepts": fields.texts("concepts"),
+            "system": listed["system"],
+            "title": _english(listed.get("title")),
+            "summary": _english(listed.get("summary")),
+            "concepts": listed.get("concepts", []),
         }
-        for key, fields in sorted(documents.items(), key=lambda item: places[item[0]])
+        for key, listed in sorted(documents.items(), key=lambda item: (item[1]["system"], item[1].get("order", inf), item[0]))
     ]
 
 
 def search_terms() -> dict[str, list[str]]:
     """The other names of each concept, such as products that are known for it."""
-    concepts = Fields(json.loads((BUILTIN / "concepts.json").read_bytes()))
-    return {key: concepts.part(key).texts("terms.en") for key in concepts.raw}
+    concepts = json.loads((BUILTIN / "concepts.json").read_bytes())
+    return {key: concept.get("terms", {}).get("en", []) for key, concept in concepts.items()}
 
 
 def systems() -> list[Row]:
@@ -60,14 +64,14 @@ def strategies() -> list[Row]:
     root = schema_of(system_named("load_balancer").config)
     rows: list[Row] = []
     for key, reference in root["properties"]["strategy"]["discriminator"]["mapping"].items():
-        schema = Fields(followed({"$ref": reference}, root))
-        defaults = {name: Fields(option).get("default") for name, option in schema.part("properties").raw.items() if name != "name"}
+        schema = followed({"$ref": reference}, root)
+        defaults = {name: option.get("default") for name, option in schema["properties"].items() if name != "name"}
         rows.append(
             {
                 "key": key,
-                "title": schema.text("title"),
-                "family": schema.text("family") or "Other",
-                "description": schema.text("description"),
+                "title": schema["title"],
+                "family": schema.get("family", "Other"),
+                "description": schema.get("description", ""),
                 "options": defaults,
             }
         )
@@ -111,16 +115,16 @@ def options(document: "ScenarioDocument") -> Iterator[Row]:
     root = schema_of(document.facts.config)
     for option in option_paths(root, document.config):
         if not option.is_group:
-            schema = Fields(option.schema)
+            schema = option.schema
             yield {
                 "key": ".".join(option.path),
-                "title": schema.text("title"),
+                "title": schema.get("title", ""),
                 "value": option.value,
                 "default": schema.get("default"),
-                "unit": schema.text("unit"),
+                "unit": schema.get("unit") or "",
                 "choices": choices_of(option.schema, root),
                 "allowed": str(wants(option.schema, root)),
-                "description": schema.text("description"),
+                "description": schema.get("description", ""),
             }
 
 
@@ -150,5 +154,5 @@ def _all_systems() -> dict[str, System]:
     return registered()
 
 
-def _english(document: Fields, name: str) -> str:
-    return document.text(f"{name}.en" if document.part(name) else name)
+def _english(text: str | dict[str, str] | None) -> str:
+    return text["en"] if isinstance(text, dict) else text or ""

@@ -1,19 +1,14 @@
 """The output of `hunt` for pipes."""
 
-from typing import TYPE_CHECKING
-
+from simulator.reports.hunt import Search, schedule_advice, unchecked_reason
+from simulator.scenarios.hunts.unchecked import unchecked_seeds
 from simulator.scenarios.mistake import counted
-
-if TYPE_CHECKING:
-    from simulator.scenarios.document import ScenarioDocument
+from simulator.standalone.told import told
 
 
-def lines(found: dict, document: "ScenarioDocument", stop_at_first: bool = False):
+def lines(found: dict, search: Search):
     """What was found, for a person."""
-    from simulator.standalone.told import told
-    from simulator.scenarios.hunts.unchecked import unchecked_reason, unchecked_seeds
-    from simulator.scenarios.hunts.verdict import schedule_advice
-
+    document = search.document
     low, high = found["interval"]
     seeds = counted(found["done"], "seed")
     yield f"violations: {found['violations']:,} of {seeds} ({found['rate']:.3%}; 95 % CI: {low:.3%} to {high:.3%})"
@@ -39,7 +34,7 @@ def lines(found: dict, document: "ScenarioDocument", stop_at_first: bool = False
     if told(small["breach"]) != told(worst):
         yield f"violation with only the minimal schedule: {told(small['breach'])} (at {small['breach']['at_ns'] / 1e9:.9f} s)"
     actions, attempts = counted(len(small["schedule"]), "action"), counted(small["tried"], "attempt")
-    if advice := schedule_advice(small, "--stop-at-first" if stop_at_first else ""):
+    if advice := schedule_advice(search):
         yield f"{'shrinking incomplete' if small['state'] == 'exhausted' else 'long schedule'}: {advice}"
     yield f"minimal schedule: {len(small['actions'])} of {actions}, after {attempts}"
     for action in small["actions"]:

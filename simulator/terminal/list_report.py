@@ -1,24 +1,25 @@
 """The tables of `list`. A terminal gets them in groups; a pipe gets one complete row a line, for grep and awk."""
 
 import json
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import groupby
+from typing import cast
 
-from simulator.terminal.fields import Fields
 from simulator.terminal.page import Cell, Page, Styled
 
 CHOICES_SHOWN = 12
 VALUE_WIDTH = 24
-Column = tuple[str, Callable[[Fields], Cell]]
+Row = Mapping[str, object]
+Column = tuple[str, Callable[[Row], Cell]]
 
 
-def write_list(page: Page, what: str, rows: Sequence[Fields], values_are_defaults: bool = True) -> None:
+def write_list(page: Page, what: str, rows: Sequence[Row], values_are_defaults: bool = True) -> None:
     """Write the rows that catalogue.py has for `what`."""
     columns, group = _columns(what, page.screen.is_terminal, values_are_defaults)
     if group and not page.screen.is_terminal:
-        columns.insert(1, (group.capitalize(), lambda row: row.text(group)))
+        columns.insert(1, (group.capitalize(), lambda row: str(row[group])))
     grouped = bool(group) and page.screen.is_terminal
-    for title, members in groupby(rows, lambda row: row.text(group) if grouped else ""):
+    for title, members in groupby(rows, lambda row: str(row[group]) if grouped else ""):
         page.section(title)
         page.table(
             [] if grouped else [head for head, _cell in columns],
@@ -31,10 +32,10 @@ def _columns(what: str, is_terminal: bool, values_are_defaults: bool) -> tuple[l
     """The columns, and the field that rows are grouped by."""
 
     def plain(head: str, name: str) -> Column:
-        return head, lambda row: row.text(name)
+        return head, lambda row: str(row[name])
 
-    key: Column = ("Key", lambda row: Styled(row.text("key"), "bold"))
-    value: Column = ("Default" if values_are_defaults else "Value", lambda row: _value(row.get("value"), is_terminal))
+    key: Column = ("Key", lambda row: Styled(str(row["key"]), "bold"))
+    value: Column = ("Default" if values_are_defaults else "Value", lambda row: _value(row["value"], is_terminal))
     tables: dict[str, tuple[list[Column], str]] = {
         "scenarios": ([key, plain("Title", "title")], "system"),
         "systems": (
@@ -42,7 +43,7 @@ def _columns(what: str, is_terminal: bool, values_are_defaults: bool) -> tuple[l
                 key,
                 plain("Scenarios", "scenarios"),
                 plain("Bugs", "planted_bugs"),
-                ("Description", lambda row: f"{row.text('title')}. {row.text('summary')}"),
+                ("Description", lambda row: f"{row['title']}. {row['summary']}"),
             ],
             "",
         ),
@@ -54,13 +55,13 @@ def _columns(what: str, is_terminal: bool, values_are_defaults: bool) -> tuple[l
     return tables[what]
 
 
-def _strategy(row: Fields) -> str:
-    options = ", ".join(f"{name}={_value(value)}" for name, value in row.part("options").raw.items())
-    return row.text("description") + (f" Options: {options}." if options else "")
+def _strategy(row: Row) -> str:
+    options = ", ".join(f"{name}={_value(value)}" for name, value in cast(Row, row["options"]).items())
+    return str(row["description"]) + (f" Options: {options}." if options else "")
 
 
-def _option(row: Fields, shorten: bool) -> str:
-    title, description, choices = row.text("title"), row.text("description"), row.texts("choices")
+def _option(row: Row, shorten: bool) -> str:
+    title, description, choices = str(row["title"]), str(row["description"]), [*map(str, cast(list[object], row["choices"]))]
     about = title if description in ("", title) else f"{title}: {description}" if title else description
     if shorten and len(choices) > CHOICES_SHOWN:
         choices = [*choices[:CHOICES_SHOWN], f"and {len(choices) - CHOICES_SHOWN} more"]

@@ -19,7 +19,7 @@ from simulator.programs.replay import Replayed, replay
 from simulator.programs.runner import Observer, Trial, run_test, same_faults
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.terminal.maelstrom_report import Preface, results_document
+from simulator.terminal.maelstrom_report import HuntAddition, results_document
 
 if TYPE_CHECKING:
     from simulator.terminal.commands.maelstrom import Command
@@ -93,7 +93,7 @@ class LivePage:
         if not self._number:
             return
         link, command, idle_s = self._link, self._command, monotonic()
-        command.preface = Preface(lambda _page: None, {})
+        command.addition = HuntAddition()
         with suppress(KeyboardInterrupt):
             command.stdout.flush()
             command.say(f"The run is at {link.url} until you close the page or press Ctrl-C.")

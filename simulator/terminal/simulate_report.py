@@ -1,7 +1,7 @@
 """The run of `simulate` with its progress bar, and its report for terminals."""
 
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, cast
 
 from simulator.terminal.process import INPUT_OPTIONS, command_line, flags
 from simulator.terminal.progress import Progress
@@ -45,22 +45,25 @@ def run(inputs: "Inputs", progress: Progress) -> Finished:
 def report(screen: Screen, options: Mapping[str, object], finished: Finished) -> str:
     """The report, what the inputs were, and the commands to try next. `options` is the command line."""
     from simulator.terminal import advice_report
-    from simulator.terminal.fields import Fields
     from simulator.terminal.page import Page, Styled
     from simulator.terminal.report_page import described, write_ending, write_report
 
     inputs, summary, page = finished.inputs, finished.summary, Page(screen)
     commands = _next(options, inputs, bool(summary.get("breaches")))
-    for recording in inputs.programs.values():
-        from simulator.terminal.recorded_program_report import write_recorded
+    if inputs.programs:
+        from simulator.programs.recorded_run import RecordedRun
+        from simulator.programs.replay import Replayed
+        from simulator.terminal.maelstrom_report import write_test_report
 
-        write_recorded(page, recording, summary, finished.history, commands)
-        return page.render()
-    seed = inputs.document.seed if inputs.seed is None else inputs.seed
-    write_report(page, finished.report, [*described(inputs.document), f"seed {seed}"])
-    advice_report.write(page, Fields(summary.get("recording")), Fields(vars(finished.advice) | {"overridden": inputs.overridden}))
+        recorded = RecordedRun(next(iter(inputs.programs.values())))
+        write_test_report(page, Replayed(recorded, summary, finished.history, None), finished.report)
+    else:
+        seed = inputs.document.seed if inputs.seed is None else inputs.seed
+        write_report(page, finished.report, [*described(inputs.document), f"seed {seed}"])
+        advice_report.write_advice(page, cast("advice_report.Log | None", summary.get("recording")), finished.advice, inputs.overridden)
     page.section()
-    page.prose(Styled(f"{summary['events']:,} events, engine {summary['engine_version']}", "dim"))
+    computed = f"{summary['events']:,} events, engine {summary['engine_version']}"
+    page.prose(Styled("Replayed from a recording; the program did not run." if inputs.programs else computed, "dim"))
     page.prose(Styled(f"Digest {summary['digest']}", "dim"))
     write_ending(page, finished.report, commands)
     return page.render()

@@ -9,13 +9,12 @@ from simulator.programs.command import find_command
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
 from simulator.scenarios.exercises.starter_kit import write_kit
-from simulator.terminal.fields import Fields
 
 PUBLISHED = (("grid", 100, 27.8, 452, 791), ("tree4", 100, 12.0, 386, 505), ("line", 0, 12.0, None, None), ("total", 0, 290.6, None, None))
 """Topology, latency in ms, messages per operation, median and maximum stable latency: Maelstrom's doc/03-broadcast/02-performance.md."""
 
 
-def measured(program: Path, topology: str, latency_ms: float, deterministic: bool) -> tuple[Fields, float]:
+def measured(program: Path, topology: str, latency_ms: float, deterministic: bool) -> tuple[dict, float]:
     config = Config.model_validate(
         {
             "workload": "broadcast",
@@ -30,7 +29,7 @@ def measured(program: Path, topology: str, latency_ms: float, deterministic: boo
     began = time.perf_counter()
     recorded = run_test(Trial(find_command(str(program)), config, 1))
     seconds = (time.perf_counter() - began) / (2 if deterministic else 1)  # a deterministic test runs twice
-    return Fields(replay(recorded, with_trace=False).results), seconds
+    return replay(recorded, with_trace=False).results, seconds
 
 
 def beside(value: float, published: float | None) -> str:
@@ -45,10 +44,10 @@ def main() -> None:
         for topology, latency_ms, *published in PUBLISHED:
             for deterministic in (False, True) if latency_ms else (False,):
                 found, seconds = measured(program, topology, latency_ms, deterministic)
-                stable = found.part("stable_latency_ms")
-                figures = map(beside, (found.number("net.servers.msgs_per_op"), stable.number("0.5"), stable.number("1")), published)
+                stable = found["stable_latency_ms"]
+                figures = map(beside, (found["net"]["servers"]["msgs_per_op"], stable["0.5"], stable["1"]), published)
                 print(
-                    f"{topology}, {latency_ms} ms, {'virtual' if deterministic else 'real'} time: valid {found.text('valid')};",
+                    f"{topology}, {latency_ms} ms, {'virtual' if deterministic else 'real'} time: valid {found['valid']};",
                     "msgs/op {}, median {}, maximum {};".format(*figures),
                     f"{seconds:.1f} s; lag {found.get('host_lag_ms')}",
                     flush=True,

@@ -49,7 +49,7 @@ def reached_by_tab(page, target, most=60):
 def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_in_the_history(page):
     page.goto("/judge/")
     page.evaluate(DROP, [page.locator(".drop").element_handle(), "history.edn", STALE])
-    expect(page.get_by_role("status").filter(has_text="Operations: 4. Clients: 2.")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text="Checked 4 operations from 2 clients")).to_be_visible()
     assert [one.split("\n")[0] for one in page.get_by_role("region", name="Verdict for each consistency model").get_by_role("rowheader").all_inner_texts()] == MODELS
     expect(row_of(page, "Linearizable")).to_contain_text("violated")
     expect(row_of(page, "Sequentially")).to_contain_text("holds")
@@ -104,6 +104,14 @@ def test_a_file_that_is_no_history_gets_one_sentence_with_the_line_and_the_next_
 
 
 @pytest.mark.proof
+def test_a_file_with_only_the_faults_has_no_verdict(page):
+    page.goto("/judge/")
+    page.locator("#file").set_input_files(file_of("\n".join(line for line in STALE.splitlines() if ":nemesis" in line)))
+    expect(page.get_by_role("status").filter(has_text="No verdict: no operation succeeded (0 invoked).")).to_be_visible()
+    expect(row_of(page, "Linearizable")).to_contain_text("undecided")
+
+
+@pytest.mark.proof
 def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_in_words(page):
     run_scenario(page, "Raft: find the stale-read bug")
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
@@ -113,6 +121,7 @@ def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_i
     judge.focus()
     page.keyboard.press("Enter")
     expect(row_of(page, "Linearizable")).to_contain_text("violated")
+    expect(page.locator(".verdicts").get_by_role("heading", level=2)).to_contain_text("The history violates ")
     page.get_by_role("button", name="Show Stale reads").press("Enter")
     lines = page.locator(".verdict-part").get_by_role("listitem")
     expect(lines).not_to_have_count(0)
@@ -123,7 +132,7 @@ def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_i
 def test_what_a_file_does_not_say_is_said_on_the_page(page):
     page.goto("/judge/")
     page.get_by_label("Choose a file").set_input_files(file_of("0 :invoke :read nil\n0 :ok :read 0\n", "history.txt"))
-    expect(page.get_by_role("status").filter(has_text="The register's initial value is inferred to be 0, because no other value")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text="With an inferred initial value of 0")).to_be_visible()
     expect(row_of(page, "Linearizable")).to_contain_text("holds")
     page.get_by_label("Initial value").fill("1")
     page.get_by_label("Initial value").press("Enter")

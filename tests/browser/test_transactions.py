@@ -9,7 +9,9 @@ def test_write_skew_is_reported_and_visualized(page):
     page.goto("/judge/")
     page.get_by_role("button", name="Show a transaction example").click()
     region = page.get_by_role("region", name="Transaction isolation")
-    expect(region.get_by_role("heading", level=2)).to_have_text("Repeatable read is violated: write skew")
+    expect(page.get_by_role("region", name="Verdict", exact=True)).to_contain_text(
+        "The history violates repeatable read and 2 stronger models."
+    )
     levels = region.get_by_role("list", name="Isolation levels, weakest first").get_by_role("listitem")
     assert [level.split(": ")[1] for level in levels.all_text_contents()] == ["holds", "holds", "violated", "holds", "violated", "violated"]
     anomaly = region.get_by_role("article")

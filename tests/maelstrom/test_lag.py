@@ -2,6 +2,7 @@
 
 import pytest
 
+import distviz
 from simulator.engine.clock import MS, S
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.latency_targets import lag_warning, latency_verdict
@@ -11,6 +12,7 @@ from simulator.programs.lag import LagMeter
 from simulator.programs.replay import replay
 from simulator.programs.runner import run_test
 from tests.maelstrom.hosting import program, trial
+from tests.maelstrom.recorded_runs import forged
 
 CONFIG = Config.model_validate({"nodes": tuple(f"n{number}" for number in range(25)), "network": {"latency_ms": 100}})
 SMALL, LARGE = Lag(0.3, 1.0, 4.0), Lag(5.0, 20.0, 90.0)
@@ -38,6 +40,12 @@ def test_target_of_600_ms(value_ms, lag, is_maximum, verdict):
 
 def test_large_lag_is_a_warning_without_a_target():
     assert [len([*lag_warning({"1": 640}, CONFIG, lag)]) for lag in (None, SMALL, LARGE)] == [0, 0, 1]
+
+
+def test_a_high_lag_gets_one_warning_although_it_also_matters_for_the_stable_latency():
+    run = distviz.simulate(forged("real_time", lag=Lag(150.0, 400.0, 2000.0)))
+    assert [*lag_warning(run.summary["output"]["stable_latency_ms"], run.scenario.document.options, Lag(150.0, 400.0, 2000.0))]
+    assert [warning[:31] for warning in run.report.warnings] == ["The host lagged by up to 2000 m"]
 
 
 def test_meter():

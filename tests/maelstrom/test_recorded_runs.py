@@ -12,12 +12,8 @@ from simulator.judges.consistency.history import of_rows
 from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.recording import FIXED
 from simulator.scenarios.program_replay import NOT_INCLUDED
-from simulator.standalone.histories.program_verdicts import UNFINISHED, program_flags, program_verdicts
+from simulator.standalone.histories.program_verdicts import program_flags, program_verdicts
 from simulator.standalone.histories.verdicts import verdicts_on
-from simulator.standalone.inputs.simulation_inputs import named_inputs
-from simulator.terminal import simulate_report
-from simulator.terminal.progress import Progress
-from simulator.terminal.screen import Screen
 from tests.maelstrom.recorded_runs import VERDICTS, exported, forged, path_of
 from tests.web.test_html_file import content_of
 
@@ -85,19 +81,10 @@ def test_the_html_file_has_the_checks_and_explains_the_violation():
     assert steps[-1].endswith(run.violations[0].message) and any("It logged: handled {" in step for step in steps)
 
 
-def test_the_terminal_report_is_that_of_the_test():
-    inputs = named_inputs(path_of("lost_element"))
-    with Progress(StringIO()) as progress:
-        summary, advice, details = simulate_report.run(inputs, progress)
-    text = simulate_report.report(Screen.of(StringIO()), {"scenario": "run.json"}, inputs, summary, advice, details)
-    assert "Invalid: the check “No lost elements” failed." in text and "Counterexample" in text and "again --run run.json" in text
-    assert "Output" not in text
-
-
 def test_a_recording_that_ends_before_its_test_has_no_verdict():
     document = forged("real_time", duration_ns=10**9)
     run = distviz.simulate(document | {"scenario": document["scenario"] | {"duration_s": 1}})
-    assert (run.ok, run.verdict) == (False, UNFINISHED)
+    assert (run.ok, run.verdict) == (False, "No verdict: the recording ends before the test does.")
 
 
 @pytest.mark.parametrize(

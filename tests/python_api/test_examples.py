@@ -43,12 +43,12 @@ def test_custom_protocol_notebook():
     outputs = executed("custom_protocol")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}
     assert "No invariant violated" in text["healthy"]
-    seed = int(re.search(r"Failing seed (\d+), with all its faults: no_lost_update", text["hunt"])[1])
-    assert re.search(r"Minimal fault schedule \([1-4] of", text["hunt"])
+    seed = int(re.search(r"Failing seed (\d+), at ", text["hunt"])[1])
+    assert re.search(r"Minimal fault schedule of seed \d+: [1-4] of", text["hunt"])
     shown = stage_of(outputs["stage"])
     [run] = shown["page_data"]["runs"]
     assert (run["seed"], run["summary"]["breaches"][0]["property"]) == (seed, "no_lost_update")
     assert any(why["broken_rule"] and why["broken_rule"]["node"] == "storage-0" for why in shown["explanations"][0].values())
-    assert text["check"].startswith("Violated: linearizable.")
-    assert text["fix"].startswith("No invariant violated in 200 seeds.")
-    assert text["fixed-check"].startswith("Holds: linearizable.")
+    assert text["check"].startswith("The history violates linearizability.")
+    assert "no invariant was violated in 200 seeds." in text["fix"].partition("\n")[0]
+    assert text["fixed-check"].startswith("The history satisfies linearizability")

@@ -50,7 +50,8 @@ def found():
 def test_the_result_does_not_depend_on_the_cores_and_is_the_commands(at_once):
     one, three = (distviz.hunt("paxos-duel", {"faulty": "accepts_below_promise"}, seeds=40, first_seed=5, jobs=jobs) for jobs in (1, 3))
     assert one.summary == three.summary and 0 < one.violations <= one.seeds == 40
-    assert one.summary == command_json("hunt", "paxos-duel", "--set", "faulty=accepts_below_promise", "--seeds", "40", "--first-seed", "5")
+    printed = one.summary | {"report": one.report.document()}
+    assert printed == command_json("hunt", "paxos-duel", "--set", "faulty=accepts_below_promise", "--seeds", "40", "--first-seed", "5")
 
 
 @pytest.mark.proof
@@ -64,7 +65,7 @@ def test_stopping_at_the_first_violation_gives_the_first_violating_seed(found, a
 def test_the_command_forks_and_gives_the_sequential_result(found):
     words = ("hunt", "two_phase_commit", "--set", "faulty=decides_when_in_doubt", "--set", "duration_s=1", "--stop-at-first", "--json")
     result = run(*words, "--jobs", "3", python=["-X", "importtime"])
-    assert json.loads(result.out) == found.summary and found.summary["shrunk"]["tried"] > 2
+    assert json.loads(result.out) == found.summary | {"report": found.report.document()} and found.summary["shrunk"]["tried"] > 2
     assert sys.platform != "linux" or ("multiprocessing.popen_fork" in result.err and "loky" not in result.err)
 
 
@@ -138,7 +139,7 @@ def test_a_correct_protocol_passes():
     result = distviz.hunt("paxos-duel", seeds=10, jobs=1)
     result.assert_ok()
     assert (result.verdict, result.failing_seed, result.minimal_run, len(result.schedule)) == (
-        "No invariant violated in 10 seeds.",
+        "With random faults, no invariant was violated in 10 seeds.",
         None,
         None,
         0,
@@ -151,7 +152,7 @@ def test_a_correct_protocol_passes():
 @pytest.mark.proof
 def test_a_consistency_model_is_hunted():
     result = distviz.hunt("store-sequential", seeds=2, model="linearizable", jobs=1)
-    assert result.verdict.startswith("Consistency model linearizable violated in") and result.table[0]["key"] == "linearizable"
+    assert result.verdict.startswith("With random faults, linearizability was violated") and result.table[0]["key"] == "linearizable"
     assert distviz.check(result.minimal_run).holds("linearizable") is False
 
 
@@ -214,6 +215,8 @@ def test_a_failure_in_a_users_suite_prints_the_seed_and_the_schedule(tmp_path, f
     output = subprocess.run(
         [sys.executable, "-m", "pytest", "-q"], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False
     ).stdout
-    assert "2 failed, 1 passed" in output and "one_at_a_time violated" in output and "python_api/hunts.py" not in output
-    assert f"Failing seed {found.failing_seed}, with all its faults: {found.violation}" in output and "Minimal fault schedule (" in output
-    assert all(re.search(rf"E +{row['at_s']:.9f} s  {row['kind']}", output) for row in found.schedule)
+    assert "2 failed, 1 passed" in output and "Mutual exclusion" in output and "python_api/hunts.py" not in output
+    assert (
+        f"Failing seed {found.failing_seed}, at " in output and found.violation.message in output and "Minimal fault schedule of" in output
+    )
+    assert all(re.search(rf"E +{row['at_s']:.6f} s: {row['kind']}", output, re.IGNORECASE) for row in found.schedule)

@@ -103,10 +103,10 @@ def test_a_stale_read_is_found_in_entries_and_in_a_file(files):
     (files / "history.jsonl").write_text("\n".join(map(json.dumps, STALE_READ)), encoding="utf-16")
     result = distviz.check(STALE_READ)
     assert (result.ok, result.holds("linearizable"), result.holds("sequential")) == (False, False, True)
-    assert result.verdict.startswith("Violated: linearizable. ") and "read" in result.counterexample("linearizable")["f"]
+    assert result.verdict.startswith("The history violates linearizability.") and "read" in result.counterexample("linearizable")["f"]
     assert result.summary == distviz.check(files / "history.jsonl").summary == distviz.check(pandas.DataFrame(STALE_READ)).summary
     assert distviz.check(STALE_READ, "sequential").summary == command_json("judge", "history.jsonl", "--model", "sequential")
-    with pytest.raises(AssertionError, match="Counterexample:"):
+    with pytest.raises(AssertionError, match="operation 2 by client"):
         result.assert_ok()
     with pytest.raises(TypeError, match=r"use \.ok"):
         bool(result)

@@ -43,7 +43,7 @@ def test_what_is_printed_tells_the_models_and_the_conflict(tmp_path):
                          "linearizable: no. These 2 operations cannot be linearized, regardless of the other operations.",
                          "    operation 0 by client 0: write, value 1 (invoked at 0, completed at 1)",
                          "    operation 1 by client 1: read, returned null (invoked at 2, completed at 3)"]
-    assert lines[4].startswith("sequential: yes.") and lines[-1] == "stale reads: 1 (see operation 1)"
+    assert lines[4].startswith("sequential: yes.") and lines[-2:] == ["stale reads: 1 (see operation 1)", "verdict: The history violates linearizability."]
     keyless = judged(tmp_path, STALE, "--model", "strict-serializable")[1]
     assert "read null from the register and did not see 1" in keyless
     alone = judged(tmp_path, json.dumps([{"process": 7, "type": kind, "f": f, "value": value} for f, value in (("write", 1), ("read", None))

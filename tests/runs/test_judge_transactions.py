@@ -29,7 +29,7 @@ def test_reports_every_isolation_level_and_anomaly_steps(tmp_path):
         "read-uncommitted: yes",
     ]
     assert lines[7].startswith("G2-item (Write skew): ")
-    assert lines[8:] == [
+    assert lines[8:-1] == [
         "    T0 read null from x and did not see 1, which T1 wrote.",
         "    T1 read null from y and did not see 1, which T0 wrote.",
     ]

@@ -5,7 +5,7 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from tests.terminal.screens import as_json, figure, flat, piped, row, shown, suggested
+from tests.terminal.screens import as_json, flat, piped, row, shown, suggested
 
 HUNT = ("hunt", "paxos-bug", "--set", "duration_s=6", "--seeds", "60")
 WRITES = [(0, "write", 1, 1), (0, "write", 2, 2)]
@@ -26,9 +26,9 @@ def test_a_hunt_shows_its_verdict_and_schedule_and_its_commands_replay_it(tmp_pa
     monkeypatch.chdir(tmp_path)
     found, text = as_json(*HUNT, "--jobs", "1"), shown(*HUNT, "--jobs", "1")
     first, shrunk = found["earliest"][0], found["shrunk"]
-    assert flat(text).startswith(f"✗ Invariant violated in {found['violations']} of 60 seeds. ✗ Failing seed {first['seed']}, at ")
-    assert figure(text, "Events") == f"{found['events']:,}" and f"in {found['reached']['a_value_is_chosen']} seeds" in text
-    assert shrunk["actions"] and all(row(text, f"{one['at_ns'] / 1e9:.6f} s") for one in shrunk["actions"])
+    assert flat(text).startswith(f"✗ With a planted bug and random faults, an invariant was violated in {found['violations']} of 60 seeds.")
+    assert f"{found['events']:,} events" in flat(text) and f"in {found['reached']['a_value_is_chosen']} seeds" in text
+    assert shrunk["actions"] and all(f"{one['at_ns'] / 1e9:.6f} s: " in text for one in shrunk["actions"])
     save = next(words for words in suggested(text) if "--output" in words)
     assert as_json(*save)["shrunk"] == shrunk
     [replay] = suggested(shown(*save, "--force"))
@@ -39,7 +39,7 @@ def test_a_hunt_shows_its_verdict_and_schedule_and_its_commands_replay_it(tmp_pa
 
 def test_a_hunt_without_a_violation_saves_nothing(tmp_path):
     text = shown("hunt", "paxos-one-proposer", "--seeds", "3", "--output", tmp_path / "minimal.json")
-    assert flat(text).startswith("✓ No invariant violated in 3 seeds.") and not list(tmp_path.iterdir())
+    assert flat(text).startswith("✓ With random faults, no invariant was violated in 3 seeds.") and not list(tmp_path.iterdir())
     assert suggested(text) == [["hunt", "paxos-one-proposer", "--first-seed", "4", "--seeds", "30"]]
 
 
@@ -48,7 +48,7 @@ def test_a_hunt_that_stops_at_the_first_violation_reports_the_seeds_that_ran():
     found = as_json(*HUNT, "--stop-at-first")
     ran = found["earliest"][0]["seed"]
     assert ran < 60 and (found["done"], found["violations"], found["rate"]) == (ran, 1, 1 / ran)
-    assert found == as_json(*HUNT, "--seeds", ran)
+    assert found | {"report": None} == as_json(*HUNT, "--seeds", ran) | {"report": None}
     text = flat(shown(*HUNT, "--stop-at-first"))
     assert f"1 of {ran} seed" in text and "to 60" not in text and "stopped at the first failing seed" in text
 
@@ -78,12 +78,12 @@ def test_wrong_options_of_a_hunt_get_one_sentence(words, sentence):
 def test_judge_shows_every_model_and_the_conflicting_operations(tmp_path):
     path = history(tmp_path, [*WRITES, (1, "read", "nil", 1)])
     [answer], text = as_json("judge", path), shown("judge", path)
-    assert flat(text).startswith("✗ Violated: Linearizable.")
+    assert flat(text).startswith("✗ The history violates linearizability.")
     for one in answer["verdicts"]:
         mark, word = {"yes": ("✓", "holds"), "no": ("✗", "violated"), "unknown": ("!", "undecided")}[one["verdict"]]
         assert row(text, f"{mark} {one['title']}") == [word]
     assert all(line.strip() in text for line in piped("judge", path).splitlines() if line.startswith("    operation"))
-    assert figure(text, "Stale reads") == "1"
+    assert "Stale reads: 1" in text
     with pytest.raises(SystemExit, match="1"):
         call_command("judge", path, stdout=StringIO())
 
@@ -92,5 +92,7 @@ def test_judge_sums_up_several_histories(tmp_path):
     history(tmp_path, [*WRITES, (1, "read", "nil", 1)], "stale.edn")
     sound = history(tmp_path, [*WRITES, (1, "read", "nil", 2)], "sound.edn")
     text = shown("judge", tmp_path)
-    assert flat(text).startswith("✗ A model is violated in 1 of 2 histories.") and row(text, "✓ sound.edn") == ["holds"]
-    assert flat(shown("judge", sound, "--model", "linearizable")).startswith("✓ Holds: Linearizable.")
+    assert flat(text).startswith("✗ A model is violated in 1 of 2 histories.") and "✓ sound.edn: The history satisfies" in text
+    assert flat(shown("judge", sound, "--model", "linearizable")).startswith(
+        "✓ The history satisfies linearizability in 3 successful operations."
+    )

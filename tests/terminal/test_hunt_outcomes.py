@@ -9,11 +9,12 @@ from django.core.management import CommandError, call_command
 
 import distviz
 from simulator.python_api.hunts import Hunt
-from simulator.scenarios.hunts import minimization, search, verdict
+from simulator.reports import hunt
+from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import checked
 from simulator.terminal.progress import _count
 from tests.own_folder import example, opened
-from tests.terminal.screens import Terminal, as_json, figure, flat, piped, shown, suggested
+from tests.terminal.screens import Terminal, as_json, flat, piped, shown, suggested
 
 RING = example("add-a-system.md")
 RAISES = RING.replace('waits for the token."""', 'waits for the token."""\n        self.working = 1 // 0')
@@ -41,7 +42,7 @@ def test_a_hunt_that_checked_nothing_does_not_pass(systems, source, model, reaso
         result.assert_ok()
     words = ("hunt", "token-ring", "--systems", systems.path, "--seeds", 2, "--jobs", 1, *(("--model", model) if model else ()))
     text = flat(shown(*words))
-    assert text.startswith(f"! Nothing was checked in 2 seeds: {reason}.") and "Violation rate" not in text and "Next" not in text
+    assert text.startswith(f"! Nothing was checked in 2 seeds: {reason}.") and "violation rate" not in text and "Next" not in text
     assert f"unchecked: 2 of 2 seeds ({reason})" in piped(*words).splitlines()
 
 
@@ -51,7 +52,7 @@ def test_undecided_histories_are_counted_and_tallies_merge_in_any_order():
     tallies = [search.nothing() | {"done": 3}, *(search.nothing() | {"done": count, "unchecked": count} for count in (1, 4))]
     for order in permutations(tallies):
         mixed = Hunt(undecided.scenario, "causal", reduce(search.merged, order), None)
-        assert mixed.ok and mixed.verdict.startswith("No violation of causal in 3 seeds. 5 of 8 seeds could not be checked")
+        assert mixed.ok and mixed.verdict.endswith("causal consistency was not violated in 3 seeds, and 5 more could not be checked.")
     assert "unchecked" not in search.merged(tallies[0], tallies[0])
 
 
@@ -68,7 +69,7 @@ def test_a_fault_rate_of_zero_is_kept(systems):
         result = distviz.hunt("token-ring", options, seeds=2, jobs=1)
         assert result.ok and result.scenario.options["nemesis.rate_per_s"] == 0
     text = shown("hunt", "token-ring", "--systems", systems.path, "--seeds", 2, "--jobs", 1, "--set", "nemesis.rate_per_s=0")
-    assert figure(text, "Fault rate") == "0/s"
+    assert " 0 faults/s" in text and "random faults" not in text
 
 
 @pytest.mark.proof
@@ -80,10 +81,10 @@ def test_each_violation_is_shown_with_its_own_run(systems):
     hunts = (distviz.hunt("token-ring", first_seed=seed, seeds=1, jobs=1) for seed in range(1, 40))
     found = next(one for one in hunts if one.minimal_violation and one.minimal_violation.message != one.violation.message)
     whole, minimal = found.failing_run.violations[0], found.minimal_run.violations[0]
-    assert f"with all its faults: {whole}\n" in repr(found) and f"\nWith only this schedule: {minimal}\n" in repr(found)
+    assert f"with all its faults: {whole.message}\n" in repr(found) and f"s: Violation: {minimal.message}\n" in repr(found)
     words = ("hunt", "token-ring", "--systems", systems.path, "--first-seed", found.failing_seed, "--seeds", 1)
     assert f"violation with only the minimal schedule: {minimal.message}" in piped(*words)
-    assert f"Violation with only this schedule: {minimal.message}" in flat(shown(*words))
+    assert f"s: Violation: {minimal.message}" in flat(shown(*words))
 
 
 @pytest.mark.proof
@@ -95,7 +96,7 @@ def test_each_violation_is_shown_with_its_own_run(systems):
             "shrinking incomplete",
             "Shrinking stopped at its limit of 2 attempts, so this schedule may not",
         ),
-        ((verdict, "LONG_SCHEDULE", 0), "long schedule", "This schedule is long, although no single action can be removed."),
+        ((hunt, "LONG_SCHEDULE", 0), "long schedule", "This schedule is long, although no single action can be removed."),
     ],
     ids=["exhausted", "long"],
 )
@@ -106,12 +107,12 @@ def test_a_schedule_that_is_long_or_not_minimal_comes_with_advice(monkeypatch, l
     found = distviz.hunt("two_phase_commit", {"duration_s": 1, "faulty": "forgets_too_early"}, stop_at_first=True, jobs=1)
     assert f"\n{key}: {sentence}" in piped(*words)
     for text, remedy in (
-        (piped(*words), "without --stop-at-first"),
-        (flat(shown(*words)), "without --stop-at-first"),
-        (repr(found), "without stop_at_first"),
-        (piped(*words[:-1], "--first-seed", found.failing_seed, "--seeds", 1), "over more seeds"),
+        (piped(*words), "do not stop at the first failing seed"),
+        (flat(shown(*words)), "do not stop at the first failing seed"),
+        (repr(found), "do not stop at the first failing seed"),
+        (piped(*words[:-1], "--first-seed", found.failing_seed, "--seeds", 1), "hunt over more seeds"),
     ):
-        assert sentence in text and f"For a shorter one, hunt {remedy}:" in text
+        assert sentence in text and f"For a shorter one, {remedy}:" in text
 
 
 def test_a_run_without_invariants_does_not_claim_that_they_held(systems):

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from simulator.standalone.histories.overall import overall
+from simulator.reports.history import overall
 from tests.judges.delivery import kafka
 from tests.runs.test_judge import judged
 

@@ -20,10 +20,10 @@ def test_unchecked_seeds_are_shown_and_are_no_pass(visitor):
 
     hunt = finish(service.create_hunt(COMMIT, who_of(visitor), 3, model="linearizable"))
     count, page = shown()
-    assert count == 3 and "Nothing was checked. The history is empty or undecided." in page and "tag ok" not in page
+    assert count == 3 and "Nothing was checked in 3 seeds: the history is empty, or undecided" in page and "tag ok" not in page
     assert "hunt-answer unknown" in page and "nothing checked" in visitor.get("/hunts/").content.decode()
     Hunt.objects.update(tally=hunt.tally | {"unchecked": 1})
-    assert "violated across 2 seeds. 1 of 3 seeds could not be checked." in shown()[1]
+    assert "not violated in 2 seeds, and 1 more could not be checked." in shown()[1]
     Hunt.objects.update(tally={key: value for key, value in hunt.tally.items() if key != "unchecked"})  # from an earlier release
     count, page = shown()
     assert count == 0 and "hunt-answer ok" in page

@@ -7,13 +7,12 @@ from django.db import transaction
 from django.db.models import F, QuerySet
 
 from simulator.engine.words import N_
-from simulator.judges.consistency.verdict import NO, UNKNOWN
+from simulator.reports.program import deciding_check, verdict_of
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.course.classes import require_teacher
 from simulator.runs.models import CourseClass, Membership, ProgramSubmission, Run, State, StoredRecording
 from simulator.runs.owners.owner_keys import of_session
-from simulator.standalone.histories.program_verdicts import checks_of, verdict_of
 
 MAX_SUBMISSIONS = 50
 """Per learner and class."""
@@ -47,7 +46,7 @@ def submit_program_run(course_class: CourseClass, run_id: UUID, who: Who) -> Pro
         if own_program_submissions(course_class, who).exclude(run=run).count() >= MAX_SUBMISSIONS:
             sentence = N_("You can submit at most {most} runs to a class. Withdraw one first.")
             raise Mistake("run", Phrase(sentence, most=MAX_SUBMISSIONS), status=429)
-        failed = (check["title"] for wanted in (NO, UNKNOWN) for check in checks_of(run.summary) if check["verdict"] == wanted)
+        check = deciding_check(run.summary)
         submission: ProgramSubmission = ProgramSubmission.objects.get_or_create(
             course_class=course_class,
             run=run,
@@ -56,7 +55,7 @@ def submit_program_run(course_class: CourseClass, run_id: UUID, who: Who) -> Pro
                 "config": run.document["config"],
                 "faults": len(run.document["actions"]),
                 "verdict": verdict_of(run.summary),
-                "check_title": next(failed, ""),
+                "check_title": check["title"] if check else "",
             },
         )[0]
     return submission

@@ -13,7 +13,7 @@ from simulator.runs.models import Run, State
 from simulator.runs.runs.presentation import operations
 from simulator.standalone.histories.files import texts
 from simulator.standalone.histories.uploads import NO_HINTS, Hints, UploadedHistory, histories
-from simulator.standalone.histories.verdicts import histories_in, judgement, shown, verdicts_of
+from simulator.standalone.histories.verdicts import checked, histories_in, verdicts_of
 from simulator.standalone.single_flight import SingleFlight
 
 forward(__name__, "simulator.standalone.histories.verdicts")
@@ -55,7 +55,7 @@ def _judge(found: list[UploadedHistory], models: Sequence[str]) -> list[JsonObje
     if count > OPERATIONS_AT_MOST:
         template = N_("Too many operations to check here: {count:,} (the limit is {most:,}). Use manage.py judge for larger histories.")
         raise Mistake("history", Phrase(template, count=count, most=OPERATIONS_AT_MOST), status=413)
-    return [shown(parsed) | judgement(parsed, models, len(found)) for parsed in found]
+    return [checked(parsed, models, len(found)) for parsed in found]
 
 
 def verdicts(run: Run) -> JsonObject:

@@ -7,7 +7,9 @@ from django.utils import timezone
 from django.utils.translation import gettext
 
 from simulator.engine.clock import S, ns_from_s
+from simulator.engine.system import find_system
 from simulator.engine.words import N_
+from simulator.reports.hunt import Search, action_words, hunt_report
 from simulator.runs import Mistake, Phrase
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_change, needs_change, needs_create
@@ -18,7 +20,7 @@ from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
 from simulator.standalone.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
-from simulator.standalone.told import in_language, told
+from simulator.standalone.told import in_language, said, told
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.hunts import search as hunting
@@ -82,8 +84,8 @@ def cancel_hunt(hunt: Hunt, who: Who) -> None:
 
 
 def hunt_json(hunt: Hunt, who: Who) -> dict:
-    """The Hunt as REST sends it; texts in the language in force. `actions` are Actions as documents."""
-    tally, shrinking = hunt.tally, hunt.shrinking
+    """The Hunt as REST sends it; texts in the language in force. `actions` are Actions as documents, with their words as "said"."""
+    tally = hunt.tally
     return {
         "id": str(hunt.pk), "state": hunt.state, "phase": phase(hunt), "unattended": unattended(hunt), "title": in_language(hunt.document["title"]),
         "system": hunt.document["system"], "config": hunt.document["config"],
@@ -95,10 +97,24 @@ def hunt_json(hunt: Hunt, who: Who) -> dict:
         "first": {key: _found(found) for key, found in tally["first"].items()},
         "earliest": [_found(found) for found in tally["earliest"]],
         "worst": _worst(hunt), "worst_run": hunt.worst_run_id and str(hunt.worst_run_id),
-        "shrunk": _shrunk(shrinking), "run": hunt.shrunk_run_id and str(hunt.shrunk_run_id),
+        "shrunk": _shrunk(hunt), "run": hunt.shrunk_run_id and str(hunt.shrunk_run_id),
         "engine_version": hunt.engine_version, "error": told(hunt.error) or None, "visibility": hunt.visibility, "mine": can_change(who, hunt),
-        "created": hunt.created.isoformat(),
+        "created": hunt.created.isoformat(), "report": _report(hunt),
     }
+
+
+def _report(hunt: Hunt) -> dict | None:
+    """None if its scenario can no longer be read."""
+    try:
+        document = parse(hunt.document)
+    except Mistake:
+        return None
+    return hunt_report(Search(document, hunt.model, hunt.tally, hunt.shrinking, planned=hunt.seeds)).document()
+
+
+def _described(hunt: Hunt, actions: list[dict]) -> list[dict]:
+    system = find_system(hunt.document["system"])
+    return [action | {"said": said(action_words(system, action))} for action in actions]
 
 
 def phase(hunt: Hunt) -> str | None:
@@ -111,7 +127,7 @@ def phase(hunt: Hunt) -> str | None:
 def _worst(hunt: Hunt) -> dict | None:
     if not hunt.tally["earliest"]:
         return None
-    return _found(hunt.tally["earliest"][0]) | {"actions": hunt.shrinking["schedule"] if hunt.shrinking else None}
+    return _found(hunt.tally["earliest"][0]) | {"actions": _described(hunt, hunt.shrinking["schedule"]) if hunt.shrinking else None}
 
 
 def _found(found: dict) -> dict:
@@ -120,11 +136,12 @@ def _found(found: dict) -> dict:
     return {"seed": found["seed"], "property": found["property"], "at_ns": found["at_ns"], "sentence": sentence}
 
 
-def _shrunk(shrinking: dict | None) -> dict | None:
+def _shrunk(hunt: Hunt) -> dict | None:
+    shrinking = hunt.shrinking
     if not shrinking or not shrinking["breach"]:
         return None
     breach = shrinking["breach"]
-    return {"actions": shrinking["actions"], "tried": shrinking["tried"], "minimal": shrinking["state"] == "done",
+    return {"actions": _described(hunt, shrinking["actions"]), "tried": shrinking["tried"], "minimal": shrinking["state"] == "done",
             "at_ns": breach["at_ns"], "sentence": told({"template": breach["template"], "values": breach["values"]})}
 
 

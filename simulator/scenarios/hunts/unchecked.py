@@ -14,8 +14,3 @@ def unchecked_seeds(tally: Mapping[str, object]) -> int:
     """The number of such seeds. A tally has the key only if there are some."""
     count = tally.get("unchecked")
     return count if isinstance(count, int) else 0
-
-
-def unchecked_reason(model: str) -> str:
-    """Why a seed was not checked, for the command line and the Python API."""
-    return f"the history is empty, or undecided for {model}" if model else "this setup has no invariants"

@@ -3,10 +3,9 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import cast
 
-from simulator.engine.words import N_
 from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import History
-from simulator.judges.consistency.verdict import NO, UNKNOWN
+from simulator.judges.consistency.verdict import NO
 from simulator.judges.transactions.anomaly import MODELS as LEVELS
 from simulator.judges.transactions.anomaly import VIOLATED_LEVELS
 from simulator.judges.transactions.judging import STEPS, judge
@@ -14,6 +13,7 @@ from simulator.maelstrom.results import PROTOCOL, WORKLOAD
 from simulator.maelstrom.workloads.base import Record
 from simulator.maelstrom.workloads.histories import history_of
 from simulator.maelstrom.workloads.transactions import STEPS_PER_TRANSACTION
+from simulator.reports.program import Check, checks_of, verdict_of
 from simulator.scenarios.mistake import Phrase, restored
 from simulator.standalone.histories.isolation import anomaly_row
 
@@ -23,31 +23,7 @@ Operations = Callable[[], Sequence[Row]]
 
 FLAGGED_WORKLOADS = ("lin-kv", "kafka")
 """The others allow stale reads, or have no registers."""
-NOT_REPEATABLE = N_("No verdict: every check passed, but the run is not repeatable.")
-UNFINISHED = N_("No verdict: the recording ends before the test does.")
 RECORD_FIELDS = ("id", "client", "f", "key", "value", "invoked_ns", "completed_ns", "outcome", "result")
-
-
-def checks_of(summary: Mapping[str, object] | None) -> list[Row]:
-    """The checks in a run's summary. There are none if the run ended before the test did."""
-    output = cast(Row, (summary or {}).get("output") or {})
-    return cast(list[Row], output.get("checks", []))
-
-
-def verdict_of(summary: Mapping[str, object] | None) -> str:
-    """ "yes", "no" or "unknown". As in `distviz maelstrom test`, a deterministic run that was not repeatable cannot pass."""
-    output = cast(Row, (summary or {}).get("output") or {})
-    verdict = str(output.get("valid", UNKNOWN))
-    return UNKNOWN if output.get("repeatable") is False and verdict != NO else verdict
-
-
-def undecided_reason(summary: Mapping[str, object] | None) -> Phrase | None:
-    """Why the verdict is "unknown", or None if it is not."""
-    if verdict_of(summary) != UNKNOWN:
-        return None
-    checks = checks_of(summary)
-    undecided = next((check for check in checks if check["verdict"] == UNKNOWN), None)
-    return restored(undecided) if undecided else Phrase(NOT_REPEATABLE if checks else UNFINISHED)
 
 
 def program_verdicts(workload: str, summary: Mapping[str, object], operations: Operations) -> Row:
@@ -72,19 +48,19 @@ def program_flags(workload: str, summary: Mapping[str, object], operations: Oper
     return flags(_history(rows)) if len(rows) <= OPERATIONS_AT_MOST else []
 
 
-def _row(check: Row) -> Row:
+def _row(check: Check) -> Row:
     rest = {name: value for name, value in check.items() if name not in ("template", "values")}
     model = PROTOCOL if check["group"] == PROTOCOL else check["model"]  # the API's list of models does not name each kind of error
-    return rest | {"model": model, "title": Phrase(str(check["title"])), "sentence": restored(check)}
+    return rest | {"model": model, "title": Phrase(check["title"]), "sentence": restored(dict(check))}
 
 
-def _isolation(levels: Sequence[Row], operations: Operations) -> list[Row]:
+def _isolation(levels: Sequence[Check], operations: Operations) -> list[Row]:
     """The anomalies that violate a requested level, found as the test found them."""
-    violated = [str(check["model"]) for check in levels if check["verdict"] == NO]
+    violated = [check["model"] for check in levels if check["verdict"] == NO]
     if not violated:
         return []
     history, named = _history(operations()), [check.get("anomaly") for check in levels]
-    result = judge(history, [str(check["model"]) for check in levels], STEPS + STEPS_PER_TRANSACTION * len(history.operations), True)
+    result = judge(history, [check["model"] for check in levels], STEPS + STEPS_PER_TRANSACTION * len(history.operations), True)
     return [
         anomaly_row(anomaly, result.counts.get(anomaly.name, 1))
         for anomaly in result.anomalies

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import cast
 
 from simulator.reports.language import gettext
+from simulator.reports.model import Report
 from simulator.scenarios.mistake import Phrase
 
 JsonObject = dict[str, object]
@@ -13,7 +14,8 @@ def translated_verdicts(judged: Mapping[str, object]) -> JsonObject:
     """The result of a check in the active language. Each "sentence" becomes "said"."""
     verdicts = [_translated(row) for row in _rows(judged, "verdicts")]
     anomalies = [_translated(row) | {"steps": [_translated(step) for step in _rows(row, "steps")]} for row in _rows(judged, "isolation")]
-    return {**judged, "verdicts": verdicts, **({"isolation": anomalies} if anomalies else {})}
+    reports = {name: value.document() for name, value in judged.items() if isinstance(value, Report)}
+    return {**judged, **reports, "verdicts": verdicts, **({"isolation": anomalies} if anomalies else {})}
 
 
 def _rows(parent: Mapping[str, object], name: str) -> list[JsonObject]:

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 from simulator.engine.system import system_named
 from simulator.judges.consistency.anomalies import anomalies
+from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History, of_rows
 from simulator.judges.consistency.judging import STEPS, judge
 from simulator.judges.consistency.objects.judging import for_anomaly_counts
@@ -12,11 +13,11 @@ from simulator.judges.consistency.objects.kind import LOG, recognised
 from simulator.judges.consistency.reading import Read
 from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
 from simulator.judges.delivery import judging as records
+from simulator.reports.history import history_report, overall
 from simulator.scenarios.mistake import Phrase
 from simulator.standalone.histories.uploads import NO_HINTS, UploadedHistory, Hints, histories
 from simulator.standalone.histories.files import Text
 from simulator.standalone.histories.isolation import LEVELS, levels
-from simulator.standalone.histories.overall import overall
 from simulator.standalone.histories.sentences import sentence
 
 if TYPE_CHECKING:
@@ -41,13 +42,24 @@ def judgement(one: Read, models: Sequence[str] = (), share: int = 1) -> dict:
     return _with_overall(found)
 
 
+def checked(one: UploadedHistory, models: Sequence[str] = (), share: int = 1) -> dict:
+    """The history as `shown`, with its `judgement` and its Report as "report"."""
+    found = judgement(one, models, share)
+    return shown(one) | found | {"report": history_report(one.history, found, one.guessed, one.expected)}
+
+
+def printed(answer: dict) -> dict:
+    """What `judge --json` prints of a history that was `checked`: its report as JSON, and only the number of its operations."""
+    return answer | {"operations": len(answer["operations"]), "report": answer["report"].document(str)}
+
+
 def _with_overall(found: dict) -> dict:
     return found | {"verdict": overall({row["model"]: row["verdict"] for row in found["verdicts"]})}
 
 
 def delivered(history: History, promises: Sequence[str]) -> dict:
     """What the judges of a log say, in the same shape."""
-    rows = [_row(verdict, records.TITLES) for verdict in records.judge(history, promises)]
+    rows = [_row(verdict, records.TITLES) for verdict in map(Evidence.of(history.operations).applied, records.judge(history, promises))]
     return _with_overall({"verdicts": rows, "anomalies": {"stale": [], **records.affected_sends(history)}, "isolation": None})
 
 
@@ -64,7 +76,7 @@ def shown(one: UploadedHistory) -> dict:
 
 def judged(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) -> dict:
     """{"verdicts": rows, strongest model first, with `title` and `sentence` as Phrases, "anomalies": {kind: ids}}."""
-    rows = [_row(verdict, TITLES) for verdict in judge(history, models, steps)]
+    rows = [_row(verdict, TITLES) for verdict in map(Evidence.of(history.operations).applied, judge(history, models, steps))]
     return {"verdicts": rows, "anomalies": anomalies(for_anomaly_counts(history))}
 
 
@@ -85,4 +97,5 @@ def verdicts_of(run: "RunData", operations: Callable[[], list[dict]]) -> dict:
 
 def verdicts_on(history: History) -> dict:
     """What every model that fits says about the history of a run's clients."""
-    return judgement(Read("", history, transactional=any(one.f == "txn" for one in history.operations)))
+    found = judgement(Read("", history, transactional=any(one.f == "txn" for one in history.operations)))
+    return found | {"report": history_report(history, found)}

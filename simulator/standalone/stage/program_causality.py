@@ -13,7 +13,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.maelstrom.config import SERVER
 from simulator.maelstrom.values import Json, excerpt
-from simulator.standalone.histories.program_verdicts import checks_of
+from simulator.reports.program import checks_of
 
 Sentence = tuple[str, dict[str, object]]
 

@@ -10,16 +10,15 @@ from typing import TYPE_CHECKING, cast
 from simulator.judges.consistency.verdict import MODELS
 from simulator.standalone.inputs.scenario_files import check_name, document_in
 from simulator.standalone.kernels import compile_at_once
-from simulator.terminal import hunt_text
 from simulator.terminal.arguments import add_output, add_systems, add_workers, output_path, texts, use_systems, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
-from simulator.terminal.fields import Fields
 from simulator.terminal.process import command_line
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Pool
+    from simulator.reports.hunt import Search
     from simulator.scenarios.document import ScenarioDocument
 
 Result = dict[str, object]
@@ -104,7 +103,7 @@ class Command(TerminalCommand):
         document = search.hunted(overridden(parse(scenario), pairs), pairs=pairs)
         check_model(model, document.facts)
         tally = self._search(document, range(first_seed, first_seed + seeds), model)
-        violations, done = Fields(tally).count("violations"), Fields(tally).count("done")
+        violations, done = cast(int, tally["violations"]), cast(int, tally["done"])
         rate = {"model": model, "rate": violations / done, "interval": search.interval(violations, done)}
         return document, tally | rate | {"shrunk": self._shrink(document, tally)}
 
@@ -154,7 +153,7 @@ class Command(TerminalCommand):
                 stop_at_first = bool(self.options.get("stop_at_first"))
                 self._pool = self._cleanup.enter_context(pool_for(seeds, jobs, stop_at_first))
                 tally = search_with(self._pool, document, seeds, model, update, stop_at_first)
-                self._seeds = seeds[: Fields(tally).count("done")]
+                self._seeds = seeds[: cast(int, tally["done"])]
                 return tally
             from simulator.python_api.remote import remote_hunt
 
@@ -182,23 +181,23 @@ class Command(TerminalCommand):
             self.progress.close()
 
     def _output(self, found: Result, document: "ScenarioDocument") -> str:
-        result = Fields(found)
-        self._failing, self._violation_ns = _failing_run(document, result) if result.part("shrunk") else (None, 0)
+        from simulator.reports.hunt import Search, hunt_report
+        from simulator.terminal import hunt_text
+
+        search = Search.of(document, found, bool(self.options.get("stop_at_first")))
+        report, (self._failing, self._violation_ns) = hunt_report(search), _failing_run(search)
         if self.options["json"]:
-            return json.dumps(found, indent=1, ensure_ascii=False, allow_nan=False)
+            return json.dumps(found | {"report": report.document(str)}, indent=1, ensure_ascii=False, allow_nan=False)
         if not self.screen.is_terminal:
-            return "\n".join(hunt_text.lines(found, document, self._stops_at_first()))
-        from simulator.terminal.hunt_report import checked_nothing, write_hunt
+            return "\n".join([*hunt_text.lines(found, search), f"verdict: {report.headline}"])
         from simulator.terminal.page import Page
-        from simulator.terminal.run_report import write_ending
+        from simulator.terminal.report_page import described, write_ending, write_report
 
-        page = Page(self.screen)
-        verdict = write_hunt(page, document, self._seeds, result, self._stops_at_first())
-        write_ending(page, verdict, () if checked_nothing(result) else self._next())
+        page, first, last = Page(self.screen), self._seeds[0], self._seeds[-1]
+        faults = f"{document.config['nemesis']['rate_per_s']:g} faults/s"
+        write_report(page, report, [*described(document), faults, f"seed {first}" if first == last else f"seeds {first} to {last}"])
+        write_ending(page, report, self._next() if search.checked else ())
         return page.render()
-
-    def _stops_at_first(self) -> bool:
-        return bool(self.options.get("stop_at_first"))
 
     def _next(self) -> Iterator[tuple[str, str]]:
         same = self._same()
@@ -223,11 +222,12 @@ class Command(TerminalCommand):
         return stage_html([Scenario(Inputs(self._failing))], at_ns=self._violation_ns)
 
 
-def _failing_run(document: "ScenarioDocument", found: Fields) -> tuple["ScenarioDocument", int]:
+def _failing_run(search: "Search") -> tuple["ScenarioDocument | None", int]:
     """The minimal scenario and the time of its violation. If the violation needs the nemesis itself, the whole failing seed."""
     from simulator.scenarios.hunts import minimization
 
-    shrunk = found.part("shrunk")
-    if shrunk.part("breach"):
-        return minimization.scheduled(document, dict(shrunk.raw)), shrunk.count("breach.at_ns")
-    return document.model_copy(update={"seed": shrunk.count("seed")}), found.rows("earliest")[0].count("at_ns")
+    if not (shrunk := search.shrinking):
+        return None, 0
+    if shrunk["breach"]:
+        return minimization.scheduled(search.document, dict(shrunk)), shrunk["breach"]["at_ns"]
+    return search.document.model_copy(update={"seed": shrunk["seed"]}), search.tally["earliest"][0]["at_ns"]

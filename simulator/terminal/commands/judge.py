@@ -1,17 +1,21 @@
 """Checks histories of client operations against consistency models and isolation levels."""
 
+import json
 import sys
 from argparse import ArgumentParser
+from itertools import chain
 from pathlib import Path
 from typing import cast
 
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.delivery.judging import GUARANTEES
+from simulator.reports.history import histories_report
+from simulator.reports.model import Report
 from simulator.scenarios.mistake import Mistake
 from simulator.standalone.histories import files, verdicts
 from simulator.standalone.histories.isolation import LEVELS
-from simulator.standalone.histories.uploads import Hints, histories, parse_value
+from simulator.standalone.histories.uploads import Hints, UploadedHistory, histories, parse_value
 from simulator.terminal import judge_text
 from simulator.terminal.arguments import texts
 from simulator.terminal.command import CommandError, TerminalCommand
@@ -61,25 +65,31 @@ class Command(TerminalCommand):
                 raise CommandError(str(error.sentence), returncode=2) from None
             except OSError as error:
                 raise CommandError(f"{error.filename}: {error.strerror}.", returncode=2) from None
-            answers = [verdicts.shown(parsed) | verdicts.judgement(parsed, texts(options, "models")) for parsed in found]
-        self.stdout.write(self._output(answers))
+            answers = [verdicts.checked(parsed, texts(options, "models")) for parsed in found]
+        self.stdout.write(self._output(answers, found))
         codes = [CODES[answer["verdict"]] for answer in answers]
         if any(codes):
             self.stdout.flush()
             sys.exit(1 if 1 in codes else 2)
 
-    def _output(self, answers: list[dict[str, object]]) -> str:
+    def _output(self, answers: list[dict[str, object]], found: list[UploadedHistory]) -> str:
         if self.options["json"]:
-            return judge_text.as_json(answers)
+            return json.dumps([*map(verdicts.printed, answers)], indent=1, ensure_ascii=False)
+        reports = [(parsed.name, cast(Report, answer["report"])) for answer, parsed in zip(answers, found, strict=True)]
+        overall = histories_report(reports)
         if not self.screen.is_terminal:
-            return "\n".join(line for answer in answers for line in judge_text.lines(answer))
-        from simulator.terminal.fields import Fields
-        from simulator.terminal.judge_report import write_histories
+            last = [f"overall verdict: {overall.headline}"] if reports[1:] else []
+            return "\n".join([*chain.from_iterable(map(judge_text.lines, answers, found)), *last])
         from simulator.terminal.page import Page
-        from simulator.terminal.run_report import write_ending
+        from simulator.terminal.report_page import write_ending, write_report
 
         page = Page(self.screen)
-        write_ending(page, write_histories(page, [*map(Fields, answers)], judge_text.ANOMALIES, judge_text.operation_line), ())
+        if reports[1:]:
+            write_report(page, overall)
+        for answer, (name, report) in zip(answers, reports, strict=True):
+            page.section(name)
+            write_report(page, report, [*judge_text.hints(answer)])
+        write_ending(page, overall, ())
         return page.render()
 
 

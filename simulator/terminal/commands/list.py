@@ -5,12 +5,12 @@ import re
 from argparse import ArgumentParser
 from collections.abc import Iterator, Sequence
 from pathlib import Path
+from typing import cast
 
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.arguments import add_systems, texts, use_systems
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.fields import Fields
 from simulator.terminal.process import command_line
 
 KINDS = ("scenarios", "systems", "strategies", "bugs", "invariants", "options")
@@ -97,10 +97,10 @@ exit codes:
         from simulator.terminal.page import Page
 
         page = Page(self.screen)
-        write_list(page, kind, [Fields(row) for row in rows], subject.replace("-", "_") in system_keys() and not self.options["pairs"])
+        write_list(page, kind, rows, subject.replace("-", "_") in system_keys() and not self.options["pairs"])
         if self.screen.is_terminal:
             page.section("Next")
-            for purpose, words in _next(kind, Fields(rows[0])):
+            for purpose, words in _next(kind, rows[0]):
                 page.command(purpose, command_line([*words, *self.flags("systems")]))
         return page.render()
 
@@ -112,7 +112,9 @@ def _matching(kind: str, rows: Sequence[Row], words: Sequence[str], subject: str
     terms = search_terms() if words and kind == "scenarios" else {}
     systems = {_folded(str(row["system"])) for row in rows if kind == "scenarios"}
     searched = [
-        [row["key"], row["title"]] if kind == "options" else [*row.values(), *(terms.get(key, "") for key in Fields(row).texts("concepts"))]
+        [row["key"], row["title"]]
+        if kind == "options"
+        else [*row.values(), *(terms.get(key, "") for key in cast(list[str], row.get("concepts", [])))]
         for row in rows
     ]
     contents = [_folded(" ".join(map(str, values))) for values in searched]
@@ -135,8 +137,8 @@ def _folded(text: str) -> str:
     return re.sub(r"[-_]", " ", text.casefold())
 
 
-def _next(kind: str, first: Fields) -> Iterator[tuple[str, list[str]]]:
-    key = first.text("key")
+def _next(kind: str, first: Row) -> Iterator[tuple[str, list[str]]]:
+    key = str(first["key"])
     if kind == "scenarios":
         yield "Run a scenario:", ["simulate", key]
         yield "See what --set can change in it:", ["list", "options", key]
@@ -147,6 +149,6 @@ def _next(kind: str, first: Fields) -> Iterator[tuple[str, list[str]]]:
     elif kind == "bugs":
         from simulator.terminal.catalogue import scenarios
 
-        keys = [str(row["key"]) for row in scenarios() if row["system"] == first.text("system")]
+        keys = [str(row["key"]) for row in scenarios() if row["system"] == first["system"]]
         if keys:
             yield "Hunt for a planted bug:", ["hunt", min(keys, key=lambda name: "bug" not in name), "--set", f"faulty={key}"]

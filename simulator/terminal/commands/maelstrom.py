@@ -83,9 +83,9 @@ class Command(TerminalCommand):
     def handle(self, *args: object, **options: object) -> None:
         """Run the subcommand, and exit with its verdict."""
         from simulator.terminal.maelstrom_live import LivePage
-        from simulator.terminal.maelstrom_report import Preface
+        from simulator.terminal.maelstrom_report import HuntAddition
 
-        self.live, self.preface = LivePage(self), Preface(lambda _page: None, {})
+        self.live, self.addition = LivePage(self), HuntAddition()
         try:
             with closing(self.live):
                 code = getattr(self, f"_{options['verb']}")()
@@ -135,11 +135,14 @@ class Command(TerminalCommand):
         """The replay and its results, which are also written into `folder`."""
         from simulator.programs import store
         from simulator.programs.replay import replay
-        from simulator.terminal.maelstrom_report import results_document
+        from simulator.terminal.maelstrom_report import report_of, results_document
 
         self.progress.step("Checking")
         replayed = replay(recorded, with_trace=bool(folder or self.options["open"]))
-        results = results_document(replayed, folder) | dict(self.preface.fields)
+        results = results_document(replayed, folder) | {
+            **self.addition.fields,
+            "report": self.addition.extend(report_of(replayed)).document(str),
+        }
         if folder:
             store.save(folder, replayed, results)
         return replayed, results
@@ -160,16 +163,15 @@ class Command(TerminalCommand):
 
     def report(self, replayed: Replayed, results: Mapping[str, object], folder: Path | None) -> None:
         """Print the results."""
-        from simulator.terminal.maelstrom_report import write_test
-        from simulator.terminal.run_report import write_ending
+        from simulator.terminal.maelstrom_report import report_of, write_test_report
+        from simulator.terminal.report_page import write_ending
 
         if self.options["json"]:
             self.stdout.write(json.dumps(results, ensure_ascii=not self.screen.can_show("…“")))
             return
-        page = Page(self.screen)
-        self.preface.write(page)
-        verdict = write_test(page, replayed, results)
-        write_ending(page, verdict, self.next_steps(replayed, folder))
+        page, report = Page(self.screen), self.addition.extend(report_of(replayed))
+        write_test_report(page, replayed, report)
+        write_ending(page, report, self.next_steps(replayed, folder))
         self.stdout.write(page.render(), ending="")
 
     def next_steps(self, replayed: Replayed, folder: Path | None) -> Iterator[tuple[str, str]]:

@@ -7,6 +7,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
 
+from simulator.reports.history import histories_report
 from simulator.runs import Mistake, access, service
 from simulator.runs.jobs import web_jobs
 from simulator.web import lookup
@@ -44,7 +45,8 @@ class Judge(Api):
             wanted = checked(history_shapes.JudgedFile, request)
             initial = (service.parse_value(wanted["initial"]),) if wanted.get("initial") else None
             found = service.judge_file(wanted["file"].read(), **_asked(wanted, initial))
-        return Response({"histories": [told(one) for one in found]})
+        report = histories_report([(one["name"], one["report"]) for one in found])
+        return Response({"histories": [told(one) for one in found], "report": report.document()})
 
 
 def _judge_body(path: str) -> list[dict]:

@@ -3,6 +3,8 @@
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
+from simulator.web.api.schema import REPORT
+
 ANSWERS = ("yes", "no", "unknown")
 MODELS = ("linearizable", "sequential", "causal", "read_your_writes", "monotonic_reads", "monotonic_writes", "writes_follow_reads", "convergence")
 
@@ -112,6 +114,7 @@ class VerdictsShape(s.Serializer):
     isolation = IsolationAnomaly(many=True, allow_null=True, help_text=N_(
         "Transaction anomalies, starting with those that violate the weakest model; null if the history has no transactions."))
     workload = s.CharField(required=False, help_text=N_("For a recorded program: the workload whose checks these are."))
+    report = REPORT(required=False, help_text=N_("For a recorded program, see the run's report instead."))
 
 
 class ClientOperation(s.Serializer):
@@ -154,3 +157,4 @@ class JudgedHistories(s.Serializer):
     """All histories of a file."""
 
     histories = JudgedHistory(many=True)
+    report = REPORT()

@@ -12,7 +12,7 @@ hunt_new.html       GET /hunts/new/?scenario=<key>[&faulty=<twin>] or ?hunt=<uui
 
 hunt.html           GET /hunts/<uuid>/           everything written by the server; the script fetches it again while it goes on
     hunt        HUNT (presentation.py)
-    facts       FACTS (page_data.py): the same as rows, sentences and figures
+    facts       FACTS (page_data.py): what the page shows beside the report
     POST /hunts/<uuid>/cancel/               stops it
     POST /hunts/<uuid>/run/    moment        "<seed>/<at_ns>": starts a Run of that seed and shows it at that moment
 """

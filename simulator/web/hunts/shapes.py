@@ -4,6 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.web.api import shapes
+from simulator.web.api.schema import REPORT
 from simulator.web.histories.shapes import MODELS
 
 
@@ -93,6 +94,7 @@ class HuntShape(s.Serializer):
     mine = s.BooleanField()
     created = s.CharField()
     url = s.CharField()
+    report = REPORT(allow_null=True)
     raw = shapes.Free(required=False, help_text=N_("With `?raw=true`: the stored results, which the Python API reads."))
 
 

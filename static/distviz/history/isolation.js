@@ -1,4 +1,4 @@
-// Isolation results: the weakest violated level, and each anomaly with its explanation and dependency cycle.
+// Isolation results: each level, and each anomaly with its explanation and dependency cycle.
 
 import { number } from "../lib/format.js";
 import { html } from "../lib/html.js";
@@ -14,21 +14,10 @@ export function Isolation({ history, marked }) {
   const levels = history.verdicts.filter(({ model }) => isLevel(model)).reverse();
   const byId = new Map(history.operations.map((operation) => [operation.id, operation]));
   return html`<section class="isolation" aria-label=${t("Transaction isolation")}>
-    <h2>${headline(levels, history.isolation)}</h2>
     <ol class="isolation-levels" aria-label=${t("Isolation levels, weakest first")}>${levels.map(({ model, title, verdict }) => html`
       <li key=${model} class="tag plain ${TONES[verdict]}"><span aria-hidden="true">${SIGNS[verdict]}</span> ${title}<span class="visually-hidden">: ${verdictWords(verdict)}</span></li>`)}</ol>
     ${grouped(history.isolation).map((group) => html`<${Anomaly} key=${group[0].name} group=${group} byId=${byId} marked=${marked} />`)}
   </section>`;
-}
-
-/** Names the weakest violated level. `levels` are sorted weakest first. */
-function headline(levels, anomalies) {
-  const violated = levels.find(({ verdict }) => verdict === "no");
-  const cause = violated && anomalies.find(({ name }) => name === violated.anomaly);
-  if (cause) return t("{level} is violated: {anomaly}", { level: violated.title, anomaly: cause.title.toLowerCase() });
-  if (violated) return t("{level} is violated", { level: violated.title });
-  const open = levels.find(({ verdict }) => verdict === "unknown");
-  return open ? t("No violation found, but some levels are undecided") : t("Every isolation level holds");
 }
 
 /** Groups anomalies by name, in order of first appearance. */

@@ -6,17 +6,18 @@ import { upload } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { Busy, useTask } from "../controls/progress_button.js";
 import { useDrop } from "../controls/file_drop.js";
+import { VerdictCard } from "../results/report.js";
 import { History } from "./history.js";
 import { Isolation } from "./isolation.js";
 import { JudgedDesk } from "./judge_state.js";
 import { transactionExample } from "./transaction_example.js";
-import { SIGNS, verdictWords } from "./verdict_table.js";
+import { SIGNS } from "./verdict_table.js";
 
 const NOTHING_SAID = { object: "", initial: "" };
 
 function Judge({ data }) {
   const [file, setFile] = useState(null);
-  const [histories, setHistories] = useState(null);
+  const [judged, setJudged] = useState(null);
   const [wrong, setWrong] = useState(null);
   const [task, start] = useTask();
   const [said, setSaid] = useState(NOTHING_SAID);
@@ -24,7 +25,7 @@ function Judge({ data }) {
     if (!chosen) return;
     setFile(chosen);
     setSaid(told);
-    setHistories(null);
+    setJudged(null);
     if (chosen.size > data.bytes_at_most) return setWrong(t("{name} is too large to check: the limit is {size} MB.", { name: chosen.name, size: number(data.bytes_at_most / 2 ** 20) }));
     setWrong(null);
     start(t("Checking {name}", { name: chosen.name }), async (tools) => {
@@ -32,7 +33,7 @@ function Judge({ data }) {
       form.append("file", chosen);
       for (const [name, value] of Object.entries(told)) if (value !== "") form.append(name, value);
       try {
-        setHistories((await upload(data.urls.judge, form, tools)).histories);
+        setJudged(await upload(data.urls.judge, form, tools));
       } catch (error) {
         if (error.status === undefined) throw error;
         setWrong(error.message);
@@ -40,29 +41,22 @@ function Judge({ data }) {
     });
   };
   return html`<div class="stack">
-    <${Drop} choose=${choose} file=${file} may=${data.who.may_create} small=${histories !== null} />
+    <${Drop} choose=${choose} file=${file} may=${data.who.may_create} small=${judged !== null} />
     ${wrong && html`<p class="note error" role="alert">${wrong}</p>`}
     <${Busy} task=${task} />
-    ${histories && html`<${Judged} key=${file.name + file.lastModified + JSON.stringify(said)} histories=${histories} said=${said} say=${(told) => choose(file, told)} />`}
+    ${judged && html`<${Judged} key=${file.name + file.lastModified + JSON.stringify(said)} ...${judged} said=${said} say=${(told) => choose(file, told)} />`}
   </div>`;
 }
 
-function Judged({ histories, said, say }) {
+function Judged({ histories, report, said, say }) {
   const [place, setPlace] = useState(0);
   const history = histories[place];
   const desk = useMemo(() => new JudgedDesk(history), [history]);
-  const clients = new Set(history.operations.map(({ client }) => client)).size;
-  const first = history.verdicts[0];
   return html`<div class="stack judged">
-    <div class="row" role="group" aria-label=${t("History")}>
-      ${histories.length > 1 && html`<label class="judged-choice"><span>${t("{count} histories", { count: number(histories.length) })}</span>
-        <select class="select" onChange=${(event) => setPlace(Number(event.target.value))}>${histories.map((one, number_) => html`<option key=${number_} value=${number_} selected=${number_ === place}>${optionWords(one, number_)}</option>`)}</select></label>`}
-      <p role="status">${history.isolation ? t("Transactions: {transactions}. Clients: {clients}.", { transactions: number(history.operations.length), clients: number(clients) })
-        : t("Operations: {operations}. Clients: {clients}.", { operations: number(history.operations.length), clients: number(clients) })}
-        ${!history.timed && ` ${t("The file has no timestamps, so entries are drawn one millisecond apart.")}`}
-        ${history.guessed && ` ${t("The register's initial value is inferred to be {value}, because no other value is consistent with the history.", { value: JSON.stringify(history.initial) })}`}
-        ${history.expected && ` ${history.expected === first.verdict ? t("This matches the linearizability verdict recorded in the file.") : t("This differs from the linearizability verdict recorded in the file.")}`}</p>
-    </div>
+    ${histories.length > 1 && html`<label class="judged-choice"><span>${report.headline}</span>
+      <select class="select" onChange=${(event) => setPlace(Number(event.target.value))}>${histories.map((one, number_) => html`<option key=${number_} value=${number_} selected=${number_ === place}>${optionWords(one, number_)}</option>`)}</select></label>`}
+    <div role="status"><${VerdictCard} report=${history.report} /></div>
+    ${!history.timed && html`<p class="quiet-text small">${t("The file has no timestamps, so entries are drawn one millisecond apart.")}</p>`}
     ${history.isolation ? html`<${Isolation} key=${`isolation-${place}`} history=${history} marked=${desk.state.marked} />`
       : html`<${Said} history=${history} said=${said} say=${say} />`}
     <${History} key=${place} desk=${desk} />
@@ -88,9 +82,8 @@ function objectWords() {
   };
 }
 
-function optionWords({ name, verdict: overall, verdicts }, place) {
-  const { verdict, title } = verdicts.find((row) => row.verdict === overall) ?? verdicts[0];
-  return `${SIGNS[verdict]} ${name || t("History {number}", { number: number(place + 1) })}: ${title}: ${verdictWords(verdict)}`;
+function optionWords({ name, verdict, report }, place) {
+  return `${SIGNS[verdict]} ${name || t("History {number}", { number: number(place + 1) })}: ${report.headline}`;
 }
 
 function Drop({ choose, file, may, small }) {

@@ -3,6 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Busy, useTask } from "../controls/progress_button.js";
+import { VerdictCard } from "../results/report.js";
 import { isGoing } from "../stage/run_progress.js";
 import { Isolation } from "./isolation.js";
 import { Verdicts } from "./verdict_table.js";
@@ -35,8 +36,9 @@ function Judged({ desk, state, operations }) {
       <${Busy} task=${task} />${wrong && html`<p class="note error" role="alert">${wrong}</p>`}
     </div>`;
   }
-  const { verdicts, isolation } = judged.answer;
+  const { verdicts, isolation, report } = judged.answer;
   return html`<${Verdicts} answer=${judged.answer} marked=${state.marked}>
+    ${run && report && html`<${VerdictCard} report=${report} />`}
     ${run && isolation && html`<${Isolation} history=${{ operations, verdicts, isolation }} marked=${state.marked} />`}
   </${Verdicts}>`;
 }

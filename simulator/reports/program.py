@@ -1,0 +1,205 @@
+"""The reports of a test and of a hunt of a user's program."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import NotRequired, TypedDict, cast
+
+from simulator.engine.words import N_
+from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
+from simulator.maelstrom.problems import STDERR
+from simulator.maelstrom.results import OUTCOMES, PROTOCOL
+from simulator.reports import assumptions
+from simulator.reports.columns import FAILED, SUCCEEDED, UNKNOWN_OUTCOME, cell, column, value_at
+from simulator.reports.history import SEVERITIES
+from simulator.reports.hunt import SEEDS, Step, Tally, action_words, rate_sentence, timed
+from simulator.reports.model import Finding, Report, Row, Severity, Table, worst_first
+from simulator.reports.result import Result
+from simulator.reports.sentences import counted, joined, listed
+from simulator.reports.units import number, time
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase, restored
+
+HEADLINES = {YES: N_("Valid: {claim}."), NO: N_("Invalid: {claim}."), UNKNOWN: N_("No verdict: {claim}.")}
+TITLES = {YES: N_("Passed: {title}"), NO: N_("Failed: {title}"), UNKNOWN: N_("Undecided: {title}")}
+OPERATIONS = (N_("{count} operation"), N_("{count} operations"))
+FIGURES = (
+    column("operations.ok_fraction", N_("Availability"), "share", 1),
+    column("net.servers.msg_count", N_("Messages between nodes and services")),
+    column("net.servers.msgs_per_op", N_("Messages per operation"), "", -1),
+    column("net.clients.msg_count", N_("Messages with clients")),
+    column("host_lag_ms.mean", N_("Mean lag of the host"), "ms"),
+    column("host_lag_ms.p99", N_("p99 lag of the host"), "ms"),
+    column("host_lag_ms.max", N_("Maximum lag of the host"), "ms"),
+)
+STABLE_LATENCIES = {"0": N_("Minimum"), "0.5": N_("Median"), "0.95": "p95", "0.99": "p99", "1": N_("Maximum")}
+
+
+class Check(TypedDict):
+    """One check of a test. `template` and `values` are its sentence, and `conflict` has the IDs of its counterexample."""
+
+    group: str
+    model: str
+    title: str
+    verdict: str
+    template: str
+    values: dict[str, object]
+    conflict: list[int] | None
+
+
+class Operations(TypedDict):
+    """by_f: for each kind of operation, the counts by outcome."""
+
+    count: int
+    by_f: dict[str, dict[str, int]]
+
+
+class Output(TypedDict):
+    """See `Results.document` in maelstrom/results.py."""
+
+    valid: str
+    checks: list[Check]
+    warnings: list[dict[str, object]]
+    repeatable: bool | None
+    operations: Operations
+    stable_latency_ms: NotRequired[dict[str, int] | None]
+
+
+def checks_of(summary: Mapping[str, object] | None) -> list[Check]:
+    """The checks in a run's summary. There are none if the run ended before the test did."""
+    output = _output(summary)
+    return output["checks"] if output else []
+
+
+def deciding_check(summary: Mapping[str, object] | None) -> Check | None:
+    """The first check that failed, or else the first that is undecided."""
+    return next((check for verdict in (NO, UNKNOWN) for check in checks_of(summary) if check["verdict"] == verdict), None)
+
+
+def verdict_of(summary: Mapping[str, object] | None) -> str:
+    """ "yes", "no" or "unknown". A deterministic test that was not repeatable cannot pass, and neither can an unfinished one."""
+    output = _output(summary)
+    return UNKNOWN if not output or (output["repeatable"] is False and output["valid"] == YES) else output["valid"]
+
+
+def warnings_of(summary: Mapping[str, object]) -> list[Phrase]:
+    """The warnings of a test, without those that a check already quotes."""
+    output, quoted = _output(summary), [restored(dict(check)) for check in checks_of(summary)]
+    return [text for text in map(restored, output["warnings"] if output else ()) if not any(text in other for other in quoted)]
+
+
+def program_report(result: Result) -> Report:
+    """The verdict on a test. It does not use the timeline, which the command that ran the test does not have."""
+    summary, output, verdict = result.raw, _output(result.raw), verdict_of(result.raw)
+    faults, general = assumptions.faults_of(replace(result, timeline=None)), _random_faults(result.document)
+    return Report(
+        "program",
+        SEVERITIES[verdict],
+        _headline(verdict, assumptions.main_assumptions(general, faults), _claim(summary)),
+        _basis(output) if output else "",
+        tuple(assumptions.all_assumptions(general, faults)),
+        worst_first(_findings(output)) if output else (),
+        tuple(table for table in _tables(output) if table.rows) if output and output["checks"][0]["group"] != PROTOCOL else (),
+        (*warnings_of(summary), *result.warnings),
+        verdict,
+        marks=assumptions.marks(faults),
+    )
+
+
+def program_hunt_report(document: ScenarioDocument, tally: Tally, stop_at_first: bool = False) -> Report:
+    """The verdict on all seeds of a hunt. document: the test that was hunted."""
+    done, failed, undecided = tally["done"], tally["violations"], tally.get("unchecked", 0)
+    if failed:
+        verdict, claim = NO, Phrase(N_("the test failed in {count} of {seeds}"), count=number(failed), seeds=counted(done, SEEDS))
+    elif undecided < done:
+        verdict, claim = YES, Phrase(N_("no test failed in {seeds}"), seeds=counted(done - undecided, SEEDS))
+    else:
+        verdict, claim = UNKNOWN, Phrase(N_("nothing was decided in {seeds}"), seeds=counted(done, SEEDS))
+    template, general = N_("{seeds} had no verdict. A single test with these options says why."), _random_faults(document)
+    return Report(
+        "hunt",
+        SEVERITIES[verdict],
+        _headline(verdict, general, claim),
+        rate_sentence(failed, done if failed else done - undecided, stop_at_first) if verdict != UNKNOWN else "",
+        tuple(assumptions.all_assumptions(general, ())),
+        warnings=(Phrase(template, seeds=counted(undecided, SEEDS)),) if undecided else (),
+        outcome=verdict,
+    )
+
+
+def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: ScenarioDocument, test: Report) -> Report:
+    """`hunt` with the report of its minimal failing test. actions, time_limit_s: those of the failing seed before it was shrunk."""
+    steps = [cast(Step, action.document()) for action in shrunk.deeds()]
+    sizes = [counted(count, (N_("{count} action"), N_("{count} actions"))) for count in (actions, len(steps))]
+    title = Phrase(
+        N_("Seed {seed} was shrunk from {before} in {long} of load to {after} in {short}"),
+        seed=shrunk.seed,
+        before=sizes[0],
+        long=time(time_limit_s * 1e9),
+        after=Phrase(N_("random faults")) if _random_faults(shrunk) else sizes[1],
+        short=time(shrunk.config["time_limit_s"] * 1e9),
+    )
+    lines = tuple(timed(step["at_ns"], action_words(shrunk.facts, step)) for step in steps)
+    schedule = Finding("schedule", Severity.VIOLATION, title, test.basis, {"seed": shrunk.seed, "actions": len(steps)}, steps=lines)
+    return replace(hunt, findings=worst_first([*test.findings, schedule]), tables=test.tables, warnings=(*hunt.warnings, *test.warnings))
+
+
+def _output(summary: Mapping[str, object] | None) -> Output | None:
+    return cast(Output | None, summary.get("output") if summary else None)
+
+
+def _random_faults(document: ScenarioDocument) -> list[str]:
+    kinds = document.config["nemesis"]["faults"]
+    return [Phrase(N_("random faults ({kinds})"), kinds=", ".join(kinds))] if kinds else []
+
+
+def _headline(verdict: str, main: Sequence[str], claim: str) -> Phrase:
+    """It begins with Maelstrom's word for the verdict, which scripts look for."""
+    return Phrase(
+        HEADLINES[verdict], claim=Phrase(N_("with {assumptions}, {claim}"), assumptions=listed(main), claim=claim) if main else claim
+    )
+
+
+def _claim(summary: Mapping[str, object]) -> Phrase:
+    output, check = _output(summary), deciding_check(summary)
+    if not output:
+        return Phrase(N_("the recording ends before the test does"))
+    if check and check["group"] == PROTOCOL:
+        return Phrase(N_("the test ended early"))
+    if check:
+        template = N_("the check “{title}” failed") if check["verdict"] == NO else N_("the check “{title}” is undecided")
+        return Phrase(template, title=Phrase(check["title"]))
+    if verdict_of(summary) == UNKNOWN:
+        return Phrase(N_("every check passed, but the run is not repeatable"))
+    return Phrase(N_("every check passed on {operations}"), operations=counted(output["operations"]["count"], OPERATIONS))
+
+
+def _basis(output: Output) -> str:
+    operations = output["operations"]
+    counts = {outcome: number(sum(counts[outcome] for counts in operations["by_f"].values())) for outcome in OUTCOMES}
+    template = N_("Clients invoked {operations}: {ok} succeeded, {fail} failed, {info} indeterminate.")
+    repeated = Phrase(N_("A second run with the same seed gave the same output.")) if output["repeatable"] else ""
+    return joined(Phrase(template, operations=counted(operations["count"], OPERATIONS), **counts) if operations["count"] else "", repeated)
+
+
+def _findings(output: Output) -> Iterator[Finding]:
+    for check in output["checks"]:
+        title = Phrase(TITLES[check["verdict"]], title=Phrase(check["title"]))
+        stderr = tuple(str(check["values"].get(STDERR, "")).splitlines())
+        detail = joined(restored(dict(check)), Phrase(N_("Its last lines on standard error:")) if stderr else "")
+        yield Finding("check", SEVERITIES[check["verdict"]], title, detail, {"check": check["model"]}, steps=stderr)
+    if output["repeatable"] is False:
+        detail = Phrase(N_("A second run with the same seed gave different output."))
+        yield Finding("not_repeatable", Severity.UNDECIDED, Phrase(N_("The run is not repeatable")), detail)
+
+
+def _tables(output: Output) -> Iterator[Table]:
+    columns = (SUCCEEDED, FAILED, UNKNOWN_OUTCOME)
+    rows = (Row(f, tuple(map(cell, columns, map(counts.get, OUTCOMES)))) for f, counts in output["operations"]["by_f"].items())
+    yield Table("operations", Phrase(N_("Operations")), columns, tuple(rows))
+    known = tuple(figure for figure in FIGURES if value_at(output, figure.key) is not None)
+    totals = Row("", tuple(cell(figure, value_at(output, figure.key)) for figure in known))
+    yield Table("totals", Phrase(N_("Totals")), known, (totals,), transposed=True)
+    if latencies := output.get("stable_latency_ms"):
+        quantiles = tuple(column(quantile, STABLE_LATENCIES[quantile], "ms", -1) for quantile in latencies)
+        row = Row("", tuple(map(cell, quantiles, latencies.values())))
+        yield Table("stable_latency", Phrase(N_("Stable latency")), quantiles, (row,), transposed=True)
