@@ -12,6 +12,7 @@ from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.objects.kind import KINDS, recognised
 from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
 from simulator.judges.delivery.judging import GUARANTEES
+from simulator.judges.transactions.anomaly import LEVELS
 from simulator.python_api import display
 from simulator.python_api.arguments import as_json, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
@@ -21,7 +22,6 @@ from simulator.python_api.tables import Table
 from simulator.reports.history import histories_report
 from simulator.reports.model import Report
 from simulator.standalone.histories import files, verdicts
-from simulator.standalone.histories.isolation import LEVELS
 from simulator.standalone.histories.uploads import Hints, UploadedHistory, histories
 
 if TYPE_CHECKING:
@@ -46,11 +46,6 @@ class Check(Outcome):
     def ok(self) -> bool:
         """Whether every checked model holds. False also if one is undecided."""
         return all(answer["verdict"] == YES for answer in self.summary)
-
-    @property
-    def verdict(self) -> str:
-        """The headline of the report."""
-        return str(self.report.headline)
 
     @property
     def table(self) -> Table:

@@ -54,11 +54,6 @@ class Hunt(Outcome):
         return self.report.severity is Severity.OK
 
     @property
-    def verdict(self) -> str:
-        """The headline of the report."""
-        return str(self.report.headline)
-
-    @property
     def violation(self) -> Violation | None:
         """The violation that is earliest in simulated time, in the run with all the faults of its seed."""
         earliest = cast(list[Row], self.summary["earliest"])
@@ -118,13 +113,11 @@ class Hunt(Outcome):
         raise TypeError("A Hunt is neither true nor false: use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
-        return "\n".join([display.report_text(self.report), *self._hints()])
+        hint = f"\nTo reproduce it, repeat the hunt with first_seed={self.failing_seed}, seeds=1." if self.violations else ""
+        return display.report_text(self.report) + hint
 
     def _repr_html_(self) -> str:
-        return display.report_html(self.report) + "".join(f"<p>{hint}</p>" for hint in self._hints())
-
-    def _hints(self) -> list[str]:
-        return [f"To reproduce it, repeat the hunt with first_seed={self.failing_seed}, seeds=1."] if self.violations else []
+        return display.report_html(self.report)
 
 
 def hunt(

@@ -3,10 +3,18 @@
 from abc import ABC, abstractmethod
 
 from simulator.python_api.errors import InvariantViolation
+from simulator.reports.model import Report
 
 
 class Outcome(ABC):
     """A result whose `repr` is its full report."""
+
+    report: Report
+
+    @property
+    def verdict(self) -> str:
+        """The headline of the report."""
+        return str(self.report.headline)
 
     @property
     @abstractmethod

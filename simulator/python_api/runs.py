@@ -101,14 +101,9 @@ class Run(Outcome):
         return not self.violations and self.result.raw.get("served") is not False and (slo is None or slo["met"] is True)
 
     @cached_property
-    def report(self) -> Report:
+    def report(self) -> Report:  # type: ignore[override]  # a cached property can be assigned too
         """The verdict with its assumptions, findings and tables."""
         return run_report(self.result)
-
-    @property
-    def verdict(self) -> str:
-        """The headline of the report."""
-        return str(self.report.headline)
 
     @cached_property
     def metrics(self) -> Table:

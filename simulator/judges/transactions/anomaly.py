@@ -16,7 +16,15 @@ RT = "rt"
 
 READ_UNCOMMITTED, READ_COMMITTED, REPEATABLE_READ = "read-uncommitted", "read-committed", "repeatable-read"
 SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE = "snapshot-isolation", "serializable", "strict-serializable"
-MODELS = (STRICT_SERIALIZABLE, SERIALIZABLE, SNAPSHOT_ISOLATION, REPEATABLE_READ, READ_COMMITTED, READ_UNCOMMITTED)
+LEVELS = {
+    STRICT_SERIALIZABLE: N_("Strict serializable"),
+    SERIALIZABLE: N_("Serializable"),
+    SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
+    REPEATABLE_READ: N_("Repeatable read"),
+    READ_COMMITTED: N_("Read committed"),
+    READ_UNCOMMITTED: N_("Read uncommitted"),
+}
+MODELS = tuple(LEVELS)
 """Strongest first. Snapshot isolation and repeatable read are incomparable."""
 
 ABOVE_UNCOMMITTED = (READ_COMMITTED, REPEATABLE_READ, SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE)

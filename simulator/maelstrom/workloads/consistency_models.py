@@ -16,14 +16,7 @@ ALIASES = {
     "pl-2": anomaly.READ_COMMITTED,
     "pl-1": anomaly.READ_UNCOMMITTED,
 }
-TITLES = {
-    anomaly.STRICT_SERIALIZABLE: N_("Strict serializable"),
-    anomaly.SERIALIZABLE: N_("Serializable"),
-    anomaly.SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
-    anomaly.REPEATABLE_READ: N_("Repeatable read"),
-    anomaly.READ_COMMITTED: N_("Read committed"),
-    anomaly.READ_UNCOMMITTED: N_("Read uncommitted"),
-}
+TITLES = anomaly.LEVELS
 
 
 class UnsupportedModelError(ValueError):

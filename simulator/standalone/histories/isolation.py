@@ -2,33 +2,12 @@
 
 from collections.abc import Sequence
 
-from simulator.engine.words import N_
 from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
-from simulator.judges.transactions.anomaly import (
-    MODELS,
-    READ_COMMITTED,
-    READ_UNCOMMITTED,
-    REPEATABLE_READ,
-    SERIALIZABLE,
-    SNAPSHOT_ISOLATION,
-    STRICT_SERIALIZABLE,
-    TITLES,
-    Anomaly,
-    Link,
-)
+from simulator.judges.transactions.anomaly import LEVELS, MODELS, TITLES, Anomaly, Link
 from simulator.judges.transactions.judging import STEPS, judge
 from simulator.scenarios.mistake import Phrase
 from simulator.standalone.histories.sentences import sentence
-
-LEVELS = {
-    STRICT_SERIALIZABLE: N_("Strict serializable"),
-    SERIALIZABLE: N_("Serializable"),
-    SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
-    REPEATABLE_READ: N_("Repeatable read"),
-    READ_COMMITTED: N_("Read committed"),
-    READ_UNCOMMITTED: N_("Read uncommitted"),
-}
 
 
 def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> dict[str, object]:

@@ -10,11 +10,11 @@ from typing import cast
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.delivery.judging import GUARANTEES
+from simulator.judges.transactions.anomaly import LEVELS
 from simulator.reports.history import histories_report
 from simulator.reports.model import Report
 from simulator.scenarios.mistake import Mistake
 from simulator.standalone.histories import files, verdicts
-from simulator.standalone.histories.isolation import LEVELS
 from simulator.standalone.histories.uploads import Hints, UploadedHistory, histories, parse_value
 from simulator.terminal import judge_text
 from simulator.terminal.arguments import texts
