@@ -3,7 +3,7 @@
 from tests.test_tidy import ours
 from tests.tools.lint_js import checked_files, exempt_files, lint
 
-EXEMPT = 230
+EXEMPT = 218
 """Deleting an exempt file lowers this number. It never rises: new files are checked."""
 
 PLANTED = {

@@ -68,16 +68,16 @@ NOT_POOLED = N_("For a percentile these are means of each seed's own percentile,
 def experiment_tables(grid: Grid) -> Iterator[Table]:
     """The configurations, and those of the other tables that have rows."""
     metrics = metrics_of(grid) if grid.of_metrics else []
-    own = {one["key"]: column(f"metrics.{one['key']}", one["title"], one["unit"], one["better"]) for one in metrics}
+    own = {metric["key"]: column(f"metrics.{metric['key']}", metric["title"], metric["unit"], metric["better"]) for metric in metrics}
     yield _configurations(grid, own if grid.of_metrics else None)
     yield from (table for table in (_differences(grid, own or PAIRED), _loads(grid)) if table.rows)
 
 
 def brief(table: Table) -> Table:
     """The configurations with their result and four main estimates, for a narrow screen."""
-    keys = [one.key for one in table.columns]
+    keys = [of.key for of in table.columns]
     labels = keys.index(RESULT.key)
-    main = [keys.index(one.key) for one in BRIEF] if ERRORS in table.columns else range(labels + 1, table.main)[: len(BRIEF)]
+    main = [keys.index(of.key) for of in BRIEF] if ERRORS in table.columns else range(labels + 1, table.main)[: len(BRIEF)]
     shown = [*range(labels), *main, labels]
     rows = tuple(Row(row.name, tuple(replace(row.cells[index], best=False) for index in shown)) for row in table.rows)
     return replace(table, columns=tuple(table.columns[index] for index in shown), rows=rows, main=0)
@@ -94,7 +94,7 @@ def _configurations(grid: Grid, own: Mapping[str, Column] | None) -> Table:
     for cell in sorted(grid.cells, key=lambda cell: (cell.at, cell.servers or 0)) if is_shown else ():
         name, *texts = _labels(grid, cell)
         found, done = _estimates(grid, cell), cell.latency.get("done", 0)
-        values = (_figure(one, found.get(one.key), done if own else 0, (cell.number, one.key) in best) for one in figures)
+        values = (_figure(of, found.get(of.key), done if own else 0, (cell.number, of.key) in best) for of in figures)
         counts = (Cell(count, number(count)) for count in (done, cell.number))
         rows.append(Row(name, (*(Cell(text, text) for text in texts), _result(grid, cell), *values, *counts)))
     title, note = Phrase(N_("Configurations")), Phrase(POOLED if own is None else MEANS)

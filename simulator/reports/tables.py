@@ -159,9 +159,9 @@ def _cell(figure: Figure, result: Result) -> Cell:
 def _ranked(of: Column, cells: list[Cell], is_sound: Sequence[bool]) -> list[Cell]:
     """Marks the best cells, if their text differs from that of another. A few failures more or less are chance."""
     rivals = [
-        (of.better * one.value, one.text)
-        for one, sound in zip(cells, is_sound, strict=True)
-        if isinstance(one.value, int | float) and (sound or of.unit != "ms")
+        (of.better * entry.value, entry.text)
+        for entry, sound in zip(cells, is_sound, strict=True)
+        if isinstance(entry.value, int | float) and (sound or of.unit != "ms")
     ]
     if not of.better or of.unit == "yes" or len({text for _score, text in rivals}) < 2:
         return cells
@@ -169,7 +169,7 @@ def _ranked(of: Column, cells: list[Cell], is_sound: Sequence[bool]) -> list[Cel
     texts = {text for score, text in rivals if text == best[1] or (not of.unit and is_chance(abs(best[0]), abs(score)))}
     if texts == {text for _score, text in rivals}:
         return cells
-    return [replace(one, best=one.text in texts and (sound or of.unit != "ms")) for one, sound in zip(cells, is_sound, strict=True)]
+    return [replace(entry, best=entry.text in texts and (sound or of.unit != "ms")) for entry, sound in zip(cells, is_sound, strict=True)]
 
 
 def _checks(result: Result) -> Iterator[Table]:

@@ -62,7 +62,10 @@ def test_a_violation_fails_the_assertion_and_is_explained():
     run = distviz.simulate("raft-figure-8-broken")
     first = run.violations[0]
     assert (run.ok, first.invariant, first.at_ns) == (False, "leader_completeness", 4_120_000_000)
-    with pytest.raises(AssertionError, match=r"(?s)seed 1: With a planted bug.*\nInvariant leader_completeness violated at 4\.12 s: server-4 is leader in term 5"):
+    with pytest.raises(
+        AssertionError,
+        match=r"(?s)seed 1: With a planted bug.*\nInvariant leader_completeness violated at 4\.12 s: server-4 is leader in term 5",
+    ):
         run.assert_ok()
     chain = run.explain()
     assert chain["at_s"] == sorted(chain["at_s"]) and first.message in chain[-1]["event"] and "server-0 crashes." in chain["event"]

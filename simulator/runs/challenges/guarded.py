@@ -30,9 +30,9 @@ def compute_anew(run: Run, who: Who) -> Run:
 def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
     """Explain an event to `who`, by default an anonymous visitor. For a hidden bug it marks the faulty step without naming the rule."""
     found = explanation.why(run, event)
-    if not found["broken_rule"] or not hides_bug(run, who or Who()):
+    if not isinstance(rule := found["broken_rule"], dict) or not hides_bug(run, who or Who()):
         return found
-    return found | {"broken_rule": found["broken_rule"] | {"sentence": _("The missing rule would have prevented this step.")}}
+    return found | {"broken_rule": rule | {"sentence": _("The missing rule would have prevented this step.")}}
 
 
 def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, object]]:

@@ -6,7 +6,11 @@ from uuid import UUID
 
 from pydantic import JsonValue
 
+from simulator.scenarios.experiments import cell, results
 from simulator.scenarios.experiments.results import LatencyFacts, Plan
+
+result_types, LATENCIES = results, cell.LATENCIES
+"""REST derives its shapes from these."""
 
 Record = Mapping[str, object]
 """The result of one replication; see scenarios/experiments/replication.py and metric_replication.py."""

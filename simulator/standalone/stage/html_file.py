@@ -33,7 +33,10 @@ MAX_BLOCKS = 1_800_000
 
 STYLES = (
     "vendor/uplot.css",
-    *(f"distviz/style/{name}.css" for name in ("base", "charts", "report", "stage", "story", "spacetime", "judge", "sharing", "stage_small")),
+    *(
+        f"distviz/style/{name}.css"
+        for name in ("base", "charts", "report", "stage", "story", "spacetime", "judge", "sharing", "stage_small")
+    ),
 )
 """The base stylesheet, then those of templates/_stage_styles.html."""
 

@@ -37,7 +37,7 @@ class Viewer:
     def report(self, runs: Sequence[RunData]) -> JsonObject | None:
         """The REPORT of one run or of the lanes of a comparison; None until all have ended."""
         report = report_of(runs, [self.run(run) for run in runs])
-        return report and report.document()
+        return report.document() if report else None
 
     def redact(self, value: Value, item: RunData | ComparisonData) -> Value:
         """The part of `value`, a text or JSON about `item`, that this viewer may see."""

@@ -44,5 +44,6 @@ def lanes_of(runs: Sequence[RunData], shown: Sequence[JsonObject]) -> Lanes | No
 
 def report_of(runs: Sequence[RunData], shown: Sequence[JsonObject]) -> Report | None:
     """The report of one run, or of the lanes of a comparison."""
-    lanes = lanes_of(runs, shown)
-    return lanes and (comparison_report(lanes) if runs[1:] else run_report(lanes.results[0]))
+    if not (lanes := lanes_of(runs, shown)):
+        return None
+    return comparison_report(lanes) if runs[1:] else run_report(lanes.results[0])

@@ -70,7 +70,7 @@ def percentiles_ms(histogram: Histogram) -> Percentiles:
     """The mean and the percentiles of a histogram of nanoseconds."""
     if not histogram.count:
         return dict.fromkeys(("mean", *PERCENTILES))
-    return {"mean": histogram.mean / MS} | {name: histogram.quantile(share) / MS for name, share in PERCENTILES.items()}
+    return {"mean": histogram.mean / MS, **{name: histogram.quantile(share) / MS for name, share in PERCENTILES.items()}}
 
 
 def _users(state: State) -> UsersReport:

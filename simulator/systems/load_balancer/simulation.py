@@ -14,7 +14,7 @@ from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.parts.balancing.strategies import Strategy, named
 from simulator.parts.load import laws
-from simulator.systems.load_balancer import deferral, export, graceful_stop, queues, span, standby
+from simulator.systems.load_balancer import deferral, export, graceful_stop, queues, server_states, span
 from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RATE, STATES, effects
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
@@ -24,7 +24,7 @@ from simulator.systems.load_balancer.kernel.event_loop import EVENTS_AT_ONCE
 from simulator.systems.load_balancer.kernel.proxy_state import recorded_sources
 from simulator.systems.load_balancer.kernel.workspace import addresses, load_kernel
 from simulator.systems.load_balancer.layout import (
-    CHANGED, DISCIPLINES, FINISHED, HEAP_FULL, OK, OUTCOMES, POOL_FULL, ROWS_AT_ONCE, TABLE_STALE, TOTAL, State,
+    CHANGED, FINISHED, HEAP_FULL, OK, OUTCOMES, POOL_FULL, ROWS_AT_ONCE, TABLE_STALE, TOTAL, State,
 )
 from simulator.systems.load_balancer.recorder import Recorder
 from simulator.systems.load_balancer.summary import over_time, summary
@@ -243,7 +243,7 @@ class LoadBalancer:
         """The visible state, complete, as JSON."""
         totals, in_system = self.state.outcomes[TOTAL], int(self.cells["in_system"])
         return {
-            "servers": self._servers(),
+            "servers": server_states.keyframe(self.state),
             "balancers": balancer_arrays.keyframe(self),
             "rate_factor": float(self.cells["factor"]),
             "totals": {"sent": int(totals.sum()) + in_system} | dict(zip(OUTCOMES[1:], totals[1:].tolist(), strict=False)),
@@ -390,16 +390,3 @@ class LoadBalancer:
             self.trace.block("requests", self.state.rows[:count], count)
             self.recorder.take(self.state.rows[:count])
             self.cells["rows"] = 0
-
-    def _servers(self) -> list[dict]:
-        nodes = self.state.nodes
-        names = ("speed", "slots", "limit", "queued", "free", "discipline", "stops", "warm", "episode")
-        columns = zip(map(effects.condition, nodes), *(nodes[name].tolist() for name in names),
-                      self.state.in_flight.sum(axis=0).tolist(), strict=True)
-        return [{
-            "id": f"server-{index}", "state": state, "slow": slow, "speed": speed, "slots": slots,
-            "queue_limit": None if limit < 0 else limit, "known_down": known_down, "queue": queued,
-            "busy": slots - free, "in_flight": in_flight, "discipline": DISCIPLINES[discipline], "stops": stops,
-            "cold": warm, "episode": episode, **standby.flags(nodes[index]),
-        } for index, ((state, slow, known_down), speed, slots, limit, queued, free, discipline, stops, warm, episode,
-                      in_flight) in enumerate(columns)]

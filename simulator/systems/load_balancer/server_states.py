@@ -1,0 +1,20 @@
+"""The servers as a keyframe shows them."""
+
+from simulator.systems.load_balancer import standby
+from simulator.systems.load_balancer.actions import effects
+from simulator.systems.load_balancer.layout import DISCIPLINES, State
+
+
+def keyframe(state: State) -> list[dict[str, object]]:
+    """The visible state of each server."""
+    nodes = state.nodes
+    names = ("speed", "slots", "limit", "queued", "free", "discipline", "stops", "warm", "episode")
+    columns = zip(nodes, *(nodes[name].tolist() for name in names), state.in_flight.sum(axis=0).tolist(), strict=True)
+    servers = []
+    for index, (node, speed, slots, limit, queued, free, discipline, stops, warm, episode, in_flight) in enumerate(columns):
+        condition, slow, known_down = effects.condition(node)
+        server = {"id": f"server-{index}", "state": condition, "slow": slow, "speed": speed, "slots": slots}
+        server |= {"queue_limit": None if limit < 0 else limit, "known_down": known_down, "queue": queued, "busy": slots - free}
+        server |= {"in_flight": in_flight, "discipline": DISCIPLINES[discipline], "stops": stops, "cold": warm, "episode": episode}
+        servers.append(server | standby.flags(node))
+    return servers
