@@ -112,3 +112,16 @@ def test_an_embed_has_no_controls(page):
     page.goto(f"/embed/compare/{made['id']}/?t=4.5")
     expect(page.locator(".lane-head h2")).to_have_text(["Round robin", "Random"])
     expect(page.locator(".lane-head button, .add-strategy")).to_have_count(0)
+
+
+@pytest.mark.proof
+def test_results_repeat_the_lanes_and_the_crash_with_other_seeds(page):
+    comparison = open_comparison(page, RANDOM)
+    page.get_by_role("tab", name="Results").click()
+    report = page.request.get(f"/api/comparisons/{comparison['id']}/report/").json()
+    expect(page.locator(".report-verdict h2")).to_have_text(report["headline"])
+    page.get_by_role("button", name="Repeat with 10 seeds").click()
+    expect(page.locator(".repeats h3")).to_contain_text("of 10 seeds")
+    expect(page.locator(".repeats li")).to_have_text(["Round robin", "Random"])
+    page.get_by_role("link", name="Open the experiment").click()
+    expect(page.locator(".report-verdict")).to_contain_text("server-1 down")

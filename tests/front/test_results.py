@@ -108,7 +108,7 @@ def test_a_read_only_stage_uses_its_page_data_and_offers_no_repeats(page, site):
     report = fake.report(fake.first[0]["id"]) | {"headline": "From the page's data."}
     open_results(page, site, fake, read_only=True, reports={fake.first[0]["id"]: report})
     assert_shows(page, report)
-    expect(page.get_by_role("region", name="Could this be luck?")).to_have_count(0)
+    expect(page.get_by_role("region", name="Does it hold with other seeds?")).to_have_count(0)
 
 
 @pytest.mark.proof
@@ -127,11 +127,11 @@ def test_repeats_start_in_place_and_are_found_again(page, site):
 
     fake.repeats = answer
     open_results(page, site, fake)
-    card = page.get_by_role("region", name="Could this be luck?")
+    card = page.get_by_role("region", name="Does it hold with other seeds?")
     card.get_by_role("button", name="Repeat with 10 seeds").click()
     expect(card).to_contain_text("20 % simulated")
     repeats |= {"state": "done", "report": report}
-    expect(card).to_contain_text(re.compile("holds in 10 of 10.*455 ± 18.*1 ± 1.*clear difference", re.DOTALL))
+    expect(card).to_contain_text(re.compile("holds in 10 of 10.*455 ± 18.*1.0 ± 1.0.*clear difference", re.DOTALL))
     open_results(page, site, fake)
     expect(card.get_by_role("link", name="Open the experiment")).to_have_attribute("href", repeats["url"])
     assert posted == [{"comparison": fake.comparison["id"]}]

@@ -1,6 +1,6 @@
 // The small chart of a finding: a line, bars, events or confidence intervals, with a series for each lane and direct labels.
 
-import { brief, number, percent, quantity, roundStep, span, three, timeStep, timeTick } from "../lib/format.js";
+import { brief, fixed, number, percent, quantity, roundStep, span, three, timeStep, timeTick } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
@@ -19,7 +19,7 @@ export function FindingChart({ chart, lanes, marks = [], finding = {}, bare = fa
   const series = chart.series.map((one) => ({ ...one, ...lanes[one.lane], ...((bare || lanes.length < 2) && { title: "" }) }));
   const { height, content, labels } = KINDS[chart.kind]({ chart, series, width, finding, marks });
   return html`<figure class="report-chart" ref=${box}>
-    ${!bare && html`<figcaption>${chart.title}</figcaption>`}
+    ${!bare && chart.title !== finding.title && html`<figcaption>${chart.title}</figcaption>`}
     <svg width=${width} height=${height} role="img" aria-label=${t("{what}: {counts}.", { what: chart.title, counts: labels.join(t("; ")) })}>${content}</svg>
   </figure>`;
 }
@@ -113,16 +113,17 @@ function line(given) {
   return { height: HEIGHT, content, labels: curves.map(({ full }) => full) };
 }
 
-/** Each label is as near to the end of its curve as it can be without covering another label or, if possible, a curve. */
+/** Each label is as near to the end of its curve as it can be without covering one, if possible. They keep the order of the ends. */
 function endLabels(curves, bottom) {
-  const [taken, points] = [[], curves.flatMap(({ known }) => known)];
-  return curves.toSorted((a, b) => a.end[1] - b.end[1]).map(({ end, text, colour }) => {
+  const points = curves.flatMap(({ known }) => known);
+  let y = TOP - 6 - LINE_HEIGHT;
+  return curves.toSorted((a, b) => a.end[1] - b.end[1]).map(({ end, text, colour }, index) => {
     const right = Math.max(end[0] - 8, widthOf(text));
     const below = points.filter(([x]) => x > right - widthOf(text) && x < right + 4);
-    const cost = (y) => Math.abs(y - 4 - end[1]) + (y > end[1] ? 6 : 0) + (below.some(([, at]) => at > y - 13 && at < y + 6) ? 60 : 0)
-      + (taken.some((other) => Math.abs(other - y) < LINE_HEIGHT) ? 1000 : 0);
-    taken.push(multiples(TOP - 6, bottom - 5, 1).reduce((best, y) => (cost(y) < cost(best) ? y : best)));
-    return label(right, taken.at(-1), text, colour, "end");
+    const cost = (at) => Math.abs(at - 4 - end[1]) + (at > end[1] ? 6 : 0) + (below.some(([, point]) => point > at - 13 && point < at + 6) ? 40 : 0);
+    const places = multiples(y + LINE_HEIGHT, bottom - 5 - LINE_HEIGHT * (curves.length - 1 - index), 1);
+    y = places.reduce((best, at) => (cost(at) < cost(best) ? at : best), y + LINE_HEIGHT);
+    return label(right, y, text, colour, "end");
   });
 }
 
@@ -180,6 +181,15 @@ function events(given) {
   return { height: bottom + BOTTOM, content, labels: series.map((one, index) => named(one, texts[index])) };
 }
 
+/** A plain mean has as many decimals as its margin. */
+function intervalText([mean, low, high], unit) {
+  const margin = (high - low) / 2;
+  if (!(margin > 0)) return valueText(mean, unit);
+  if (unit === "share" || unit in NS || mean >= 1e6) return `${valueText(mean, unit)} ± ${valueText(Number(margin.toPrecision(2)), unit)}`;
+  const decimals = margin >= 10 ? 0 : Math.min(6, Math.max(1, -Math.floor(Math.log10(margin))));
+  return quantity(`${fixed(mean, decimals)} ± ${fixed(margin, decimals)}`, unit);
+}
+
 /** The values of a series are [mean, low, high]. */
 function intervals(given) {
   const { chart: { unit }, series, width } = given;
@@ -192,8 +202,7 @@ function intervals(given) {
   const high = low + most - least + 2 * margin;
   const x = linear(low, high, left + 6, width - RIGHT);
   const ticks = ticksOf(low, high, Math.max(2.5, (width - left) / 70), values).map((value) => [x(value), valueText(value, unit)]);
-  const texts = series.map(({ values: [mean, from, to] }) => (to > from
-    ? `${valueText(mean, unit === "1/s" ? "" : unit)} ± ${valueText(Number(((to - from) / 2).toPrecision(2)), unit)}` : valueText(mean, unit)));
+  const texts = series.map((one) => intervalText(one.values, unit));
   const mark = (one, index) => {
     if (!Number.isFinite(one.values[0])) return label(left + 6, y(index) + 4, texts[index], one.colour);
     const [mean, from, to] = [0, 1, 2].map((at) => x(one.values[at] ?? one.values[0]));

@@ -1,4 +1,4 @@
-// "Could this be luck?": starts the repeats of a run or comparison with other seeds, and shows their progress and their report.
+// "Does it hold with other seeds?": starts the repeats of a run or comparison with other seeds, and shows their progress and their report.
 
 import { percent } from "../lib/format.js";
 import { html, useEffect, useState } from "../lib/html.js";
@@ -39,9 +39,9 @@ export function RepeatsCard({ source, colours }) {
   const report = repeats?.report;
   const invitation = source.run ? t("This is one run. Repeat it with the same configuration and actions, but other random seeds.")
     : t("This is one run of each lane. Repeat them with the same actions, but other random seeds.");
-  return html`<section class="report-card repeats" aria-label=${t("Could this be luck?")}>
+  return html`<section class="report-card repeats" aria-label=${t("Does it hold with other seeds?")}>
     <div class="repeats-head">
-      <div role="status"><h3>${report?.headline ?? t("Could this be luck?")}</h3><p>${report?.basis ?? invitation}</p></div>
+      <div role="status"><h3>${report?.headline ?? t("Does it hold with other seeds?")}</h3><p>${report?.basis ?? invitation}</p></div>
       ${report || isGoing(repeats) ? html`<a class="report-link" href=${repeats.url}>${t("Open the experiment")}</a>`
         : html`<button type="button" class="button primary" disabled=${isBusy} onClick=${() => send(ask("POST", REPEATS, source))}>${t("Repeat with 10 seeds")}</button>`}
     </div>

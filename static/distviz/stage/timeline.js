@@ -138,6 +138,7 @@ function useHead(desk, track) {
   useEffect(() => effect(() => {
     const t_ns = desk.cursor.value;
     const element = track.current;
+    if (!element) return; // Results has no timeline, and an effect outlasts its element by a frame
     const head = element.querySelector(".timeline-head");
     const share = shareOf(desk.span.value, t_ns);
     head.style.left = `${100 * share}%`;
@@ -205,7 +206,7 @@ function useDrawing(desk, track, entries) {
     return () => stops.forEach((stop) => stop());
   }, stores);
   useEffect(() => {
-    if (size[0] > 0) entries.value = draw(track.current.querySelector("canvas"), size, lanes, theme, desk);
+    if (size[0] > 0 && track.current) entries.value = draw(track.current.querySelector("canvas"), size, lanes, theme, desk);
   }, [size, theme, version, span, ...stores]);
 }
 
