@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import ceil, floor, log10
 
-from simulator.engine.clock import MS
+from simulator.engine.clock import MS, S
 from simulator.engine.timeline import BURST_GAP_WINDOWS, Burst, Stall
 from simulator.engine.words import N_
 from simulator.judges.service import HANG_FACTOR
@@ -22,6 +22,8 @@ LONG_OUTAGE = 0.1
 """Of the run. A protocol may pause for less, for example during an election."""
 MIN_FAILURES = 3
 """Fewer failures in a row may be chance."""
+MISSING_SUCCESSES = 30
+"""A period in which this many successes are expected, and none occurs, is no chance."""
 CRASH_REASONS = {"crashed", "refused", "lost", "no_server", "no_instance"}
 LONG_OPERATIONS = ("federated_learning", "sharded_files", "edge")
 """In these systems an operation may take far longer than the others, so only failures show that there is no progress."""
@@ -74,11 +76,14 @@ def _stall(result: Result) -> Stall | None:
 
     def counts(stall: Stall) -> bool:
         length_ns, limit_ns = stall["until_ns"] - stall["from_ns"], result.latency_limit_ns
+        is_faulty = any(action.at_ns <= stall["until_ns"] for action in result.actions)
+        if is_faulty and result.is_load and stall["from_ns"] and result.totals.ok * length_ns >= MISSING_SUCCESSES * result.end_ns:
+            limit_ns = min(limit_ns, S)  # the fault may have raised the median, on which the limit is based
         if length_ns < limit_ns or stall["until_ns"] <= result.start_ns:
             return False
-        is_faulty = any(action.at_ns <= stall["until_ns"] for action in result.actions)
         if result.document.system in LONG_OPERATIONS:
-            return stall["failed"] >= MIN_FAILURES or (is_faulty and not stall["ended"] and length_ns >= 3 * limit_ns)
+            is_waiting = not stall["ended"] and result.totals.pending > 0
+            return stall["failed"] >= MIN_FAILURES or (is_faulty and is_waiting and length_ns >= 3 * limit_ns)
         least_ns = limit_ns if is_faulty else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
         return stall["failed"] >= MIN_FAILURES or stall["pending_ns"] >= max(least_ns, 0.8 * length_ns)
 

@@ -49,7 +49,9 @@ def facts_of(result: Result) -> list[Fact]:
     """Everything worth saying about a run, worst first. There is at least one fact."""
     facts = [*_violations(result), *(load_facts(result) if result.is_load else ()), *system_facts(result), *client_facts(result)]
     facts += further_load_facts(result) if result.is_load else ()
-    passed = _keeps_up(result, facts) if result.is_load else _no_violation(result, facts)
+    passed = [*(_keeps_up(result, facts) if result.is_load else _no_violation(result, facts))]
+    is_said = not any(fact.severity.is_problem for fact in facts)  # the pass then includes what was achieved
+    facts = [fact for fact in facts if not (is_said and passed and fact.quantity is passed[-1].quantity and fact.severity is Severity.OK)]
     return sorted([*passed, *facts], key=lambda fact: fact.severity.rank)
 
 

@@ -33,10 +33,6 @@ SUPPORT = {
 """For a red status, the kinds of finding of which the report must have one. Any problem supports the other red ones."""
 COORDINATION = re.compile(r"Outage: (there is no leader|no quorum|the leader, \S+ cannot reach a quorum|no master is active)")
 """These are about the servers. The report has a finding only if clients noticed, or if the run ends that way."""
-WRONG_REPORTS = {
-    "slow link": "The report misses almost 2 s without a success.",
-    "hdfs-balancer": "The report finds an outage that does not end, but the only client was removed.",
-}
 
 
 def lasts(finding: Finding) -> bool:
@@ -93,7 +89,7 @@ def assert_contrast_agrees(page, site, runs: list[Recorded]) -> str:
 
 
 @pytest.mark.proof_rows("hung database")
-@pytest.mark.parametrize("name", [name for name in CASES if name not in WRONG_REPORTS])
+@pytest.mark.parametrize("name", CASES)
 def test_status_agrees_with_the_report_of_a_failure(page, site, name):
     assert_consistent(page, site, recorded(CASES[name][0]))
 
@@ -110,7 +106,7 @@ def test_requests_lost_to_the_home_pages_crash_are_not_an_overload(page, site):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key", [key for key in library.builtin() if key not in WRONG_REPORTS])
+@pytest.mark.parametrize("key", library.builtin())
 def test_status_agrees_with_the_report_after_random_actions(page, site, key):
     document = library.builtin()[key]
     assert_consistent(page, site, recorded(key, random_journal(document, document.seed)))
