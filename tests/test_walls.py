@@ -15,7 +15,7 @@ from tests.tools.modules_js import breaches
 
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
-FLOORS = ("terminal", "programs", "python_api", "web", "runs", "standalone", "reports", "importers", "scenarios", "maelstrom",
+FLOORS = ("former", "terminal", "programs", "python_api", "web", "runs", "standalone", "reports", "importers", "scenarios", "maelstrom",
           "systems", "judges", "parts", "engine")
 PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 
@@ -69,6 +69,7 @@ def test_a_sound_house_passes(house):
     ("simulator/engine/up.py", "import simulator.systems.ring\n", "Imports point down only"),
     ("simulator/systems/up.py", "from simulator.scenarios import *\n", "Imports point down only"),
     ("simulator/runs/up.py", "def late():\n    from simulator import web\n", "Imports point down only"),
+    ("simulator/terminal/up.py", "import simulator.former\n", "Imports point down only"),
     ("simulator/cellar/__init__.py", "", "Imports point down only"),
     ("simulator/web/launch.py", "import simulator.programs\n", "Imports point down only"),
     ("simulator/maelstrom/launch.py", "import subprocess\n", "Time and chance"),

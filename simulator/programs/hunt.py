@@ -11,6 +11,7 @@ from simulator.maelstrom.definition import maelstrom_system
 from simulator.maelstrom.nemesis import schedule
 from simulator.maelstrom.phases import longest_ns
 from simulator.maelstrom.results import AVAILABILITY, PROGRESS, TARGETS
+from simulator.moved import forward
 from simulator.programs.host import Logging
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.recorded_run import scenario_of
@@ -22,6 +23,8 @@ from simulator.reports.hunt import Step
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts import minimization
 from simulator.scenarios.hunts.search import search
+
+forward(__name__, "simulator.former.checks")
 
 KEY = "maelstrom_program"
 """The system that starts the program. It exists only in the process of a hunt, and in the workers that it forks."""

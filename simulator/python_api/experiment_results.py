@@ -19,7 +19,6 @@ from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.reports.experiment import experiment_report
-from simulator.reports.experiment_tables import brief
 from simulator.reports.model import Report
 from simulator.scenarios.experiments.plan import cell_document
 from simulator.scenarios.experiments.results import WorstSeed
@@ -94,12 +93,7 @@ class Experiment:
     @cached_property
     def overview(self) -> Table:
         """The main estimates of each configuration as text, with their 95 % intervals."""
-        whole = self.report.tables[0]
-        table, columns = brief(whole), {"cell": [row.cells[-1].value for row in whole.rows]}
-        rows = ([row.name, *(cell.text for cell in row.cells)] for row in table.rows)
-        for title, *texts in zip([table.head, *(column.title for column in table.columns)], *rows, strict=True):
-            columns[f"{title} [{len(columns)}]" if title in columns else str(title)] = [*map(str, texts)]
-        return Table(columns)
+        return experiment_tables.overview_of(self.report.tables[0])
 
     def chart(self, metric: str | None = None) -> str:
         """An SVG image of `metric`, such as "mean_ms". The default is p99 latency, a system's first metric, or a sizing's result."""

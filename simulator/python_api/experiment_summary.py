@@ -6,6 +6,7 @@ from typing import NotRequired, TypedDict, cast
 
 from pydantic import JsonValue
 
+from simulator.moved import forward
 from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.notebook_systems import engine_version
 from simulator.scenarios.document import ScenarioDocument
@@ -14,6 +15,8 @@ from simulator.scenarios.experiments.results import Probe as Probe  # a released
 from simulator.scenarios.recordings.recording import Recording
 from simulator.standalone.advice.warnings import grid_warnings
 from simulator.standalone.experiments import results
+
+forward(__name__, "simulator.former.python_api")
 
 
 class AxisValue(TypedDict):

@@ -5,11 +5,15 @@ from dataclasses import dataclass
 from statistics import fmean
 from typing import cast
 
+from simulator.moved import forward
 from simulator.python_api.experiment_summary import Summary
 from simulator.python_api.tables import Table
-from simulator.reports.experiment_tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES
+from simulator.reports import model
+from simulator.reports.experiment_tables import BRIEF, FURTHER_ESTIMATES, MAIN_ESTIMATES, brief
 from simulator.scenarios.experiments.results import LatencyPoint, MetricPoint, PairedDifference, Position
 from simulator.standalone.experiment_report.labels import shown_in
+
+forward(__name__, "simulator.former.python_api")
 
 Row = dict[str, object]
 DIFFERENCE_COLUMNS = ("a", "b", "metric", "difference", "half", "seeds", "p", "significant", "a_mean", "b_mean")
@@ -46,6 +50,16 @@ def quantities(summary: Summary, cells: Table) -> dict[str, Quantity]:
         name = f"{of.key.partition('.')[2]}_ms" if of.unit == "ms" else of.key
         known[name] = Quantity(name, of.title, *(("requests/s", 1) if of.unit == "1/s" else shown_in(of.unit)))
     return known | {name: Quantity(name, name) for name in cells.columns if f"{name}_half" in cells.columns and name not in known}
+
+
+def overview_of(whole: model.Table) -> Table:
+    """The main estimates in a report's table of configurations, as text."""
+    table = brief(whole)
+    columns: dict[str, list[object]] = {"cell": [int(row.cells[-1].value or 0) for row in whole.rows]}
+    rows = ([row.name, *(cell.text for cell in row.cells)] for row in table.rows)
+    for title, *texts in zip([table.head, *(column.title for column in table.columns)], *rows, strict=True):
+        columns[f"{title} [{len(columns)}]" if title in columns else str(title)] = [*map(str, texts)]
+    return Table(columns)
 
 
 def differences(summary: Summary) -> Table:

@@ -48,14 +48,21 @@ def engine_version(document: Mapping[str, object]) -> str:
     return f"{ENGINE_VERSION}+{sha256(repr(list(parts)).encode()).hexdigest()}"[: folder.MAX_VERSION_LENGTH]
 
 
-def export_systems() -> bytes:
-    """This program's systems for `import_systems`. One that uses something that cannot be pickled is left out with a warning."""
+def export_systems(only: str | None = None) -> bytes:
+    """This program's systems for `import_systems`, or `only` the one with that key.
+
+    If a system uses something that cannot be pickled, DistvizError is raised for `only`. Otherwise it is left out with a warning.
+    """
     pickled = []
     for key, definition in _own().items():
+        if only not in (None, key):
+            continue
         try:
             pickled.append(_pickled(definition))
         except (pickle.PicklingError, TypeError, AttributeError, ValueError, RuntimeError) as error:
             message = f'The system "{key}" cannot be sent to another process, because it uses a global that cannot be copied: {error}.'
+            if only:
+                raise DistvizError(message, "system") from None
             warnings.warn(message, RuntimeWarning, stacklevel=2)
     return pickle.dumps((sys.path, pickled))
 

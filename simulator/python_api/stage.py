@@ -9,11 +9,15 @@ from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from simulator.moved import forward
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.standalone.stage.lanes import MAX_TRACE_BYTES, play_lane, stage_file
+from simulator.standalone.stage.lanes import MAX_TRACE_BYTES, stage_file
+from simulator.standalone.stage.lanes import play_lane as play_inputs  # `play_lane` was released here with other arguments
 
 if TYPE_CHECKING:
     from simulator.python_api.scenarios import Scenario
+
+forward(__name__, "simulator.former.python_api")
 
 MAX_LANES = 4
 MAX_INLINE_BYTES = 4_000_000
@@ -45,7 +49,7 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
         raise DistvizError("The lanes of a stage must have the same system and duration.", "lanes")
     with user_errors():
         max_bytes = MAX_TRACE_BYTES // len(lanes)
-        played = [play_lane(lane.inputs, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
+        played = [play_inputs(lane.inputs, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
         raise DistvizError(
             "The stage cannot show this run, because the system's code has changed or is not deterministic. Simulate it again.", "system"

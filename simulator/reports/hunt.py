@@ -131,9 +131,8 @@ def rate_sentence(violations: int, seeds: int, stop_at_first: bool = False) -> P
     return Phrase(template, rate=percent(violations / seeds), low=low, high=high)
 
 
-def schedule_advice(search: Search) -> str:
+def schedule_advice(shrinking: Shrinking | None, stop_at_first: bool) -> str:
     """What to do about a fault schedule that is long or may not be minimal; otherwise empty."""
-    shrinking = search.shrinking
     if shrinking and shrinking["state"] == "exhausted":
         problem = N_("Shrinking stopped at its limit of {count} attempts, so this schedule may not be minimal.")
     elif shrinking and shrinking["state"] == "done" and len(shrinking["actions"]) > LONG_SCHEDULE:
@@ -141,7 +140,7 @@ def schedule_advice(search: Search) -> str:
     else:
         return ""
     template = N_("For a shorter one, {how}: the earliest violation among many seeds usually needs fewer actions.")
-    how = N_("do not stop at the first failing seed") if search.stop_at_first else N_("hunt over more seeds")
+    how = N_("do not stop at the first failing seed") if stop_at_first else N_("hunt over more seeds")
     return joined(Phrase(problem, count=shrinking["tried"]), Phrase(template, how=Phrase(how)))
 
 
@@ -252,7 +251,7 @@ def _warnings(search: Search) -> Iterator[str]:
     if 0 < search.checked < done:
         template = N_("{count} of {seeds} could not be checked: {reason}.")
         yield Phrase(template, count=number(done - search.checked), seeds=counted(done, SEEDS), reason=unchecked_reason(search.model))
-    yield schedule_advice(search)
+    yield schedule_advice(search.shrinking, search.stop_at_first)
 
 
 def _tables(search: Search) -> Iterator[Table]:

@@ -94,7 +94,7 @@ def program_report(result: Result) -> Report:
     return Report(
         "program",
         SEVERITIES[verdict],
-        _headline(verdict, assumptions.main_assumptions(general, faults), _claim(summary)),
+        _headline(verdict, assumptions.main_assumptions(general, faults), claim_of(summary)),
         _basis(output) if output else "",
         tuple(assumptions.all_assumptions(general, faults)),
         worst_first(_findings(output)) if output else (),
@@ -159,7 +159,8 @@ def _headline(verdict: str, main: Sequence[str], claim: str) -> Phrase:
     )
 
 
-def _claim(summary: Mapping[str, object]) -> Phrase:
+def claim_of(summary: Mapping[str, object]) -> Phrase:
+    """The clause of the headline."""
     output, check = _output(summary), deciding_check(summary)
     if not output:
         return Phrase(N_("the recording ends before the test does"))

@@ -14,8 +14,9 @@ from simulator.reports.model import Cell, Finding, Report, Row, Severity, Table
 from simulator.reports.sentences import Statement, capitalised, clause_of, joined, listed
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.questions import faults, guesses, plan
+from simulator.scenarios.questions import faults, plan
 from simulator.scenarios.questions.answers import Answer, Case, Result
+from simulator.scenarios.questions.guesses import AS_DRAWN, KINDS, Guess
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import lasting_faults
@@ -107,15 +108,18 @@ def guess_range(document: ScenarioDocument, question: Question, found: Results) 
     """Names the guesses, if there are any. Once all variants are known, it gives their results or says that they agree."""
     if Task() not in found or not (guessed := plan.guesses_of(document, question)):
         return None
-    by_kind = {
-        guesses.KINDS[option]: [name for name, other in guessed if guesses.KINDS[other] == guesses.KINDS[option]] for _, option in guessed
-    }
+    results = _variants(question, found)
+    return range_sentence(guessed, results if len(results) > len(plan.variants(document, question)) else None)
+
+
+def range_sentence(guesses: list[Guess], results: Mapping[int, Result] | None) -> Phrase:
+    """The same from the result of each variant. `results` is None while some are missing."""
+    by_kind = {KINDS[option]: [name for name, other in guesses if KINDS[other] == KINDS[option]] for _, option in guesses}
     groups = [Phrase(GUESSES[kind][0], names=_some(names)) for kind, names in by_kind.items()]
     named = reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), groups)
-    results, variants = _variants(question, found), plan.variants(document, question)
-    if not variants or len(results) <= len(variants):
+    if results is None or len(results) == 1:
         return Phrase(N_("The answer may depend on guessed values: {guesses}."), guesses=named)
-    if all(_agree(results[guesses.AS_DRAWN], result) for result in results.values()):
+    if all(_agree(results[AS_DRAWN], result) for result in results.values()):
         return Phrase(N_("The answer does not depend on the guessed values ({guesses})."), guesses=named)
     ends = [
         Phrase(
@@ -123,7 +127,7 @@ def guess_range(document: ScenarioDocument, question: Question, found: Results) 
             change=listed(Phrase(GUESSES[kind][variant]) for kind in by_kind),
             result=results[variant]["text"],
         )
-        for variant in variants
+        for variant in sorted(results.keys() - {AS_DRAWN})
     ]
     return Phrase(N_("The answer depends on guessed values: {guesses}. {variants}"), guesses=named, variants=joined(*ends))
 

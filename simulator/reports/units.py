@@ -8,7 +8,7 @@ from simulator.scenarios.mistake import Phrase
 UNKNOWN = Phrase(N_("n/a"))
 _TIME_UNITS = ((3_600_000, 2, "h"), (60_000, 10, "min"), (1000, 1, "s"), (1, 0.1, "ms"))
 """The unit in ms, how many of it a duration must reach to use it, and its symbol."""
-_NOISE = 1e-9
+NOISE = 1e-9
 """An interval this small beside its mean is rounding error."""
 _BYTE_PREFIXES = ("", "k", "M", "G", "T", "P")
 
@@ -95,7 +95,7 @@ def estimate(mean: float | None, half: float | None, unit: str = "", signed: boo
     if mean is None:
         return UNKNOWN
     sign, unit = "−" if mean < 0 else "+" if signed and mean else "", "share" if unit == "yes" else unit
-    if not half or half <= _NOISE * abs(mean):
+    if not half or half <= NOISE * abs(mean):
         return sign + (quantity(abs(mean), unit) if unit == "ms" else _with_unit(number(abs(mean) * _scale(unit)), unit))
     if unit == "ms" and max(abs(mean), half) >= 1000:
         mean, half, unit = mean / 1000, half / 1000, "s"

@@ -43,8 +43,8 @@ class Aftermath(NamedTuple):
     facts: dict[str, object]
     waiting: NDArray[np.int64]
     failing: NDArray[np.int64]
-    growing: bool
-    late_successes: float
+    growing: bool = False
+    late_successes: float = 0
 
 
 class Recovery(TypedDict):

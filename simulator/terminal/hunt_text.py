@@ -34,7 +34,7 @@ def lines(found: dict, search: Search):
     if told(small["breach"]) != told(worst):
         yield f"violation with only the minimal schedule: {told(small['breach'])} (at {small['breach']['at_ns'] / 1e9:.9f} s)"
     actions, attempts = counted(len(small["schedule"]), "action"), counted(small["tried"], "attempt")
-    if advice := schedule_advice(search):
+    if advice := schedule_advice(search.shrinking, search.stop_at_first):
         yield f"{'shrinking incomplete' if small['state'] == 'exhausted' else 'long schedule'}: {advice}"
     yield f"minimal schedule: {len(small['actions'])} of {actions}, after {attempts}"
     for action in small["actions"]:

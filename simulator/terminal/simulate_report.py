@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple, cast
 
+from simulator.moved import forward
 from simulator.terminal.process import INPUT_OPTIONS, command_line, flags
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen
@@ -12,6 +13,8 @@ if TYPE_CHECKING:
     from simulator.reports.model import Report
     from simulator.standalone.advice.simulation_advice import Advice
     from simulator.standalone.inputs.simulation_inputs import Inputs
+
+forward(__name__, "simulator.former.terminal")
 
 
 class Finished(NamedTuple):
@@ -42,7 +45,7 @@ def run(inputs: "Inputs", progress: Progress) -> Finished:
     return Finished(inputs, summary | corrected_sentences(result), advice, run_report(result), playing.told if inputs.programs else [])
 
 
-def report(screen: Screen, options: Mapping[str, object], finished: Finished) -> str:
+def report_text(screen: Screen, options: Mapping[str, object], finished: Finished) -> str:
     """The report, what the inputs were, and the commands to try next. `options` is the command line."""
     from simulator.terminal import advice_report
     from simulator.terminal.page import Page, Styled

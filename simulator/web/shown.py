@@ -8,6 +8,7 @@ from typing import Any
 from django.urls import reverse
 from django.utils.translation import get_language
 
+from simulator.moved import forward
 from simulator.runs import Mistake, access, service
 from simulator.standalone import told
 from simulator.standalone.advice.changes import comparison_changes
@@ -20,6 +21,8 @@ from simulator.runs.runs.presentation import ownership
 from simulator.standalone.stage.page_data import Viewer
 from simulator.standalone.stage.run_json import comparison_json, system_json
 from simulator.standalone.words import translated
+
+forward(__name__, "simulator.former.web")
 
 log = logging.getLogger(__name__)
 

@@ -152,3 +152,5 @@ def test_global_that_cannot_be_pickled_is_named(cell):
     assert "<iframe" in distviz.simulate("token_ring", BUGGY)._repr_html_()
     with pytest.warns(RuntimeWarning, match="token_ring"):
         export_systems()
+    with pytest.raises(distviz.DistvizError, match="token_ring"):
+        export_systems(only="token_ring")

@@ -19,6 +19,7 @@ from simulator.standalone import codec
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.single_flight import SingleFlight
 from simulator.standalone.stage.bundle import bundle_payloads
+from simulator.standalone.stage.data import EPOCH as EPOCH  # a released name
 from simulator.standalone.stage.data import RunData, fixed_id, prepare
 from simulator.standalone.stage.lanes import play_lane
 from simulator.standalone.stage.page_data import beat_times_ns

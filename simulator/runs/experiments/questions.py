@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping
 from typing import TypeVar, cast
 
+from simulator.moved import forward
 from simulator.runs import Phrase
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
@@ -12,6 +13,8 @@ from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import Lab
 from simulator.standalone.told import kept
+
+forward(__name__, "simulator.former.runs")
 
 KIND = "question"
 

@@ -20,6 +20,7 @@ from django.utils import timezone
 from simulator.engine.action import Action
 from simulator.engine.system import system_named
 from simulator.engine.words import N_
+from simulator.moved import forward
 from simulator.runs import Phrase
 from simulator.standalone import codec
 from simulator.runs.announce import announce
@@ -45,6 +46,8 @@ from simulator.standalone.stage.summary import stage_summary
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.document import parse
+
+forward(__name__, "simulator.former.runs")
 
 ATTEMPTS_AT_MOST = 10
 """Starts without a new Segment, after which a Run is believed to kill its workers."""

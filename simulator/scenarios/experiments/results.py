@@ -4,6 +4,10 @@ from typing import Literal, NotRequired, TypedDict
 
 from pydantic import JsonValue
 
+from simulator.moved import forward
+
+forward(__name__, "simulator.former.latency")
+
 Position = list[int | None]
 """An index into the values of each axis; None on the axis that varies."""
 

@@ -2,7 +2,10 @@
 
 from collections.abc import Mapping
 
+from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
+
+forward(__name__, "simulator.former.checks")
 
 
 def has_invariants(document: ScenarioDocument) -> bool:

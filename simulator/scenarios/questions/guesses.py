@@ -2,9 +2,12 @@
 
 from dataclasses import replace
 
+from simulator.moved import forward
 from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.trials import Trial
 from simulator.systems.architecture.config import Config
+
+forward(__name__, "simulator.former.questions")
 
 AS_DRAWN, WORSE, BETTER = range(3)
 

@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import NamedTuple, TypedDict, cast
 
 from simulator.engine.words import N_
+from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions import guesses, mitigations, what_if
@@ -15,6 +16,8 @@ from simulator.scenarios.questions.recovery_setup import Setup, lasting_of, on_s
 from simulator.scenarios.questions.sizing import size, sized_option
 from simulator.scenarios.questions.trials import Lab, Trial, situation
 from simulator.systems.architecture.config import Config
+
+forward(__name__, "simulator.former.questions")
 
 RECOVERY = "recovery"
 TITLES = {

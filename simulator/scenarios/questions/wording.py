@@ -5,7 +5,10 @@ from math import floor, log10
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
+from simulator.moved import forward
 from simulator.scenarios.mistake import Phrase
+
+forward(__name__, "simulator.former.questions")
 
 ROUND_STEPS = (1, 2, 5, 10)
 

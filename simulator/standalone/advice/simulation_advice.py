@@ -11,6 +11,7 @@ from simulator.reports.language import LANGUAGES, override
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.trace_calibration import calibration_report
 from simulator.scenarios.warnings import setup_warnings
+from simulator.standalone.advice.warnings import REFUSED_SHOWN as REFUSED_SHOWN  # a released name
 from simulator.standalone.advice.warnings import as_phrase, change_warnings, execution_warnings, reading_warnings, scenario_warnings
 from simulator.standalone.inputs.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.standalone.told import ADVICE, said

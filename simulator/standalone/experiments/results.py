@@ -5,6 +5,7 @@ from typing import cast
 
 from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
+from simulator.moved import forward
 from simulator.reports.experiment import experiment_report, headlines
 from simulator.reports.experiment_grid import Configuration, Grid
 from simulator.reports.experiment_sizing import size_sentence
@@ -26,6 +27,8 @@ from simulator.standalone.experiments.data import CellData, ExperimentData
 from simulator.standalone.experiments.kinds import kind_of
 from simulator.standalone.experiments.slots import probes
 from simulator.standalone.told import in_language, said, with_log_warnings
+
+forward(__name__, "simulator.former.experiment_kinds")
 
 FORMAT = "distviz-experiment/1"
 

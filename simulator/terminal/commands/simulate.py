@@ -14,7 +14,7 @@ from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import INPUT_OPTIONS
-from simulator.terminal.simulate_report import Finished, report, run
+from simulator.terminal.simulate_report import Finished, report_text, run
 
 
 class Command(TerminalCommand):
@@ -97,7 +97,7 @@ class Command(TerminalCommand):
         if self.options["json"]:
             return finished, simulation_text.as_json(inputs, finished.summary, finished.advice, finished.report)
         if self.screen.is_terminal:
-            return finished, report(self.screen, self.options, finished)
+            return finished, report_text(self.screen, self.options, finished)
         return finished, simulation_text.as_lines(finished.summary, finished.advice, finished.report)
 
     def _shorten_traceback(self, error: Exception) -> None:

@@ -4,9 +4,12 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import PolymorphicProxySerializer
 from rest_framework import serializers as s
 
+from simulator.moved import forward
 from simulator.standalone.experiments.data import result_types as results
 from simulator.web.api import shapes
 from simulator.web.api.typed_shapes import shape_of
+
+forward(__name__, "simulator.former.web")
 
 
 def either(name: str, of_latencies: type[s.Serializer], of_metrics: type[s.Serializer], **more: bool) -> s.Serializer:

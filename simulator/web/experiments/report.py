@@ -7,7 +7,7 @@ from simulator.runs.models import Experiment
 from simulator.standalone.experiment_report.report import render, request_body
 from simulator.web import shown
 
-forward(__name__, "simulator.standalone.experiment_report.report")
+forward(__name__, "simulator.standalone.experiment_report.report", "simulator.former.web")
 
 
 def html(row: Experiment, who: Who) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from django.urls import reverse
 
+from simulator.moved import forward
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
@@ -12,6 +13,8 @@ from simulator.standalone.stage.page_data import read_only_data
 from simulator.standalone.words import in_language
 from simulator.web import shown
 from simulator.web.system_modules import system_module
+
+forward(__name__, "simulator.former.web")
 
 ANONYMOUS = Who()
 """A viewer without an account, a session or the right to create objects."""
