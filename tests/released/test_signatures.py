@@ -5,15 +5,21 @@ import inspect
 import pytest
 
 from tests.released.release import HERE, RELEASES
+from tests.released.removed import NAMES, is_removed
 from tests.released.signatures import changed_call, incompatibility, recorded
 
 
 @pytest.mark.quick_rows(RELEASES[-1])
 @pytest.mark.parametrize("name", RELEASES)
 def test_released_calls_still_work(name):
-    signatures = recorded(HERE / name)
+    signatures = {path: parameters for path, parameters in recorded(HERE / name).items() if not is_removed(path)}
     assert len(signatures) > 500
     assert {path: reason for path, parameters in signatures.items() if (reason := incompatibility(path, parameters))} == {}
+
+
+def test_removed_names_were_released_and_are_gone():
+    assert NAMES - {path for name in RELEASES for path in recorded(HERE / name)} == set()
+    assert [path for path in NAMES if not incompatibility(path, None)] == []
 
 
 @pytest.mark.parametrize("name", RELEASES[RELEASES.index("6212eb7e") :])
