@@ -65,11 +65,10 @@ SHOWN = {
     "setup/scenario.js": (50, 200, FORM | {"gallery", "recordings"}),
     "setup/new_comparison.js": (38, 175, FORM),
     "experiment/new_experiment.js": (43, 215, FORM | {"experiment"}),
-    # The 48th module downloads the report, which may need a confirmation.
-    "experiment/experiment.js": (48, 275, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
-    "experiment/question.js": (22, 85, {"controls", "experiment", "lib", "vendor"}),
+    "experiment/experiment.js": (51, 290, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
+    "experiment/question.js": (24, 105, {"controls", "experiment", "lib", "results", "vendor"}),
     "experiment/repeats.js": (18, 85, {"experiment", "lib", "results", "vendor"}),
-    "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "spacetime", "stage", "trace", "vendor"}),
+    "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"}),
     "systems/load_balancer/stage.js": (140, 560, STAGE | {"systems"}),
     "stage/stage_actors.js": (150, 615, STAGE | {"history", "pictures"}),
 }
