@@ -252,7 +252,7 @@ def _learning(result: Result) -> Iterator[Fact]:
     best_ns, best = max(result.gauge("accuracy"), key=lambda reading: reading[1], default=(0, 0))
     evidence = {"accuracy": accuracy, "rounds": rounds}
     if not rounds:
-        yield Fact("learning", FAILURE, Phrase(N_("no round finished")), quantity, Phrase(N_("no finished round")), evidence=evidence)
+        yield Fact("learning", FAILURE, Phrase(N_("no round finished")), quantity, Phrase(N_("only unfinished rounds")), evidence=evidence)
     elif accuracy < best - FALLEN:
         claim = Phrase(N_("accuracy fell from {best} to {share}"), best=percent(best), share=share)
         label, window = Phrase(N_("an accuracy that falls to {share}"), share=share), (best_ns, result.end_ns)
@@ -285,7 +285,7 @@ def _job(result: Result) -> Iterator[Fact]:
 def _choice(result: Result) -> Iterator[Fact]:
     chosen_ms, quantity = result.metric("chosen_ms"), _quantity(result, "learned", "learned")
     if not result.metric("values"):
-        yield Fact("choice", FAILURE, Phrase(N_("no value was chosen")), quantity, Phrase(N_("no chosen value")))
+        yield Fact("choice", FAILURE, Phrase(N_("no value was chosen")), quantity, Phrase(N_("an undecided value")))
     elif chosen_ms is not None and result.metric("values") == 1:
         claim = Phrase(N_("a value was chosen after {time}"), time=time(chosen_ms * MS))
         yield Fact("choice", Severity.OK, claim, quantity, evidence={"ms": chosen_ms})
@@ -295,7 +295,7 @@ def _leaderless(result: Result) -> Iterator[Fact]:
     """At the end, and for longer than an election takes."""
     since_ns = max((at_ns for at_ns, leaders in result.gauge("leaders") if leaders), default=0)
     if result.timeline and result.end_ns - since_ns >= max(result.latency_limit_ns, 2 * result.window_ns):
-        claim, label = Phrase(N_("the run ended without a leader")), Phrase(N_("no leader at the end"))
+        claim, label = Phrase(N_("the run ended without a leader")), Phrase(N_("a missing leader at the end"))
         detail = Phrase(N_("There was one at {time}."), time=time(since_ns)) if since_ns else ""
         quantity = _quantity(result, "leaders", "leaders")
         yield Fact("no_leader", FAILURE, claim, quantity, label, detail=detail, window=(since_ns, result.end_ns))

@@ -23,9 +23,9 @@ def as_json(inputs: "Inputs", summary: Summary, advice: "Advice", report: "Repor
 
 
 def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None) -> str:
-    """The verdicts and single figures. Tables are only in the JSON."""
+    """The verdicts and single figures. Tables are only in the JSON. The report comes last, so that released lines keep their places."""
     reported = [f"verdict: {report.headline}", *(f"finding: {finding.title}" for finding in report.findings)] if report else []
-    lines = [*_verdicts(summary), *advice.beside_verdicts(), *reported, *_classes(summary), *_found(summary), *_lines(summary)]
+    lines = [*_verdicts(summary), *advice.beside_verdicts(), *_classes(summary), *_found(summary), *_lines(summary), *reported]
     return "\n\n".join(["\n".join(lines), *advice.sections])
 
 

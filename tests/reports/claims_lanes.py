@@ -132,12 +132,12 @@ def _violation(_context: None, sentence: str) -> Problem:
     return _yes(lambda trace: claims_systems.violated(trace, sentence))
 
 
-@has("no leader at the end")
+@has("a missing leader at the end")
 def _no_leader(_context: None) -> Problem:
     return _yes(lambda trace: all(stop < inf for _start, stop in claims_systems.leaderships(trace)))
 
 
-@has("no chosen value")
+@has("an undecided value")
 def _no_value(_context: None) -> Problem:
     return _yes(lambda trace: claims_systems.chosen_ns(trace) is None)
 

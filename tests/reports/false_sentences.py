@@ -151,8 +151,8 @@ COMPARISONS = {
         "“Mean data age” is 1 ms in every lane",
         "<0> does best on “Mean data age”, with 1 ms against 2 ms in <1>",
     ],
-    "multi_paxos": ["<0> has no leader at the end", "<0> has a violation of “Agreement: at most one command is chosen per slot”"],
-    "paxos": ["<0> has no chosen value", "5 invariants were checked over 1 events in 4 s"],
+    "multi_paxos": ["<0> has a missing leader at the end", "<0> has a violation of “Agreement: at most one command is chosen per slot”"],
+    "paxos": ["<0> has an undecided value", "5 invariants were checked over 1 events in 4 s"],
     "replicated_log": [
         "<0> has 2 offline partitions for a while",
         "<0> has 1 offline partition",

@@ -34,6 +34,10 @@ class Playing:
         """As Playing.summary."""
         return {"events": self.events, "digest": self.digest()}
 
+    def timeline(self):
+        """As Playing.timeline."""
+        return None
+
     def _past(self, until_ns):
         """What a keyframe depends on: all that was done before."""
         done = [action for action in self._facts["journal"] if action["at_ns"] < until_ns]

@@ -60,7 +60,7 @@ def test_ways_to_name_lanes(words, alone):
 
 
 def test_a_lane_without_progress_is_not_called_good():
-    assert "! Fixed retry interval: No invariant violated (5 checked). No operation succeeded" in flat(shown("compare", "paxos-duel"))
+    assert "! “Fixed retry interval” has an undecided value, and “Randomised backoff” does not." in flat(shown("compare", "paxos-duel"))
 
 
 @pytest.mark.proof

@@ -61,7 +61,7 @@ def test_every_page_can_switch_the_language(client, address):
 def test_the_browser_gets_its_catalogue(client):
     script = client.get("/jsi18n/", headers=CHINESE).content.decode()
     catalogue, _end = json.JSONDecoder().raw_decode(script.split("const newcatalog = ", 1)[1])
-    assert catalogue["throughput"] == "吞吐量"
+    assert catalogue["Results"] == "结果"
     assert catalogue["Latency"] == "延迟"
 
 

@@ -21,7 +21,7 @@ _timelines: SingleFlight[UUID, Timeline | None] = SingleFlight(4)
 def complete(run: Run) -> None:
     """Simulate `run` again if it lacks a timeline, today's engine computed it, and it is short enough. Otherwise its totals must do."""
     facts = find_system(run.document["system"])
-    if run.state != State.DONE or not run.summary or TIMELINE in run.summary or facts is None or facts.replays_program:
+    if run.state != State.DONE or "events" not in (run.summary or {}) or TIMELINE in run.summary or facts is None or facts.replays_program:
         return
     if run.engine_version == engine_of(run.document) and run.summary["events"] <= worker.MEASURED_AT_MOST[facts.kernel]:
         with suppress(Mistake, NotCompiled):

@@ -90,7 +90,7 @@ ORIGINS = {
     "crash that is over": (
         behind_app(external(1)),
         ((2, "crash", "ext-0"), (6, "restart", "ext-0")),
-        "100 % of the failures occurred while instances of ext were down.",
+        "100 % of the failures are calls to ext that reached no running instance or were lost in a crash.",
     ),
     "pause that is over": (
         behind_app(external(1), IMPATIENT, threads=None),
