@@ -162,6 +162,8 @@ def conditions(result: Result) -> list[str]:
     config, found = result.document.config, []
     if config.get("faulty", "none") != "none":
         found.append(N_("a planted bug"))  # unnamed, because a challenge may ask for it
+    if result.document.system == "federated_learning" and (config.get("attack") or {}).get("attackers"):
+        found.append(N_("poisoning clients"))
     if _has_nemesis(result):
         found.append(N_("random faults"))
     if result.raw.get("guess_note"):
@@ -171,12 +173,14 @@ def conditions(result: Result) -> list[str]:
 
 
 def main_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:
-    """Those that fit into a headline. If there are too many faults, the user's latest one is named, or else one that lasts."""
+    """Those that fit into a headline. If there are too many faults, the user's latest are named, or else one that lasts."""
     if len(faults) <= MAX_IN_HEADLINE:
         return [*general, *(fault.text for fault in faults)]
-    named = next((fault for fault in reversed(faults) if fault.by_user), None) or next(iter(lasting(faults)), None)
-    named = named or next((fault for fault in faults if fault.kind in STATES), faults[0])
-    return [*general, named.text, Phrase(N_("{count} other faults or changes"), count=number(len(faults) - 1))]
+    named = [fault for fault in faults if fault.by_user][-MAX_IN_HEADLINE:] or lasting(faults)[:1]
+    named = named or [next((fault for fault in faults if fault.kind in STATES), faults[0])]
+    others = [fault.text for fault in faults if fault not in named]
+    rest = [Phrase(N_("{count} other faults or changes"), count=number(len(others)))] if others[1:] else others
+    return [*general, *(fault.text for fault in named), *rest]
 
 
 def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:

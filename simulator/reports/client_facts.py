@@ -8,6 +8,7 @@ from simulator.engine.timeline import BURST_GAP_WINDOWS, Burst, Stall
 from simulator.engine.words import N_
 from simulator.judges.service import HANG_FACTOR
 from simulator.reports import quantities
+from simulator.reports.assumptions import WORKLOAD
 from simulator.reports.columns import FAILURE_REASONS, column
 from simulator.reports.facts import LASTING, Fact
 from simulator.reports.model import Severity
@@ -71,6 +72,12 @@ def client_facts(result: Result) -> Iterator[Fact]:
         yield from _hanging(result)
 
 
+def has_client_fault(result: Result, since_ns: int = 0) -> bool:
+    """Whether something was done to a client, which may be why it stopped sending."""
+    faults = (action for action in result.actions if action.at_ns >= since_ns and action.kind not in WORKLOAD)
+    return any(fault.target.startswith(("client-", "producer-")) for fault in faults)
+
+
 def _stall(result: Result) -> Stall | None:
     """The period without a success that lasts to the end, or else the longest."""
 
@@ -82,8 +89,10 @@ def _stall(result: Result) -> Stall | None:
         if length_ns < limit_ns or stall["until_ns"] <= result.start_ns:
             return False
         if result.document.system in LONG_OPERATIONS:
-            is_waiting = not stall["ended"] and result.totals.pending > 0
-            return stall["failed"] >= MIN_FAILURES or (is_faulty and is_waiting and length_ns >= 3 * limit_ns)
+            is_waiting = not stall["ended"] and (
+                result.totals.pending or (stall["failed"] and not has_client_fault(result, stall["until_ns"]))
+            )
+            return stall["failed"] >= MIN_FAILURES or bool(is_faulty and is_waiting and length_ns >= min(3 * limit_ns, result.end_ns / 3))
         least_ns = limit_ns if is_faulty else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
         return stall["failed"] >= MIN_FAILURES or stall["pending_ns"] >= max(least_ns, 0.8 * length_ns)
 
@@ -94,12 +103,15 @@ def _stall(result: Result) -> Stall | None:
 def _outage(result: Result, stall: Stall) -> Fact:
     from_ns, until_ns = stall["from_ns"], stall["until_ns"] if stall["ended"] else result.end_ns
     values = {"unit": units(result), **interval(from_ns, until_ns)}
+    failed = Phrase(N_("In that time, {units} failed or timed out."), units=units(result, stall["failed"])) if stall["failed"] else ""
     if stall["ended"]:
         claim = Phrase(N_("no {unit} succeeded from {start} to {end}"), **values)
+        detail = joined(failed, Phrase(N_("Service resumed afterwards.")))
+    elif result.timeline and result.timeline["ok"][-1]:
+        claim = Phrase(N_("no {unit} succeeded after {start}"), **values)
+        detail = joined(failed, Phrase(N_("Service had not resumed when the run ended.")))
     else:
-        has_succeeded = result.timeline and result.timeline["ok"][-1]
-        claim = Phrase(N_("no {unit} succeeded after {start}") if has_succeeded else N_("no {unit} succeeded"), **values)
-    failed = Phrase(N_("In that time, {units} failed or timed out."), units=units(result, stall["failed"])) if stall["failed"] else ""
+        claim, detail = Phrase(N_("no {unit} succeeded"), **values), ""
     is_brief = stall["ended"] and not result.is_load and until_ns - from_ns < LONG_OUTAGE * result.end_ns
     return Fact(
         "outage",
@@ -108,7 +120,7 @@ def _outage(result: Result, stall: Stall) -> Fact:
         quantities.successes(result.is_load),
         Phrase(N_("an outage of {time}") if stall["ended"] else N_("an outage that does not end"), time=time(until_ns - from_ns)),
         (until_ns - from_ns) * (1 if stall["ended"] else LASTING),
-        joined(failed, Phrase(N_("Service resumed afterwards.") if stall["ended"] else N_("Service had not resumed when the run ended."))),
+        detail,
         {"failed": stall["failed"], "ended": stall["ended"]},
         (from_ns, until_ns),
         (from_ns + stall["until_ns"]) // 2 if stall["ended"] else stall["until_ns"],
@@ -170,7 +182,8 @@ def _is_ongoing(result: Result, burst: Burst) -> bool:
 
 
 def _severity(result: Result, failed: int) -> Severity:
-    return Severity.FAILURE if failed >= max(MIN_FAILURES, SERIOUS[result.is_load] * result.totals.sent) else Severity.WARNING
+    is_serious = failed >= max(MIN_FAILURES, SERIOUS[result.is_load] * result.totals.sent) or not result.totals.ok
+    return Severity.FAILURE if is_serious else Severity.WARNING
 
 
 def _label(result: Result, failed: int) -> Phrase:
@@ -183,8 +196,8 @@ def _reasons(result: Result) -> str:
     """Why they failed. The outcomes of an architecture include those of attackers, and are then left out."""
     if result.totals.unknown:
         forms = (
-            N_("The outcome of {count} is unknown: it may have taken effect."),
-            N_("The outcome of {count} is unknown: they may have taken effect."),
+            N_("Of these, {count} has an unknown outcome: it may have taken effect."),
+            N_("Of these, {count} have an unknown outcome: they may have taken effect."),
         )
         return counted(result.totals.unknown, forms)
     outcomes = {} if "users" in result.summary else result.summary.get("outcomes", {})

@@ -175,7 +175,8 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
     outcome = f"{problem.worst.subject} in {sorted(problem.affected)}"
     spared = free or problem.spared
     if problem.worst.severity is not Severity.VIOLATION and (prices := [*_prices(lanes, problem, spared, decisive[1:])]):
-        sides = clauses(affected, listed(clause for price in prices for clause in price.clauses))
+        costs = listed(clause for price in prices for clause in price.clauses)
+        sides = Phrase(N_("{first}, but {second}"), first=affected, second=costs)
         if others := [lane for lane in spared if not any(lane in price.lanes for price in prices)]:
             template = N_("{sides}; {lanes} have none of these") if others[1:] else N_("{sides}; {lanes} has none of these")
             claim: str = Phrase(template, sides=sides, lanes=lanes.named(others)) if free else sides
@@ -187,15 +188,19 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
         first = Phrase(N_("{lanes} keep up") if keeping[1:] else N_("{lanes} keeps up"), lanes=lanes.named(keeping))
         second = _do_not(lanes, problem.affected)
         return Conclusion(clauses(first, second) if keeping[1:] else listed([first, second]), outcome)
-    return Conclusion(clauses(affected, _do_not(lanes, free) if free else _have(lanes, problem, [[*problem.facts][-1]])), outcome)
+    return Conclusion(
+        clauses(affected, _do_not(lanes, free) if free else _have(lanes, problem, [lane for lane in problem.facts if lane in spared])),
+        outcome,
+    )
 
 
 def _prices(lanes: Lanes, problem: Problem, spared: Sequence[int], others: Sequence[Problem]) -> Iterator[Price]:
-    """For each spared lane, the worst problem that it has more of than the affected one. Else a figure in which they all are worse."""
-    left = list(spared)
+    """For each spared lane, the worst problem that it has more of than the affected ones. Else a figure in which they all are worse."""
+    left, rivals = list(spared), [lane for lane in problem.facts if lane not in spared]
     for other in others:
         is_milder_form = problem.worst.kind == "growing" and other.worst.kind in SYMPTOMS
-        if not is_milder_form and (paying := [lane for lane in other.facts if lane in left and other.is_worse(lane, problem.lane)]):
+        paying = [lane for lane in other.facts if lane in left and all(other.is_worse(lane, rival) for rival in rivals)]
+        if paying and not is_milder_form:
             left = [lane for lane in left if lane not in paying]
             yield Price(_each_has(lanes, other, paying), other.worst.subject, paying)
     ranking = next(iter(lanes.rankings), None)
@@ -239,7 +244,7 @@ def _each_has(lanes: Lanes, problem: Problem, which: Sequence[int]) -> list[str]
         label = problem.facts[first].label
         if any(problem.facts[lane].label != label for lane in others):
             return Phrase(N_("{lane} has {what} (much like {others})"), lane=lanes.names[first], what=label, others=lanes.named(others))
-        return Phrase(N_("{lane} have {what}") if others else N_("{lane} has {what}"), lane=lanes.named([first, *others]), what=label)
+        return Phrase(N_("{lane} each have {what}") if others else N_("{lane} has {what}"), lane=lanes.named([first, *others]), what=label)
 
     return [clause(*group) for group in groups]
 

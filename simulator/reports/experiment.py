@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from functools import reduce
 from typing import cast
 
+from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.experiment_grid import Claim, Grid
@@ -105,5 +106,7 @@ def _basis(grid: Grid) -> str:
     ran = Phrase(
         N_("Based on {replications} of {time} in {cells}."), replications=replications, time=time(grid.document.duration_ns), cells=cells
     )
-    pilots = Phrase(N_("Pilot runs are not counted.")) if grid.plan.get("warm_up_s", 0) is None else ""
-    return joined(ran, pilots, Phrase(RANKING) if not grid.of_metrics and (grid.answer or {}).get("points") else "")
+    warm_up_s = 0 if grid.of_metrics else grid.plan.get("warm_up_s", 0)
+    warm_up = Phrase(N_("That includes a warm-up of {time}, which is not measured."), time=time(warm_up_s * S)) if warm_up_s else ""
+    pilots = Phrase(N_("Pilot runs and warm-ups are not counted.")) if warm_up_s is None else ""
+    return joined(ran, warm_up, pilots, Phrase(RANKING) if not grid.of_metrics and (grid.answer or {}).get("points") else "")

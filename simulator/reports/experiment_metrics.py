@@ -31,7 +31,9 @@ def metric_claims(grid: Grid) -> Iterator[Claim]:
     for metric in metrics:
         key, title = metric["key"], _title(metric)
         if lacking := [cell for cell in grid.cells if (_estimate(cell, key) or {"count": 0})["count"] < cell.metrics["done"]]:
-            text = Phrase(N_("{metric} has no value for some seeds {where}"), metric=title, where=grid.where(lacking))
+            some, none = N_("{metric} has no value for some seeds {where}"), N_("{metric} has no value for any seed {where}")
+            has_some = any((_estimate(cell, key) or {"count": 0})["count"] for cell in lacking)
+            text = Phrase(some if has_some else none, metric=title, where=grid.where(lacking))
             yield Claim("lacking", Severity.WARNING if metric is metrics[0] else Severity.NOTE, text, metric=key)
         elif not points:
             text = Phrase(N_("{metric} is {mean} on average"), metric=title, mean=_mean(grid.cells[0], metric))

@@ -29,7 +29,7 @@ def sizing_claims(grid: Grid, target: SizingTarget) -> Iterator[Claim]:
     severity, text = _overall(grid, target, best)
     yield Claim("sizing", severity, text, evidence={"servers": best["servers"] if best else None})
     for size in grid.sizes:
-        if size["over"]:
+        if size["over"] and (grid.sizes[1:] or best):  # otherwise it repeats the overall result
             text = at_place(grid.place(size["at"]), _result(target, size))
             yield Claim("size", Severity.NOTE, text, leads=False, detail=_notes(size), evidence={"servers": size["servers"]})
 

@@ -119,6 +119,12 @@ def history_report(history: History, judged: Judged, guessed: bool = False, expe
         template = N_("{claim}, but no write succeeded") if evidence.reads else N_("{claim}, but no read succeeded")
         claim, severity = Phrase(template, claim=claim), Severity.WARNING
         warnings.append(Phrase(NO_WRITE if evidence.reads else NO_READ))
+    elif severity is Severity.OK and (unseen := next((count for kind, count, _ in anomaly_counts(judged) if kind == "unseen"), 0)):
+        forms = (
+            N_("{claim}, but {count} acknowledged record was never read"),
+            N_("{claim}, but {count} acknowledged records were never read"),
+        )
+        claim = counted(unseen, forms, claim=claim)
     basis, found = _basis(history, evidence), verdicts.get("linearizable")
     if expected and found == expected:
         basis = joined(basis, Phrase(N_("This matches the linearizability verdict recorded in the file.")))
@@ -200,7 +206,7 @@ def _claim(history: History, verdicts: Mapping[str, str]) -> Phrase:
         template = N_("{count} stronger models")
     else:
         named = [model for model in models if not any(model in IMPLIED.get(other, ()) for other in models)]
-        template = N_("{count} weaker models")
+        template = N_("{count} models that it implies") if len(named) == 1 else N_("{count} models that they imply")
     others = len(models) - len(named)
     names = [Phrase(NAMES[model]) for model in (named if others > 1 else models)]
     claim = Phrase(CLAIMS[verdict], models=listed([*names, Phrase(template, count=others)] if others > 1 else names))

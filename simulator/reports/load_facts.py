@@ -7,7 +7,7 @@ from typing import NamedTuple
 from simulator.engine.clock import S
 from simulator.engine.timeline import Backlog, Queue
 from simulator.engine.words import N_
-from simulator.judges import messages, objective, service, stability
+from simulator.judges import messages, objective, service
 from simulator.reports import quantities
 from simulator.reports.client_facts import SERIOUS, THERE_WERE, has_queue_at_end, units
 from simulator.reports.columns import UTILISATION, column, value_at
@@ -53,7 +53,7 @@ def load_facts(result: Result) -> Iterator[Fact]:
         yield _still_queued(result, *_worst(ongoing))
     elif not result.summary["stable"]:  # it grew until a fault stopped it
         yield _still_queued(result, max(reversed(result.queues), key=lambda queue: queue["lengths"][-1]), None)
-    if passed := [pair for pair in backlogs if pair not in ongoing]:
+    if passed := [pair for pair in backlogs if pair not in ongoing and not any(_is_part_of(pair[1], other) for _queue, other in ongoing)]:
         yield _overload(result, *_worst(passed))
 
 
@@ -93,7 +93,9 @@ def failed_during(result: Result, from_ns: int, until_ns: int) -> int:
 
 def _growing(result: Result, found: Growth | None) -> Fact:
     if found is None:
-        exceeds = result.timeline and result.summary.get("stability_template") in (stability.OVERLOAD, stability.ONE_SERVER)
+        from simulator.judges.stability import ONE_SERVER, OVERLOAD  # loads NumPy, which the report of a protocol does not need
+
+        exceeds = result.timeline and result.summary.get("stability_template") in (OVERLOAD, ONE_SERVER)
         claim = Phrase(N_("the load exceeds the capacity") if exceeds else N_("a queue keeps growing"))
         quantity = quantities.queue_length(result.queues[0]["name"], result.end_ns) if result.queues else quantities.successes(True)
         return Fact("growing", Severity.FAILURE, claim, quantity, Phrase(N_("a growing queue")), detail=result.sentence("stability") or "")
@@ -114,11 +116,17 @@ def _growing(result: Result, found: Growth | None) -> Fact:
             Phrase(N_("Serving them would take about {time}."), time=time(length / served * S, 2))
             if _is_steady(result, found) and served
             else "",
+            _exceeds_pending(result, length, queue),
             result.sentence("bottleneck_sentence") or (result.sentence("stability") if is_general else ""),
         ),
         evidence={"place": name, "per_s": rate, "queued": length},
         window=(found.from_ns, found.until_ns),
     )
+
+
+def _exceeds_pending(result: Result, length: int, queue: Queue) -> str:
+    explanation = N_("A queue counts every call, including retries, abandoned calls and those that the totals leave out.")
+    return Phrase(explanation) if length > result.totals.pending and not queue.get("holds_messages") else ""
 
 
 def _is_steady(result: Result, found: Growth) -> bool:
@@ -138,6 +146,11 @@ def _length(result: Result, queue: Queue, at_peak: bool = False) -> Quantity:
 def _worst(backlogs: list[tuple[Queue, Backlog]]) -> tuple[Queue, Backlog]:
     """The largest. All queues together count only if no single one holds more than half of their requests."""
     return max(backlogs, key=lambda pair: pair[1]["peak"] * (1 if pair[0]["name"] else 0.5))
+
+
+def _is_part_of(backlog: Backlog, ongoing: Backlog) -> bool:
+    """A small queue that drains must not stand for an overload that goes on elsewhere."""
+    return ongoing["from_ns"] <= backlog["peak_ns"] and ongoing["peak"] >= 2 * backlog["peak"]
 
 
 def _place(queue: Queue) -> str:
@@ -181,7 +194,7 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact
         _length(result, queue),
         Phrase(N_("a backlog of {held} at the end"), held=_held(queue, length)),
         LASTING * length,
-        joined(course, Phrase(N_("Only a longer run can show when it drains, if ever."))),
+        joined(course, _exceeds_pending(result, length, queue), Phrase(N_("Only a longer run can show when it drains, if ever."))),
         {"place": queue["name"], "queued": length, "peak": peak},
         (backlog["from_ns"] if backlog else result.start_ns, result.end_ns),
         topic="queue",
@@ -277,6 +290,7 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         return other["utilisation"] if other and other["component"] == name else None
 
     title, share = Phrase(N_("Mean utilisation of {component}"), component=name), percent(found["utilisation"], 0)
+    busy = Quantity(Column(UTILISATION.key, title, "share"), utilisation, limit=(1, Phrase(N_("saturated"))))
     period = result.timeline.get("saturated", {}).get(name) if result.timeline else None
     if not found["saturated"]:
         claim, detail = Phrase(N_("{component} would saturate first, with a mean utilisation of {share}"), component=name, share=share), ""
@@ -288,7 +302,7 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         "bottleneck",
         Severity.WARNING if found["saturated"] else Severity.NOTE,
         claim,
-        Quantity(Column(UTILISATION.key, title, "share"), utilisation, limit=(1, Phrase(N_("saturated")))),
+        quantities.successes(True) if found["saturated"] and found["utilisation"] < 0.5 else busy,
         Phrase(N_("a bottleneck at {component}"), component=name),
         detail=detail,
         evidence={"component": name, "saturated": found["saturated"], "utilisation": found["utilisation"]},
@@ -298,12 +312,14 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
 
 
 def _too_little_evidence(result: Result) -> Iterator[Fact]:
+    from simulator.judges.stability import TOO_SHORT  # loads NumPy
+
     totals, queued = result.totals, max((queue["lengths"][-1] for queue in result.queues), default=0)
     if has_queue_at_end(result):
         return
     if not totals.ok + totals.failed:
         claim, detail = N_("nothing was measured"), N_("No legitimate request was both sent after the warm-up and finished.")
-    elif result.summary.get("stability_template") == stability.TOO_SHORT or queued >= max(MIN_UNSETTLED, UNSETTLED * totals.sent):
+    elif result.summary.get("stability_template") == TOO_SHORT or queued >= max(MIN_UNSETTLED, UNSETTLED * totals.sent):
         claim, detail = N_("the run is too short to tell whether the system keeps up"), N_("Queued at the end: {count}. Run it for longer.")
     else:
         return

@@ -171,7 +171,10 @@ def claim_of(summary: Mapping[str, object]) -> Phrase:
         return Phrase(template, title=Phrase(check["title"]))
     if verdict_of(summary) == UNKNOWN:
         return Phrase(N_("every check passed, but the run is not repeatable"))
-    return Phrase(N_("every check passed on {operations}"), operations=counted(output["operations"]["count"], OPERATIONS))
+    operations, succeeded = output["operations"], sum(counts["ok"] for counts in output["operations"]["by_f"].values())
+    claim = Phrase(N_("every check passed on {operations}"), operations=counted(operations["count"], OPERATIONS))
+    is_thin = 2 * succeeded < operations["count"]
+    return Phrase(N_("{claim}, of which only {count} succeeded"), claim=claim, count=number(succeeded)) if is_thin else claim
 
 
 def _basis(output: Output) -> str:

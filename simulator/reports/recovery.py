@@ -1,6 +1,7 @@
 """What a recovery map says about the diagram's own load, and how its cells were obtained."""
 
 from collections.abc import Iterator, Sequence
+from math import ceil
 from typing import cast
 
 from simulator.engine.action import Action
@@ -125,7 +126,7 @@ def _seconds(value: float) -> str:
 
 
 def _longest(cells: Cells) -> str:
-    return _seconds(max(1, round(max(cell["recovery_s"] or 0 for cell in cells))))
+    return _seconds(max(1, ceil(max(cell["recovery_s"] or 0 for cell in cells))))
 
 
 def _is_storm(cells: Cells) -> bool:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from simulator.engine.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.reports import assumptions, quantities
-from simulator.reports.client_facts import client_facts, units
+from simulator.reports.client_facts import client_facts, has_client_fault, units
 from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.facts import Fact
 from simulator.reports.load_facts import MIN_UNSETTLED, failed_during, further_load_facts, load_facts
@@ -19,7 +19,9 @@ from simulator.reports.units import duration, number, time
 from simulator.scenarios.mistake import Phrase, restored
 
 QUEUE_PROBLEMS = ("growing", "backlog", "overload")
+LESS_THAN_AN_OUTAGE = (*QUEUE_PROBLEMS, "lag", "stale_data")
 KEEPS_UP = N_("A system keeps up when none of its queues keeps growing.")
+IN_WARM_UP = N_("A fault began during the warm-up. Requests sent before {time} are not counted, even if they failed.")
 NO_TIMELINE = N_("An earlier version stored only this run's totals, so episodes such as an overload that passed are not reported.")
 
 
@@ -52,7 +54,8 @@ def facts_of(result: Result) -> list[Fact]:
     passed = [*(_keeps_up(result, facts) if result.is_load else _no_violation(result, facts))]
     is_said = not any(fact.severity.is_problem for fact in facts)  # the pass then includes what was achieved
     facts = [fact for fact in facts if not (is_said and passed and fact.quantity is passed[-1].quantity and fact.severity is Severity.OK)]
-    return sorted([*passed, *facts], key=lambda fact: fact.severity.rank)
+    is_down = any(fact.kind == "outage" and not fact.evidence["ended"] for fact in facts)
+    return sorted([*passed, *facts], key=lambda fact: (fact.severity.rank, is_down and fact.kind in LESS_THAN_AN_OUTAGE))
 
 
 def keeps_up(facts: Sequence[Fact]) -> bool:
@@ -63,6 +66,7 @@ def keeps_up(facts: Sequence[Fact]) -> bool:
 def warnings_of(result: Result) -> tuple[str, ...]:
     """The caveats of the run's inputs, and those in its summary."""
     own = [result.sentence("guess_note"), result.sentence("unused_link"), None if result.timeline else Phrase(NO_TIMELINE)]
+    own += [Phrase(IN_WARM_UP, time=time(result.start_ns))] if _has_fault_in_warm_up(result) else []
     return tuple(dict.fromkeys([*result.warnings, *filter(None, own)]))
 
 
@@ -80,11 +84,12 @@ def basis(results: Sequence[Result]) -> str:
         same = N_("Each lane received the same {units} in {time}.") if len(counts) == 1 else N_("The lanes received {units} in {time}.")
         sent = Phrase(same if results[1:] else N_("The system received {units} in {time}."), units=amount, time=span)
         return joined(sent, Phrase(N_("Attack traffic is not counted.")) if "users" in first.summary else "", Phrase(KEEPS_UP))
-    checked = counted(len(invariants(first)), (N_("{count} invariant was checked"), N_("{count} invariants were checked")))
+    least, *more = sorted({len(invariants(result)) for result in results})
+    checked = counted(least, (N_("{count} invariant was checked"), N_("{count} invariants were checked")))
+    checked = Phrase(N_("At least {checked}"), checked=checked) if more else checked
+    is_sent = counts[-1] and first.document.system != "federated_learning"  # its server starts the rounds
     events = counted(sum(result.summary["events"] for result in results), (N_("{count} event"), N_("{count} events")))
-    ran = (
-        Phrase(N_("Clients sent {units} in each lane.") if results[1:] else N_("Clients sent {units}."), units=amount) if counts[-1] else ""
-    )
+    ran = Phrase(N_("Clients sent {units} in each lane.") if results[1:] else N_("Clients sent {units}."), units=amount) if is_sent else ""
     return joined(Phrase(N_("{checked} over {events} in {time}."), checked=checked, events=events, time=span), ran)
 
 
@@ -105,12 +110,17 @@ def corrected_sentences(result: Result) -> dict[str, str]:
     return {key: text for key, text in replaced.items() if text and result.raw.get(key)}
 
 
+def _has_fault_in_warm_up(result: Result) -> bool:
+    return any(action.at_ns < result.start_ns for action in result.actions)
+
+
 def _claim(result: Result, facts: Sequence[Fact]) -> str:
-    """The worst fact, with the failures that an overload caused, or with the reassurance that a minor problem allows."""
+    """The worst fact, with the failures that an overload caused or that far exceed an outage, or with the reassurance that a minor problem allows."""
     worst = facts[0]
     claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
     failed = next((fact for fact in facts if fact.subject == "failures" and fact.severity is Severity.FAILURE), None)
-    if worst.kind in QUEUE_PROBLEMS and failed and 2 * failed_during(result, *worst.window or (0, result.end_ns)) >= failed.amount:
+    is_mostly_then = failed and 2 * failed_during(result, *worst.window or (0, result.end_ns)) >= failed.amount
+    if failed and (worst.kind in QUEUE_PROBLEMS if is_mostly_then else worst.kind == "outage" and result.is_load):
         return clauses(claim, Phrase(N_("{units} failed"), units=units(result, int(failed.amount))))
     if worst.severity is Severity.WARNING and keeps_up(facts) and worst.kind != "bottleneck":
         return Phrase(N_("{claim}; otherwise the system keeps up"), claim=claim)
@@ -145,10 +155,12 @@ def _keeps_up(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
     if any(fact.kind == "backlog" or (fact.severity in doubts and fact.kind not in ("slo", "count")) for fact in facts):
         return
     p99 = value_at(result.raw, "users.p99" if "users" in result.summary else P99.key)
+    claim = N_("the system keeps up and no request failed after the warm-up")
+    claim = claim if _has_fault_in_warm_up(result) else N_("the system keeps up and no request failed")
     yield Fact(
         "keeps_up",
         Severity.OK,
-        Phrase(N_("no queue keeps growing") if result.totals.failed else N_("the system keeps up and no request failed")),
+        Phrase(N_("no queue keeps growing") if result.totals.failed else claim),
         quantities.successes(True),
         detail=Phrase(N_("The p99 latency is {time}."), time=duration(p99)) if isinstance(p99, int | float) else "",
         evidence={"failed": result.totals.failed, "p99_ms": p99},
@@ -160,18 +172,19 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         return
     checked, totals = invariants(result), result.totals
     achieved = next((fact for fact in facts if fact.severity is Severity.OK), None)
-    quantity = achieved.quantity if achieved and totals.sent <= 1 else quantities.successes(False)
+    quantity = achieved.quantity if achieved else quantities.successes(False)
     if not checked:
         yield Fact("unchecked", Severity.NOTE, Phrase(N_("the run finished, and has no invariants to check")), quantity)
         return
-    more, is_idle = "", not (totals.ok or achieved) and (totals.sent or result.document.system == "two_phase_commit")
+    has_clients = totals.sent or has_client_fault(result)
+    more, is_idle = "", not (totals.ok or achieved) and (has_clients or result.document.system == "two_phase_commit")
     if is_idle and not any(fact.severity.is_problem for fact in facts):
         yield Fact("undecided", Severity.UNDECIDED, Phrase(N_("no {unit} succeeded, so there is no verdict"), unit=units(result)), quantity)
     elif not any(fact.severity.is_problem for fact in facts):
         more = achieved.claim if achieved else Phrase(N_("no {unit} failed"), unit=units(result)) if totals.ok else ""
     reached = result.summary.get("reached", {})
     missed = sum(at_ns is None for at_ns in reached.values())
-    template = N_("This run did not reach {count} of {all} coverage checks, so a bug in those cases would not have shown.")
+    template = N_("This run missed {count} of {all} coverage checks, so a bug in those cases would not have shown.")
     fact = Fact(
         "no_violation",
         Severity.OK,

@@ -20,6 +20,8 @@ BEHIND_S = 8
 """Consumers are behind once their oldest unprocessed record is this old. The first rebalance of a healthy group takes about 6 s."""
 GUESSING, LEARNED, BLIND, FALLEN = 0.2, 0.6, 0.25, 0.15
 """Accuracies: twice that of chance; a model that has learned; a digit's share of the overall one; a loss that is more than noise."""
+UNDELIVERED = 0.1
+"""The share of all readings from which those that are still queued at the end are reported."""
 STALE_FACTOR = 6
 """Data is stale at this multiple of its usual greatest age."""
 
@@ -158,7 +160,7 @@ def _state(result: Result, state: State) -> Iterator[Fact]:
     if final := values[-1][1] if values and values[-1][0] == result.end_ns else result.metric(state.gauge):
         label = counted(final, state.forms)
         since_ns = max((at_ns for at_ns, value in values if not value), default=0)
-        claim, detail = Phrase(N_("the run ended with {what}"), what=label), N_("The count was last 0 at {time}.")
+        claim, detail = Phrase(N_("the run ended with {what}"), what=label), N_("There was none at {time}.")
         evidence: dict[str, Value] = {"gauge": state.gauge, "count": final}
         window = since_ns, result.end_ns
         said = Phrase(detail, time=time(since_ns)) if since_ns else ""
@@ -184,6 +186,7 @@ def _blocking(result: Result) -> Iterator[Fact]:
             continue
         length, is_open = time(doubt_ms * MS), metric == "open_doubt_ms"
         period = _period(result.gauge("oldest_doubt_s"), limit_ms / 2000)
+        passed = (max(0, period[2] - round(period[3] * S)), min(result.end_ns, period[1] + result.window_ns)) if period else None
         claim = (
             N_("a transaction was still blocked in doubt at the end, after {time}")
             if is_open
@@ -198,7 +201,7 @@ def _blocking(result: Result) -> Iterator[Fact]:
             doubt_ms * (LASTING if is_open else 1),
             Phrase(N_("A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks.")),
             {"ms": doubt_ms, "ended": not is_open},
-            (max(0, result.end_ns - round(doubt_ms * MS)), result.end_ns) if is_open else None,
+            (max(0, result.end_ns - round(doubt_ms * MS)), result.end_ns) if is_open else passed,
             None if is_open or not period else period[2],
         )
         return
@@ -222,6 +225,9 @@ def _consumer_lag(result: Result) -> Iterator[Fact]:
 
 
 def _stale_data(result: Result) -> Iterator[Fact]:
+    if (queued := (result.metric("queued") or 0) / (result.metric("made") or 1)) >= UNDELIVERED:
+        forms = N_("{count} undelivered reading"), N_("{count} undelivered readings")
+        yield from _state(result, State("readings_queued", FAILURE if queued >= 2 * UNDELIVERED else WARNING, forms, True))
     ages = result.gauge("oldest")
     usual = sorted(age for _at_ns, age in ages)[len(ages) // 10] if ages else 0
     if period := _period(ages, max(10, STALE_FACTOR * usual)):
@@ -296,7 +302,7 @@ def _leaderless(result: Result) -> Iterator[Fact]:
     since_ns = max((at_ns for at_ns, leaders in result.gauge("leaders") if leaders), default=0)
     if result.timeline and result.end_ns - since_ns >= max(result.latency_limit_ns, 2 * result.window_ns):
         claim, label = Phrase(N_("the run ended without a leader")), Phrase(N_("a missing leader at the end"))
-        detail = Phrase(N_("There was one at {time}."), time=time(since_ns)) if since_ns else ""
+        detail = Phrase(N_("The last leader was seen at {time}."), time=time(since_ns)) if since_ns else ""
         quantity = _quantity(result, "leaders", "leaders")
         yield Fact("no_leader", FAILURE, claim, quantity, label, detail=detail, window=(since_ns, result.end_ns))
 

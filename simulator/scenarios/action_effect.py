@@ -30,7 +30,8 @@ MIN_RISE = 20
 QUEUES = ("operations.open", "metrics.lag", "metrics.queued")
 """The queues of systems that have no stability check: operations in progress, consumer lag, and spooled messages."""
 
-SUCCESSES = ("ok", "operations.ok")
+SUCCESSES, FAILURES = ("ok", "operations.ok"), ("failed", "operations.fail")
+MAX_BASELINE_ERRORS = 0.01
 
 
 class Aftermath(NamedTuple):
@@ -52,7 +53,7 @@ class Recovery(TypedDict):
 
     disturbed: whether the action raised the backlog or the failures, stopped all successes or made a queue grow. recovered_ns: how long
     after the action that ended; None if it did not, or if a queue keeps growing. peaks: the most requests in flight in the baseline,
-    and after the recovery; None without one.
+    and after the recovery; None without one, or if `recovered_ns` does not show that the system works again.
     """
 
     disturbed: bool
@@ -90,7 +91,17 @@ def measure_effect(
     if runs[0] is None or runs[1] is None:
         return None
     recovery = _recovery(runs[0], runs[1], (document.duration_ns - at_ns) / SAMPLES)
+    if not _is_healthy_load(runs[0].facts):
+        recovery["peaks"] = None
+    if runs[0].late_successes == 0 < runs[1].late_successes:  # the action was the repair
+        recovery["disturbed"] = False
     return {"from_ns": at_ns, "before": runs[0].facts, "after": runs[1].facts, **recovery}
+
+
+def _is_healthy_load(facts: dict[str, object]) -> bool:
+    """A return to the baseline is no recovery if that fails too. A protocol's few clients wait unseen, because they send no more."""
+    failed, succeeded = (sum(_values(keys, facts).values()) for keys in (FAILURES, SUCCESSES))
+    return "stable" in facts and failed <= MAX_BASELINE_ERRORS * succeeded
 
 
 def _measure(

@@ -15,7 +15,7 @@ COUNTERS = {
     "in service": "busy",
     "succeeded": "ok",
     "failed": "failed",
-    "in the system": "in_system",
+    "awaiting a response": "in_system",
 }
 """Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {

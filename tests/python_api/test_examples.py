@@ -26,7 +26,7 @@ def test_examples_are_stored_without_outputs():
 def test_load_balancing_notebook():
     outputs = executed("load_balancing")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}
-    assert "Unstable: the load on server-9" in text["simulate"]
+    assert "does not keep up: the queue at server-9 grows" in text["simulate"]
     assert stage_of(outputs["simulate"])["page_data"]["runs"][0]["title"] == "Round robin with one slow server"
     medians = {name: float(median) for name, median in re.findall(r"(server-\d) +\d+ +([\d.]+)", text["tables"])}
     assert medians.pop("server-9") > 10 * max(medians.values())
@@ -42,7 +42,7 @@ def test_load_balancing_notebook():
 def test_custom_protocol_notebook():
     outputs = executed("custom_protocol")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}
-    assert "No invariant violated" in text["healthy"]
+    assert "no invariant was violated" in text["healthy"]
     seed = int(re.search(r"Failing seed (\d+), at ", text["hunt"])[1])
     assert re.search(r"Minimal fault schedule of seed \d+: [1-4] of", text["hunt"])
     shown = stage_of(outputs["stage"])

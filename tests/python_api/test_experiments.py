@@ -46,9 +46,9 @@ def ring_scenario(**more):
 @pytest.mark.proof
 @pytest.mark.parametrize("name", CASES)
 def test_two_processes_give_the_results_of_one(name, ring, tmp_path, monkeypatch):
-    sent, submit, steps = [], pool.Pool._submit, []
+    sent, submit, steps = [], pool.Pool._in_worker, []
     monkeypatch.setattr(pool, "START_AFTER_S", 0)
-    monkeypatch.setattr(pool.Pool, "_submit", lambda *task: sent.append(task) or submit(*task))
+    monkeypatch.setattr(pool.Pool, "_in_worker", lambda *task: sent.append(task) or submit(*task))
     given = arguments(name, tmp_path)
     alone = distviz.experiment(**given, jobs=1)
     assert not sent

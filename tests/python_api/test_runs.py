@@ -154,17 +154,14 @@ def test_lanes_share_their_traffic_and_equal_single_runs():
     assert comparison["least_conn"].digest == distviz.simulate("one-slow-server", {"strategy.name": "least_conn"}, seed=4).digest
     p99 = dict(zip(comparison.table["lane"], comparison.table["latency_ms.p99"], strict=True))
     assert p99["round_robin"] is None and p99["least_conn"] < p99["peak_ewma"]
-    assert comparison.verdict == (
-        f"Load not sustained: round_robin. Lowest p99 latency: least_conn, with {p99['least_conn']:.0f} ms "
-        f"against {p99['peak_ewma']:.0f} ms for peak_ewma."
-    )
+    assert comparison.verdict == "least_conn and peak_ewma keep up, and round_robin does not."
 
 
 @pytest.mark.proof
 def test_a_comparison_defaults_to_the_suggested_lanes_and_names_a_violating_one():
     assert list(distviz.compare("one-slow-server", options=SHORT).runs)[-1] == "Peak EWMA"
     comparison = distviz.compare("raft-figure-8-broken", np.array(["current", "none"]))
-    assert comparison.verdict.startswith("Invariant violated: current. none has") and comparison.table["breaches"] == [5, 0]
+    assert "“current” has a violation of “Leader completeness" in comparison.verdict and comparison.table["breaches"] == [5, 0]
 
 
 def test_the_list_has_every_builtin_scenario():
@@ -186,5 +183,5 @@ def test_a_comparison_displays_percentages_and_words():
     comparison = distviz.compare("calm", ["random", "round_robin"], options=SHORT)
     rows = {row["metric"]: row for row in comparison.metrics}
     lines = [line.split() for line in repr(comparison).splitlines()]
-    assert rows["Load sustained"]["random"] is True and ["Load", "sustained", "yes", "yes"] in lines
-    assert ["Utilisation", "%", *(f"{100 * rows['Utilisation'][lane]:.5g}" for lane in comparison.runs)] in lines
+    assert rows["Stable and within the error limit"]["random"] is True
+    assert ["Utilisation", *(word for lane in comparison.runs for word in (f"{100 * rows['Utilisation'][lane]:.1f}", "%"))] in lines

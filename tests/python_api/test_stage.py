@@ -39,7 +39,8 @@ print(json.dumps([page[:15], apps.ready, settings.configured, environment == dic
 
 def without_server(page_data: dict) -> dict:
     own = dict.fromkeys(("id", "created", "url", "system_module"))
-    return page_data | own | {"runs": [run | own for run in page_data["runs"]], "system": page_data["system"] | own}
+    reports = {"reports": [*page_data["reports"].values()]}
+    return page_data | own | reports | {"runs": [run | own for run in page_data["runs"]], "system": page_data["system"] | own}
 
 
 def english(page: str) -> dict:

@@ -112,6 +112,12 @@ def planted_bug(when: When) -> None:
     require(when.trace.document.config.get("faulty", "none") != "none", "there is none")
 
 
+@assumption("poisoning clients")
+def attackers(when: When) -> None:
+    """In the options."""
+    require(when.trace.document.config["attack"]["attackers"], "there are none")
+
+
 @assumption("random faults")
 def nemesis(when: When) -> None:
     """The nemesis is on."""

@@ -87,7 +87,7 @@ def failed(
         require(is_true, f"they failed from {seconds(*times)}")
 
 
-@claim("no {OPS} failed")
+@claim("no {OPS} failed(?: after the warm-up)?")
 def none_failed(reading: Reading) -> None:
     """Says nothing unless some succeeded."""
     requests = reading.trace.requests
@@ -119,7 +119,7 @@ def reasons(reading: Reading, text: str) -> None:
     require(not counts, f"the outcomes are {actual}")
 
 
-@claim("The outcome of {N} is unknown: (?:it|they) may have taken effect")
+@claim("Of these, {N} ha(?:s|ve) an unknown outcome: (?:it|they) may have taken effect")
 def unknown(reading: Reading, count: int) -> None:
     """Jepsen's `info`."""
     actual = len(reading.trace.requests.having("info"))

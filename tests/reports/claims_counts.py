@@ -16,6 +16,7 @@ from tests.reports.claims_trace import Levels, Reading, Trace
 GAUGES = {
     "dropped readings?": "dropped",
     "duplicate readings?": "twice",
+    "undelivered readings?": "readings_queued",
     "readings? lost in transit": "lost",
     "stale reads?": "stale",
     "devices? broken by an update": "broken",
@@ -213,7 +214,7 @@ def final_state(reading: Reading, count: int, noun: str) -> None:
     require(count == reading.levels.final, f"it ended with {reading.levels.final}")
 
 
-@claim("The count was last 0 at {T}")
+@claim("There was none at {T}")
 def last_zero(reading: Reading, moment: Shown) -> None:
     """The start of the last period above 0."""
     actual = reading.levels.above(0)[-1][0]

@@ -288,7 +288,7 @@ def server_load(lanes: Lanes, first: list[int], first_rate: Shown, second: list[
         require(rate.within(min(rates), max(rates)), f"lane {number} sends it {min(rates):.3g} to {max(rates):.3g}")
 
 
-@lane_claim("{N} invariants? (?:was|were) checked over {N} events in {T}")
+@lane_claim("(?:At least )?{N} invariants? (?:was|were) checked over {N} events in {T}")
 def checked(lanes: Lanes, count: int, events: int, span: Shown) -> None:
     """The events of all lanes together, by their summaries."""
     counts = [len(claims_systems.properties(trace, True)) for trace in lanes.traces]
@@ -313,13 +313,13 @@ def trade_off(lanes: Lanes, text: str) -> None:
         require(not is_best, f"lane {number} is at least as good as every other in all of them: {amounts}")
 
 
-@lane_claim("(?:However, )?(?=<[\\d,]+> ha){TEXT}")
+@lane_claim("(?:However, )?(?=<[\\d,]+> (?:each )?ha){TEXT}")
 def have_problems(lanes: Lanes, text: str) -> list[Problem]:
     """A series of "A has X (much like B)", which may end in "C does not" or "C has none of these"."""
     problems: list[Problem] = []
-    for clause in re.split(r"(?:, and |, | and |; )(?=<)", text):
+    for clause in re.split(r"(?:, and |, but |, | and |; )(?=<)", text):
         match = re.fullmatch(
-            r"<([\d,]+)> (?:do(?:es)? not|ha(?:s|ve) none of these|ha(?:s|ve) (.+?)(?: \(much like <([\d,]+)>\))?)", clause
+            r"<([\d,]+)> (?:do(?:es)? not|ha(?:s|ve) none of these|(?:has|each have) (.+?)(?: \(much like <([\d,]+)>\))?)", clause
         )
         require(match, f"no checker recognises “{clause}”")
         named, alike = ([lanes.traces[int(number)] for number in group.split(",")] if group else [] for group in match.group(1, 3))

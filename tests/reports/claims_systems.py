@@ -77,7 +77,7 @@ def checked(reading: Reading, count: int, events: int, span: Shown) -> None:
     require(events == trace.branch.summary["events"] and span.fits(trace.end_ns), "the events or the duration differ")
 
 
-@claim("This run did not reach {N} of {N} coverage checks?, so a bug in (?:those cases|that case) would not have shown")
+@claim("This run missed {N} of {N} coverage checks?, so a bug in (?:those cases|that case) would not have shown")
 def coverage(reading: Reading, missed: int, of: int) -> None:
     """By the rows of those that were reached."""
     keys = properties(reading.trace, False)
@@ -91,7 +91,7 @@ def no_leader(reading: Reading) -> None:
     require(all(stop < inf for _start, stop in leaderships(reading.trace)), "a running server is leader at the end")
 
 
-@claim("There was one at {T}")
+@claim("The last leader was seen at {T}")
 def last_leader(reading: Reading, moment: Shown) -> None:
     """The last time that there was a leader."""
     actual = max((stop for _start, stop in leaderships(reading.trace)), default=-inf)
@@ -225,6 +225,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "Only a longer run can show when it drains, if ever",
     "That is the age of the oldest unprocessed record",
     "They count as unsuccessful",
+    "A queue counts every call, including retries, abandoned calls and those that the totals leave out",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
 )
 def definition(_reading: Reading) -> None:

@@ -98,7 +98,8 @@ def test_a_hunt_does_not_count_a_seed_without_evidence_for_its_model():
                 ("read", None, "ok", 0), ("write", 1, "ok", 1), ("write", 2, "fail", 2), ("read", None, "ok", 1), ("write", 3, None, 3)
             ),
             0,
-            "With an inferred initial value of 0, the history satisfies linearizability and 6 weaker models in 3 successful operations.",
+            "With an inferred initial value of 0, the history satisfies linearizability "
+            "and 6 models that it implies in 3 successful operations.",
         ),
     ],
 )

@@ -32,9 +32,9 @@ def test_each_lane_is_the_run_that_simulate_gives():
     lanes, text = as_json(*words)["lanes"], shown(*words)
     runs = [as_json("simulate", "one-slow-server", "--seed", "5", "--set", f"strategy.name={name}") for name in names]
     assert [(lane["label"], lane["summary"]) for lane in lanes] == list(zip(names, runs, strict=True))
-    p99 = [run["latency_ms"]["p99"] for run in runs[2:]]
-    assert row(text, "p99")[:2] == ["unstable", "unstable"] and list(map(value, row(text, "p99")[2:])) == pytest.approx(p99, rel=0.005)
-    assert [cell.startswith("*") for cell in row(text, "p99")[2:]] == [one == min(p99) for one in p99]
+    p99, cells = [run["latency_ms"]["p99"] for run in runs[2:]], row(text, "p99 latency")
+    assert cells[:2] == ["keeps rising"] * 2 and list(map(value, cells[2:])) == pytest.approx(p99, rel=0.005)
+    assert [cell.startswith("*") for cell in cells[2:]] == [one == min(p99) for one in p99]
     assert row(piped(*words), "Succeeded") == [f"{run['ok']:,}" for run in runs] and piped(*words).isascii()
     assert max(len(line) for line in shown(*words, columns=60).splitlines() if "distviz " not in line) <= 60
 

@@ -81,9 +81,10 @@ def _map(document: ScenarioDocument, found: Results, report: Report | None) -> d
         "helps": recovery.helps(drawn, mitigated),
     }
     own_s, names = setup.get("own_length_s"), fault_names(document, on_screen(document).fault) if "fault" in setup else []
+    typical_s = setup["lengths_s"][-1] if names else TYPICAL_LENGTH * setup["time_unit_s"]  # the headline is about the longest fault
     return {name: value for name, value in setup.items() if name in SETUP_FIELDS} | {
         "fault": listed(names) or None,
-        "typical_length_s": TYPICAL_LENGTH * setup["time_unit_s"] if own_s is None else own_s,
+        "typical_length_s": typical_s if own_s is None else own_s,
         "components": [part.name for part in config.parts if part.kind != "clients"],
         "mitigations": list(mitigations.MITIGATIONS if mitigations.unbudgeted(config) else [mitigations.LOAD_SHEDDING]),
         "drawn": {"title": titles[0], "rows": drawn},

@@ -47,7 +47,7 @@ function outcomeCell({ ok, fail, latency_ms: latency }) {
   return fail > 0 ? html`${p99}<small>${t("{share} failed", { share: percent(fail / (ok + fail), 1) })}</small>` : p99;
 }
 
-/** A recovery time without `peaks` is not shown: earlier releases did not check that the recovery lasted. */
+/** A recovery time without `peaks` is not shown: the baseline fails too, or an earlier release did not check that it lasted. */
 function Recovery({ recovered_ns, growing, peaks }) {
   if (growing.after) {
     return html`<p>${growing.before ? t("No recovery: a queue keeps growing to the end of the run, with and without the action.") : t("No recovery: a queue keeps growing to the end of the run.")}</p>`;

@@ -21,7 +21,7 @@ export function StoryPanel({ desk, acting }) {
     ${intro && html`<p class="story-intro">${intro}</p>`}
     <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === current ? "step" : undefined}>
       <button type="button" class="story-title" disabled=${beat.at_ns > desk.end_ns} onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
-      ${index === current && html`<p>${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
+      ${index === current && html`<p>${diverged && html`<b>${t("At {time}:", { time: moment(beat.at_ns, desk.duration_ns) })}</b> `}${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
     ${absent && html`<p class="story-own">${t("The run stopped at {time}, before beat {number}.", { time: moment(desk.end_ns, desk.duration_ns), number: absent.number })}</p>`}
     ${diverged && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />

@@ -22,7 +22,7 @@ export function Overview({ desk, node }) {
   const soFar = [
     each(t("succeeded"), ({ totals, exact }) => about(number(totals.ok), exact)),
     each(t("failed"), ({ totals, exact }) => about(number(totals.failed), exact)),
-    each(t("in the system"), (one) => about(number(one.in_system), one.exact)),
+    each(t("awaiting a response"), (one) => about(number(one.in_system), one.exact)),
     each(t("sent"), ({ totals, exact }) => about(number(totals.sent), exact)),
   ];
   const rows = [
