@@ -188,10 +188,7 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
         first = Phrase(N_("{lanes} keep up") if keeping[1:] else N_("{lanes} keeps up"), lanes=lanes.named(keeping))
         second = _do_not(lanes, problem.affected)
         return Conclusion(clauses(first, second) if keeping[1:] else listed([first, second]), outcome)
-    return Conclusion(
-        clauses(affected, _do_not(lanes, free) if free else _have(lanes, problem, [lane for lane in problem.facts if lane in spared])),
-        outcome,
-    )
+    return Conclusion(clauses(affected, _do_not(lanes, free)) if free else _have(lanes, problem, [*problem.facts]), outcome)
 
 
 def _prices(lanes: Lanes, problem: Problem, spared: Sequence[int], others: Sequence[Problem]) -> Iterator[Price]:

@@ -55,7 +55,14 @@ def facts_of(result: Result) -> list[Fact]:
     is_said = not any(fact.severity.is_problem for fact in facts)  # the pass then includes what was achieved
     facts = [fact for fact in facts if not (is_said and passed and fact.quantity is passed[-1].quantity and fact.severity is Severity.OK)]
     is_down = any(fact.kind == "outage" and not fact.evidence["ended"] for fact in facts)
-    return sorted([*passed, *facts], key=lambda fact: (fact.severity.rank, is_down and fact.kind in LESS_THAN_AN_OUTAGE))
+    acted_ns = min((action.at_ns for action in result.journal), default=0)
+
+    def order(fact: Fact) -> tuple[int, bool, bool]:
+        """The headline names the user's faults, so what was over before them must not pass for their effect."""
+        is_earlier = fact.severity is Severity.WARNING and fact.window is not None and fact.window[1] < acted_ns
+        return fact.severity.rank, is_earlier, is_down and fact.kind in LESS_THAN_AN_OUTAGE
+
+    return sorted([*passed, *facts], key=order)
 
 
 def keeps_up(facts: Sequence[Fact]) -> bool:
@@ -115,7 +122,7 @@ def _has_fault_in_warm_up(result: Result) -> bool:
 
 
 def _claim(result: Result, facts: Sequence[Fact]) -> str:
-    """The worst fact, with the failures that an overload caused or that far exceed an outage, or with the reassurance that a minor problem allows."""
+    """The worst fact, with the failures of an overload or beyond an outage, or with the reassurance that a minor problem allows."""
     worst = facts[0]
     claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
     failed = next((fact for fact in facts if fact.subject == "failures" and fact.severity is Severity.FAILURE), None)
