@@ -159,7 +159,7 @@ def _failures(result: Result, failed: int, is_down: bool) -> Fact:
     template = N_("{count} of {units} failed or timed out") if result.totals.unknown else N_("{count} of {units} failed")
     claim = total = Phrase(template, count=number(failed), units=units(result, sent))
     severity, detail = _severity(result, failed), _reasons(result)
-    evidence: dict[str, float] = {"failed": failed, "sent": sent}
+    evidence: dict[str, float] = {"failed": failed, "unknown": result.totals.unknown, "sent": sent}
     window = (bursts[0]["from_ns"], bursts[-1]["until_ns"]) if bursts else None
     main = max(bursts, key=lambda burst: burst["failed"], default=None)
     if window and main and window[1] - window[0] < 0.8 * (result.end_ns - result.start_ns):

@@ -168,7 +168,7 @@ function events(given) {
   const { left, bottom, y, titles } = rowsOf(given, TOP, Math.min(2, series.length) * 48);
   const texts = series.map(({ t_ns }) => {
     const count = `${t_ns.length < MAX_EVENTS ? "" : "≥ "}${number(t_ns.length)}`;
-    return t("{count} in total", { count });
+    return finding.evidence?.failed && !finding.evidence.unknown ? t("{count} failed", { count }) : t("{count} in total", { count });
   });
   const x = linear(chart.from_ns, chart.until_ns, left, width - 16 - Math.max(...texts.map(widthOf)));
   const times = series.flatMap(({ t_ns }) => t_ns);
