@@ -64,11 +64,12 @@ def client_facts(result: Result) -> Iterator[Fact]:
     yield from _anomalies(result)
     if result.document.system == "map_reduce":  # its only operation is the job
         return
-    if stall := _stall(result):
-        yield _outage(result, stall)
+    stalls = _stalls(result)
+    yield from (_outage(result, stall) for stall in stalls)
+    is_down = any(not stall["ended"] for stall in stalls)
     if failed := int(quantities.failures([result]).value(result) or 0):
-        yield _crash_losses(result, failed) or _failures(result, failed, is_down=bool(stall and not stall["ended"]))
-    if not stall or stall["ended"]:
+        yield _crash_losses(result, failed) or _failures(result, failed, is_down)
+    if not is_down:
         yield from _hanging(result)
 
 
@@ -78,8 +79,8 @@ def has_client_fault(result: Result, since_ns: int = 0) -> bool:
     return any(fault.target.startswith(("client-", "producer-")) for fault in faults)
 
 
-def _stall(result: Result) -> Stall | None:
-    """The period without a success that lasts to the end, or else the longest."""
+def _stalls(result: Result) -> list[Stall]:
+    """The period without a success that lasts to the end, and the longest."""
 
     def counts(stall: Stall) -> bool:
         length_ns, limit_ns = stall["until_ns"] - stall["from_ns"], result.latency_limit_ns
@@ -96,8 +97,10 @@ def _stall(result: Result) -> Stall | None:
         least_ns = limit_ns if is_faulty else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
         return stall["failed"] >= MIN_FAILURES or stall["pending_ns"] >= max(least_ns, 0.8 * length_ns)
 
-    stalls = filter(counts, result.timeline["stalls"] if result.timeline else ())
-    return max(stalls, key=lambda stall: (not stall["ended"], stall["until_ns"] - stall["from_ns"]), default=None)
+    stalls = sorted(
+        filter(counts, result.timeline["stalls"] if result.timeline else ()), key=lambda stall: stall["from_ns"] - stall["until_ns"]
+    )
+    return [*(stall for stall in stalls if not stall["ended"]), *(stall for stall in stalls[:1] if stall["ended"])]
 
 
 def _outage(result: Result, stall: Stall) -> Fact:

@@ -161,9 +161,9 @@ def _conclusion(lanes: Lanes) -> Conclusion:
         return difference
     common = _summary(lanes, worst)
     if difference is None:
-        return Conclusion(common, f"all {worst.worst.subject}")
+        return Conclusion(common, f"all {worst.worst.outcome}")
     return Conclusion(
-        Phrase(N_("{first}; {second}"), first=common, second=difference.claim), f"all {worst.worst.subject}; {difference.outcome}"
+        Phrase(N_("{first}; {second}"), first=common, second=difference.claim), f"all {worst.worst.outcome}; {difference.outcome}"
     )
 
 
@@ -172,7 +172,7 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
     problem = decisive[0]
     free = [lane for lane in problem.spared if lane not in problem.facts]
     affected = _have(lanes, problem, [*problem.facts] if free else problem.affected)
-    outcome = f"{problem.worst.subject} in {sorted(problem.affected)}"
+    outcome = f"{problem.worst.outcome} in {sorted(problem.affected)}"
     spared = free or problem.spared
     if problem.worst.severity is not Severity.VIOLATION and (prices := [*_prices(lanes, problem, spared, decisive[1:])]):
         costs = listed(clause for price in prices for clause in price.clauses)
@@ -323,7 +323,7 @@ def _distribution(lanes: Lanes) -> Iterator[Finding]:
         return found.per_s(queue["sent"]) if queue and is_same else None
 
     rates = [sent(result) for result in lanes.results]
-    below = [lane for lane in problem.spared if (rate := rates[lane]) is not None and rate < capacity]
+    below = [lane for lane in problem.spared if (rate := rates[lane]) is not None and rate < 0.95 * capacity]
     if not below:
         return
     times = overloaded.timeline["t_ns"]

@@ -64,7 +64,9 @@ def latency_claims(grid: Grid) -> Iterator[Claim]:
     for measure in () if current else MEASURES:
         if text := _ranking(grid, points, measure, others):
             yield Claim("ranking", Severity.NOTE, text, metric=measure, evidence={"figure": measure})
-    if text := next((text for point in points for text in _trade_offs(grid, point)), ""):
+    if texts := [text for point in points if (text := next(_trade_offs(grid, point), ""))]:
+        several = Phrase(N_("{claim} (trade-offs occur in {count} settings)"), claim=texts[0], count=number(len(texts)))
+        text = several if texts[1:] else texts[0]
         yield Claim("trade_off", Severity.NOTE, text, metric="p99_ms")
 
 

@@ -38,6 +38,11 @@ class Fact:
         """What makes facts of two lanes comparable."""
         return self.topic or self.kind
 
+    @property
+    def outcome(self) -> str:
+        """What must be equal for another seed to have the same verdict."""
+        return f"lasting {self.subject}" if self.evidence.get("ended") is False else self.subject
+
     def measured(self, results: Sequence[Result]) -> Quantity:
         """The quantity, for these lanes."""
         return self.quantity if isinstance(self.quantity, Quantity) else self.quantity(results)

@@ -25,6 +25,7 @@ UNSETTLED, MIN_UNSETTLED = 0.05, 10
 """If this share of all requests, and at least this many, are queued at the end, the run does not show that the system keeps up."""
 STALLS = ("paused", "unreachable", "down", "deadlock", "slow", "errors", "network", "single_flight")
 """Causes of a queue other than a lack of capacity."""
+NETWORK_FAULTS = ("isolate", "partition", "cut", "lose", "delay_link")
 REQUESTS = (N_("{count} request"), N_("{count} requests"))
 MESSAGES = (N_("{count} message"), N_("{count} messages"))
 
@@ -116,7 +117,7 @@ def _growing(result: Result, found: Growth | None) -> Fact:
             Phrase(N_("Serving them would take about {time}."), time=time(length / served * S, 2))
             if _is_steady(result, found) and served
             else "",
-            _exceeds_pending(result, length, queue),
+            _what_is_counted(result, queue, length),
             result.sentence("bottleneck_sentence") or (result.sentence("stability") if is_general else ""),
         ),
         evidence={"place": name, "per_s": rate, "queued": length},
@@ -124,9 +125,14 @@ def _growing(result: Result, found: Growth | None) -> Fact:
     )
 
 
-def _exceeds_pending(result: Result, length: int, queue: Queue) -> str:
-    explanation = N_("A queue counts every call, including retries, abandoned calls and those that the totals leave out.")
-    return Phrase(explanation) if length > result.totals.pending and not queue.get("holds_messages") else ""
+def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str:
+    """Where a queue's length may seem to contradict the totals, or the stage."""
+    if queue.get("holds_messages"):
+        return ""
+    every_call = N_("A queue counts every call, including retries, abandoned calls and those that the totals leave out.")
+    is_cut = "sent" not in result.summary and any(action.kind in NETWORK_FAULTS for action in result.actions)
+    on_the_way = Phrase(N_("It includes calls that are lost or delayed on the way.")) if is_cut else ""
+    return joined(Phrase(every_call) if final_length > result.totals.pending or is_cut else "", on_the_way)
 
 
 def _is_steady(result: Result, found: Growth) -> bool:
@@ -174,7 +180,7 @@ def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
         _length(result, queue, at_peak=True),
         Phrase(N_("a backlog of {held}"), held=_held(queue, peak)),
         peak,
-        Phrase(N_("At {time}, {held} queued at {place}."), **values),
+        joined(Phrase(N_("At {time}, {held} queued at {place}."), **values), _what_is_counted(result, queue)),
         {"place": queue["name"], "peak": peak},
         (from_ns, until_ns),
         backlog["peak_ns"],
@@ -194,7 +200,7 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact
         _length(result, queue),
         Phrase(N_("a backlog of {held} at the end"), held=_held(queue, length)),
         LASTING * length,
-        joined(course, _exceeds_pending(result, length, queue), Phrase(N_("Only a longer run can show when it drains, if ever."))),
+        joined(course, _what_is_counted(result, queue, length), Phrase(N_("Only a longer run can show when it drains, if ever."))),
         {"place": queue["name"], "queued": length, "peak": peak},
         (backlog["from_ns"] if backlog else result.start_ns, result.end_ns),
         topic="queue",

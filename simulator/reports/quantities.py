@@ -94,7 +94,7 @@ def successes(is_load: bool) -> Quantity:
     def rates(result: Result) -> Points | None:
         totals = _series(result, "ok")
         if totals is None or not is_load:
-            return totals
+            return totals if result.totals.sent else None
         return [(at_ns, round((ok - before) * S / (at_ns - since), 3)) for (since, before), (at_ns, ok) in pairwise(totals)]
 
     title = Phrase(N_("Successful requests") if is_load else N_("Successful operations"))

@@ -150,7 +150,8 @@ class Result:
         median_ms = self.summary.get("latency_ms", {}).get("p50")
         if median_ms is None:
             return min(10 * S, max(self.end_ns / 10, min(2 * S, self.end_ns / 3)))
-        return max(min(S, self.end_ns / 8), HANGING_LATENCIES * median_ms * MS)
+        usual_ns = HANGING_LATENCIES * median_ms * MS
+        return max(min(S, self.end_ns / 8), min(usual_ns, self.end_ns / 5) if self.actions else usual_ns)  # a fault may raise the median
 
     @cached_property
     def totals(self) -> Totals:

@@ -42,7 +42,7 @@ def run_report(result: Result) -> Report:
         tuple(fact.finding([result]) for fact in facts),
         tuple(run_tables(result)),
         warnings_of(result),
-        f"{facts[0].subject} {'holds' if facts[0].severity is Severity.OK else 'fails'}",
+        f"{facts[0].outcome} {'holds' if facts[0].severity is Severity.OK else 'fails'}",
         marks=assumptions.marks(faults),
     )
 
@@ -59,7 +59,7 @@ def facts_of(result: Result) -> list[Fact]:
 
     def order(fact: Fact) -> tuple[int, bool, bool]:
         """The headline names the user's faults, so what was over before them must not pass for their effect."""
-        is_earlier = fact.severity is Severity.WARNING and fact.window is not None and fact.window[1] < acted_ns
+        is_earlier = fact.severity is Severity.WARNING and fact.window is not None and (fact.at_ns or fact.window[1]) < acted_ns
         return fact.severity.rank, is_earlier, is_down and fact.kind in LESS_THAN_AN_OUTAGE
 
     return sorted([*passed, *facts], key=order)
@@ -191,7 +191,7 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         more = achieved.claim if achieved else Phrase(N_("no {unit} failed"), unit=units(result)) if totals.ok else ""
     reached = result.summary.get("reached", {})
     missed = sum(at_ns is None for at_ns in reached.values())
-    template = N_("This run missed {count} of {all} coverage checks, so a bug in those cases would not have shown.")
+    template = N_("This run missed {count} of {all} coverage checks, so some bugs would not have shown.")
     fact = Fact(
         "no_violation",
         Severity.OK,

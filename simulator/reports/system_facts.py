@@ -160,7 +160,7 @@ def _state(result: Result, state: State) -> Iterator[Fact]:
     if final := values[-1][1] if values and values[-1][0] == result.end_ns else result.metric(state.gauge):
         label = counted(final, state.forms)
         since_ns = max((at_ns for at_ns, value in values if not value), default=0)
-        claim, detail = Phrase(N_("the run ended with {what}"), what=label), N_("There was none at {time}.")
+        claim, detail = Phrase(N_("the run ended with {what}"), what=label), N_("There were none at {time}.")
         evidence: dict[str, Value] = {"gauge": state.gauge, "count": final}
         window = since_ns, result.end_ns
         said = Phrase(detail, time=time(since_ns)) if since_ns else ""
@@ -212,7 +212,7 @@ def _consumer_lag(result: Result) -> Iterator[Fact]:
     records = counted(lag, (N_("{count} unprocessed record"), N_("{count} unprocessed records")))
     if lag and (age_s >= min(BEHIND_S, max(5, result.end_ns / S / 3)) or (result.metric("unassigned") and result.actions and age_s >= 1)):
         claim = Phrase(N_("consumer lag was {time} when the run ended"), time=time(age_s * S))
-        detail = Phrase(N_("That is the age of the oldest of {records}."), records=records)
+        detail = Phrase(N_("That is the age of the oldest of {records}."), records=records) if lag > 1 else ""
         window = (max(0, result.end_ns - round(age_s * S)), result.end_ns)
         label = Phrase(N_("a consumer lag of {age} at the end"), age=time(age_s * S))
         yield Fact("lag", FAILURE, claim, quantity, label, LASTING * age_s, detail, {"age_s": age_s, "lag": lag, "ended": False}, window)
@@ -269,6 +269,10 @@ def _learning(result: Result) -> Iterator[Fact]:
         yield Fact("learning", FAILURE, claim, quantity, label, 1 - accuracy, detail, evidence)
     else:
         yield Fact("learning", Severity.OK, after, quantity, evidence=evidence)
+    if 0 < rounds < (planned := result.document.options.model_dump(include={"rounds"})["rounds"]) and result.journal:
+        claim = Phrase(N_("only {count} of {all} rounds finished"), count=number(rounds), all=number(planned))
+        label = counted(planned - rounds, (N_("{count} unfinished round"), N_("{count} unfinished rounds")))
+        yield Fact("rounds", WARNING, claim, quantities.successes(False), label, planned - rounds, evidence={"rounds": rounds})
     if accuracy > LEARNED and worst is not None and worst < BLIND * accuracy:
         label = Phrase(N_("a digit with only {share} accuracy"), share=percent(worst))
         claim, quantity = Phrase(N_("the run ended with {what}"), what=label), _quantity(result, "worst_label", "worst_label")

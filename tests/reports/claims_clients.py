@@ -150,7 +150,7 @@ def outage(reading: Reading, start: Shown | None, stop: Shown | None, after: Sho
     successes = trace.all_requests.ok.ended(from_ns + 1, until_ns - 1)
     require(not successes, f"{len(successes)} succeeded, the first at {seconds(successes.done.min(initial=inf))}")
     waiting = trace.all_requests.where((trace.all_requests.sent < until_ns) & (trace.all_requests.done > from_ns))
-    require(waiting, "no client was waiting in that time")
+    require(waiting and start.low < trace.end_ns, "no client was waiting in that time")
 
 
 @claim("In that time, {N} {OPS} failed or timed out")

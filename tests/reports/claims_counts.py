@@ -214,7 +214,7 @@ def final_state(reading: Reading, count: int, noun: str) -> None:
     require(count == reading.levels.final, f"it ended with {reading.levels.final}")
 
 
-@claim("There was none at {T}")
+@claim("There were none at {T}")
 def last_zero(reading: Reading, moment: Shown) -> None:
     """The start of the last period above 0."""
     actual = reading.levels.above(0)[-1][0]

@@ -179,6 +179,14 @@ def _higher_latency(traces: list[Trace], own: Shown, other: Shown) -> Problem:
     return Problem(p99, own, 1)
 
 
+@has("{N} unfinished rounds?")
+def _unfinished_rounds(_context: None, count: int) -> Problem:
+    def left(trace: Trace) -> int:
+        return trace.document.options.rounds - len({row["value"] for row in trace.operations if row["outcome"] == "ok"})
+
+    return Problem(_exactly(left), Shown(count, 0))
+
+
 @has("{N} {TEXT} for a while")
 def _passed_count(_context: None, count: int, noun: str) -> Problem:
     return Problem(_exactly(lambda trace: claims_counts.levels_of(trace, noun).peak), Shown(count, 0))

@@ -77,7 +77,7 @@ def checked(reading: Reading, count: int, events: int, span: Shown) -> None:
     require(events == trace.branch.summary["events"] and span.fits(trace.end_ns), "the events or the duration differ")
 
 
-@claim("This run missed {N} of {N} coverage checks?, so a bug in (?:those cases|that case) would not have shown")
+@claim("This run missed {N} of {N} coverage checks?, so some bugs would not have shown")
 def coverage(reading: Reading, missed: int, of: int) -> None:
     """By the rows of those that were reached."""
     keys = properties(reading.trace, False)
@@ -162,6 +162,13 @@ def accuracy(reading: Reading, share: Shown, rounds: int | None) -> None:
     require(results and share.fits(results[-1]) and rounds in (None, len(results)), f"{len(results)} rounds reached {results[-1:]}")
 
 
+@claim("only {N} of {N} rounds finished")
+def few_rounds(reading: Reading, count: int, planned: int) -> None:
+    """Those that succeeded, against the option."""
+    actual = len(_accuracies(reading.trace)), reading.trace.document.options.rounds
+    require((count, planned) == actual and count < planned, f"{actual} did")
+
+
 @claim("accuracy fell from {P} to {P}")
 def accuracy_fell(reading: Reading, best: Shown, last: Shown) -> None:
     """From the best round to the last."""
@@ -225,6 +232,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "Only a longer run can show when it drains, if ever",
     "That is the age of the oldest unprocessed record",
     "They count as unsuccessful",
+    "It includes calls that are lost or delayed on the way",
     "A queue counts every call, including retries, abandoned calls and those that the totals leave out",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
 )

@@ -63,6 +63,7 @@ RUNS = {
         "The model reached 87.1 % accuracy in 4 rounds",
         "Accuracy fell from 89.6 % to 49.6 %",
         "That is close to random guessing",
+        "Only 7 of 9 rounds finished",
         "The run ended with a digit with only 0 % accuracy",
     ],
     "map_reduce": [
@@ -81,14 +82,14 @@ RUNS = {
         "A value was chosen after 400 ms",
         "The job did not complete",
         "6 invariants were checked over 36 events in 4 s",
-        "This run missed 5 of 5 coverage checks, so a bug in those cases would not have shown",
+        "This run missed 5 of 5 coverage checks, so some bugs would not have shown",
     ],
     "raft": ["Of these, 1 has an unknown outcome: it may have taken effect", "No request failed after that"],
     "replicated_log": [
         "There was 1 offline partition at 10 s",
         "There was 1 offline partition at 3.5 s. That began after 1 s and was over by 4.5 s",
         "The run ended with 2 under-replicated partitions",
-        "The run ended with 1 under-replicated partition. There was none at 5 s",
+        "The run ended with 1 under-replicated partition. There were none at 5 s",
         "Consumer lag reached 100 s at 20 s",
         "Consumer lag was 100 s when the run ended",
         "The run ended with 5,000 unprocessed records",
@@ -115,7 +116,12 @@ ASSUMPTIONS = {
     ],
     "architecture": ["4× the attack traffic from 4.38 s", "The disk of database-0 wiped at 6 s"],
     "edge": ["Link region-0 → cloud-0 down from 3.42 s to 9 s", "The uplink of site-0 down from 3.42 s", "Random faults"],
-    "federated_learning": ["server-0 isolated from 965 ms", "A slow disk on server-0 from 6 s", "server-0 slowed down from 7.03 s"],
+    "federated_learning": [
+        "Poisoning clients",
+        "server-0 isolated from 965 ms",
+        "A slow disk on server-0 from 6 s",
+        "server-0 slowed down from 7.03 s",
+    ],
     "paxos": ["A network partition from 0 s to 1 s"],
     "sharded_files": ["Rack 1 down from 2 s to 50 s"],
 }
@@ -151,6 +157,7 @@ COMPARISONS = {
         "“Mean data age” is 1 ms in every lane",
         "<0> does best on “Mean data age”, with 1 ms against 2 ms in <1>",
     ],
+    "federated_learning": ["<0> has 90 unfinished rounds"],
     "multi_paxos": ["<0> has a missing leader at the end", "<0> has a violation of “Agreement: at most one command is chosen per slot”"],
     "paxos": ["<0> has an undecided value", "5 invariants were checked over 1 events in 4 s"],
     "replicated_log": [

@@ -37,7 +37,8 @@ def simulate(capsys):
 @pytest.mark.proof
 def test_the_summary_and_the_digest(simulate, scenario):
     expected = play.simulate(parse(DOCUMENT))
-    assert simulate(scenario, "--json") == json.loads(json.dumps(expected))
+    found = simulate(scenario, "--json")
+    assert found.pop("report")["kind"] == "run" and found == json.loads(json.dumps(expected))
     assert f"digest: {expected['digest']}\n" in simulate(scenario)
 
 

@@ -173,7 +173,11 @@ function events(given) {
   const x = linear(chart.from_ns, chart.until_ns, left, width - 16 - Math.max(...texts.map(widthOf)));
   const times = series.flatMap(({ t_ns }) => t_ns);
   const [first, last] = [Math.max(chart.from_ns, Math.min(finding.from_ns ?? Infinity, ...times)), Math.max(chart.from_ns, ...times)].map(x);
-  const crosses = ({ t_ns }, index) => t_ns.map((at_ns) => `M${(x(at_ns) - 3.5).toFixed(1)} ${y(index) - 3.5}l7 7m0-7l-7 7`).join("");
+  const stacked = (t_ns, at) => {
+    const [first, count] = [t_ns.indexOf(t_ns[at]), t_ns.filter((other) => other === t_ns[at]).length];
+    return (at - first - (count - 1) / 2) * Math.min(9, 36 / count);
+  };
+  const crosses = ({ t_ns }, index) => t_ns.map((at_ns, at) => `M${(x(at_ns) - 3.5).toFixed(1)} ${y(index) + stacked(t_ns, at) - 3.5}l7 7m0-7l-7 7`).join("");
   const emphasis = finding.severity === "violation" ? html`<circle class="ring" cx=${x(finding.at_ns)} cy=${y(finding.lanes[0] ?? 0)} r="10" />`
     : times.length > 1 && band(first, last + 6, bottom);
   const content = html`<g class="is-failure">${emphasis}</g>${timeAxis(given, x, left, bottom)}<path class="crosses" d=${series.map(crosses).join("")} />
