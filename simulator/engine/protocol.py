@@ -37,7 +37,8 @@ def actors(*, key=None, **keywords):
         facts["properties"] = with_distinct_keys(facts.get("properties", ()))
         name_fields(facts.get("messages", ()))
         every = specs(facts.get("points", {}), facts.get("joins", {}), own)
-        facts = {"estimate": _unknown, **facts, "measures": (*MEASURES, *facts.get("measures", ()))}
+        measures = {measure.at: measure for measure in (*MEASURES, *facts.get("measures", ()))}  # a system may retitle a common one
+        facts = {"estimate": _unknown, **facts, "measures": tuple(measures.values())}
         system = System(key=name, build=build, **facts, kernel="actors", cast=cast, actions=every)
         script_systems.register(system, script_systems.Definition(name, cast, keywords), named=key is not None)
         return cast

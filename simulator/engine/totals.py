@@ -14,7 +14,7 @@ MEASURES = (
     Measure("operations.fail", N_("Failed"), "", -1),
     Measure("operations.info", N_("Outcome unknown"), "", -1),
     Measure("operations.open", N_("Still pending"), "", -1),
-    Measure("silence_s", N_("Longest time without a response"), "s", -1),
+    Measure("silence_s", N_("Longest time without a success (including idle time)"), "s", -1),
     Measure("messages.sent", N_("Messages sent")),
 )
 """What tells two runs of actors apart, whatever the system; its metrics come on top."""

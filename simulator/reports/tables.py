@@ -216,7 +216,10 @@ def _parts(result: Result) -> Iterator[Table]:
         for row in rows("parts")
         if row["kind"] != "clients"
     ]
-    note = N_("Times are means over successful requests. Calls and queues count every attempt, including retries.")
+    note = N_(
+        "Times are means over successful requests. Failed calls are the error responses that a component sent, including those to retries; "
+        "calls that only timed out at the caller or never arrived are not counted."
+    )
     yield table("components", N_("By component"), N_("Component"), columns.COMPONENTS, components, note)
     origins = [
         {"name": row["component"], "reason": Phrase(FAILURE_ORIGINS.get(str(row["reason"]), str(row["reason"]))), "failed": row["count"]}

@@ -27,6 +27,18 @@ ALARMS = """async (pools) => {
   });
 }"""
 
+LOOKS = """async (resource) => {
+  const { lookOf } = await import("/static/distviz/systems/architecture/picture/card.js");
+  const instances = [{ full: true }, {}, { stalled: true }];
+  return instances.map((instance) => lookOf({ state: "up", ...instance }, { tone: "bad", bottleneck: { resource } }));
+}"""
+
+
+def test_only_full_instances_of_a_bottleneck_are_overloaded(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    assert page.evaluate(LOOKS, "cores") == ["overloaded", "up", "slow"]
+    assert page.evaluate(LOOKS, "unreachable") == ["up", "up", "up"]
+
 
 def test_first_harm_becomes_the_badge_unless_the_condition_has_one(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")

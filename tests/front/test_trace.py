@@ -31,6 +31,11 @@ def trace(page, site):
     return page
 
 
+def test_arrival_rate_does_not_look_ahead_at_the_start(trace):
+    start, early = trace.evaluate("() => [0, 5e8].map((t_ns) => frame(store, t_ns)).map((now) => [now.rate_per_s, now.rate_over_ns])")
+    assert start[0] == 0 < early[0] and early[1] < 1e9
+
+
 def test_arrivals_are_told_over_a_second(trace):
     rates = trace.evaluate("() => [1.5, 2, 2.72].map((s) => frame(store, s * 1e9).rate_per_s)")
     for at_s, rate in zip((1.5, 2, 2.75), rates, strict=True):  # to the end of the sample that holds the moment

@@ -28,6 +28,8 @@ from simulator.systems.architecture.usage import billed, busy_ns, component_util
 Columns = dict[str, NDArray[np.number]]
 Values = dict[str, Floats | Ints | Bools]
 
+FULL = 0.9
+"""As in the viewer's blocking.js."""
 MANY_LATE = 0.05
 """If more than this share of calls is cancelled at the deadline, completions understate the capacity."""
 WAITS = (Opcode.SLEEP, Opcode.FLUSH, Opcode.CONNECT, Opcode.RATE_LIMIT, Opcode.CACHE_GET)
@@ -205,25 +207,29 @@ class Figures:
         return {"mean_ms": mean / MS, "queue_ms": (entry + cores * scale) / MS, "link_wait_ms": links * scale[:, self._source] / MS}
 
     def _use(self, samples: Samples, recent: dict[str, Floats], span: Ints) -> Values:
-        """Utilisation, and `completed`: the calls of all clients that its work in the window amounts to, per second."""
-        state, nodes = samples.state, samples.state.nodes
-        cores, pool = (
-            component_utilisation(
-                state,
-                recent[used] / span / np.maximum(nodes[size], 1),
-                recent[queue] / span,
-                self._is_database,
-                recent["unready_ns"] / span,
-            )
-            for used, size, queue in (("busy_ns", "cores", "core_queue_ns"), ("threads_ns", "threads", "thread_queue_ns"))
-        )
+        """Utilisation, and `completed`: the calls of all clients that its work in the window amounts to, per second.
+
+        of_busiest: `utilisation` is that of the busiest instance, and above the mean. node_full: its cores or threads are nearly all used.
+        """
+        state, nodes, unready = samples.state, samples.state.nodes, recent["unready_ns"] / span
+        busy, held = recent["busy_ns"] / span / np.maximum(nodes["cores"], 1), recent["threads_ns"] / span / np.maximum(nodes["threads"], 1)
+        cores = component_utilisation(state, busy, recent["core_queue_ns"] / span, self._is_database, unready)
+        pool = component_utilisation(state, held, recent["thread_queue_ns"] / span, self._is_database, unready)
+        of_busiest = cores > component_utilisation(state, busy, np.zeros_like(busy), np.zeros_like(self._is_database), unready) + 0.005
+        is_full = (busy >= FULL) | ((held >= FULL) & (nodes["threads"] > 0))
         shares = function_shares(self._run.state, recent["billed_s"] * S / span, recent["invoked_ns"] / span)
         cores[:, self._is_function] = pool[:, self._is_function] = np.minimum(shares, 1.0)
         cores[:, self._is_client] = 0.0
         admitted, late = recent["all_admitted"], recent["all_late"]
         by_work = _ratio(self._sum(recent["busy_ns"] / nodes["slowdown"]) * admitted, recent["all_cpu_ns"])
         completed = np.where((late > MANY_LATE * admitted) & (by_work > 0), by_work, admitted - late)
-        return {"utilisation": cores, "pool_utilisation": pool, "completed": completed * S / span}
+        return {
+            "utilisation": cores,
+            "pool_utilisation": pool,
+            "completed": completed * S / span,
+            "of_busiest": of_busiest,
+            "node_full": is_full,
+        }
 
     def _functions(self, samples: Samples, recent: dict[str, Floats], span: Ints) -> Values:
         """The cost of functions since time 0, and per hour at the rate of the window."""

@@ -122,7 +122,7 @@ def _reading_rows(world: Cluster[Config]) -> list[Row]:
             else ()
         ),
         *([("at_cloud", N_("Readings received by the cloud"), counts["at_cloud"], "")] if options.cloud.readings else ()),
-        ("queued", N_("Readings still queued"), outcomes.readings(QUEUED), ""),
+        ("queued", N_("Readings queued or awaiting an ack"), outcomes.readings(QUEUED), ""),
         ("on_link", N_("Readings in flight, not held in any queue"), outcomes.readings(ON_LINK), ""),
         ("delay_ms", N_("Mean device-to-region latency"), delays["mean"], "ms"),
         ("delay_p99_ms", N_("p99 device-to-region latency"), delays["p99"], "ms"),
@@ -234,11 +234,11 @@ GAUGES = {
     "age": (N_("Data age"), "s", _age_s),
     "oldest": (N_("Max data age"), "s", oldest_s),
     "connected": (N_("Connected devices"), "", _connected),
-    "queued": (N_("Queued messages"), "", _queued_messages),
+    "queued": (N_("Messages queued, not yet sent"), "", _queued_messages),
     "dropped": (N_("Dropped readings"), "", lambda world: outcomes_of(world).readings(*DROP_CAUSES)),
     "twice": (N_("Duplicate readings"), "", counter_gauge("twice")),
     "broken": (N_("Devices currently broken by an update"), "", _broken),
     "down": (N_("Devices down"), "", _down),
-    "readings_queued": (N_("Readings still queued"), "", lambda world: outcomes_of(world).readings(QUEUED)),
+    "readings_queued": (N_("Readings queued or awaiting an ack"), "", lambda world: outcomes_of(world).readings(QUEUED)),
     **{loss: (title, "", _loss_gauge(loss)) for loss, title in LOSSES.items()},
 }

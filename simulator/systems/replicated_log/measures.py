@@ -86,6 +86,12 @@ def metrics(world: Cluster[Config]) -> list[groups.Metric]:
 
 
 MEASURES = (
+    Measure("latency_ms.p99", N_("p99 (writes and polls)"), "ms", -1),
+    Measure("latency_ms.mean", N_("Mean latency (writes and polls)"), "ms", -1),
+    Measure("operations.ok", N_("Succeeded (writes and polls)"), "", 1),
+    Measure("operations.info", N_("Outcome unknown (writes and polls)"), "", -1),
+    Measure("operations.open", N_("Still pending (writes and polls)"), "", -1),
+    Measure("silence_s", N_("Longest time without a successful write or poll (including idle time)"), "s", -1),
     *(Measure(f"metrics.{key}", better=-1) for key in ("lost", "unanswered", "refused")),
     Measure("metrics.acknowledged", better=1, grows=True),
     Measure("metrics.stored_twice", better=-1),

@@ -70,8 +70,8 @@ class VerdictShape(s.Serializer):
 class AnomaliesShape(s.Serializer):
     """Operation IDs by type of anomaly."""
 
-    stale = s.ListField(child=s.IntegerField(), help_text=N_("Stale reads: reads that returned a value that had been overwritten before "
-                                                             "the read began."))
+    stale = s.ListField(child=s.IntegerField(), help_text=N_("Stale reads: reads that returned a value that an acknowledged write had "
+                                                             "overwritten before the read began."))
     lost = s.ListField(child=s.IntegerField(), help_text=N_("Writes that were acknowledged but permanently lost."))
     duplicated = s.ListField(child=s.IntegerField(), help_text=N_("Duplicated writes: writes whose value came back permanently after a "
                                                                   "newer value had been read."))

@@ -56,7 +56,7 @@ function Row({ row, open, toggle }) {
 
 function Anomalies({ anomalies, open, toggle }) {
   const kinds = [
-    ["stale", t("Stale reads"), t("returned a value that had been overwritten before the read began")],
+    ["stale", t("Stale reads"), t("returned a value that an acknowledged write had overwritten before the read began")],
     ["lost", t("Lost writes"), t("acknowledged, but never seen again")],
     ["duplicated", t("Duplicated writes"), t("reappeared after a newer value had been read")],
   ];

@@ -50,7 +50,7 @@ function standing(ids, cut, members) {
   const known = new Set(members);
   const sizes = groups?.map((group) => group.filter((id) => known.has(id)).length).sort((a, b) => b - a);
   if (sizes?.length === 1) return { at: 0, words: t("healthy") };
-  const plain = sizes?.length === 2 && sizes[0] + sizes[1] === members.length; // else there is a bridge, or there are more than two sides
+  const plain = sizes?.length === 2 && sizes[1] > 0 && sizes[0] + sizes[1] === members.length; // else a bridge, three sides, or another role
   return plain ? { at: sizes[1], words: sizes.join(" | ") } : { at: 0, words: t("custom partition") };
 }
 

@@ -5,7 +5,7 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { logWords } from "../marks/logs.js";
 import { condition } from "../marks/node.js";
-import { extentOf, logsOf } from "../trace/logs.js";
+import { differAt, extentOf, logsOf } from "../trace/logs.js";
 import { illsOf } from "../trace/usual.js";
 import { fullText } from "../inspector/values.js";
 
@@ -26,7 +26,7 @@ function Logs({ logs }) {
   if (!logs.length) return null;
   const { parting } = extentOf(logs);
   return html`<ul aria-label=${t("Logs")}>${logs.map((log) => html`<li key=${log.node.id}>${logWords(log)}</li>`)}
-    ${parting && html`<li>${t("The logs diverge at entry {index}.", { index: parting[0] })}</li>`}</ul>`;
+    ${parting && differAt(logs, parting[0]) && html`<li>${t("The logs diverge at entry {index}.", { index: parting[0] })}</li>`}</ul>`;
 }
 
 function sentence(title, { t_ns, totals, in_flight, in_progress, nodes, cut }, duration_ns) {

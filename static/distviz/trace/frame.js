@@ -30,7 +30,7 @@ export function frame(trace, t_ns) {
     in_system: totals.sent - totals.ok - totals.failed,
     pending, queued: sum(queue) + (pending?.count ?? 0), busy_total: sum(busy),
     totals, exact, steady: (counted !== null && !pending?.count) || isSample(place),
-    ...rateUpTo(trace, segment, place.current),
+    ...rateUpTo(trace, segment, place.current), ...(!totals.sent && { rate_per_s: 0 }),
     rate_factor: rateAt(segment, t_ns),
   };
 }
@@ -66,7 +66,7 @@ function startOf(segment, row) {
 
 const RATE_OVER_NS = 1e9; // one sample alone holds so few arrivals that its rate jumps
 
-/** Arrivals a second over the second that ends with sample `row`, or over the sample where that is longer; where what came before is not held, a part of that second comes after it. */
+/** Arrivals a second over the second that ends with sample `row`, or over the sample where that is longer; if the segment before is not held, part of it comes after. */
 function rateUpTo(trace, segment, row) {
   const { t_ns: times, sent: counts } = segment.tables.samples;
   let until_ns = times[row];
@@ -83,7 +83,7 @@ function rateUpTo(trace, segment, row) {
       row = segment.tables.samples.t_ns.length - 1;
     }
   }
-  for (; until_ns - from_ns < RATE_OVER_NS && next < times.length; next += 1) {
+  for (; from_ns > 0 && until_ns - from_ns < RATE_OVER_NS && next < times.length; next += 1) {
     sent += counts[next];
     until_ns = times[next];
   }

@@ -71,6 +71,15 @@ def test_latency_parts_and_utilisation_match_queueing_theory():
     assert row["mean_ms"][1] - row["queue_ms"][1] - row["link_wait_ms"][1] == pytest.approx(1, rel=0.01)
 
 
+def test_one_overloaded_instance_is_told_from_the_others():
+    config = {"parts": [clients(100, name="users"), service("app", constant(2), instances=2, cores=1)], "links": chain(["users", "app"])}
+    slower = {"at_ns": S, "kind": "slower", "target": "app-0", "params": {"factor": 20}}
+    document = parse(builtin("retry-storm", 3, config=config, actions=[slower]))
+    first, *_between, last = (row_of(segment.tables["figures"], -1) for segment in play.prepare(document).segments())
+    assert not first["of_busiest"].any() and not first["node_full"].any()
+    assert last["of_busiest"].tolist() == [0, 1] and last["node_full"].tolist() == [0, 1, 0]
+
+
 @pytest.mark.proof
 def test_a_segment_is_the_same_whether_or_not_earlier_ones_were_built():
     document = parse(builtin("stolen-passwords", 12))

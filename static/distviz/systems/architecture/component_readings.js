@@ -83,7 +83,7 @@ function resources(row, component) {
   const recorded = row.level("utilisation", index);
   return {
     utilisation: row.meta ? row.value("utilisation", index) : recorded !== null && recorded >= 0 ? recorded : null,
-    resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
+    of_busiest: row.count("of_busiest", index) > 0, resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
     wait_ms: queued === 0 ? 0 : ratio(1000 * queued, drainRate(row, component)),
     threads: limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
   };
@@ -117,7 +117,7 @@ function instancesOf(row, { index, kind, part, nodes }, changes, stalled) {
     const primary = kind === "store" && state !== "down" && (row.meta ? row.count("primary", index) === place + 1 : fields.leads === true);
     const hangs = stalled || (row.count("node_hangs", place) > 0 && row.count("queued", index) > 0);
     const drains = state === "up" && row.count("node_draining", place) > 0;
-    return { id, state: drains ? "draining" : STATES[state] ?? state, slow, primary, stalled: state === "paused" || (state === "up" && hangs) };
+    return { id, state: drains ? "draining" : STATES[state] ?? state, slow, primary, full: row.count("node_full", place) > 0, stalled: state === "paused" || (state === "up" && hangs) };
   });
 }
 

@@ -19,9 +19,10 @@
 //     errors,                  the SHARE of its calls that fail, rejections included
 //     rejected,                the RATE of calls that it rejects or throttles itself
 //     attack_rate, utilisation, resource: "cores" | "concurrency" | null, queued, queue_limit, wait_ms,
+//     of_busiest,              `utilisation` is that of the busiest instance, not the mean
 //     threads: null | {used, limit}, blocked_on: name | null,
 //     stalled,                 it holds calls and completes none (paused, deadlocked): never draw it as healthy
-//     instances: [{id, state: "up" | "paused" | "down" | "starting" | "draining" | "off", slow, primary, stalled}],
+//     instances: [{id, state: "up" | "paused" | "down" | "starting" | "draining" | "off", slow, primary, full, stalled}],
 //     latency: null | {mean_ms, queue_ms, work_ms, downstream: [{component, ms}]},
 //     hit_share (cache), dead_letters (queue), backlog (queue): its unfinished messages, queued or in progress,
 //     function: null | {limit, busy, starting, idle, cold_starts, cold_per_s, warm_per_s, throttled_per_s, cost, cost_per_h, needed,

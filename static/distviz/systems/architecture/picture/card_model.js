@@ -98,14 +98,14 @@ export function figuresOf({ reading: { rate, p99_ms, errors }, bottleneck }) {
 }
 
 /** {share, caption, value, colour: of the bar, ink: of the value}: utilisation, or for clients their success rate. */
-export function gaugeOf({ part, reading: { errors, utilisation, resource }, bottleneck }) {
+export function gaugeOf({ part, reading: { errors, utilisation, of_busiest, resource }, bottleneck }) {
   if (part.kind === "clients") {
     const share = known(errors) ? 1 - errors : null;
     return { share, caption: t("success"), value: shareText(share), colour: "ok", ink: known(share) ? "ink" : "ink3" };
   }
   const tone = bottleneck && utilisation > 0.9 ? "bad" : utilisation >= 0.85 ? "warn" : null;
   return {
-    share: utilisation, caption: resource === "concurrency" || part.kind === "function" ? t("of limit") : t("CPU"),
+    share: utilisation, caption: resource === "concurrency" || part.kind === "function" ? t("of limit") : of_busiest ? t("busiest CPU") : t("CPU"),
     value: shareText(known(utilisation) ? Math.round(utilisation * 100) / 100 : null),
     colour: TONES[tone]?.mark ?? "accent", ink: TONES[tone]?.text ?? (known(utilisation) ? "ink" : "ink3"),
   };
