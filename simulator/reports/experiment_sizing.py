@@ -11,6 +11,7 @@ from simulator.scenarios.experiments.axes import amount, called
 from simulator.scenarios.experiments.results import Size, SizingTarget
 from simulator.scenarios.mistake import Phrase
 
+SEARCHING = N_("the search is still running; the goal is to {goal}")
 NONE_PROVEN = N_("no tested value was shown to meet the SLO: the result for {value} is inconclusive")
 TOTAL = N_("This counts only server group {group}. With the other groups, the total is {total} (now: {today}).")
 
@@ -47,7 +48,7 @@ def _overall(grid: Grid, target: SizingTarget, best: Size | None) -> tuple[Sever
     )
     what, is_load = _sized(grid, target), target.get("largest")
     if not all(size["over"] for size in grid.sizes):
-        return Severity.UNDECIDED, Phrase(N_("the search is still running") if grid.unfinished else N_("the search ended without a result"))
+        return Severity.UNDECIDED, Phrase(SEARCHING if grid.unfinished else N_("the search ended without a result"), goal=goal)
     if best is None or best["servers"] is None:
         if values := [value for size in grid.sizes if (value := _inconclusive(target, size)) is not None]:
             return Severity.UNDECIDED, Phrase(NONE_PROVEN, value=values[0])

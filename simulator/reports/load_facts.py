@@ -128,7 +128,8 @@ def _growing(result: Result, found: Growth | None) -> Fact:
 def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str:
     """Where a queue's length may seem to contradict the totals, or the stage."""
     if queue.get("holds_messages"):
-        return ""
+        stored = sum(row["pending"] for row in result.summary.get("queues", ()) if row["name"] == queue["name"])
+        return Phrase(N_("That includes messages that are still waiting to be accepted.")) if final_length > 1.1 * stored else ""
     every_call = N_("A queue counts every call, including retries, abandoned calls and those that the totals leave out.")
     is_cut = "sent" not in result.summary and any(action.kind in NETWORK_FAULTS for action in result.actions)
     on_the_way = Phrase(N_("It includes calls that are lost or delayed on the way.")) if is_cut else ""

@@ -232,6 +232,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "Only a longer run can show when it drains, if ever",
     "That is the age of the oldest unprocessed record",
     "They count as unsuccessful",
+    "That includes messages that are still waiting to be accepted",
     "It includes calls that are lost or delayed on the way",
     "A queue counts every call, including retries, abandoned calls and those that the totals leave out",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",

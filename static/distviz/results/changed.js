@@ -20,10 +20,11 @@ function Lane({ run, title, most }) {
   if (!change) return html`${head}<p class="quiet-text">${t("Results appear when the run has finished.")}</p>`;
   const time = moment(change.from_ns, run.duration_ns);
   const rows = change.measures.filter(({ before, after }) => before !== after);
-  if (!rows.length) return html`${head}<p>${t("From {time} onwards, all metrics are the same with and without the action.", { time })}</p>`;
+  if (!rows.length) return html`${head}<p>${t("From {time} onwards, the overall metrics are the same with and without the action.", { time })}</p>`;
   const shown = rows.length > most + 1 ? rows.slice(0, most) : rows; // one more row takes no more space than the note about it
   return html`${head}<${MeasureTable} rows=${shown} head=${t("from {time} onwards", { time })} before=${t("without action")} after=${t("with action")}
       caption=${t("Impact of the action")} />
+    ${shown.some(({ key, unit }) => key.startsWith("metrics.") && unit) && html`<p class="quiet-text">${t("The system's own shares, means and durations cover the whole run.")}</p>`}
     ${rows.length > shown.length && html`<p class="quiet-text">${t("See Results for {count} more.", { count: rows.length - shown.length })}</p>`}
     <${Requests} requests=${change.requests ?? []} />
     ${change.disturbed && html`<${Recovery} ...${change} />`}`;

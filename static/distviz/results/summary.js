@@ -35,7 +35,7 @@ export function Results({ desk }) {
   const names = lanesOfReport({ lanes: lanes.map(({ title }) => title) }, colours);
   return html`<section class="results" aria-label=${t("Results")}>
     ${[...new Set(lanes.map(({ run }) => stoppedText(run)))].map((text) => text && html`<p key=${text} class="note warning">${text}</p>`)}
-    ${lanes.some(({ run }) => isGoing(run)) && html`<p class="note" role="status">${t("Results appear when the run has finished.")}</p>`}
+    ${lanes.some(({ run }) => isGoing(run) || !(run.summary || stoppedText(run))) && html`<p class="note" role="status">${t("Results appear when the run has finished.")}</p>`}
     <${Missing} ...${state} />
     ${state.report && html`<${Report} report=${state.report} colours=${colours} show=${(finding) => show(desk, finding)} linkOf=${linkOf} beside=${repeats} />`}
     ${!state.loading && lanes.every(({ run }) => run.summary) && html`<${AllLanes} desk=${desk} lane=${lane} />`}
