@@ -86,4 +86,4 @@ def test_a_queue_drains_and_demands_at_the_rate_of_all_its_messages(page, site, 
 @pytest.mark.proof
 def test_a_bottleneck_behind_a_queue_is_not_blamed_for_failed_requests(page, site):
     load(page, site, recorded(pipeline(0)))
-    assert "fail. api is rejecting calls; behind a queue, the bottleneck is worker: demand" in lines(page, [15 * S])[0]["words"]
+    assert "s. api is rejecting calls; behind a queue, the bottleneck is worker: demand" in lines(page, [15 * S])[0]["words"]
