@@ -75,7 +75,8 @@ def check_complete(trace: Trace, assumptions: Iterable[str]) -> None:
     """Every fault or change that the user or the scenario made appears at its time (rule 2). Requests made by hand are load."""
     text = "; ".join(assumptions)
     times = [Shown.read(time) for time in re.findall(rf"{PLACES['T']}\b", text)]
-    for row in trace.actions:
+    given = {action.at_ns for action in (*trace.document.deeds(), *trace.branch.journal)}  # the others are the autoscaler's
+    for row in (row for row in trace.actions if row["at_ns"] in given):
         is_load = row["kind"] in ("write", "read", "request", "propose", "send", "create", "append", "delete", "submit", "set_value")
         if not (row.get("by") or is_load or row["kind"] in (*REPAIRS, "crash_at", "stand") or row["params"].get("factor") == 1):
             require(any(time.fits(row["at_ns"]) for time in times), f"no assumption says “{row['said']}” at {seconds(row['at_ns'])}")

@@ -216,9 +216,8 @@ def final_state(reading: Reading, count: int, noun: str) -> None:
 
 @claim("There were none at {T}")
 def last_zero(reading: Reading, moment: Shown) -> None:
-    """The start of the last period above 0."""
-    actual = reading.levels.above(0)[-1][0]
-    require(moment.fits(actual, reading.trace.window_ns), f"it was last 0 at {seconds(actual)}")
+    """The count is 0 at that time."""
+    require(moment.low <= reading.trace.end_ns and 0 in reading.levels.near(moment, 0), "there were some")
 
 
 def _lookup(table: dict, noun: str) -> str | tuple[str, ...] | None:

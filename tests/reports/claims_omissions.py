@@ -45,6 +45,8 @@ def _client_facts(trace: Trace) -> Iterator[Fact]:
     for start, stop in trace.outages:
         if min(stop, trace.end_ns) - start > long_ns:
             affected = requests.where((requests.done > start) & (requests.sent < stop))
+            if affected.done.max(initial=0) - start <= long_ns:  # the clients stopped sending
+                continue
             delayed = affected.where(affected.done.clip(max=trace.end_ns) - affected.sent > long_ns)
             if len(affected.failed) == len(delayed.failed) == len(delayed) == 1:  # one timeout is not evidence of an outage
                 yield f"an operation failed after a long wait, at {seconds(delayed.done[0])}", f"{OUTAGE}|failed"
