@@ -188,6 +188,8 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
         first = Phrase(N_("{lanes} keep up") if keeping[1:] else N_("{lanes} keeps up"), lanes=lanes.named(keeping))
         second = _do_not(lanes, problem.affected)
         return Conclusion(clauses(first, second) if keeping[1:] else listed([first, second]), outcome)
+    if problem.worst.kind == "growing":  # a long queue at the end may also be growing
+        free = [lane for lane in free if not any(fact.kind == "backlog" for fact in lanes.facts[lane])]
     return Conclusion(clauses(affected, _do_not(lanes, free)) if free else _have(lanes, problem, [*problem.facts]), outcome)
 
 
@@ -195,7 +197,7 @@ def _prices(lanes: Lanes, problem: Problem, spared: Sequence[int], others: Seque
     """For each spared lane, the worst problem that it has more of than the affected ones. Else a figure in which they all are worse."""
     left, rivals = list(spared), [lane for lane in problem.facts if lane not in spared]
     for other in others:
-        is_milder_form = problem.worst.kind == "growing" and other.worst.kind in SYMPTOMS
+        is_milder_form = problem.worst.kind == "growing" and other.worst.kind in (*SYMPTOMS, "hanging")
         paying = [lane for lane in other.facts if lane in left and all(other.is_worse(lane, rival) for rival in rivals)]
         if paying and not is_milder_form:
             left = [lane for lane in left if lane not in paying]

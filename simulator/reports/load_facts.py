@@ -9,6 +9,7 @@ from simulator.engine.timeline import Backlog, Queue
 from simulator.engine.words import N_
 from simulator.judges import messages, objective, service
 from simulator.reports import quantities
+from simulator.reports.assumptions import faults_of, lasting
 from simulator.reports.client_facts import SERIOUS, THERE_WERE, has_queue_at_end, units
 from simulator.reports.columns import UTILISATION, column, value_at
 from simulator.reports.facts import LASTING, Fact
@@ -118,7 +119,7 @@ def _growing(result: Result, found: Growth | None) -> Fact:
             if _is_steady(result, found) and served
             else "",
             _what_is_counted(result, queue, length),
-            result.sentence("bottleneck_sentence") or (result.sentence("stability") if is_general else ""),
+            _diagnosis(result) or (result.sentence("stability") if is_general else ""),
         ),
         evidence={"place": name, "per_s": rate, "queued": length},
         window=(found.from_ns, found.until_ns),
@@ -134,6 +135,14 @@ def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str
     is_cut = "sent" not in result.summary and any(action.kind in NETWORK_FAULTS for action in result.actions)
     on_the_way = Phrase(N_("It includes calls that are lost or delayed on the way.")) if is_cut else ""
     return joined(Phrase(every_call) if final_length > result.totals.pending or is_cut else "", on_the_way)
+
+
+def _diagnosis(result: Result) -> str:
+    """Calls that were lost on a link keep waiting after it is mended, and the bottleneck is then still called unreachable."""
+    details = result.summary.get("bottleneck_details")
+    if details and details["resource"] == "unreachable" and not any(fault.kind in NETWORK_FAULTS for fault in lasting(faults_of(result))):
+        return ""
+    return result.sentence("bottleneck_sentence") or ""
 
 
 def _is_steady(result: Result, found: Growth) -> bool:
@@ -285,8 +294,8 @@ def _slo(result: Result) -> Iterator[Fact]:
 
 def _bottleneck(result: Result) -> Iterator[Fact]:
     """The diagnosis of the whole run. An average says nothing about an overload that came and went, so it is then left out."""
-    found, diagnosis = result.summary.get("bottleneck_details"), result.sentence("bottleneck_sentence")
-    if not (found and diagnosis and result.summary["stable"]):
+    found, diagnosis = result.summary.get("bottleneck_details"), _diagnosis(result)
+    if not (found and result.sentence("bottleneck_sentence") and result.summary["stable"]):
         return
     if not found["saturated"] and (result.totals.failed or any(queue["backlogs"] for queue in result.queues)):
         return

@@ -59,6 +59,8 @@ class Ranking(NamedTuple):
             if is_latency
             else N_("{best} does best on {figure}, with {value} against {other} in {worst}")
         )
+        if is_latency and None in self.values:  # a lane without a percentile may be faster
+            template = N_("{best} has a lower {figure} than {worst}, {value} against {other}")
         return Phrase(template, **values, best=names[best], worst=names[self.worst])
 
     def drawback(self, lane: int, other: int) -> Phrase:

@@ -219,7 +219,7 @@ def _consumer_lag(result: Result) -> Iterator[Fact]:
     elif (period := _period(result.gauge("lag_age"), BEHIND_S / 2)) and period[3] >= BEHIND_S:
         first_ns, last_ns, peak_ns, peak_s = period
         claim = Phrase(N_("consumer lag reached {age} at {time}"), age=time(peak_s * S), time=time(peak_ns))
-        label = Phrase(N_("a consumer lag of up to {age}"), age=time(peak_s * S))
+        label = Phrase(N_("a peak consumer lag of at least {age}"), age=time(peak_s * S))
         detail = Phrase(N_("That is the age of the oldest unprocessed record. The run ended with {records}."), records=records)
         yield Fact("lag", WARNING, claim, quantity, label, peak_s, detail, {"age_s": peak_s, "ended": True}, (first_ns, last_ns), peak_ns)
 
@@ -230,9 +230,13 @@ def _stale_data(result: Result) -> Iterator[Fact]:
         yield from _state(result, State("readings_queued", FAILURE if queued >= 2 * UNDELIVERED else WARNING, forms, True))
     ages = result.gauge("oldest")
     usual = sorted(age for _at_ns, age in ages)[len(ages) // 10] if ages else 0
-    if period := _period(ages, max(10, STALE_FACTOR * usual)):
+    limit_s = min(STALE_FACTOR * usual, result.end_ns / S / 3) if result.actions else STALE_FACTOR * usual
+    every_s = result.document.options.model_dump(include={"readings"})["readings"]["every_s"]
+    if period := _period(ages, max(10, 1.5 * every_s, limit_s)):
         first_ns, last_ns, peak_ns, peak_s = period
         has_ended, age = last_ns < result.end_ns, time(peak_s * S)
+        has_fallen = any(at_ns > last_ns and age_s < peak_s / 2 for at_ns, age_s in ages)
+        fresh = Phrase(N_("Fresh readings arrived again afterwards.")) if has_fallen else ""
         yield Fact(
             "stale_data",
             WARNING if has_ended else FAILURE,
@@ -240,7 +244,7 @@ def _stale_data(result: Result) -> Iterator[Fact]:
             _quantity(result, "age_s", "oldest"),
             Phrase(N_("data up to {age} old"), age=age),
             peak_s,
-            Phrase(N_("Fresh readings arrived again afterwards.") if has_ended else N_("Data was still stale when the run ended.")),
+            Phrase(N_("Data was still stale when the run ended.")) if not has_ended else fresh,
             {"age_s": peak_s, "ended": has_ended},
             (first_ns, last_ns),
             peak_ns,

@@ -127,6 +127,11 @@ def _growing(_context: None, place: str = EVERYWHERE) -> Problem:
     return _yes(lambda trace: place in claims_queues.growing_queues(trace))
 
 
+@has("a growing queue")
+def _any_growing(_context: None) -> Problem:
+    return _yes(claims_queues.growing_queues)
+
+
 @has("a violation of “{TEXT}”")
 def _violation(_context: None, sentence: str) -> Problem:
     return _yes(lambda trace: claims_systems.violated(trace, sentence))
@@ -160,9 +165,9 @@ def _stale_data(_context: None, age: Shown) -> Problem:
     return Problem(_age("oldest"), age, 0.5)
 
 
-@has("a consumer lag of up to {T}")
+@has("a peak consumer lag of at least {T}")
 def _peak_lag(_context: None, age: Shown) -> Problem:
-    return Problem(_age("lag_age"), age, 0.5)
+    return Problem(_age("lag_age"), age, 0.5, is_minimum=True)
 
 
 @has("a consumer lag of {T} at the end")
@@ -245,6 +250,14 @@ def lowest_latency(lanes: Lanes, best: list[int], statistic: str, own: Shown, ot
     claims_clients.require_latency(lanes.traces[worse[0]], statistic, other)
     values = [trace.requests.latency_ns(statistic) for trace in lanes.traces]
     require(not any(value * (1 + claims_clients.BUCKET) < own.low for value in values), f"the lanes have {values} ns")
+
+
+@lane_claim("{LANES} has a lower {NAME} latency than {LANES}, {T} against {T}")
+def lower_latency(lanes: Lanes, best: list[int], statistic: str, worse: list[int], own: Shown, other: Shown) -> None:
+    """Of these two lanes."""
+    claims_clients.require_latency(lanes.traces[best[0]], statistic, own)
+    claims_clients.require_latency(lanes.traces[worse[0]], statistic, other)
+    require(own.value < other.value, "it is not lower")
 
 
 @lane_claim("the {NAME} latency is (?:similar in every lane, {T} to {T}|{T} in every lane)")

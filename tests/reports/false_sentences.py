@@ -149,7 +149,9 @@ COMPARISONS = {
         "<0> has a higher p99 latency (9 s against 8 s)",
         "There is a trade-off: <0> has 6 failed requests, and <1> has 6 failed requests",
         "<0> has the lowest p99 latency, 1 ms against 2 ms in <1>",
+        "<0> has a lower p99 latency than <1>, 1 ms against 2 ms",
         "The p99 latency is 1 ms in every lane",
+        "<0> has a growing queue",
         "The lanes received 93 to 94 requests in 20 s",
     ],
     "edge": [
@@ -164,7 +166,7 @@ COMPARISONS = {
         "<0> has 2 offline partitions for a while",
         "<0> has 1 offline partition",
         "<0> has at least 5 offline partitions",
-        "<0> has a consumer lag of up to 100 s",
+        "<0> has a peak consumer lag of at least 100 s",
         "<0> has a consumer lag of 100 s at the end",
     ],
     "two_phase_commit": ["<0> has a transaction blocked for 1 s", "<0> has a transaction that stays blocked"],
