@@ -88,7 +88,7 @@ def _node(names: list[str], rng: Random) -> str:
 
 
 def _link(document: ScenarioDocument, nodes: list[str], rng: Random) -> str:
-    if document.system != "architecture":
+    if document.system != "architecture" or not document.config.get("links"):
         return f"{_node(nodes, rng)}->{_node(nodes, rng)}"
     link = rng.choice(document.config["links"])
     ends = [[name for name in nodes if name.rpartition("-")[0] == link[end]] or nodes for end in ("source", "target")]
