@@ -49,6 +49,7 @@ class Bottleneck(TypedDict):
     """The component that limits an architecture, and the one at which requests queue for it."""
 
     component: str
+    resource: str
     saturated: bool
     utilisation: float
     queued_at: str | None
