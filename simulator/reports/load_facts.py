@@ -114,6 +114,7 @@ def _growing(result: Result, found: Growth | None) -> Fact:
         Phrase(N_("a growing queue at {place}") if name else N_("a growing queue"), place=name),
         detail=joined(
             Phrase(N_("That is the mean from {start} to {end}."), **interval(found.from_ns, found.until_ns)),
+            _began_earlier(result, queue),
             Phrase(N_("At the end, {held} queued."), held=_held(queue, length, True)),
             Phrase(N_("Serving them would take about {time}."), time=time(length / served * S, 2))
             if _is_steady(result, found) and served
@@ -124,6 +125,13 @@ def _growing(result: Result, found: Growth | None) -> Fact:
         evidence={"place": name, "per_s": rate, "queued": length},
         window=(found.from_ns, found.until_ns),
     )
+
+
+def _began_earlier(result: Result, queue: Queue) -> str:
+    """The headline names the faults, which must not pass for the cause of a queue that was growing already."""
+    began_ns = next((backlog["from_ns"] for backlog in queue["backlogs"] if backlog["until_ns"] is None), result.end_ns)
+    is_earlier = result.actions and began_ns + result.window_ns < result.actions[0].at_ns
+    return Phrase(N_("The backlog began at {start}, before the first fault or change."), start=time(began_ns)) if is_earlier else ""
 
 
 def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str:

@@ -19,7 +19,7 @@ from simulator.reports.units import duration, number, time
 from simulator.scenarios.mistake import Phrase, restored
 
 QUEUE_PROBLEMS = ("growing", "backlog", "overload")
-LESS_THAN_AN_OUTAGE = (*QUEUE_PROBLEMS, "lag", "stale_data")
+LESS_THAN_AN_OUTAGE = (*QUEUE_PROBLEMS, "lag", "stale_data", "no_metadata")
 KEEPS_UP = N_("A system keeps up when none of its queues keeps growing.")
 IN_WARM_UP = N_("A fault began during the warm-up. Requests sent before {time} are not counted, even if they failed.")
 NO_TIMELINE = N_("An earlier version stored only this run's totals, so episodes such as an overload that passed are not reported.")

@@ -315,9 +315,22 @@ def _leaderless(result: Result) -> Iterator[Fact]:
         yield Fact("no_leader", FAILURE, claim, quantity, label, detail=detail, window=(since_ns, result.end_ns))
 
 
+def _no_metadata(result: Result) -> Iterator[Fact]:
+    """Idle clients do not notice it, so there may be no outage to report."""
+    design, outages = result.document.config["design"], result.timeline.get("outages", ()) if result.timeline else ()
+    down = [from_ns for node, from_ns, until_ns in outages if until_ns is None and node.startswith(("name_node-", "master-"))]
+    if len(down) >= (2 if design.get("standby") else 1):
+        server = Phrase(N_("master")) if design["name"] == "gfs" else "NameNode"
+        claim = Phrase(N_("the run ended without a running {server}"), server=server)
+        label = Phrase(N_("no running {server} at the end"), server=server)
+        detail = Phrase(N_("Without one, clients cannot create files or look up where their data is."))
+        yield Fact("no_metadata", FAILURE, claim, quantities.successes(False), label, detail=detail, window=(max(down), result.end_ns))
+
+
 OWN: dict[str, Callable[[Result], Iterator[Fact]]] = {
     "two_phase_commit": _blocking,
     "replicated_log": _consumer_lag,
+    "sharded_files": _no_metadata,
     "edge": _stale_data,
     "federated_learning": _learning,
     "map_reduce": _job,

@@ -37,7 +37,7 @@ COORDINATION = re.compile(r"Outage: (there is no leader|no quorum|the leader, \S
 
 def lasts(finding: Finding) -> bool:
     """Whether it says that something is still wrong at the end."""
-    is_open = finding.kind in ("growing", "no_leader", "violation") or finding.evidence.get("ended") is False
+    is_open = finding.kind in ("growing", "no_leader", "no_metadata", "violation") or finding.evidence.get("ended") is False
     return is_open or (finding.kind in ("backlog", "final_state") and finding.severity is Severity.FAILURE)
 
 

@@ -142,6 +142,11 @@ def _no_leader(_context: None) -> Problem:
     return _yes(lambda trace: all(stop < inf for _start, stop in claims_systems.leaderships(trace)))
 
 
+@has("no running {TEXT} at the end")
+def _no_metadata_server(_context: None, server: str) -> Problem:
+    return _yes(lambda trace: claims_systems.has_no_running(trace, server))
+
+
 @has("an undecided value")
 def _no_value(_context: None) -> Problem:
     return _yes(lambda trace: claims_systems.chosen_ns(trace) is None)

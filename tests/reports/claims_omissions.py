@@ -7,7 +7,7 @@ from simulator.engine.clock import S
 from tests.reports.claims_clients import oldest_pending_ns
 from tests.reports.claims_counts import stale_reads
 from tests.reports.claims_queues import growing_queues
-from tests.reports.claims_systems import chosen_ns, doubts
+from tests.reports.claims_systems import chosen_ns, doubts, has_no_running
 from tests.reports.claims_text import seconds
 from tests.reports.claims_trace import Trace
 
@@ -73,6 +73,8 @@ def _protocol_facts(trace: Trace) -> Iterator[Fact]:
             yield f"the gauge {gauge} ends at {trace.gauge(gauge).final}", pattern
     if trace.system in ("raft", "multi_paxos") and (reads := stale_reads(trace)) and reads[0]:
         yield f"{len(reads[0])} reads were stale", "stale read"
+    if trace.system == "sharded_files" and (has_no_running(trace, "NameNode") or has_no_running(trace, "master")):
+        yield "no metadata server is running at the end", "running"
     if trace.system == "paxos" and chosen_ns(trace) is None:
         yield "no value was chosen", "no value|no chosen"
     if trace.system == "map_reduce" and trace.requests and trace.requests.outcome[-1] != "ok":

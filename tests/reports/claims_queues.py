@@ -98,6 +98,15 @@ def backlog_began(reading: Reading, start: Shown) -> None:
     _require_backlog(reading, start, None)
 
 
+@claim("The backlog began at {T}, before the first fault or change")
+def backlog_began_earlier(reading: Reading, start: Shown) -> None:
+    """By the trace's actions. An autoscaler's are neither."""
+    backlog_began(reading, start)
+    trace = reading.trace
+    first_ns = min((action.at_ns for action in (*trace.document.deeds(), *trace.branch.journal)), default=-inf)
+    require(start.low < first_ns, f"the first action was at {seconds(first_ns)}")
+
+
 @claim("{TEXT} was overloaded from {T} to {T}", "a backlog built up at {TEXT} at {T} and lasted until {T}")
 def overloaded(reading: Reading, place: str, start: Shown, stop: Shown) -> None:
     """There was a backlog in that time."""
@@ -291,7 +300,8 @@ def _require_backlog(reading: Reading, start: Shown, stop: Shown | None) -> None
     queue, step_ns = reading.levels, reading.trace.step_ns
     reading.period = start, stop or reading.end
     inside = queue.between(start.high + step_ns, reading.period[1].low - step_ns)
-    require(len(inside) and (inside > 0).mean() >= 0.95, f"the queue was empty for {(inside == 0).mean():.0%} of that time")
+    require(len(inside), "that period is too short for a backlog")
+    require((inside > 0).mean() >= 0.95, f"the queue was empty for {(inside == 0).mean():.0%} of that time")
     for moment in filter(None, (start, stop)):
         length = queue.near(moment, step_ns).min()
         require(length <= inside.max() / 2, f"{length} were queued at {seconds(moment.value)}, and {inside.max()} at the peak")

@@ -91,6 +91,18 @@ def no_leader(reading: Reading) -> None:
     require(all(stop < inf for _start, stop in leaderships(reading.trace)), "a running server is leader at the end")
 
 
+def has_no_running(trace: Trace, server: str) -> bool:
+    """Whether the system has such servers, and all of them are down at the end."""
+    role = "name_node" if server == "NameNode" else server
+    return {rows[-1]["state"] for node, rows in trace.health.items() if node.startswith(f"{role}-")} == {"down"}
+
+
+@claim("the run ended without a running {TEXT}")
+def no_metadata_server(reading: Reading, server: str) -> None:
+    """By the nodes' states."""
+    require(has_no_running(reading.trace, server), f"a {server} is running")
+
+
 @claim("The last leader was seen at {T}")
 def last_leader(reading: Reading, moment: Shown) -> None:
     """The last time that there was a leader."""
@@ -236,6 +248,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "It includes calls that are lost or delayed on the way",
     "A queue counts every call, including retries, abandoned calls and those that the totals leave out",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
+    "Without one, clients cannot create files or look up where their data is",
 )
 def definition(_reading: Reading) -> None:
     """These explain a term, and claim nothing about the run."""

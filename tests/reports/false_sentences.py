@@ -16,6 +16,7 @@ RUNS = {
         GROWTH + "At the end, 640 requests were queued",
         GROWTH + "Unstable: the offered load is 500 % of the servers' capacity, so the queues grow for as long as the load lasts",
         GROWTH + "The backlog began at 55 s",
+        GROWTH + "The backlog began at 55 s, before the first fault or change",
         GROWTH + "Its peak was 300, at 50 s",
         GROWTH + "At the peak, at 50 s, 641 requests were queued at the load balancer and its servers",
         "The queue at server-9 grows by about 7 a second. Serving them would take about 1 s",
@@ -84,6 +85,7 @@ RUNS = {
         "6 invariants were checked over 36 events in 4 s",
         "This run missed 5 of 5 coverage checks, so some bugs would not have shown",
     ],
+    "sharded_files": ["The run ended without a running NameNode"],
     "raft": ["Of these, 1 has an unknown outcome: it may have taken effect", "No request failed after that"],
     "replicated_log": [
         "There was 1 offline partition at 10 s",
@@ -161,6 +163,7 @@ COMPARISONS = {
     ],
     "federated_learning": ["<0> has 90 unfinished rounds"],
     "multi_paxos": ["<0> has a missing leader at the end", "<0> has a violation of “Agreement: at most one command is chosen per slot”"],
+    "sharded_files": ["<0> has no running NameNode at the end"],
     "paxos": ["<0> has an undecided value", "5 invariants were checked over 1 events in 4 s"],
     "replicated_log": [
         "<0> has 2 offline partitions for a while",

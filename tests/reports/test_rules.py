@@ -8,6 +8,7 @@ import distviz
 from simulator.engine.clock import S
 from simulator.reports.language import translator
 from simulator.reports.model import Severity
+from simulator.scenarios import library
 
 CRASH = [{"at_ns": 19_470_000_000, "kind": "crash", "target": "server-2"}]
 
@@ -66,6 +67,18 @@ def test_an_overload_that_has_passed_is_named_with_its_time():
     overload = run.report.findings[0]
     assert run.verdict.startswith("api was overloaded from 5.8 s to 63.9 s") and (overload.from_ns // S, overload.until_ns // S) == (5, 63)
     assert run.summary["bottleneck_sentence"] == "api was overloaded from 5.8 s to 63.9 s." and "No component is saturated" not in repr(run)
+
+
+def test_a_fault_is_not_blamed_for_a_queue_that_grew_before_it():
+    run = distviz.simulate("one-slow-server", {"strategy.name": "round_robin"}, actions=CRASH)
+    assert "before the first fault or change" in run.report.findings[0].detail
+    assert "before the first" not in distviz.simulate("one-slow-server", {"strategy.name": "round_robin"}).report.findings[0].detail
+
+
+def test_a_missing_name_node_is_reported_although_no_client_needs_it():
+    at_ns = library.builtin()["hdfs-pipeline"].duration_ns - S
+    run = distviz.simulate("hdfs-pipeline", actions=[{"at_ns": at_ns, "kind": "crash", "target": "name_node-0"}])
+    assert run.verdict.endswith("the run ended without a running NameNode.") and run.report.severity is Severity.FAILURE
 
 
 def test_a_run_that_is_too_short_does_not_pass():

@@ -35,7 +35,7 @@ function clientLines({ doing, done }) {
   const action = verbs[verb] ?? verb;
   return [
     doing ? line("", t("{action} file {file}", { action, file }), `${action} ${file}`, t("busy")) : line("", t("idle")),
-    typeof done === "number" && line("", tn("{count} operation done", "{count} operations done", done, { count: number(done) }), t("{count} done", { count: number(done) })),
+    typeof done === "number" && line("", tn("{count} operation ended", "{count} operations ended", done, { count: number(done) }), t("{count} ended", { count: number(done) })),
   ];
 }
 
