@@ -81,6 +81,7 @@ def _protocol_facts(trace: Trace) -> Iterator[Fact]:
         yield "the last job did not complete", "did not complete|pending|failed"
     if trace.system == "two_phase_commit" and any(min(stop, trace.end_ns) - start > trace.end_ns / 4 for start, stop in doubts(trace)):
         yield "a transaction was in doubt for a quarter of the run", "blocked"
+    every_s = trace.document.config.get("readings", {}).get("every_s", 0)  # a reading is not stale before the next is well overdue
     for system, gauge, pattern in (("replicated_log", "lag_age", "consumer lag"), ("edge", "oldest", " old")):
-        if trace.system == system and trace.gauge(gauge).final * S > max(5 * S, trace.end_ns / 3):
+        if trace.system == system and trace.gauge(gauge).final > max(5, 1.5 * every_s, trace.end_ns / S / 3):
             yield f"the gauge {gauge} ends at {trace.gauge(gauge).final:.3g} s", pattern
