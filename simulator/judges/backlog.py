@@ -15,7 +15,7 @@ MAX_BACKLOGS = 5
 
 
 def backlogs(times_ns: Sequence[int], lengths: Sequence[int], long: int, factor: int = OVERLOADED) -> list[Backlog]:
-    """The largest overloads of a queue, in order of time. Each lasts while the queue has more than half of the length `long`."""
+    """The largest overloads of a queue, in order of time. Each lasts from when it reaches the length `long` until it is half that."""
     found: list[Backlog] = []
     current: Backlog | None = None
     for at_ns, length in zip(times_ns, lengths, strict=True):
@@ -24,6 +24,8 @@ def backlogs(times_ns: Sequence[int], lengths: Sequence[int], long: int, factor:
                 current["until_ns"], current = at_ns, None
             continue
         if current is None:
+            if length < long:
+                continue
             found.append(current := Backlog(from_ns=at_ns, until_ns=None, peak_ns=at_ns, peak=length))
         if length > current["peak"]:
             current["peak_ns"], current["peak"] = at_ns, length

@@ -1,6 +1,6 @@
 """Facts about what clients got: failures, periods without a success, operations that hang, and wrong results."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from math import ceil, floor, log10
 
 from simulator.engine.clock import MS, S
@@ -65,8 +65,11 @@ def client_facts(result: Result) -> Iterator[Fact]:
     if result.document.system == "map_reduce":  # its only operation is the job
         return
     stalls = _stalls(result)
-    yield from (_outage(result, stall) for stall in stalls)
     is_down = any(not stall["ended"] for stall in stalls)
+    passed = [stall for stall in stalls if stall["ended"]]
+    yield from (_outage(result, stall) for stall in stalls if not stall["ended"])
+    if passed and stalls[0] in passed:
+        yield _outage(result, passed[0], passed[1:], is_down)
     if failed := int(quantities.failures([result]).value(result) or 0):
         yield _crash_losses(result, failed) or _failures(result, failed, is_down)
     if not is_down:
@@ -80,7 +83,7 @@ def has_client_fault(result: Result, since_ns: int = 0) -> bool:
 
 
 def _stalls(result: Result) -> list[Stall]:
-    """The period without a success that lasts to the end, and the longest."""
+    """The periods without a success, longest first."""
 
     def counts(stall: Stall) -> bool:
         length_ns, limit_ns = stall["until_ns"] - stall["from_ns"], result.latency_limit_ns
@@ -97,19 +100,29 @@ def _stalls(result: Result) -> list[Stall]:
         least_ns = limit_ns if is_faulty else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
         return stall["failed"] >= MIN_FAILURES or stall["pending_ns"] >= max(least_ns, 0.8 * length_ns)
 
-    stalls = sorted(
-        filter(counts, result.timeline["stalls"] if result.timeline else ()), key=lambda stall: stall["from_ns"] - stall["until_ns"]
-    )
-    return [*(stall for stall in stalls if not stall["ended"]), *(stall for stall in stalls[:1] if stall["ended"])]
+    stalls = filter(counts, result.timeline["stalls"] if result.timeline else ())
+    return sorted(stalls, key=lambda stall: stall["from_ns"] - stall["until_ns"])
 
 
-def _outage(result: Result, stall: Stall) -> Fact:
+def _period(result: Result, from_ns: int, until_ns: int) -> dict[str, str]:
+    """{start} and {end} of an outage. Its start is not rounded down to the time of a fault, since requests succeeded in between."""
+    values = interval(from_ns, until_ns)
+    fault_ns = max((action.at_ns for action in result.actions if action.at_ns < from_ns), default=None)
+    if fault_ns is not None and time(fault_ns) == values["start"]:
+        values["start"] = interval(fault_ns, from_ns)["end"]
+    return values
+
+
+def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down: bool = False) -> Fact:
+    """others: shorter outages that also ended. is_down: a later one did not."""
     from_ns, until_ns = stall["from_ns"], stall["until_ns"] if stall["ended"] else result.end_ns
-    values = {"unit": units(result), **interval(from_ns, until_ns)}
+    values = {"unit": units(result), **_period(result, from_ns, until_ns)}
     failed = Phrase(N_("In that time, {units} failed or timed out."), units=units(result, stall["failed"])) if stall["failed"] else ""
     if stall["ended"]:
         claim = Phrase(N_("no {unit} succeeded from {start} to {end}"), **values)
-        detail = joined(failed, Phrase(N_("Service resumed afterwards.")))
+        also = N_("No {unit} succeeded from {start} to {end} either.")
+        more = [Phrase(also, unit=units(result), **_period(result, other["from_ns"], other["until_ns"])) for other in others]
+        detail = joined(failed, "" if is_down else Phrase(N_("Service resumed afterwards.")), *more)
     elif result.timeline and result.timeline["ok"][-1]:
         claim = Phrase(N_("no {unit} succeeded after {start}"), **values)
         detail = joined(failed, Phrase(N_("Service had not resumed when the run ended.")))

@@ -107,7 +107,7 @@ COMPONENTS = (
     column("instances", N_("Instances")),
     UTILISATION,
     column("failed", N_("Failed calls"), "", -1),
-    column("longest_queue", N_("Longest queue"), "", -1),
+    column("longest_queue", N_("Longest queue of an instance"), "", -1),
     column("share", N_("Share of latency"), "share"),
     column("waited_ms", N_("Queued"), "ms", -1),
     column("worked_ms", N_("Working"), "ms"),

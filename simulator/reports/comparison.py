@@ -126,7 +126,7 @@ def comparison_report(results: Mapping[str, Result] | Lanes) -> Report:
         "comparison",
         Severity.WARNING if is_mixed else findings[0].severity,
         assumptions.headline(assumptions.main_assumptions(general, faults), conclusion.claim),
-        basis(lanes.results),
+        basis(lanes.results, [fact for facts in lanes.facts for fact in facts]),
         tuple(assumptions.all_assumptions(general, faults)),
         findings,
         (totals_table(lanes.results, lanes.titles, is_sound),),

@@ -138,11 +138,19 @@ def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str
     """Where a queue's length may seem to contradict the totals, or the stage."""
     if queue.get("holds_messages"):
         stored = sum(row["pending"] for row in result.summary.get("queues", ()) if row["name"] == queue["name"])
-        return Phrase(N_("That includes messages that are still waiting to be accepted.")) if final_length > 1.1 * stored else ""
+        waiting = N_("That includes messages that are still waiting to be accepted.")
+        on_disk = N_("The messages that a queue keeps on disk are not counted while it is down.")
+        return joined(Phrase(waiting) if final_length > 1.1 * stored else "", Phrase(on_disk) if _outages(result, queue) else "")
     every_call = N_("A queue counts every call, including retries, abandoned calls and those that the totals leave out.")
     is_cut = "sent" not in result.summary and any(action.kind in NETWORK_FAULTS for action in result.actions)
     on_the_way = Phrase(N_("It includes calls that are lost or delayed on the way.")) if is_cut else ""
     return joined(Phrase(every_call) if final_length > result.totals.pending or is_cut else "", on_the_way)
+
+
+def _outages(result: Result, queue: Queue) -> list[tuple[int, int | None]]:
+    """When an instance of a message queue was down. Its backlog then seems to end, and to begin anew at the restart."""
+    outages = result.timeline.get("outages", ()) if result.timeline and queue.get("holds_messages") else ()
+    return [(from_ns, until_ns) for node, from_ns, until_ns in outages if node.rpartition("-")[0] == queue["name"]]
 
 
 def _diagnosis(result: Result) -> str:
@@ -185,7 +193,9 @@ def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
     from_ns, until_ns, peak = backlog["from_ns"], backlog["until_ns"] or result.end_ns, backlog["peak"]
     cause, resource = backlog.get("cause", (queue["name"], "cores" if "sent" in result.summary else "slow"))
     is_paused = queue.get("pauses") or any(action.kind == "pause" and action.at_ns <= backlog["peak_ns"] for action in result.actions)
-    if resource in STALLS or (is_paused and "cause" not in backlog):
+    if any(0 <= until_ns - down_ns <= result.window_ns for down_ns, _up_ns in _outages(result, queue)):
+        template, cause = N_("a backlog built up at {place} at {start} and was still there when it crashed, by {end}"), _place(queue)
+    elif resource in STALLS or (is_paused and "cause" not in backlog):
         template, cause = N_("a backlog built up at {place} at {start} and lasted until {end}"), _place(queue)
     else:
         template = N_("{place} was overloaded from {start} to {end}") if cause else N_("the system was overloaded from {start} to {end}")
@@ -206,11 +216,17 @@ def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
     )
 
 
+def _has_own_start(result: Result, queue: Queue, backlog: Backlog) -> bool:
+    return not any(up_ns is not None and 0 <= backlog["from_ns"] - up_ns <= result.window_ns for _down_ns, up_ns in _outages(result, queue))
+
+
 def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact:
     """A long queue at the end that does not grow steadily."""
-    length, template = queue["lengths"][-1], N_("The backlog began at {start}. Its peak was {peak}, at {end}.")
+    length, template = queue["lengths"][-1], N_("The backlog began at {start}. Its sampled peak was {peak}, at {end}.")
     peak = backlog["peak"] if backlog else length
-    course = Phrase(template, peak=number(peak), **interval(backlog["from_ns"], backlog["peak_ns"])) if backlog else ""
+    course: str = ""
+    if backlog and _has_own_start(result, queue, backlog):
+        course = Phrase(template, peak=number(peak), **interval(backlog["from_ns"], backlog["peak_ns"]))
     return Fact(
         "backlog",
         Severity.FAILURE if 2 * length >= peak else Severity.WARNING,
@@ -313,11 +329,14 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         other = lane.summary.get("bottleneck_details")
         return other["utilisation"] if other and other["component"] == name else None
 
-    title, share = Phrase(N_("Mean utilisation of {component}"), component=name), percent(found["utilisation"], 0)
+    is_pool, share = found["resource"] != "cores", percent(found["utilisation"], 0)
+    title = Phrase(N_("Mean pool utilisation of {component}") if is_pool else N_("Mean utilisation of {component}"), component=name)
     busy = Quantity(Column(UTILISATION.key, title, "share"), utilisation, limit=(1, Phrase(N_("saturated"))))
     period = result.timeline.get("saturated", {}).get(name) if result.timeline else None
     if not found["saturated"]:
-        claim, detail = Phrase(N_("{component} would saturate first, with a mean utilisation of {share}"), component=name, share=share), ""
+        of_pool = N_("{component} would saturate first, with a mean pool utilisation of {share}")
+        template = of_pool if is_pool else N_("{component} would saturate first, with a mean utilisation of {share}")
+        claim, detail = Phrase(template, component=name, share=share), ""
     elif period and period[1] < 0.95 * result.end_ns:
         claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=name, **interval(*period)), ""
     else:
@@ -326,7 +345,7 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         "bottleneck",
         Severity.WARNING if found["saturated"] else Severity.NOTE,
         claim,
-        quantities.successes(True) if found["saturated"] and found["utilisation"] < 0.5 else busy,
+        quantities.successes(True) if found["saturated"] else busy,  # it may have been saturated only in the last quarter
         Phrase(N_("a bottleneck at {component}"), component=name),
         detail=detail,
         evidence={"component": name, "saturated": found["saturated"], "utilisation": found["utilisation"]},

@@ -69,6 +69,7 @@ def recovery_report(document: ScenarioDocument, setup: Setup, drawn: Rows, mitig
         template = N_("{fault} for {length} at {load}") if length_s else N_("{fault} at {load}")
         assumed = [Phrase(template, fault=name, length=_seconds(length_s), load=load)]
         assumed += [Phrase(N_("{faults} throughout"), faults=listed(lasting))] if lasting else []
+        assumed += [Phrase(N_("the other faults left out"))] if leaves_out(document, [*lasting_of(document, setup), *fault]) else []
         claim = _outcome(setup, row[focus : focus + 1])
         if length_s:
             then = (

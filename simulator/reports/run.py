@@ -37,7 +37,7 @@ def run_report(result: Result) -> Report:
         "run",
         facts[0].severity,
         sentence(facts[0].title) if facts[0].title and not main else assumptions.headline(main, _claim(result, facts)),
-        basis([result]),
+        basis([result], facts),
         tuple(assumptions.all_assumptions(general, faults)),
         tuple(fact.finding([result]) for fact in facts),
         tuple(run_tables(result)),
@@ -77,8 +77,8 @@ def warnings_of(result: Result) -> tuple[str, ...]:
     return tuple(dict.fromkeys([*result.warnings, *filter(None, own)]))
 
 
-def basis(results: Sequence[Result]) -> str:
-    """How much was checked, in one run or in the lanes of a comparison."""
+def basis(results: Sequence[Result], facts: Sequence[Fact]) -> str:
+    """How much was checked, in one run or in the lanes of a comparison, which have these facts."""
     first, counts = results[0], sorted({result.totals.sent for result in results})
     amount = (
         units(first, counts[0])
@@ -90,7 +90,8 @@ def basis(results: Sequence[Result]) -> str:
     if first.is_load:
         same = N_("Each lane received the same {units} in {time}.") if len(counts) == 1 else N_("The lanes received {units} in {time}.")
         sent = Phrase(same if results[1:] else N_("The system received {units} in {time}."), units=amount, time=span)
-        return joined(sent, Phrase(N_("Attack traffic is not counted.")) if "users" in first.summary else "", Phrase(KEEPS_UP))
+        definition = Phrase(KEEPS_UP) if any(fact.kind in ("keeps_up", "growing", "undecided") for fact in facts) else ""
+        return joined(sent, Phrase(N_("Attack traffic is not counted.")) if "users" in first.summary else "", definition)
     least, *more = sorted({len(invariants(result)) for result in results})
     checked = counted(least, (N_("{count} invariant was checked"), N_("{count} invariants were checked")))
     checked = Phrase(N_("At least {checked}"), checked=checked) if more else checked

@@ -11,7 +11,7 @@ from simulator.reports.facts import LASTING, Fact
 from simulator.reports.model import Column, Severity, Value
 from simulator.reports.quantities import Quantity
 from simulator.reports.result import Result
-from simulator.reports.sentences import Forms, counted
+from simulator.reports.sentences import Forms, counted, joined
 from simulator.reports.units import interval, number, percent, time
 from simulator.scenarios.mistake import Phrase
 
@@ -95,9 +95,14 @@ STATES = {
         State("under_replicated", WARNING, (N_("{count} under-replicated partition"), N_("{count} under-replicated partitions")), True),
     ),
     "sharded_files": (
-        State("lost", FAILURE, (N_("{count} block without a live replica"), N_("{count} blocks without a live replica"))),
-        State("under_replicated", WARNING, (N_("{count} under-replicated block"), N_("{count} under-replicated blocks"))),
+        State("lost", FAILURE, (N_("{count} block reported missing"), N_("{count} blocks reported missing"))),
+        State("under_replicated", WARNING, (N_("{count} block reported under-replicated"), N_("{count} blocks reported under-replicated"))),
     ),
+}
+
+COUNTED_BY = {
+    "replicated_log": N_("The controller counts these, including internal partitions, and notices a crash only after a timeout."),
+    "sharded_files": N_("The metadata server counts these, and notices a crash only after a timeout."),
 }
 
 
@@ -157,13 +162,14 @@ def _count(result: Result, count: Count) -> Fact:
 
 def _state(result: Result, state: State) -> Iterator[Fact]:
     values, quantity = result.gauge(state.gauge), _quantity(result, state.gauge, state.gauge)
+    source = Phrase(COUNTED_BY[result.document.system]) if result.document.system in COUNTED_BY else ""
     if final := values[-1][1] if values and values[-1][0] == result.end_ns else result.metric(state.gauge):
         label = counted(final, state.forms)
         since_ns = max((at_ns for at_ns, value in values if not value), default=0)
         claim, detail = Phrase(N_("the run ended with {what}"), what=label), N_("There were none at {time}.")
         evidence: dict[str, Value] = {"gauge": state.gauge, "count": final}
         window = since_ns, result.end_ns
-        said = Phrase(detail, time=time(since_ns)) if since_ns else ""
+        said = joined(Phrase(detail, time=time(since_ns)) if since_ns else "", source)
         yield Fact(
             "final_state", state.severity, claim, quantity, label, LASTING * final, said, evidence, window, topic=f"state {state.gauge}"
         )
@@ -172,7 +178,7 @@ def _state(result: Result, state: State) -> Iterator[Fact]:
         over_ns = next((at_ns for at_ns, _value in values if at_ns > last_ns), None)  # unknown while the node that counts is down
         label, window = counted(peak, state.forms), (max(0, first_ns - result.window_ns), over_ns or result.end_ns)
         claim = Phrase(N_("{fact} at {time}"), fact=Phrase(THERE_WERE[peak != 1], what=label), time=time(peak_ns))
-        said = Phrase(N_("That began after {start} and was over by {end}."), **interval(*window)) if over_ns else ""
+        said = joined(Phrase(N_("That began after {start} and was over by {end}."), **interval(*window)) if over_ns else "", source)
         label, evidence = Phrase(N_("{what} for a while"), what=label), {"gauge": state.gauge, "count": peak}
         yield Fact("passed_state", WARNING, claim, quantity, label, peak, said, evidence, window, peak_ns, f"state {state.gauge}")
 
@@ -278,7 +284,7 @@ def _learning(result: Result) -> Iterator[Fact]:
         label = counted(planned - rounds, (N_("{count} unfinished round"), N_("{count} unfinished rounds")))
         yield Fact("rounds", WARNING, claim, quantities.successes(False), label, planned - rounds, evidence={"rounds": rounds})
     if accuracy > LEARNED and worst is not None and worst < BLIND * accuracy:
-        label = Phrase(N_("a digit with only {share} accuracy"), share=percent(worst))
+        label = Phrase(N_("only {share} accuracy on one digit"), share=percent(worst))
         claim, quantity = Phrase(N_("the run ended with {what}"), what=label), _quantity(result, "worst_label", "worst_label")
         yield Fact("weak_digit", WARNING, claim, quantity, label, 1 - worst, evidence={"accuracy": worst})
 

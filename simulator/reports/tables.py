@@ -17,6 +17,8 @@ from simulator.scenarios.mistake import Phrase
 
 MAX_MAIN_METRICS = 5
 OUTCOME = column("outcome", N_("Outcome"), "text")
+COUNTEREXAMPLES = {"reads_are_fresh": "stale", "causes_are_seen": "missed", "leaders_have_acknowledged_writes": "lost"}
+"""Invariants that only some stores promise, with the metric that counts where the others deviate."""
 Data = Mapping[str, object]
 
 
@@ -75,7 +77,7 @@ def _left_out(result: Result) -> str:
     if "users" in result.summary:
         return Phrase(N_("Attack traffic is left out."))
     has_polls = not result.is_load and result.totals.sent < sum(result.summary.get("operations", {}).values())
-    return Phrase(N_("The counts are those of writes, without the consumers' polls.")) if has_polls else ""
+    return Phrase(N_("The counts are those of writes, which are batches of records, without the consumers' polls.")) if has_polls else ""
 
 
 def _figures(results: Sequence[Result]) -> tuple[list[Figure], list[Figure]]:
@@ -179,12 +181,14 @@ def _checks(result: Result) -> Iterator[Table]:
     def row(check: Property, at_ns: int | None, text: str, severity: Severity) -> Row:
         return Row(Phrase(check.sentence), (Cell(at_ns, Phrase(text, time=moment(at_ns)), severity=severity),))
 
-    rows = [
-        row(check, violated[check.key], N_("violated at {time}"), Severity.VIOLATION)
-        if check.key in violated
-        else row(check, None, N_("holds"), Severity.OK)
-        for check in sorted(invariants(result), key=lambda check: check.key not in violated)
-    ]
+    def outcome(check: Property) -> Row:
+        if check.key in violated:
+            return row(check, violated[check.key], N_("violated at {time}"), Severity.VIOLATION)
+        if result.document.system == "replicated_store" and result.metric(COUNTEREXAMPLES.get(check.key, "")):
+            return row(check, None, N_("not guaranteed in this run"), Severity.NOTE)
+        return row(check, None, N_("holds"), Severity.OK)
+
+    rows = [outcome(check) for check in sorted(invariants(result), key=lambda check: check.key not in violated)]
     yield Table("invariants", Phrase(N_("Invariants")), (OUTCOME,), tuple(rows))
     rows = [
         row(check, None, N_("not reached"), Severity.NOTE)

@@ -223,7 +223,7 @@ CASES = {
         "failed",
         r"Job failed: the master has aborted the job; \d task attempts have failed\.",
     ),
-    "missing blocks": ("copysets", 390, "failed", rf"Missing blocks: {N} blocks? ha(s|ve) no live replica.*"),
+    "missing blocks": ("copysets", 390, "failed", rf"Missing blocks: {N} blocks? (is|are) reported to have no live replica.*"),
     "not learning": (
         "federated-price-of-distrust",
         9,

@@ -65,7 +65,7 @@ def test_nothing_overlaps_text_stays_inside_and_dots_stay_on_wires(page, site, k
 @pytest.mark.parametrize(
     ("key", "at_s", "texts", "shapes"),
     [
-        ("retry-storm", 35, {"Bottleneck", "Demand", "Capacity", "A new request waits "}, {"retry", "failed"}),
+        ("retry-storm", 35, {"Bottleneck", "Demand", "Capacity", "Wait at the current rate: "}, {"retry", "failed"}),
         ("cold-starts", 22, {"Throttled", "Cold starts so far", "Cost so far", "  cannot scale fast enough"}, {"good", "rejected"}),
         ("half-open", 40, {"Under attack", "SYN flood", "SYN backlog", "Goodput of real users"}, {"attack", "rejected"}),
         ("false-payments", 10, {"Attacker", "Message tampering"}, {"good", "attack"}),

@@ -153,6 +153,12 @@ def outage(reading: Reading, start: Shown | None, stop: Shown | None, after: Sho
     require(waiting and start.low < trace.end_ns, "no client was waiting in that time")
 
 
+@claim("No {OPS} succeeded from {T} to {T} either")
+def further_outage(reading: Reading, start: Shown, stop: Shown) -> None:
+    """Another one."""
+    outage(reading, start, stop, None)
+
+
 @claim("In that time, {N} {OPS} failed or timed out")
 def failed_meanwhile(reading: Reading, count: int) -> None:
     """Those that ended in the period."""

@@ -20,10 +20,10 @@ GAUGES = {
     "readings? lost in transit": "lost",
     "stale reads?": "stale",
     "devices? broken by an update": "broken",
-    "under-replicated (?:partition|block)s?": "under_replicated",
+    "(?:under-replicated partitions?|blocks? reported under-replicated)": "under_replicated",
     "partitions? below min.insync.replicas": "under_min_isr",
     "offline partitions?": "offline",
-    "blocks? without a live replica": "lost",
+    "blocks? reported missing": "lost",
 }
 METRICS = {
     "devices? broken by an update": ("ever_broken",),

@@ -20,7 +20,7 @@ GAUGES = {
     "edge": {"dropped": "dropped reading", "lost": "lost in transit"},
     "replicated_log": {"offline": "offline partition", "deleted_unread": "retention|deleted"},
     "replicated_store": {"stale": "stale read"},
-    "sharded_files": {"lost": "without a live replica|unavailable"},
+    "sharded_files": {"lost": "reported missing|unavailable"},
 }
 """Gauges that must be reported if they end above 0."""
 

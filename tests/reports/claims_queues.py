@@ -114,7 +114,18 @@ def overloaded(reading: Reading, place: str, start: Shown, stop: Shown) -> None:
     _require_backlog(reading, start, stop)
 
 
-@claim("Its peak was {N}, at {T}")
+@claim("a backlog built up at {TEXT} at {T} and was still there when it crashed, by {T}")
+def backlog_until_crash(reading: Reading, place: str, start: Shown, stop: Shown) -> None:
+    """One of its instances went down in the last window of the backlog."""
+    overloaded(reading, place, start, stop)
+    trace = reading.trace
+    crashes = [
+        row["at_ns"] for node, rows in trace.health.items() if node.startswith(f"{place}-") for row in rows if row["state"] == "down"
+    ]
+    require(any(stop.low - trace.window_ns <= at_ns <= stop.high for at_ns in crashes), f"it crashed at {crashes} ns")
+
+
+@claim("Its sampled peak was {N}, at {T}")
 def peak(reading: Reading, count: int, moment: Shown) -> None:
     """The greatest length in the period."""
     start, stop = reading.period
@@ -177,7 +188,7 @@ def overdue_messages(reading: Reading, count: int, of: int, queue: str) -> None:
     require(dead + lost <= count <= dead + lost + backlog, f"{dead} are dead letters, {lost} lost and {backlog} unprocessed")
 
 
-@claim("{NAME} would saturate first, with a mean utilisation of {P}")
+@claim("{NAME} would saturate first, with a mean (?:pool )?utilisation of {P}")
 def would_saturate(reading: Reading, part: str, share: Shown) -> None:
     """Of its cores or its pool, over the run. No other component has more."""
     trace = reading.trace

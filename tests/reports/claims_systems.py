@@ -194,7 +194,7 @@ def guessing(reading: Reading) -> None:
     require(reading.trace.gauge("accuracy").final < 0.2, "it is twice as good as guessing")
 
 
-@claim("the run ended with a digit with only {P} accuracy")
+@claim("the run ended with only {P} accuracy on one digit")
 def weak_digit(reading: Reading, share: Shown) -> None:
     """By the server's learning curve."""
     actual = min([row["value"] for row in reading.trace.field("curve") if row["value"]][-1][-1]["by_label"])
@@ -249,6 +249,9 @@ def unprocessed(reading: Reading, count: int) -> None:
     "A queue counts every call, including retries, abandoned calls and those that the totals leave out",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
     "Without one, clients cannot create files or look up where their data is",
+    "The messages that a queue keeps on disk are not counted while it is down",
+    "The controller counts these, including internal partitions, and notices a crash only after a timeout",
+    "The metadata server counts these, and notices a crash only after a timeout",
 )
 def definition(_reading: Reading) -> None:
     """These explain a term, and claim nothing about the run."""

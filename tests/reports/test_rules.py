@@ -5,10 +5,15 @@ import pickle
 import pytest
 
 import distviz
+from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.reports.language import translator
 from simulator.reports.model import Severity
+from simulator.reports.run import run_report
 from simulator.scenarios import library
+from tests.reports.claims import false_claims
+from tests.reports.claims_trace import Trace
+from tests.reports.recorded_branch import record
 
 CRASH = [{"at_ns": 19_470_000_000, "kind": "crash", "target": "server-2"}]
 
@@ -65,8 +70,8 @@ def test_the_worst_fact_comes_before_the_invariants(key, words):
 def test_an_overload_that_has_passed_is_named_with_its_time():
     run = distviz.simulate(service(120, autoscaling={"min_instances": 1, "max_instances": 10, "target_utilisation": 0.5}))
     overload = run.report.findings[0]
-    assert run.verdict.startswith("api was overloaded from 5.8 s to 63.9 s") and (overload.from_ns // S, overload.until_ns // S) == (5, 63)
-    assert run.summary["bottleneck_sentence"] == "api was overloaded from 5.8 s to 63.9 s." and "No component is saturated" not in repr(run)
+    assert run.verdict.startswith("api was overloaded from 6.2 s to 63.9 s") and (overload.from_ns // S, overload.until_ns // S) == (6, 63)
+    assert run.summary["bottleneck_sentence"] == "api was overloaded from 6.2 s to 63.9 s." and "No component is saturated" not in repr(run)
 
 
 def test_a_fault_is_not_blamed_for_a_queue_that_grew_before_it():
@@ -90,3 +95,25 @@ def test_a_report_keeps_its_capitals_and_translations_in_a_pickle():
     report = distviz.simulate("paxos-minority").report
     copy = pickle.loads(pickle.dumps(report))
     assert copy == report and copy.document(translator("zh-hans")) == report.document(translator("zh-hans")) != report.document()
+
+
+@pytest.mark.proof
+def test_a_crash_does_not_pass_for_the_end_of_a_message_backlog():
+    actions = [Action(25 * S, "crash", "mails-0"), Action(45 * S, "restart", "mails-0")]
+    branch = record(library.builtin()["architecture-hidden-outage"], 1, actions)
+    report = run_report(branch.result())
+    told = " ".join(f"{finding.title} {finding.detail}" for finding in report.findings)
+    assert "was still there when it crashed" in told and "began at 45" not in told and not false_claims(report, [Trace(branch)])
+
+
+@pytest.mark.proof
+def test_a_second_outage_is_named():
+    branch = record(library.builtin()["architecture-zone"], 1, [Action(15 * S, "crash", "database-1")])
+    report = run_report(branch.result())
+    assert report.findings[0].detail.endswith(" either.") and not false_claims(report, [Trace(branch)])
+
+
+def test_an_invariant_that_the_design_does_not_promise_does_not_hold_beside_its_counterexamples():
+    report = distviz.simulate("store-sequential").report
+    (row,) = (row for row in report.table("invariants").rows if row.name.startswith("No stale reads"))
+    assert "stale read" in report.headline and row.cells[0].text == "not guaranteed in this run"

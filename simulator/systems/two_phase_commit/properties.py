@@ -195,7 +195,7 @@ def in_doubt(world):
     return bool(world.node.in_doubt)
 
 
-@sometimes(N_("A participant is in doubt after a crash."), watch=("recovered",))
+@sometimes(N_("A participant restarts in doubt."), watch=("recovered",))
 def recovered_in_doubt(world):
     """Its log told it."""
     return bool(world.node.recovered)

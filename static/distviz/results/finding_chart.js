@@ -16,12 +16,18 @@ const NS = { ns: 1, ms: 1e6, s: 1e9 };
  *  the titles of the lanes. */
 export function FindingChart({ chart, lanes, marks = [], finding = {}, bare = false }) {
   const [box, width] = useWidth(160, 400);
+  if (chart.kind === "bars" && chart.series.length === 1 && chart.limit === null) return html`<${LoneFigure} chart=${chart} />`;
   const series = chart.series.map((one) => ({ ...one, ...lanes[one.lane], ...((bare || lanes.length < 2) && { title: "" }) }));
   const { height, content, labels } = KINDS[chart.kind]({ chart, series, width, finding, marks });
   return html`<figure class="report-chart" ref=${box}>
     ${!bare && chart.title !== finding.title && html`<figcaption>${chart.title}</figcaption>`}
     <svg width=${width} height=${height} role="img" aria-label=${t("{what}: {counts}.", { what: chart.title, counts: labels.join(t("; ")) })}>${content}</svg>
   </figure>`;
+}
+
+/** A single bar would compare nothing. */
+function LoneFigure({ chart: { title, unit, series: [{ values: [value] }] } }) {
+  return value !== null && html`<figure class="report-chart"><figcaption>${title}</figcaption><p class="report-figure">${valueText(value, unit)}</p></figure>`;
 }
 
 /** A moment, as the report's sentences write it. */

@@ -64,7 +64,6 @@ export function Findings({ report, lanes = lanesOfReport(report), show, linkOf }
 
 function FindingCard({ finding, lanes, marks, show, linkOf }) {
   const { severity, title, detail, steps, chart, at_ns } = finding;
-  const isLoneBar = chart?.kind === "bars" && chart.series.length === 1 && chart.limit === null; // it compares nothing
   const link = show && at_ns !== null ? { title: t("Show me at {time}", { time: timeText(at_ns) }), run: () => show(finding) } : linkOf?.(finding);
   return html`<article class=${`report-card report-finding is-${severity}`}><div>
     <div class="report-finding-text">
@@ -73,7 +72,7 @@ function FindingCard({ finding, lanes, marks, show, linkOf }) {
       ${detail && html`<p>${unbroken(detail)}</p>`}
       ${steps.length > 0 && html`<ol>${steps.map((step, index) => html`<li key=${index}>${step}</li>`)}</ol>`}
     </div>
-    ${chart && !isLoneBar && html`<${FindingChart} chart=${chart} finding=${finding} lanes=${lanes} marks=${marks} />`}
+    ${chart && html`<${FindingChart} chart=${chart} finding=${finding} lanes=${lanes} marks=${marks} />`}
     ${link && html`<button type="button" class="report-link" onClick=${() => link.run()}>${link.title}</button>`}
   </div></article>`;
 }

@@ -66,7 +66,7 @@ def metrics(world: World[Config]) -> list[Metric]:
         ),
         ("moves", N_("Partitions moved between consumers"), known.counts["moves"], ""),
         ("unread", N_("Time without a consumer, summed over partitions"), unread_ns / S, "s"),
-        ("stopped", N_("Longest time a running consumer had no partitions"), max(stopped.values(), default=0) / S, "s"),
+        ("stopped", N_("Longest time a running consumer waited after losing its partitions"), max(stopped.values(), default=0) / S, "s"),
         ("read_again", N_("Records read more than once"), sum([place.repeated for place in lag.outcomes.values()]), ""),
     ]
 

@@ -11,6 +11,8 @@ import { RESOURCES } from "./blocking.js";
 const FAILING = ["slow", "errors", "network"];
 const LONG = 20; // queued requests, and at least three for each core, as in simulator/judges/backlog.py
 const BUSY = 0.9;
+/** Below this share of the capacity, demand cannot be called an overload, however long the queue still is. */
+const EASED = 0.85;
 /** The share of a function's calls from which its throttling is worth a clause of its own. */
 const THROTTLED = 0.01;
 
@@ -95,12 +97,14 @@ function backlog(store, t_ns, at, readings, saturated, depth) {
     return switched(depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest, depth(at_ns) < 1.5 || draining);
   });
   const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", "deadlock", ...FAILING].includes(saturated.resource);
+  const { demand, capacity } = readings.bottleneck ?? {};
+  const isWorse = growing && !(working && demand < EASED * capacity);
   const count = readings.components.get(at.name).queued;
   const values = { count: number(count), at: at.name };
   const fact = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)
     : at.kind === "queue" ? tn("{count} message is queued in {at}", "{count} messages are queued in {at}", count, values)
     : tn("{count} request is queued at {at}", "{count} requests are queued at {at}", count, values);
-  return finding(growing ? FAILED : DEGRADED, fact, { label: growing ? (working ? t("Overload") : t("Growing backlog")) : undefined });
+  return finding(isWorse ? FAILED : DEGRADED, fact, { label: isWorse ? (working ? t("Overload") : t("Growing backlog")) : undefined });
 }
 
 /** The clause about the bottleneck; none for a fault, which has its own. */

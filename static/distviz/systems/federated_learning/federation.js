@@ -32,7 +32,7 @@ function fieldsOf({ state, fields, durable }) {
   return state === "down" ? { ...fields, ...durable } : fields;
 }
 
-/** "down", "paused", "removed", "dropped", "late", "keys", "training", "sending", "answered", "ignored", "asked" or "idle". */
+/** "down", "paused", "removed", "dropped", "late", "keys", "training", "sending", "sent", "answered", "ignored", "asked" or "idle". */
 function activityOf({ id, state }, { doing, round }, server) {
   if (state !== "up") return state;
   if (doing === "dropped" && server.picked.includes(id)) return doing;
@@ -40,7 +40,7 @@ function activityOf({ id, state }, { doing, round }, server) {
   if (server.answered.includes(id)) return over && server.directions.some(({ client, kept }) => client === id && !kept) ? "ignored" : "answered";
   if (WORKING.includes(doing)) return round <= server.round ? "late" : doing;
   if (!server.picked.includes(id)) return "idle";
-  return over ? "late" : round > server.round && server.phase === "training" ? "sending" : "asked";
+  return over ? "late" : round > server.round && server.phase === "training" ? "sent" : "asked";
 }
 
 /** The number of clients with this activity. */

@@ -9,7 +9,7 @@ export function activityWord(activity) {
   return {
     down: () => t("crashed"), paused: () => t("paused"), removed: () => t("removed"), dropped: () => t("dropped out"), late: () => t("late"),
     keys: () => t("key setup"), training: () => t("training"), sending: () => t("sending"), answered: () => t("delivered"), ignored: () => t("ignored"),
-    asked: () => t("selected"), idle: () => t("idle"),
+    sent: () => t("update sent"), asked: () => t("selected"), idle: () => t("idle"),
   }[activity]();
 }
 

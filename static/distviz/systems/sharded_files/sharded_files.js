@@ -249,7 +249,7 @@ function sourceLines(nodes, head, config) {
   return [
     { key: "source", title: t("as counted by"), value: server, hint },
     undetected > 0 && { key: "undetected", title: t("undetected crashes"), value: number(undetected), tone: "warn", hint },
-    actual("reduced", t("actually under-replicated"), "warn"), actual("missing", t("actually unavailable"), "bad"),
+    actual("reduced", t("actually under-replicated"), "warn"), actual("missing", t("only on crashed nodes"), "bad"),
   ];
 }
 

@@ -17,9 +17,9 @@ export function findings({ frame, progress, service, late, faults }) {
   return [
     metadata(frame.nodes),
     !frame.nodes.some(({ role, state }) => state === "up" && WITH_DATA.includes(role)) && finding(OUTAGE, t("no storage node is running")),
-    lost > 0 && finding(FAILED, tn("{count} block has no live replica", "{count} blocks have no live replica", lost, counted(lost)), { label: t("Missing blocks") }),
+    lost > 0 && finding(FAILED, tn("{count} block is reported to have no live replica", "{count} blocks are reported to have no live replica", lost, counted(lost)), { label: t("Missing blocks") }),
     ...failures,
-    short > 0 && finding(DEGRADED, tn("{count} block is under-replicated", "{count} blocks are under-replicated", short, counted(short))),
+    short > 0 && finding(DEGRADED, tn("{count} block is reported under-replicated", "{count} blocks are reported under-replicated", short, counted(short))),
     ...faults,
     unregistered.length > 0 && finding(DEGRADED, tn("{nodes} is running but declared dead", "{nodes} are running but declared dead", unregistered.length, { nodes: named(unregistered) }), { isCause: true }),
     arriving > 0 && finding(HEALTHY, tn("{count} shard is being moved", "{count} shards are being moved", arriving, counted(arriving))),

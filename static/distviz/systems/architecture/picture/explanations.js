@@ -123,7 +123,7 @@ function drawQueue(pen, size, card) {
   const full = limit > 0 && queued >= 0.98 * limit;
   const bound = !(limit > 0) ? [] : full ? [[width > 200 ? `${t("limit {count}", { count: number(limit) })}: ` : "", "ink2"], [t("full"), "failed", true]] : [[t("limit {count}", { count: number(limit) }), "ink2"]];
   drawRow(pen, size, 23, [[queuedText(card), "unknown", true]], width > 200 || full ? bound : [], width > 200 ? 17 : 15);
-  const waits = width > 200 ? (time) => t("A new request waits {time}", { time }) : (time) => t("wait {time}", { time });
+  const waits = width > 200 ? (time) => t("Wait at the current rate: {time}", { time }) : (time) => t("wait {time}", { time });
   if (known(wait_ms)) pen.spans(emphasised(waits, durationText(wait_ms), "ink", "ink2"), 12, 41, { size: 12.5, width: width - 24 });
   if (isUnreachable(card)) pen.text(t("lost in the network"), 12, 41, { size: 12.5, colour: "ink2", width: width - 24 });
   if (height < 80) return;
