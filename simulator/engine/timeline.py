@@ -23,13 +23,17 @@ class Burst(TypedDict):
 
 
 class Stall(TypedDict):
-    """A period in which clients were active and none succeeded. pending_ns: for how much of it something was pending."""
+    """A period in which clients were active and none succeeded. pending_ns: for how much of it something was pending.
+
+    last_ok_ns: when the last success before it was counted, or 0. Clients may have been idle in between.
+    """
 
     from_ns: int
     until_ns: int
     failed: int
     pending_ns: int
     ended: bool
+    last_ok_ns: NotRequired[int]
 
 
 class Backlog(TypedDict):
@@ -155,17 +159,18 @@ def _bursts(counts: Sequence[Counts], gap_ns: int) -> list[Burst]:
 
 def _stalls(counts: Sequence[Counts]) -> Iterator[Stall]:
     stall: Stall | None = None
+    last_ok_ns = 0
     for before, now in pairwise(counts):
         if now.ok > before.ok:
             if before.pending and now.after_ns > before.at_ns:
                 stall = _extended(stall, before, now._replace(at_ns=now.after_ns, failed=before.failed))
             if stall:
-                yield stall | {"ended": True}
-            stall = None
+                yield stall | {"ended": True, "last_ok_ns": last_ok_ns}
+            stall, last_ok_ns = None, now.at_ns
         elif before.pending or now.failed > before.failed:
             stall = _extended(stall, before, now)
     if stall:
-        yield stall
+        yield stall | {"last_ok_ns": last_ok_ns}
 
 
 def _extended(stall: Stall | None, before: Counts, now: Counts) -> Stall:

@@ -163,7 +163,7 @@ def conditions(result: Result) -> list[str]:
     if config.get("faulty", "none") != "none":
         found.append(N_("a planted bug"))  # unnamed, because a challenge may ask for it
     if result.document.system == "federated_learning" and (config.get("attack") or {}).get("attackers"):
-        found.append(N_("poisoning clients"))
+        found.append(N_("a poisoning attack"))
     if _has_nemesis(result):
         found.append(N_("random faults"))
     if result.raw.get("guess_note"):

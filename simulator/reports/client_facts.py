@@ -21,6 +21,8 @@ SERIOUS = {True: 0.01, False: 0.1}
 """The share of all requests (True) or operations (False) from which failures are a failure of the run, and not a warning."""
 LONG_OUTAGE = 0.1
 """Of the run. A protocol may pause for less, for example during an election."""
+BRIEFLY_IDLE = 0.1
+"""Of an outage. If clients were idle for less before it, it is dated from the last success, as in the status line."""
 MIN_FAILURES = 3
 """Fewer failures in a row may be chance."""
 MISSING_SUCCESSES = 30
@@ -31,7 +33,7 @@ LONG_OPERATIONS = ("federated_learning", "sharded_files", "edge")
 NOUNS = {
     "request": (N_("request"), (N_("{count} request"), N_("{count} requests"))),
     "write": (N_("write"), (N_("{count} write"), N_("{count} writes"))),
-    "round": (N_("round"), (N_("{count} round"), N_("{count} rounds"))),
+    "round": (N_("round attempt"), (N_("{count} round attempt"), N_("{count} round attempts"))),
     "task": (N_("task"), (N_("{count} task"), N_("{count} tasks"))),
     "job": (N_("job"), (N_("{count} job"), N_("{count} jobs"))),
     "transaction": (N_("transaction"), (N_("{count} transaction"), N_("{count} transactions"))),
@@ -116,16 +118,22 @@ def _period(result: Result, from_ns: int, until_ns: int) -> dict[str, str]:
 def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down: bool = False) -> Fact:
     """others: shorter outages that also ended. is_down: a later one did not."""
     from_ns, until_ns = stall["from_ns"], stall["until_ns"] if stall["ended"] else result.end_ns
+    if (last_ok_ns := stall.get("last_ok_ns")) and (not stall["ended"] or from_ns - last_ok_ns <= BRIEFLY_IDLE * (until_ns - from_ns)):
+        from_ns = last_ok_ns
     values = {"unit": units(result), **_period(result, from_ns, until_ns)}
     failed = Phrase(N_("In that time, {units} failed or timed out."), units=units(result, stall["failed"])) if stall["failed"] else ""
     if stall["ended"]:
         claim = Phrase(N_("no {unit} succeeded from {start} to {end}"), **values)
+        in_order = sorted(others, key=lambda other: other["from_ns"])
         also = N_("No {unit} succeeded from {start} to {end} either.")
-        more = [Phrase(also, unit=units(result), **_period(result, other["from_ns"], other["until_ns"])) for other in others]
-        detail = joined(failed, "" if is_down else Phrase(N_("Service resumed afterwards.")), *more)
+        more = [Phrase(also, unit=units(result), **_period(result, other["from_ns"], other["until_ns"])) for other in in_order]
+        detail = joined(failed, "" if is_down else Phrase(N_("Some succeeded again afterwards.")), *more)
     elif result.timeline and result.timeline["ok"][-1]:
         claim = Phrase(N_("no {unit} succeeded after {start}"), **values)
-        detail = joined(failed, Phrase(N_("Service had not resumed when the run ended.")))
+        is_untried = not result.totals.pending and stall["until_ns"] < result.end_ns - 2 * result.window_ns
+        untried = N_("None was sent after {time}, so the run does not show whether service resumed.")
+        end = Phrase(untried, time=time(stall["until_ns"])) if is_untried else Phrase(N_("Service had not resumed when the run ended."))
+        detail = joined(failed, end)
     else:
         claim, detail = Phrase(N_("no {unit} succeeded"), **values), ""
     is_brief = stall["ended"] and not result.is_load and until_ns - from_ns < LONG_OUTAGE * result.end_ns

@@ -9,7 +9,6 @@ from simulator.engine.timeline import Backlog, Queue
 from simulator.engine.words import N_
 from simulator.judges import messages, objective, service
 from simulator.reports import quantities
-from simulator.reports.assumptions import faults_of, lasting
 from simulator.reports.client_facts import SERIOUS, THERE_WERE, has_queue_at_end, units
 from simulator.reports.columns import UTILISATION, column, value_at
 from simulator.reports.facts import LASTING, Fact
@@ -154,9 +153,9 @@ def _outages(result: Result, queue: Queue) -> list[tuple[int, int | None]]:
 
 
 def _diagnosis(result: Result) -> str:
-    """Calls that were lost on a link keep waiting after it is mended, and the bottleneck is then still called unreachable."""
+    """That of a fault is left out: the assumptions name the fault, and its count of waiting calls is not the length of a queue."""
     details = result.summary.get("bottleneck_details")
-    if details and details["resource"] == "unreachable" and not any(fault.kind in NETWORK_FAULTS for fault in lasting(faults_of(result))):
+    if details and details["resource"] in ("paused", "unreachable", "down"):
         return ""
     return result.sentence("bottleneck_sentence") or ""
 
@@ -254,8 +253,13 @@ def _unanswered(result: Result) -> Iterator[Fact]:
             int(values["hanging"].replace(",", "")),
         )
     elif template == messages.OVERDUE:
-        claim = Phrase(N_("{missed} of {messages} messages in {queue} are overdue, dead-lettered or lost"), **values)
+        has_losses = any(queue["dead_letters"] + queue["lost"] for queue in result.summary.get("queues", ()))
+        with_losses = N_("{missed} of {messages} messages in {queue} are overdue, dead-lettered or lost")
+        claim = Phrase(with_losses if has_losses else N_("{missed} of {messages} messages in {queue} are overdue"), **values)
         count = int(values["missed"].replace(",", ""))
+    elif 0 < overdue < result.totals.pending:
+        some = N_("{count} of the {units} pending at the end had waited far too long")
+        claim, count = Phrase(some, count=number(overdue), units=units(result, result.totals.pending)), overdue
     elif overdue:
         claim, count = Phrase(N_("the run ended with {units} left unanswered"), units=units(result, overdue)), overdue
     else:

@@ -89,7 +89,7 @@ def basis(results: Sequence[Result], facts: Sequence[Fact]) -> str:
     span = Phrase(N_("{time} after a warm-up of {warm_up}"), time=span, warm_up=time(first.start_ns)) if first.start_ns else span
     if first.is_load:
         same = N_("Each lane received the same {units} in {time}.") if len(counts) == 1 else N_("The lanes received {units} in {time}.")
-        sent = Phrase(same if results[1:] else N_("The system received {units} in {time}."), units=amount, time=span)
+        sent = Phrase(same if results[1:] else N_("Clients sent {units} in {time}."), units=amount, time=span)
         definition = Phrase(KEEPS_UP) if any(fact.kind in ("keeps_up", "growing", "undecided") for fact in facts) else ""
         return joined(sent, Phrase(N_("Attack traffic is not counted.")) if "users" in first.summary else "", definition)
     least, *more = sorted({len(invariants(result)) for result in results})

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
 from simulator.reports import quantities
+from simulator.reports.assumptions import faults_of, lasting
 from simulator.reports.client_facts import LONG_OUTAGE, THERE_WERE
 from simulator.reports.facts import LASTING, Fact
 from simulator.reports.model import Column, Severity, Value
@@ -217,14 +218,14 @@ def _consumer_lag(result: Result) -> Iterator[Fact]:
     age_s, lag, quantity = result.metric("lag_age") or 0, result.metric("lag") or 0, _quantity(result, "lag", "lag")
     records = counted(lag, (N_("{count} unprocessed record"), N_("{count} unprocessed records")))
     if lag and (age_s >= min(BEHIND_S, max(5, result.end_ns / S / 3)) or (result.metric("unassigned") and result.actions and age_s >= 1)):
-        claim = Phrase(N_("consumer lag was {time} when the run ended"), time=time(age_s * S))
+        claim = Phrase(N_("consumers were {time} behind when the run ended"), time=time(age_s * S))
         detail = Phrase(N_("That is the age of the oldest of {records}."), records=records) if lag > 1 else ""
         window = (max(0, result.end_ns - round(age_s * S)), result.end_ns)
         label = Phrase(N_("a consumer lag of {age} at the end"), age=time(age_s * S))
         yield Fact("lag", FAILURE, claim, quantity, label, LASTING * age_s, detail, {"age_s": age_s, "lag": lag, "ended": False}, window)
     elif (period := _period(result.gauge("lag_age"), BEHIND_S / 2)) and period[3] >= BEHIND_S:
         first_ns, last_ns, peak_ns, peak_s = period
-        claim = Phrase(N_("consumer lag reached {age} at {time}"), age=time(peak_s * S), time=time(peak_ns))
+        claim = Phrase(N_("consumers were {age} behind at {time}"), age=time(peak_s * S), time=time(peak_ns))
         label = Phrase(N_("a peak consumer lag of at least {age}"), age=time(peak_s * S))
         detail = Phrase(N_("That is the age of the oldest unprocessed record. The run ended with {records}."), records=records)
         yield Fact("lag", WARNING, claim, quantity, label, peak_s, detail, {"age_s": peak_s, "ended": True}, (first_ns, last_ns), peak_ns)
@@ -262,7 +263,7 @@ def _learning(result: Result) -> Iterator[Fact]:
     quantity, share = _quantity(result, "accuracy", "accuracy"), percent(accuracy)
     after = counted(
         rounds,
-        (N_("the model reached {share} accuracy in {count} round"), N_("the model reached {share} accuracy in {count} rounds")),
+        (N_("accuracy was {share} after {count} round"), N_("accuracy was {share} after {count} rounds")),
         share=share,
     )
     best_ns, best = max(result.gauge("accuracy"), key=lambda reading: reading[1], default=(0, 0))
@@ -275,7 +276,7 @@ def _learning(result: Result) -> Iterator[Fact]:
         yield Fact("learning", FAILURE, claim, quantity, label, 1 - accuracy, evidence=evidence | {"best": best}, window=window)
     elif accuracy < GUESSING:
         detail, label = Phrase(N_("That is close to random guessing.")), Phrase(N_("a model that does not learn"))
-        claim = Phrase(N_("the model reached only {share} accuracy"), share=share)
+        claim = Phrase(N_("accuracy was only {share} at the end"), share=share)
         yield Fact("learning", FAILURE, claim, quantity, label, 1 - accuracy, detail, evidence)
     else:
         yield Fact("learning", Severity.OK, after, quantity, evidence=evidence)
@@ -324,7 +325,10 @@ def _leaderless(result: Result) -> Iterator[Fact]:
 def _no_metadata(result: Result) -> Iterator[Fact]:
     """Idle clients do not notice it, so there may be no outage to report."""
     design, outages = result.document.config["design"], result.timeline.get("outages", ()) if result.timeline else ()
-    down = [from_ns for node, from_ns, until_ns in outages if until_ns is None and node.startswith(("name_node-", "master-"))]
+    stopped = {node: from_ns for node, from_ns, until_ns in outages if until_ns is None}
+    pauses = [fault for fault in lasting(faults_of(result)) if fault.kind == "pause" and fault.has_known_end]
+    stopped |= {node: fault.action.at_ns for fault in pauses for node in fault.targets}
+    down = [from_ns for node, from_ns in stopped.items() if node.startswith(("name_node-", "master-"))]
     if len(down) >= (2 if design.get("standby") else 1):
         server = Phrase(N_("master")) if design["name"] == "gfs" else "NameNode"
         claim = Phrase(N_("the run ended without a running {server}"), server=server)

@@ -17,8 +17,10 @@ from simulator.scenarios.mistake import Phrase
 
 MAX_MAIN_METRICS = 5
 OUTCOME = column("outcome", N_("Outcome"), "text")
-COUNTEREXAMPLES = {"reads_are_fresh": "stale", "causes_are_seen": "missed", "leaders_have_acknowledged_writes": "lost"}
-"""Invariants that only some stores promise, with the metric that counts where the others deviate."""
+COUNTEREXAMPLES = {
+    "replicated_store": {"reads_are_fresh": "stale", "causes_are_seen": "missed", "leaders_have_acknowledged_writes": "lost"}
+}
+"""Invariants that only some designs promise, with the metric that counts where the others deviate."""
 Data = Mapping[str, object]
 
 
@@ -34,7 +36,9 @@ def invariants(result: Result) -> list[Property]:
     facts, applicable = result.document.facts, result.summary.get("promises")
     if applicable is not None:
         return [check for check in facts.properties if check.key in applicable]
-    return [check for check in facts.properties if check.always and check.applies(result.document.options)]
+    violated = {row["property"] for row in result.summary.get("breaches", ())}
+    unpromised = {key for key, metric in COUNTEREXAMPLES.get(result.document.system, {}).items() if result.metric(metric)} - violated
+    return [check for check in facts.properties if check.always and check.applies(result.document.options) and check.key not in unpromised]
 
 
 def run_tables(result: Result) -> list[Table]:
@@ -184,8 +188,6 @@ def _checks(result: Result) -> Iterator[Table]:
     def outcome(check: Property) -> Row:
         if check.key in violated:
             return row(check, violated[check.key], N_("violated at {time}"), Severity.VIOLATION)
-        if result.document.system == "replicated_store" and result.metric(COUNTEREXAMPLES.get(check.key, "")):
-            return row(check, None, N_("not guaranteed in this run"), Severity.NOTE)
         return row(check, None, N_("holds"), Severity.OK)
 
     rows = [outcome(check) for check in sorted(invariants(result), key=lambda check: check.key not in violated)]
@@ -229,7 +231,10 @@ def _parts(result: Result) -> Iterator[Table]:
         {"name": row["component"], "reason": Phrase(FAILURE_ORIGINS.get(str(row["reason"]), str(row["reason"]))), "failed": row["count"]}
         for row in rows("failure_origins")
     ]
-    yield table("origins", N_("Failures by origin"), N_("Component"), (column("reason", N_("Reason"), "text"), columns.FAILED), origins)
+    note = N_("The reason is that at the origin. The client may have seen another, such as a timeout after calls that failed.")
+    yield table(
+        "origins", N_("Failures by origin"), N_("Component"), (column("reason", N_("Reason"), "text"), columns.FAILED), origins, note
+    )
     yield table("queues", N_("Messages by queue"), N_("Queue"), columns.QUEUES, rows("queues"))
 
 

@@ -50,6 +50,12 @@ def test_results_and_the_last_status_line_are_the_report(page, site):
     expect(page.locator(".verdict-strip.unknown p")).to_have_text(report["headline"])
 
 
+def test_a_count_without_a_time_series_is_shown_as_a_figure(page, site):
+    report = open_results(page, site, FakeCluster("store-failover"))
+    assert_shows(page, report)
+    expect(page.locator(".report-figure")).to_have_text(str(report["findings"][0]["evidence"]["count"]))
+
+
 @pytest.mark.proof
 def test_a_violation_opens_with_its_causes(page, site):
     fake = FakeCluster("raft-figure-8-broken", why={"event": 1, "at_ns": 0, "node": None, "slice": []})

@@ -113,7 +113,7 @@ def planted_bug(when: When) -> None:
     require(when.trace.document.config.get("faulty", "none") != "none", "there is none")
 
 
-@assumption("poisoning clients")
+@assumption("a poisoning attack")
 def attackers(when: When) -> None:
     """In the options."""
     require(when.trace.document.config["attack"]["attackers"], "there are none")

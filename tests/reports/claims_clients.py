@@ -52,7 +52,7 @@ def require_crash_cost(trace: Trace, count: int, span: Shown) -> float:
     return lost.done.max() - max(at_ns for at_ns in crashes if at_ns <= lost.done.min())
 
 
-@claim("(?:the system|each lane) received (?:the same )?{N} requests? in {T}(?: after a warm-up of {T})?")
+@claim("(?:clients sent|each lane received the same) {N} requests? in {T}(?: after a warm-up of {T})?")
 def received(reading: Reading, count: int, span: Shown, warm_up: Shown | None) -> None:
     """Attack traffic is left out."""
     trace = reading.trace
@@ -168,7 +168,7 @@ def failed_meanwhile(reading: Reading, count: int) -> None:
     require(least <= count <= most, f"{least} to {most} did")
 
 
-@claim("Service resumed afterwards")
+@claim("Some succeeded again afterwards")
 def resumed(reading: Reading) -> None:
     """Something succeeded at the end of the period."""
     stop, trace = reading.period[1], reading.trace
@@ -179,6 +179,14 @@ def resumed(reading: Reading) -> None:
 def not_resumed(reading: Reading) -> None:
     """The last outage lasts to the end."""
     require(reading.trace.outages and reading.trace.outages[-1][1] == inf, "the last operation succeeded")
+
+
+@claim("None was sent after {T}, so the run does not show whether service resumed")
+def untried(reading: Reading, moment: Shown) -> None:
+    """And none was still waiting."""
+    requests = reading.trace.requests
+    require(requests.sent.max() <= moment.high and not requests.pending, f"the last one was sent at {seconds(requests.sent.max())}")
+    require(moment.fits(requests.done.max(), reading.trace.step_ns), f"the last one ended at {seconds(requests.done.max())}")
 
 
 @claim("no {OPS} succeeded, so there is no verdict")
@@ -201,6 +209,13 @@ def unanswered(reading: Reading, count: int) -> None:
     ages = trace.end_ns - trace.requests.pending.sent
     least, most = sum(ages > 10 * trace.requests.latency_ns("max")), len(ages)
     require(least <= count <= most, f"{least} to {most} were")
+
+
+@claim("{N} of the {N} requests pending at the end had waited far too long")
+def some_unanswered(reading: Reading, count: int, pending: int) -> None:
+    """The same, with the number of all that are pending."""
+    unanswered(reading, count)
+    require(pending == len(reading.trace.requests.pending), f"{len(reading.trace.requests.pending)} were pending")
 
 
 @claim("The p99 latency is {T}")

@@ -53,7 +53,10 @@ def _client_facts(trace: Trace) -> Iterator[Fact]:
             elif len(affected.failed) >= 5 or delayed:
                 yield f"clients waited and nothing succeeded from {seconds(start, stop)}", f"{OUTAGE}|pending"
     if (age_ns := oldest_pending_ns(trace)) > long_ns:
-        yield f"an operation has been pending for {seconds(age_ns)}", f"{OUTAGE}|pending|overdue|unanswered|queue|backlog|keeps? up"
+        yield (
+            f"an operation has been pending for {seconds(age_ns)}",
+            f"{OUTAGE}|pending|overdue|unanswered|too long|queue|backlog|keeps? up",
+        )
 
 
 def _load_facts(trace: Trace) -> Iterator[Fact]:
@@ -82,6 +85,6 @@ def _protocol_facts(trace: Trace) -> Iterator[Fact]:
     if trace.system == "two_phase_commit" and any(min(stop, trace.end_ns) - start > trace.end_ns / 4 for start, stop in doubts(trace)):
         yield "a transaction was in doubt for a quarter of the run", "blocked"
     every_s = trace.document.config.get("readings", {}).get("every_s", 0)  # a reading is not stale before the next is well overdue
-    for system, gauge, pattern in (("replicated_log", "lag_age", "consumer lag"), ("edge", "oldest", " old")):
+    for system, gauge, pattern in (("replicated_log", "lag_age", "consumer lag|behind"), ("edge", "oldest", " old")):
         if trace.system == system and trace.gauge(gauge).final > max(5, 1.5 * every_s, trace.end_ns / S / 3):
             yield f"the gauge {gauge} ends at {trace.gauge(gauge).final:.3g} s", pattern

@@ -176,7 +176,7 @@ def load_exceeds_capacity(reading: Reading) -> None:
     require(queue.final > queue.near(reading.period[0], 0)[-1], "the queues do not grow")
 
 
-@claim("{N} of {N} messages in {NAME} are overdue, dead-lettered or lost")
+@claim("{N} of {N} messages in {NAME} are overdue(?:, dead-lettered or lost)?")
 def overdue_messages(reading: Reading, count: int, of: int, queue: str) -> None:
     """The sentence sets no time limit, so the count lies between the dead letters and all that were not processed."""
     trace, calls = reading.trace, reading.trace.branch.exported

@@ -17,7 +17,14 @@ def violated(trace: Trace, sentence: str) -> list[dict]:
 
 def properties(trace: Trace, always: bool) -> list[str]:
     """The keys of the invariants, or of the coverage checks, that apply to the run."""
-    return [rule.key for rule in trace.document.facts.properties if rule.always == always and rule.applies(trace.document.options)]
+    rules = [rule for rule in trace.document.facts.properties if rule.always == always and rule.applies(trace.document.options)]
+    return [rule.key for rule in rules if not _is_disproved_but_not_violated(trace, rule.sentence)]
+
+
+def _is_disproved_but_not_violated(trace: Trace, sentence: str) -> bool:
+    """Then the design does not promise it, and it was not checked."""
+    metric = {"No stale reads": "stale", "Causal consistency": "missed", "Durability": "lost"}.get(sentence.partition(" (checked only")[0])
+    return bool(trace.metrics.get(metric, {}).get("value")) and not violated(trace, sentence.removesuffix("."))
 
 
 def leaderships(trace: Trace) -> list[Span]:
@@ -92,9 +99,10 @@ def no_leader(reading: Reading) -> None:
 
 
 def has_no_running(trace: Trace, server: str) -> bool:
-    """Whether the system has such servers, and all of them are down at the end."""
+    """Whether the system has such servers, and all of them are down or paused at the end."""
     role = "name_node" if server == "NameNode" else server
-    return {rows[-1]["state"] for node, rows in trace.health.items() if node.startswith(f"{role}-")} == {"down"}
+    states = {rows[-1]["state"] for node, rows in trace.health.items() if node.startswith(f"{role}-")}
+    return bool(states) and states <= {"down", "paused"}
 
 
 @claim("the run ended without a running {TEXT}")
@@ -167,7 +175,7 @@ def completed_tasks(reading: Reading, kind: str, count: int) -> None:
     require(count == actual, f"the stage shows {actual} at the end")
 
 
-@claim("the model reached (?:only )?{P} accuracy(?: in {N} rounds?)?")
+@claim("accuracy was (?:only )?{P}(?: after {N} rounds?| at the end)")
 def accuracy(reading: Reading, share: Shown, rounds: int | None) -> None:
     """The result of the last round that succeeded."""
     results = _accuracies(reading.trace)
@@ -220,13 +228,13 @@ def still_stale(reading: Reading) -> None:
     require(reading.levels.final > reading.trace.document.config["readings"]["every_s"], f"it was {reading.levels.final:.3g} s old")
 
 
-@claim("consumer lag reached {T} at {T}")
+@claim("consumers were {T} behind at {T}")
 def lag_peak(reading: Reading, age: Shown, moment: Shown) -> None:
     """By the gauge of the oldest unprocessed record's age."""
     _require_peak_age(reading, "lag_age", age, moment)
 
 
-@claim("consumer lag was {T} when the run ended")
+@claim("consumers were {T} behind when the run ended")
 def final_lag(reading: Reading, age: Shown) -> None:
     """By the same gauge."""
     actual = reading.trace.gauge("lag_age").final * S

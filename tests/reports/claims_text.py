@@ -19,7 +19,7 @@ PLACES = {
     "TEXT": r".+?",
 }
 """What {N} and the like stand for in a pattern: count, number, time, percentage, quantity with any unit, node or component, lanes, text."""
-OPERATIONS = r"(?:request|operation|write|transaction|task|round|job)s?"
+OPERATIONS = r"(?:request|operation|write|transaction|task|round attempt|round|job)s?"
 """{OPS} in a pattern. It is not passed to the checker."""
 
 

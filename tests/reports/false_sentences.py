@@ -6,7 +6,7 @@ STALE_DATA = "The region's newest reading from one device was 15.4 s old at 20.5
 
 RUNS = {
     "load_balancer": [
-        "The system received 100 requests in 60 s",
+        "Clients sent 100 requests in 60 s",
         "Attack traffic is not counted",
         "The system keeps up",
         "No queue keeps growing",
@@ -25,6 +25,8 @@ RUNS = {
         "server-0 was overloaded from 10 s to 20 s",
         "A backlog built up at server-0 at 10 s and was still there when it crashed, by 20 s",
         "The run ended with 5,000 requests left unanswered",
+        "5,000 of the 6,000 requests pending at the end had waited far too long",
+        "None was sent after 30 s, so the run does not show whether service resumed",
         "The p99 latency is 1 ms",
         "The oldest pending request had waited 1 s when the run ended",
         "No request succeeded, so there is no verdict",
@@ -42,7 +44,7 @@ RUNS = {
         OUTAGE + "In that time, 7 requests failed or timed out",
         OUTAGE + "Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts",
         OUTAGE + "Service had not resumed when the run ended",
-        "No request succeeded from 6.71 s to 8 s. Service resumed afterwards",
+        "No request succeeded from 6.71 s to 8 s. Some succeeded again afterwards",
         "100 % of the failures are calls to web that reached no running instance or were lost in a crash",
         "100 % of the failures are timeouts while waiting for nobody",
         "web would saturate first, with a mean utilisation of 90 %",
@@ -63,7 +65,7 @@ RUNS = {
         "There were 3 dropped readings",
     ],
     "federated_learning": [
-        "The model reached 87.1 % accuracy in 4 rounds",
+        "Accuracy was 87.1 % after 4 rounds",
         "Accuracy fell from 89.6 % to 49.6 %",
         "That is close to random guessing",
         "Only 7 of 9 rounds finished",
@@ -87,15 +89,15 @@ RUNS = {
         "6 invariants were checked over 36 events in 4 s",
         "This run missed 5 of 5 coverage checks, so some bugs would not have shown",
     ],
-    "sharded_files": ["The run ended without a running NameNode"],
+    "sharded_files": ["The run ended without a running master"],
     "raft": ["Of these, 1 has an unknown outcome: it may have taken effect", "No request failed after that"],
     "replicated_log": [
         "There was 1 offline partition at 10 s",
         "There was 1 offline partition at 3.5 s. That began after 1 s and was over by 4.5 s",
         "The run ended with 2 under-replicated partitions",
         "The run ended with 1 under-replicated partition. There were none at 5 s",
-        "Consumer lag reached 100 s at 20 s",
-        "Consumer lag was 100 s when the run ended",
+        "Consumers were 100 s behind at 20 s",
+        "Consumers were 100 s behind when the run ended",
         "The run ended with 5,000 unprocessed records",
     ],
     "replicated_store": [
@@ -121,7 +123,7 @@ ASSUMPTIONS = {
     "architecture": ["4× the attack traffic from 4.38 s", "The disk of database-0 wiped at 6 s"],
     "edge": ["Link region-0 → cloud-0 down from 3.42 s to 9 s", "The uplink of site-0 down from 3.42 s", "Random faults"],
     "federated_learning": [
-        "Poisoning clients",
+        "A poisoning attack",
         "server-0 isolated from 965 ms",
         "A slow disk on server-0 from 6 s",
         "server-0 slowed down from 7.03 s",
@@ -165,7 +167,7 @@ COMPARISONS = {
     ],
     "federated_learning": ["<0> has 90 unfinished rounds"],
     "multi_paxos": ["<0> has a missing leader at the end", "<0> has a violation of “Agreement: at most one command is chosen per slot”"],
-    "sharded_files": ["<0> has no running NameNode at the end"],
+    "sharded_files": ["<0> has no running master at the end"],
     "paxos": ["<0> has an undecided value", "5 invariants were checked over 1 events in 4 s"],
     "replicated_log": [
         "<0> has 2 offline partitions for a while",

@@ -58,7 +58,7 @@ def test_a_comparison_names_the_trade_off():
         for key, words in [
             ("commit-crash-all-voted-yes", "With coordinator-0 down from 2.25 s to 6 s, a transaction was blocked in doubt for 4.06 s."),
             ("store-cut-consistent", "With a network partition from 10 s to 70 s, 69 of 461 operations failed"),
-            ("log-group-slow-handler", "Consumer lag was"),
+            ("log-group-slow-handler", "Consumers were "),
         ]
     ],
 )
@@ -115,5 +115,5 @@ def test_a_second_outage_is_named():
 
 def test_an_invariant_that_the_design_does_not_promise_does_not_hold_beside_its_counterexamples():
     report = distviz.simulate("store-sequential").report
-    (row,) = (row for row in report.table("invariants").rows if row.name.startswith("No stale reads"))
-    assert "stale read" in report.headline and row.cells[0].text == "not guaranteed in this run"
+    names = [row.name for row in report.table("invariants").rows]
+    assert "stale read" in report.headline and names and not any(name.startswith("No stale reads") for name in names)

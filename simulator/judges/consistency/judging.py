@@ -118,7 +118,7 @@ def _convergence(history: History) -> Verdict:
                 "{key}: after all writes had completed, {client} read {value}, but {other} read {last}.")
             return Verdict("convergence", NO, template, values, key=key, conflict=(other.id, last.id), steps=len(history.operations))
     if open_:
-        template = N_("The final reads differ, but a write with an unknown outcome may have taken effect between them.")
+        template = N_("The final reads differ, but a write with an unknown outcome may still have been spreading.")
         return Verdict("convergence", UNKNOWN, template, key=open_[0], steps=len(history.operations))
     if not compared:
         template = N_("No key was read by two clients after its last write had completed.")

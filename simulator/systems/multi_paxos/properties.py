@@ -145,7 +145,7 @@ def no_gaps(world):
     return None
 
 
-@always(N_("At-most-once execution: no command is executed twice."), watch=("executed", "applied"))
+@always(N_("Exactly-once execution: a replica executes each chosen command once, however often it was requested."), watch=("executed", "applied"))
 def once_only(world):
     """Repeated requests are recognised."""
     node = world.node

@@ -14,9 +14,13 @@ const NS = { ns: 1, ms: 1e6, s: 1e9 };
 
 /** lanes: from `lanesOfReport`; marks: those of the report; finding: optional, for its time window. `bare`: without the caption and
  *  the titles of the lanes. */
-export function FindingChart({ chart, lanes, marks = [], finding = {}, bare = false }) {
+export function FindingChart(props) {
+  const { kind, series, limit } = props.chart;
+  return html`<${kind === "bars" && series.length === 1 && limit === null ? LoneFigure : Drawing} ...${props} />`;
+}
+
+function Drawing({ chart, lanes, marks = [], finding = {}, bare = false }) {
   const [box, width] = useWidth(160, 400);
-  if (chart.kind === "bars" && chart.series.length === 1 && chart.limit === null) return html`<${LoneFigure} chart=${chart} />`;
   const series = chart.series.map((one) => ({ ...one, ...lanes[one.lane], ...((bare || lanes.length < 2) && { title: "" }) }));
   const { height, content, labels } = KINDS[chart.kind]({ chart, series, width, finding, marks });
   return html`<figure class="report-chart" ref=${box}>

@@ -84,7 +84,7 @@ function resources(row, component) {
   return {
     utilisation: row.meta ? row.value("utilisation", index) : recorded !== null && recorded >= 0 ? recorded : null,
     of_busiest: row.count("of_busiest", index) > 0, resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
-    wait_ms: queued === 0 ? 0 : ratio(1000 * queued, drainRate(row, component)),
+    wait_ms: queued === 0 ? 0 : nodes.some(({ node }) => node.state === "paused") ? null : ratio(1000 * queued, drainRate(row, component)),
     threads: limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
   };
 }

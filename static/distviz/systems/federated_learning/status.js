@@ -61,7 +61,7 @@ function degradations(federation) {
   const weakest = weakestOf(last);
   return [
     last.accuracy > LEARNED && weakest.share < BLIND * last.accuracy && finding(DEGRADED, t("accuracy on digit {digit} is {share}", { digit: weakest.digit, share: percent(weakest.share) })),
-    last.round > 0 && last.answers < selected && finding(DEGRADED, t("{answers} of {picked} updates arrived in time", { answers: number(last.answers), picked: number(selected) })),
+    last.round > 0 && last.answers < selected && finding(DEGRADED, t("{answers} of {picked} updates arrived in time for round {round}", { round: number(last.round), answers: number(last.answers), picked: number(selected) })),
   ];
 }
 

@@ -40,9 +40,9 @@ export function figures(lanes, t_ns) {
 
 function stall(nodes, phase, running, ended, t_ns) {
   if (!nodes.some(({ role, state }) => role === "worker" && state === "up")) return finding(OUTAGE, t("no worker is running"));
-  const idle_ns = t_ns - Math.max(0, ...ended.map(({ until_ns }) => until_ns));
+  const idle_ns = t_ns - Math.max(0, ...ended.filter(({ how }) => how === "done").map(({ until_ns }) => until_ns));
   const working = running.some(({ until_ns }) => until_ns > t_ns - IDLE_NS);
-  return Boolean(phase) && !working && idle_ns >= IDLE_NS && finding(OUTAGE, t("no task has finished for {time}", { time: span(idle_ns) }), { label: t("No progress") });
+  return Boolean(phase) && !working && idle_ns >= IDLE_NS && finding(OUTAGE, t("the master has seen no task finish for {time}", { time: span(idle_ns) }), { label: t("No progress") });
 }
 
 function straggler(running, late) {

@@ -33,6 +33,6 @@ function metadata(nodes) {
   if (!servers.length) return null;
   const values = { server: servers[0].role === "master" ? t("master") : "NameNode" };
   const head = headOf(servers);
-  if (!head) return finding(OUTAGE, t("no {server} is active", values));
+  if (!head) return finding(OUTAGE, t("no active {server} is running", values));
   return head.fields.safe_mode && finding(FAILED, t("the {server} is in safe mode and rejects writes", values));
 }

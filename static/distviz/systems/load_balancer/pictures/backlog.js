@@ -177,7 +177,8 @@ function captionOf(scene, unit, size, width, theme) {
   if (kind === "none" || total < LONG) return failures;
   const server = shown.servers[longest];
   const state = stateOf(server, shown.queue[longest]);
-  const wait_ns = held.count < LONG && width >= 80 && waitAt(store, shown, longest);
+  const hasStuck = kind !== "one" && shown.servers.some((other, index) => other.state === "paused" && shown.queue[index] > 0);
+  const wait_ns = held.count < LONG && width >= 80 && !hasStuck && waitAt(store, shown, longest);
   const time = wait_ns && span(Number(wait_ns.toPrecision(2)));
   const place = state ? t("at {server} ({state})", { server: server.id, state }) : t("at {server}", { server: server.id });
   return [
