@@ -127,7 +127,7 @@ def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down:
         in_order = sorted(others, key=lambda other: other["from_ns"])
         also = N_("No {unit} succeeded from {start} to {end} either.")
         more = [Phrase(also, unit=units(result), **_period(result, other["from_ns"], other["until_ns"])) for other in in_order]
-        detail = joined(failed, "" if is_down else Phrase(N_("Some succeeded again afterwards.")), *more)
+        detail = joined(failed, "" if is_down else Phrase(N_("Later ones succeeded.")), *more)
     elif result.timeline and result.timeline["ok"][-1]:
         claim = Phrase(N_("no {unit} succeeded after {start}"), **values)
         is_untried = not result.totals.pending and stall["until_ns"] < result.end_ns - 2 * result.window_ns

@@ -344,7 +344,8 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
     elif period and period[1] < 0.95 * result.end_ns:
         claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=name, **interval(*period)), ""
     else:
-        claim, detail, period = Phrase(N_("{component} is the bottleneck"), component=name), diagnosis, None
+        template = N_("{component} is the bottleneck") if diagnosis else N_("{component} is the bottleneck because of a fault")
+        claim, detail, period = Phrase(template, component=name), diagnosis, None
     yield Fact(
         "bottleneck",
         Severity.WARNING if found["saturated"] else Severity.NOTE,

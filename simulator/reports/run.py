@@ -14,7 +14,7 @@ from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted, sentence
 from simulator.reports.system_facts import system_facts
-from simulator.reports.tables import invariants, run_tables
+from simulator.reports.tables import invariants, run_tables, unpromised
 from simulator.reports.units import duration, number, time
 from simulator.scenarios.mistake import Phrase, restored
 
@@ -42,7 +42,7 @@ def run_report(result: Result) -> Report:
         tuple(fact.finding([result]) for fact in facts),
         tuple(run_tables(result)),
         warnings_of(result),
-        f"{facts[0].outcome} {'holds' if facts[0].severity is Severity.OK else 'fails'}",
+        f"{_outcome(result, facts)} {'holds' if facts[0].severity is Severity.OK else 'fails'}",
         marks=assumptions.marks(faults),
     )
 
@@ -122,13 +122,24 @@ def _has_fault_in_warm_up(result: Result) -> bool:
     return any(action.at_ns < result.start_ns for action in result.actions)
 
 
-def _claim(result: Result, facts: Sequence[Fact]) -> str:
-    """The worst fact, with the failures of an overload or beyond an outage, or with the reassurance that a minor problem allows."""
+def _main_failures(result: Result, facts: Sequence[Fact]) -> Fact | None:
+    """The failures that the headline names beside the worst fact: those of an overload, or those beyond an outage."""
     worst = facts[0]
-    claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
     failed = next((fact for fact in facts if fact.subject == "failures" and fact.severity is Severity.FAILURE), None)
     is_mostly_then = failed and 2 * failed_during(result, *worst.window or (0, result.end_ns)) >= failed.amount
-    if failed and (worst.kind in QUEUE_PROBLEMS if is_mostly_then else worst.kind == "outage" and result.is_load):
+    return failed if (worst.kind in QUEUE_PROBLEMS if is_mostly_then else worst.kind == "outage" and result.is_load) else None
+
+
+def _outcome(result: Result, facts: Sequence[Fact]) -> str:
+    """Whether failures come with an overload can depend on the seed, where full queues are about as long as an overload."""
+    return ((facts[0].kind == "overload" and _main_failures(result, facts)) or facts[0]).outcome
+
+
+def _claim(result: Result, facts: Sequence[Fact]) -> str:
+    """The worst fact, with its failures, or with the reassurance that a minor problem allows."""
+    worst = facts[0]
+    claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
+    if failed := _main_failures(result, facts):
         return clauses(claim, Phrase(N_("{units} failed"), units=units(result, int(failed.amount))))
     if worst.severity is Severity.WARNING and keeps_up(facts) and worst.kind != "bottleneck":
         return Phrase(N_("{claim}; otherwise the system keeps up"), claim=claim)
@@ -198,7 +209,10 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         Severity.OK,
         clauses(Phrase(N_("no invariant was violated")), more),
         quantity,
-        detail=Phrase(template, count=number(missed), all=number(len(reached))) if missed else "",
+        detail=joined(
+            Phrase(N_("Guarantees that this design does not give were not checked.")) if unpromised(result) else "",
+            Phrase(template, count=number(missed), all=number(len(reached))) if missed else "",
+        ),
         evidence={"invariants": len(checked), "events": result.summary["events"]},
     )
     yield replace(fact, title=capitalised(clauses(Phrase(N_("No invariant violated in {time}"), time=time(result.end_ns)), more)))

@@ -247,7 +247,7 @@ def _stale_data(result: Result) -> Iterator[Fact]:
         yield Fact(
             "stale_data",
             WARNING if has_ended else FAILURE,
-            Phrase(N_("the region's newest reading from one device was {age} old at {time}"), age=age, time=time(peak_ns)),
+            Phrase(N_("the region's data was up to {age} old at {time}"), age=age, time=time(peak_ns)),
             _quantity(result, "age_s", "oldest"),
             Phrase(N_("data up to {age} old"), age=age),
             peak_s,
@@ -294,7 +294,7 @@ def _job(result: Result) -> Iterator[Fact]:
     job_s, quantity = result.metric("job_s"), _quantity(result, "job_s", "maps_done")
     done = {name: number(result.metric(name) or 0) for name in ("maps", "reduces")}
     if job_s is None:
-        detail = Phrase(N_("Completed map tasks: {maps}. Completed reduce tasks: {reduces}."), **done)
+        detail = Phrase(N_("Completed map tasks: {maps}. Completed reduce tasks: {reduces}. These are the master's counts."), **done)
         yield Fact("job", FAILURE, Phrase(N_("the job did not complete")), quantity, Phrase(N_("an incomplete job")), detail=detail)
     else:
         claim = N_("the first job completed in {time}") if result.totals.sent > 1 else N_("the job completed in {time}")

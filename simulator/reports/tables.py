@@ -36,9 +36,14 @@ def invariants(result: Result) -> list[Property]:
     facts, applicable = result.document.facts, result.summary.get("promises")
     if applicable is not None:
         return [check for check in facts.properties if check.key in applicable]
+    skipped = unpromised(result)
+    return [check for check in facts.properties if check.always and check.applies(result.document.options) and check.key not in skipped]
+
+
+def unpromised(result: Result) -> set[str]:
+    """The invariants that the run has counterexamples of without violating them, because its design does not promise them."""
     violated = {row["property"] for row in result.summary.get("breaches", ())}
-    unpromised = {key for key, metric in COUNTEREXAMPLES.get(result.document.system, {}).items() if result.metric(metric)} - violated
-    return [check for check in facts.properties if check.always and check.applies(result.document.options) and check.key not in unpromised]
+    return {key for key, metric in COUNTEREXAMPLES.get(result.document.system, {}).items() if result.metric(metric)} - violated
 
 
 def run_tables(result: Result) -> list[Table]:
@@ -215,7 +220,14 @@ def _parts(result: Result) -> Iterator[Table]:
     by_type = (columns.SENT, columns.SUCCEEDED, columns.FAILED, *(columns.BRIEF_LATENCIES if result.summary.get("stable") else ()))
     yield table("classes", N_("By request class"), N_("Class"), by_type, rows("classes"))
     yield table("requests", N_("By request type"), N_("Request"), by_type, rows("requests") if rows("requests")[1:] else [])
-    yield table("servers", N_("By server"), N_("Server"), columns.SERVERS, rows("servers"), N_("Counts include every attempt."))
+    yield table(
+        "servers",
+        N_("By server"),
+        N_("Server"),
+        columns.SERVERS,
+        rows("servers"),
+        N_("Counts include every attempt. A paused server counts as busy."),
+    )
     hours = result.summary.get("span_s", 0) / 3600
     components = [
         {**row, "cost_per_h": cast(float, row["cost"]) / hours if row.get("cost") and hours else None}
@@ -231,7 +243,7 @@ def _parts(result: Result) -> Iterator[Table]:
         {"name": row["component"], "reason": Phrase(FAILURE_ORIGINS.get(str(row["reason"]), str(row["reason"]))), "failed": row["count"]}
         for row in rows("failure_origins")
     ]
-    note = N_("The reason is that at the origin. The client may have seen another, such as a timeout after calls that failed.")
+    note = N_("A client may have seen a different reason, such as a timeout after these calls had failed.")
     yield table(
         "origins", N_("Failures by origin"), N_("Component"), (column("reason", N_("Reason"), "text"), columns.FAILED), origins, note
     )

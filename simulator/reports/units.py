@@ -8,6 +8,7 @@ from simulator.scenarios.mistake import Phrase
 UNKNOWN = Phrase(N_("n/a"))
 _TIME_UNITS = ((3_600_000, 2, "h"), (60_000, 10, "min"), (1000, 1, "s"), (1, 0.1, "ms"))
 """The unit in ms, how many of it a duration must reach to use it, and its symbol."""
+MINUTE_NS = 60e9
 NOISE = 1e-9
 """An interval this small beside its mean is rounding error."""
 _BYTE_PREFIXES = ("", "k", "M", "G", "T", "P")
@@ -68,7 +69,9 @@ def time(ns: float, digits: int = 3) -> str:
 def interval(from_ns: int, until_ns: int) -> dict[str, str]:
     """The placeholders {start} and {end}, with as many digits as it takes to tell them apart."""
     digits = next((count for count in range(3, 7) if time(from_ns, count) != time(until_ns, count)), 3)
-    return {"start": time(from_ns, digits), "end": time(until_ns, digits)}
+    start, end = time(from_ns, digits), time(until_ns, digits)
+    is_mixed = end.endswith(" min") and start.endswith(" s") and from_ns > 2 * MINUTE_NS
+    return {"start": f"{number(from_ns / MINUTE_NS, digits)} min" if is_mixed else start, "end": end}
 
 
 def quantity(value: object, unit: str = "") -> str:

@@ -168,7 +168,7 @@ def failed_meanwhile(reading: Reading, count: int) -> None:
     require(least <= count <= most, f"{least} to {most} did")
 
 
-@claim("Some succeeded again afterwards")
+@claim("Later ones succeeded")
 def resumed(reading: Reading) -> None:
     """Something succeeded at the end of the period."""
     stop, trace = reading.period[1], reading.trace

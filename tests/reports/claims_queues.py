@@ -211,7 +211,7 @@ def was_bottleneck(reading: Reading, part: str, start: Shown, stop: Shown) -> No
 
 
 @claim(
-    "{NAME} is the bottleneck",
+    "{NAME} is the bottleneck(?: because of a fault)?",
     "{NAME} is saturated",
     "{NAME} is (?:out of \\w+|at its concurrency limit|too slow)",
     "{NAME} (?:cannot start execution environments fast enough|has hit a rate limit)",

@@ -209,7 +209,7 @@ def weak_digit(reading: Reading, share: Shown) -> None:
     require(share.fits(actual), f"the worst digit has {actual}")
 
 
-@claim("the region's newest reading from one device was {T} old at {T}")
+@claim("the region's data was up to {T} old at {T}")
 def stale_data(reading: Reading, age: Shown, moment: Shown) -> None:
     """By the gauge of the greatest data age."""
     _require_peak_age(reading, "oldest", age, moment)
@@ -257,6 +257,8 @@ def unprocessed(reading: Reading, count: int) -> None:
     "A queue counts every call, including retries, abandoned calls and those that the totals leave out",
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
     "Without one, clients cannot create files or look up where their data is",
+    "These are the master's counts",
+    "Guarantees that this design does not give were not checked",
     "The messages that a queue keeps on disk are not counted while it is down",
     "The controller counts these, including internal partitions, and notices a crash only after a timeout",
     "The metadata server counts these, and notices a crash only after a timeout",

@@ -2,7 +2,7 @@
 
 GROWTH = "The queues grow by about 22 a second. That is the mean from 45 s to 60 s. "
 OUTAGE = "No request succeeded from 6.71 s to 8.22 s. "
-STALE_DATA = "The region's newest reading from one device was 15.4 s old at 20.5 s. "
+STALE_DATA = "The region's data was up to 15.4 s old at 20.5 s. "
 
 RUNS = {
     "load_balancer": [
@@ -44,7 +44,7 @@ RUNS = {
         OUTAGE + "In that time, 7 requests failed or timed out",
         OUTAGE + "Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts",
         OUTAGE + "Service had not resumed when the run ended",
-        "No request succeeded from 6.71 s to 8 s. Some succeeded again afterwards",
+        "No request succeeded from 6.71 s to 8 s. Later ones succeeded",
         "100 % of the failures are calls to web that reached no running instance or were lost in a crash",
         "100 % of the failures are timeouts while waiting for nobody",
         "web would saturate first, with a mean utilisation of 90 %",
@@ -59,9 +59,9 @@ RUNS = {
         "5 of 9,000 messages in web are overdue, dead-lettered or lost",
     ],
     "edge": [
-        "The region's newest reading from one device was 25 s old at 20.5 s",
+        "The region's data was up to 25 s old at 20.5 s",
         STALE_DATA + "Data was still stale when the run ended",
-        "The region's newest reading from one device was 14.9 s old at 50 s. Fresh readings arrived again afterwards",
+        "The region's data was up to 14.9 s old at 50 s. Fresh readings arrived again afterwards",
         "There were 3 dropped readings",
     ],
     "federated_learning": [

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import cache
 
 from simulator.engine.hot_reload import derived
-from simulator.engine.measure import compared
+from simulator.engine.measure import OF_SYSTEM, compared
 from simulator.engine.system import find_system
 from simulator.reports.language import get_language, gettext
 from simulator.standalone.advice.imported import calibration_of, calibration_warnings
@@ -84,7 +84,15 @@ def change(run: RunData) -> dict | None:
     from simulator.scenarios.action_effect import stored_recovery  # loads NumPy
 
     return {"from_ns": found["from_ns"], **stored_recovery(found)} | {
-        "measures": _rows(run, found["before"], found["after"]), "requests": _kinds(found["before"], found["after"])}
+        "measures": _effect_rows(run, found["before"], found["after"]), "requests": _kinds(found["before"], found["after"])}
+
+
+def _effect_rows(run: RunData, before: dict, after: dict) -> list[dict]:
+    """Of a system's own metrics, only the counters are measured from the action on."""
+    facts = find_system(run.document["system"])
+    whole = {measure.at for measure in facts.measures if measure.at.startswith(OF_SYSTEM) and not measure.grows} if facts else set()
+    return [row | {"title": gettext("{title} (whole run)").format(title=row["title"])} if row["key"] in whole else row
+            for row in _rows(run, before, after)]
 
 
 def _kinds(before: dict, after: dict) -> list[dict]:

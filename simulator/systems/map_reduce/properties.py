@@ -52,7 +52,7 @@ def each_part_once(world: World[Config]) -> Breach | None:
 
 @always(
     N_(
-        "Re-execution: if a map task's output is on a lost worker and a reducer still needs that output, the task no longer counts "
+        "Re-execution: once the master declares a worker lost, its map tasks whose output a reducer still needs no longer count "
         "as complete."
     ),
     watch=("lost", "maps_done"),

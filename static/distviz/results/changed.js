@@ -24,7 +24,6 @@ function Lane({ run, title, most }) {
   const shown = rows.length > most + 1 ? rows.slice(0, most) : rows; // one more row takes no more space than the note about it
   return html`${head}<${MeasureTable} rows=${shown} head=${t("from {time} onwards", { time })} before=${t("without action")} after=${t("with action")}
       caption=${t("Impact of the action")} />
-    ${shown.some(({ key, unit }) => key.startsWith("metrics.") && unit) && html`<p class="quiet-text">${t("The system's own shares, means and durations cover the whole run.")}</p>`}
     ${rows.length > shown.length && html`<p class="quiet-text">${t("See Results for {count} more.", { count: rows.length - shown.length })}</p>`}
     <${Requests} requests=${change.requests ?? []} />
     ${change.disturbed && html`<${Recovery} ...${change} />`}`;

@@ -31,7 +31,7 @@ function Drawing({ chart, lanes, marks = [], finding = {}, bare = false }) {
 
 /** A single bar would compare nothing. */
 function LoneFigure({ chart: { title, unit, series: [{ values: [value] }] } }) {
-  return value !== null && html`<figure class="report-chart"><figcaption>${title}</figcaption><p class="report-figure">${valueText(value, unit)}</p></figure>`;
+  return Boolean(value) && html`<figure class="report-chart"><figcaption>${title}</figcaption><p class="report-figure">${valueText(value, unit)}</p></figure>`;
 }
 
 /** A moment, as the report's sentences write it. */

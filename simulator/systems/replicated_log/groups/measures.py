@@ -24,7 +24,7 @@ LAG_AGE = N_("Age of the oldest unprocessed record")
 UNASSIGNED = N_("Partitions without a running consumer")
 OUTCOMES = {
     "deleted_unread": N_("Records deleted by retention before a consumer group read them"),
-    "skipped": N_("Records skipped by an offset reset"),
+    "skipped": N_("Records skipped by an offset reset after the group had started"),
     "skipped_at_start": N_("Records skipped because a consumer group started at the latest offset"),
     "passed_over": N_("Records that a consumer group skipped without processing"),
     lag_metrics.COMPACTED: N_("Records removed by compaction before a consumer group read them"),

@@ -68,7 +68,7 @@ export function notesOf(node, linked) {
     clients !== undefined && { text: linked ?? tn("{count} client", "{count} clients", clients, { count: number(clients) }), short: "", tone: "" },
     counted(alarms, (params) => tn("{count} alarm", "{count} alarms", alarms, params)),
     counted(readings, (params) => tn("{count} reading", "{count} readings", readings, params)),
-    node.role === "cloud" && !offline && { text: uplinkText(node.fields.uplink), short: "", tone: "" },
+    node.role === "cloud" && !offline && node.fields.uplink !== "up" && { text: uplinkText(node.fields.uplink), short: "", tone: "" },
   ].filter(Boolean);
 }
 

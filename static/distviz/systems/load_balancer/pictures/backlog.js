@@ -177,15 +177,14 @@ function captionOf(scene, unit, size, width, theme) {
   if (kind === "none" || total < LONG) return failures;
   const server = shown.servers[longest];
   const state = stateOf(server, shown.queue[longest]);
-  const hasStuck = kind !== "one" && shown.servers.some((other, index) => other.state === "paused" && shown.queue[index] > 0);
-  const wait_ns = held.count < LONG && width >= 80 && !hasStuck && waitAt(store, shown, longest);
+  const wait_ns = kind === "one" && held.count < LONG && width >= 80 && waitAt(store, shown, longest);
   const time = wait_ns && span(Number(wait_ns.toPrecision(2)));
   const place = state ? t("at {server} ({state})", { server: server.id, state }) : t("at {server}", { server: server.id });
   return [
     { ...title, text: t("{count} queued", { count: approximate(number(kind === "one" ? shown.queue[longest] : total), shown.steady) }) },
     { ...plain, weight: 600, text: kind === "one" ? place : t("at {count} servers", { count: number(shown.queue.filter(Boolean).length) }) },
     unit > 1 && { size: size - 1, colour: theme.ink3, text: t("1 dot = {count} requests", { count: number(unit) }) },
-    time && { ...plain, text: kind === "one" ? t("a new request waits about {time}", { time }) : t("a new request waits up to {time}", { time }) },
+    time && { ...plain, text: t("a new request waits about {time}", { time }) },
     ...failures,
   ];
 }
