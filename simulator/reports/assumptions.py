@@ -54,7 +54,7 @@ EVENTS = {
     "throttle": N_("the uplink of {target} set to {rate_kb_s} kB/s"),
     "move": N_("{target} moved to another site"),
     "roll_out": N_("an update rolled out"),
-    "corrupt": N_("a replica on {target} corrupted"),
+    "corrupt": N_("an attempt to corrupt a replica on {target}"),
     "add_consumer": N_("a consumer added"),
     "add_producer": N_("a producer added"),
     **dict.fromkeys(("add_worker", "add_data_node"), N_("a node added")),

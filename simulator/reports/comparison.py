@@ -12,7 +12,7 @@ from simulator.reports.facts import Fact
 from simulator.reports.load_facts import growth
 from simulator.reports.model import Column, Finding, Report, Severity, worst_first
 from simulator.reports.quantities import Quantity
-from simulator.reports.ranking import CLEAR_RATIO, Ranking, differ, rankings
+from simulator.reports.ranking import Ranking, differ, rankings
 from simulator.reports.result import Result
 from simulator.reports.run import basis, facts_of, keeps_up, warnings_of
 from simulator.reports.sentences import by_lanes, capitalised, clauses, joined, listed, quoted, sentence
@@ -22,6 +22,8 @@ from simulator.scenarios.mistake import Phrase
 
 SYMPTOMS = ("overload", "backlog", "bottleneck")
 """Clients notice these only as latency, so other problems of the same severity tell lanes apart first."""
+ALIKE = 1.05
+"""Lanes whose amounts are within this ratio are named together."""
 
 
 class Problem(NamedTuple):
@@ -230,7 +232,7 @@ def _each_has(lanes: Lanes, problem: Problem, which: Sequence[int]) -> list[str]
     """What each of these lanes has. Lanes that have about the same are named together."""
 
     def is_alike(worse: Fact, fact: Fact) -> bool:
-        return worse.label == fact.label or worse.amount < CLEAR_RATIO * fact.amount
+        return worse.label == fact.label or worse.amount < ALIKE * fact.amount
 
     groups: list[list[int]] = []
     for lane in which:

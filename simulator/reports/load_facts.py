@@ -1,4 +1,4 @@
-"""Facts about a system under load: queues that keep growing, overloads that pass, unprocessed work, the SLO and the bottleneck."""
+"""Facts about the queues of a system under load: those that keep growing, overloads that pass, and backlogs at the end."""
 
 from bisect import bisect_left
 from collections.abc import Iterator
@@ -7,22 +7,18 @@ from typing import NamedTuple
 from simulator.engine.clock import S
 from simulator.engine.timeline import Backlog, Queue
 from simulator.engine.words import N_
-from simulator.judges import messages, objective, service
 from simulator.reports import quantities
-from simulator.reports.client_facts import SERIOUS, THERE_WERE, has_queue_at_end, units
-from simulator.reports.columns import UTILISATION, column, value_at
+from simulator.reports.client_facts import SERIOUS
 from simulator.reports.facts import LASTING, Fact
-from simulator.reports.model import Column, Severity
-from simulator.reports.quantities import Points, Quantity
+from simulator.reports.model import Severity
+from simulator.reports.quantities import Quantity
 from simulator.reports.result import Result
 from simulator.reports.sentences import counted, joined
-from simulator.reports.units import interval, number, percent, time
-from simulator.scenarios.mistake import Phrase, restored
+from simulator.reports.units import interval, number, time
+from simulator.scenarios.mistake import Phrase
 
 MIN_TREND = 0.15
 """The share of a run over which a queue's growth is measured at least."""
-UNSETTLED, MIN_UNSETTLED = 0.05, 10
-"""If this share of all requests, and at least this many, are queued at the end, the run does not show that the system keeps up."""
 STALLS = ("paused", "unreachable", "down", "deadlock", "slow", "errors", "network", "single_flight")
 """Causes of a queue other than a lack of capacity."""
 NETWORK_FAULTS = ("isolate", "partition", "cut", "lose", "delay_link")
@@ -55,17 +51,8 @@ def load_facts(result: Result) -> Iterator[Fact]:
     elif not result.summary["stable"]:  # it grew until a fault stopped it
         yield _still_queued(result, max(reversed(result.queues), key=lambda queue: queue["lengths"][-1]), None)
     if passed := [pair for pair in backlogs if pair not in ongoing and not any(_is_part_of(pair[1], other) for _queue, other in ongoing)]:
-        yield _overload(result, *_worst(passed))
-
-
-def further_load_facts(result: Result) -> Iterator[Fact]:
-    """The facts that come after those about clients."""
-    yield from _unanswered(result)
-    yield from _dead_letters(result)
-    yield from _slo(result)
-    yield from _bottleneck(result)
-    yield from _too_little_evidence(result)
-    yield from _prediction(result)
+        queue, _largest = _worst(passed)
+        yield _overload(result, queue, [backlog for other, backlog in passed if other is queue])
 
 
 def growth(result: Result) -> Growth | None:
@@ -92,6 +79,19 @@ def failed_during(result: Result, from_ns: int, until_ns: int) -> int:
     return totals[min(len(times), bisect_left(times, until_ns) + 1)] - totals[bisect_left(times, from_ns)]
 
 
+def diagnosis_of(result: Result) -> str:
+    """That of a fault is left out: the assumptions name the fault, and its count of waiting calls is not the length of a queue."""
+    details = result.summary.get("bottleneck_details")
+    if details and details["resource"] in ("paused", "unreachable", "down"):
+        return ""
+    return result.sentence("bottleneck_sentence") or ""
+
+
+def queue_quantity(result: Result, queue: Queue, at_peak: bool = False) -> Quantity:
+    """The length of the queue, at the end or at its peak."""
+    return quantities.queue_length(queue["name"], result.end_ns, queue.get("holds_messages", False), at_peak)
+
+
 def _growing(result: Result, found: Growth | None) -> Fact:
     if found is None:
         from simulator.judges.stability import ONE_SERVER, OVERLOAD  # loads NumPy, which the report of a protocol does not need
@@ -109,7 +109,7 @@ def _growing(result: Result, found: Growth | None) -> Fact:
         "growing",
         Severity.FAILURE,
         Phrase(template, place=name, rate=number(rate, 2 if rate < 5 else 1)),
-        _length(result, queue),
+        queue_quantity(result, queue),
         Phrase(N_("a growing queue at {place}") if name else N_("a growing queue"), place=name),
         detail=joined(
             Phrase(N_("That is the mean from {start} to {end}."), **interval(found.from_ns, found.until_ns)),
@@ -119,7 +119,7 @@ def _growing(result: Result, found: Growth | None) -> Fact:
             if _is_steady(result, found) and served
             else "",
             _what_is_counted(result, queue, length),
-            _diagnosis(result) or (result.sentence("stability") if is_general else ""),
+            diagnosis_of(result) or (result.sentence("stability") if is_general else ""),
         ),
         evidence={"place": name, "per_s": rate, "queued": length},
         window=(found.from_ns, found.until_ns),
@@ -152,14 +152,6 @@ def _outages(result: Result, queue: Queue) -> list[tuple[int, int | None]]:
     return [(from_ns, until_ns) for node, from_ns, until_ns in outages if node.rpartition("-")[0] == queue["name"]]
 
 
-def _diagnosis(result: Result) -> str:
-    """That of a fault is left out: the assumptions name the fault, and its count of waiting calls is not the length of a queue."""
-    details = result.summary.get("bottleneck_details")
-    if details and details["resource"] in ("paused", "unreachable", "down"):
-        return ""
-    return result.sentence("bottleneck_sentence") or ""
-
-
 def _is_steady(result: Result, found: Growth) -> bool:
     """Whether the server's rate so far still applies."""
     return not any(action.at_ns > found.from_ns and action.target == found.queue["name"] for action in result.actions)
@@ -168,10 +160,6 @@ def _is_steady(result: Result, found: Growth) -> bool:
 def _held(queue: Queue, count: int, with_verb: bool = False) -> Phrase:
     items = counted(count, MESSAGES if queue.get("holds_messages") else REQUESTS)
     return Phrase(N_("{items} was") if count == 1 else N_("{items} were"), items=items) if with_verb else items
-
-
-def _length(result: Result, queue: Queue, at_peak: bool = False) -> Quantity:
-    return quantities.queue_length(queue["name"], result.end_ns, queue.get("holds_messages", False), at_peak)
 
 
 def _worst(backlogs: list[tuple[Queue, Backlog]]) -> tuple[Queue, Backlog]:
@@ -188,7 +176,18 @@ def _place(queue: Queue) -> str:
     return queue["name"] or Phrase(N_("the load balancer and its servers"))
 
 
-def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
+def _main(result: Result, backlogs: list[Backlog]) -> Backlog:
+    """By length times duration, among the high ones. One that peaked before the first fault must not pass for its effect."""
+    highest, acted_ns = max(backlog["peak"] for backlog in backlogs), result.actions[0].at_ns if result.actions else 0
+    high = [backlog for backlog in backlogs if 2 * backlog["peak"] >= highest]
+    high = [backlog for backlog in high if backlog["peak_ns"] >= acted_ns] or high
+    return max(high, key=lambda backlog: backlog["peak"] * ((backlog["until_ns"] or result.end_ns) - backlog["from_ns"]))
+
+
+def _overload(result: Result, queue: Queue, backlogs: list[Backlog]) -> Fact:
+    backlog, highest = _main(result, backlogs), max(backlog["peak"] for backlog in backlogs)
+    also = N_("There was another backlog from {start} to {end}.")
+    others = [Phrase(also, **interval(other["from_ns"], other["until_ns"] or result.end_ns)) for other in backlogs if other is not backlog]
     from_ns, until_ns, peak = backlog["from_ns"], backlog["until_ns"] or result.end_ns, backlog["peak"]
     cause, resource = backlog.get("cause", (queue["name"], "cores" if "sent" in result.summary else "slow"))
     is_paused = queue.get("pauses") or any(action.kind == "pause" and action.at_ns <= backlog["peak_ns"] for action in result.actions)
@@ -204,10 +203,10 @@ def _overload(result: Result, queue: Queue, backlog: Backlog) -> Fact:
         "overload",
         Severity.FAILURE if is_serious else Severity.WARNING,
         Phrase(template, place=cause, **interval(from_ns, until_ns)),
-        _length(result, queue, at_peak=True),
-        Phrase(N_("a backlog of {held}"), held=_held(queue, peak)),
-        peak,
-        joined(Phrase(N_("At {time}, {held} queued at {place}."), **values), _what_is_counted(result, queue)),
+        queue_quantity(result, queue, at_peak=True),
+        Phrase(N_("a backlog of {held}"), held=_held(queue, highest)),
+        highest,
+        joined(Phrase(N_("At {time}, {held} queued at {place}."), **values), *others[:2], _what_is_counted(result, queue)),
         {"place": queue["name"], "peak": peak},
         (from_ns, until_ns),
         backlog["peak_ns"],
@@ -230,7 +229,7 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact
         "backlog",
         Severity.FAILURE if 2 * length >= peak else Severity.WARNING,
         Phrase(N_("{held} still queued at {place} when the run ended"), held=_held(queue, length, True), place=_place(queue)),
-        _length(result, queue),
+        queue_quantity(result, queue),
         Phrase(N_("a backlog of {held} at the end"), held=_held(queue, length)),
         LASTING * length,
         joined(course, _what_is_counted(result, queue, length), Phrase(N_("Only a longer run can show when it drains, if ever."))),
@@ -238,151 +237,3 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact
         (backlog["from_ns"] if backlog else result.start_ns, result.end_ns),
         topic="queue",
     )
-
-
-def _unanswered(result: Result) -> Iterator[Fact]:
-    """Work that hangs although no queue keeps growing."""
-    template, values = result.summary.get("service_template"), result.summary.get("service_values", {})
-    counted_as_failed = int(values["failed"].replace(",", "")) if values.keys() >= {"failed", "count"} else 0
-    overdue = result.summary.get("overdue") or max(0, counted_as_failed - result.totals.failed)
-    if not result.summary["stable"]:
-        return
-    if template == service.HANGING:
-        claim, count = (
-            Phrase(N_("{hanging} of {users} users are stuck waiting for a response"), **values),
-            int(values["hanging"].replace(",", "")),
-        )
-    elif template == messages.OVERDUE:
-        has_losses = any(queue["dead_letters"] + queue["lost"] for queue in result.summary.get("queues", ()))
-        with_losses = N_("{missed} of {messages} messages in {queue} are overdue, dead-lettered or lost")
-        claim = Phrase(with_losses if has_losses else N_("{missed} of {messages} messages in {queue} are overdue"), **values)
-        count = int(values["missed"].replace(",", ""))
-    elif 0 < overdue < result.totals.pending:
-        some = N_("{count} of the {units} pending at the end had waited far too long")
-        claim, count = Phrase(some, count=number(overdue), units=units(result, result.totals.pending)), overdue
-    elif overdue:
-        claim, count = Phrase(N_("the run ended with {units} left unanswered"), units=units(result, overdue)), overdue
-    else:
-        return
-    detail = Phrase(N_("They count as unsuccessful."))
-    label = Phrase(N_("{count} unanswered at the end"), count=number(count))
-    yield Fact("overdue", Severity.FAILURE, claim, quantities.successes(True), label, count, detail, {"count": count})
-
-
-def _dead_letters(result: Result) -> Iterator[Fact]:
-    def missed(lane: Result) -> int:
-        return sum(queue["dead_letters"] + queue["lost"] for queue in lane.summary.get("queues", ()))
-
-    if not (count := missed(result)):
-        return
-    queues = [queue for queue in result.summary["queues"] if queue["dead_letters"] + queue["lost"]]
-    label = counted(count, (N_("{count} dead-lettered or lost message"), N_("{count} dead-lettered or lost messages")))
-    template = N_("In {name}: {dead_letters:,} dead-lettered and {lost:,} lost, of {accepted:,}.")
-    is_serious = any(queue["dead_letters"] + queue["lost"] > SERIOUS[True] * queue["accepted"] for queue in queues)
-    yield Fact(
-        "dead_letters",
-        Severity.FAILURE if is_serious else Severity.WARNING,
-        Phrase(THERE_WERE[count != 1], what=label),
-        Quantity(column("dead_letters", N_("Dead-lettered or lost messages"), "", -1), missed),
-        label,
-        count,
-        joined(*(Phrase(template, **queue) for queue in queues)),
-        {"count": count},
-        (0, result.end_ns),
-    )
-
-
-def _slo(result: Result) -> Iterator[Fact]:
-    slo = result.summary.get("objective")
-    if not slo or slo["template"] == objective.NOTHING:
-        return
-    is_latency = (slo["late_budget"] or 0) >= (slo["failure_budget"] or 0) and slo["late_budget"] is not None
-
-    def used(lane: Result) -> float | None:
-        other = lane.summary.get("objective")
-        return other and (other["late_budget"] if is_latency else other["failure_budget"])
-
-    def points(lane: Result) -> Points | None:
-        spent = other["spent"] if (other := lane.summary.get("objective")) else {}
-        shares = spent.get("late" if is_latency else "failures")
-        return [(0, 0), *zip(map(int, spent["t_ns"]), shares, strict=True)] if shares else None
-
-    title = Phrase(N_("Error budget used: latency") if is_latency else N_("Error budget used: errors"))
-    quantity = Quantity(Column("budget", title, "share", -1), used, title, "share", points, limit=(1, Phrase(N_("the whole budget"))))
-    yield Fact(
-        "slo",
-        Severity.OK if slo["met"] else Severity.FAILURE,
-        Phrase(N_("the SLO is met") if slo["met"] else N_("the SLO is missed")),
-        quantity,
-        Phrase(N_("a missed SLO")),
-        detail=restored(dict(slo)),
-        evidence={"met": slo["met"]},
-    )
-
-
-def _bottleneck(result: Result) -> Iterator[Fact]:
-    """The diagnosis of the whole run. An average says nothing about an overload that came and went, so it is then left out."""
-    found, diagnosis = result.summary.get("bottleneck_details"), _diagnosis(result)
-    if not (found and result.sentence("bottleneck_sentence") and result.summary["stable"]):
-        return
-    if not found["saturated"] and (result.totals.failed or any(queue["backlogs"] for queue in result.queues)):
-        return
-    name = found["component"]
-
-    def utilisation(lane: Result) -> float | None:
-        other = lane.summary.get("bottleneck_details")
-        return other["utilisation"] if other and other["component"] == name else None
-
-    is_pool, share = found["resource"] != "cores", percent(found["utilisation"], 0)
-    title = Phrase(N_("Mean pool utilisation of {component}") if is_pool else N_("Mean utilisation of {component}"), component=name)
-    busy = Quantity(Column(UTILISATION.key, title, "share"), utilisation, limit=(1, Phrase(N_("saturated"))))
-    period = result.timeline.get("saturated", {}).get(name) if result.timeline else None
-    if not found["saturated"]:
-        of_pool = N_("{component} would saturate first, with a mean pool utilisation of {share}")
-        template = of_pool if is_pool else N_("{component} would saturate first, with a mean utilisation of {share}")
-        claim, detail = Phrase(template, component=name, share=share), ""
-    elif period and period[1] < 0.95 * result.end_ns:
-        claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=name, **interval(*period)), ""
-    else:
-        template = N_("{component} is the bottleneck") if diagnosis else N_("{component} is the bottleneck because of a fault")
-        claim, detail, period = Phrase(template, component=name), diagnosis, None
-    yield Fact(
-        "bottleneck",
-        Severity.WARNING if found["saturated"] else Severity.NOTE,
-        claim,
-        quantities.successes(True) if found["saturated"] else busy,  # it may have been saturated only in the last quarter
-        Phrase(N_("a bottleneck at {component}"), component=name),
-        detail=detail,
-        evidence={"component": name, "saturated": found["saturated"], "utilisation": found["utilisation"]},
-        window=(period[0], period[1]) if period and found["saturated"] else None,
-        at_ns=(period[0] + period[1]) // 2 if period and found["saturated"] else None,
-    )
-
-
-def _too_little_evidence(result: Result) -> Iterator[Fact]:
-    from simulator.judges.stability import TOO_SHORT  # loads NumPy
-
-    totals, queued = result.totals, max((queue["lengths"][-1] for queue in result.queues), default=0)
-    if has_queue_at_end(result):
-        return
-    if not totals.ok + totals.failed:
-        claim, detail = N_("nothing was measured"), N_("No legitimate request was both sent after the warm-up and finished.")
-    elif result.summary.get("stability_template") == TOO_SHORT or queued >= max(MIN_UNSETTLED, UNSETTLED * totals.sent):
-        claim, detail = N_("the run is too short to tell whether the system keeps up"), N_("Queued at the end: {count}. Run it for longer.")
-    else:
-        return
-    quantity = _length(result, result.queues[0]) if result.queues else quantities.successes(True)
-    yield Fact("undecided", Severity.UNDECIDED, Phrase(claim), quantity, detail=Phrase(detail, count=number(queued)))
-
-
-def _prediction(result: Result) -> Iterator[Fact]:
-    """What several replays of a fitted log predict for the real system."""
-
-    def p99_ms(lane: Result) -> float | None:
-        value = value_at(lane.raw, "prediction.p99_ms.value")
-        return value if isinstance(value, int | float) else None
-
-    if prediction := result.summary.get("prediction"):
-        quantity = Quantity(column("prediction", N_("Predicted p99 latency"), "ms", -1), p99_ms)
-        claim = Phrase(N_("the prediction for the real system"))
-        yield Fact("prediction", Severity.NOTE, claim, quantity, detail=prediction["sentence"], evidence={"p99_ms": p99_ms(result)})

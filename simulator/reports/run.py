@@ -9,10 +9,11 @@ from simulator.reports import assumptions, quantities
 from simulator.reports.client_facts import client_facts, has_client_fault, units
 from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.facts import Fact
-from simulator.reports.load_facts import MIN_UNSETTLED, failed_during, further_load_facts, load_facts
+from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted, sentence
+from simulator.reports.service_facts import MIN_UNSETTLED, service_facts
 from simulator.reports.system_facts import system_facts
 from simulator.reports.tables import invariants, run_tables, unpromised
 from simulator.reports.units import duration, number, time
@@ -50,7 +51,7 @@ def run_report(result: Result) -> Report:
 def facts_of(result: Result) -> list[Fact]:
     """Everything worth saying about a run, worst first. There is at least one fact."""
     facts = [*_violations(result), *(load_facts(result) if result.is_load else ()), *system_facts(result), *client_facts(result)]
-    facts += further_load_facts(result) if result.is_load else ()
+    facts += service_facts(result) if result.is_load else ()
     passed = [*(_keeps_up(result, facts) if result.is_load else _no_violation(result, facts))]
     is_said = not any(fact.severity.is_problem for fact in facts)  # the pass then includes what was achieved
     facts = [fact for fact in facts if not (is_said and passed and fact.quantity is passed[-1].quantity and fact.severity is Severity.OK)]

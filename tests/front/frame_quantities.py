@@ -26,7 +26,7 @@ HEADLINES = {
     "being replicated": "replicating",
     "divergent keys": "divergent",
     "mean age": "age",
-    "devices connected to a site": "connected",
+    "devices that consider themselves connected": "connected",
     "dropped": "dropped",
     "readings dropped": "dropped",
     "sent": "traffic",

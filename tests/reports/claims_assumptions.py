@@ -14,7 +14,7 @@ EVENTS = {
     "a clock jump on {NAME}": "skew",
     "a drifting clock on {NAME}": "drift",
     "a crash point set on {NAME}": "crash_at",
-    "a replica on {NAME} corrupted": "corrupt",
+    "an attempt to corrupt a replica on {NAME}": "corrupt",
     "the disk of {NAME} wiped": "restart_wiped",
     "all connections of {NAME} closed": "reset",
     "the uplink of {NAME} set to .*": "throttle",

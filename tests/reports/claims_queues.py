@@ -125,6 +125,12 @@ def backlog_until_crash(reading: Reading, place: str, start: Shown, stop: Shown)
     require(any(stop.low - trace.window_ns <= at_ns <= stop.high for at_ns in crashes), f"it crashed at {crashes} ns")
 
 
+@claim("There was another backlog from {T} to {T}")
+def further_backlog(reading: Reading, start: Shown, stop: Shown) -> None:
+    """In the same queue."""
+    _require_backlog(reading, start, stop)
+
+
 @claim("Its sampled peak was {N}, at {T}")
 def peak(reading: Reading, count: int, moment: Shown) -> None:
     """The greatest length in the period."""

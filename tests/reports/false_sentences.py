@@ -17,6 +17,7 @@ RUNS = {
         GROWTH + "Unstable: the offered load is 500 % of the servers' capacity, so the queues grow for as long as the load lasts",
         GROWTH + "The backlog began at 55 s",
         GROWTH + "The backlog began at 55 s, before the first fault or change",
+        GROWTH + "There was another backlog from 1 s to 3 s",
         GROWTH + "Its sampled peak was 300, at 50 s",
         GROWTH + "At the peak, at 50 s, 641 requests were queued at the load balancer and its servers",
         "The queue at server-9 grows by about 7 a second. Serving them would take about 1 s",

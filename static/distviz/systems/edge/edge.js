@@ -31,7 +31,7 @@ export function headline({ nodes, gauges, cut }) {
   const { connected, dropped } = gauges;
   return [
     { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("The age of the latest reading that the region has received from a device.") },
-    { key: "connected", title: t("devices connected to a site"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
+    { key: "connected", hint: t("A device notices that its site is gone only after a timeout."), title: t("devices that consider themselves connected"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
     severed > 0 && { key: "uplinks", title: t("site uplinks down"), value: t("{done} of {all}", { done: number(severed), all: number(sites.length) }), tone: "bad" },
     { key: "dropped", title: t("readings dropped"), value: number(dropped), tone: dropped > 0 ? "bad" : "" },
   ].filter(Boolean);

@@ -47,10 +47,10 @@ export function drawBacklog(context, layout, scene, theme) {
 /** The paragraphs on the requests that fail at `origin` (see flowAt); none if they are few or fail elsewhere. */
 export function failuresAt(origin, { shown, flow }, { size, titleSize = size, width }, theme) {
   if (flow.origin !== origin || !isFailing(shown, flow)) return [];
-  const values = { rate: rateText(flow.failing) };
+  const values = { rate: rateText(flow.failingThere) };
   return [
     { size: titleSize, weight: 700, colour: theme.failed, text: width < 80 ? t("{rate}/s fail", values) : t("{rate} requests/s fail", values) },
-    { size, colour: theme.failed, text: outcomeTitle(flow.reason) },
+    { size, colour: theme.failed, text: flow.hasOneReason ? outcomeTitle(flow.reason) : t("most often: {reason}", { reason: outcomeTitle(flow.reason) }) },
   ];
 }
 

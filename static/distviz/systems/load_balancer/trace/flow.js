@@ -8,11 +8,13 @@ export const RATE_WINDOWS = 3;
 const DRAIN_WINDOWS = 30;
 const FEW_DEPARTURES = 5;
 const MOST = 0.8; // the share of failures that makes one place their origin
+const NEARLY_ALL = 0.95;
 const bySegment = new WeakMap();
 
 /** {rates: attempts per second sent to each server, or null if requests were sampled; extra: retries and hedges per second;
  *  failing: failed requests per second; reason: the most frequent outcome among them, or null;
- *  origin: where most of them failed, a server's index or "balancer", or null} over the last few windows. */
+ *  origin: where most of them failed, a server's index or "balancer", or null; failingThere: the rate at that origin; hasOneReason}
+ *  over the last few windows. */
 export function flowAt(store, { t_ns, servers }) {
   const from_ns = Math.max(0, t_ns - RATE_WINDOWS * store.window_ns);
   const parts = partsOf(store, from_ns, t_ns);
@@ -23,8 +25,10 @@ export function flowAt(store, { t_ns, servers }) {
   const rates = parts.every(({ stride }) => stride === 1) ? servers.map((_, index) => rate((part) => part.routed[index])) : null;
   const isOrigin = (timesOf) => rate(timesOf) > MOST * failing;
   const server = failing ? servers.findIndex((_, index) => isOrigin((part) => part.failedAt[index])) : -1;
+  const origin = server >= 0 ? server : isOrigin((part) => part.unrouted) ? "balancer" : null;
   return {
-    origin: server >= 0 ? server : isOrigin((part) => part.unrouted) ? "balancer" : null,
+    origin, failingThere: origin === null ? failing : rate((part) => (server >= 0 ? part.failedAt[server] : part.unrouted)),
+    hasOneReason: Math.max(...failures) >= NEARLY_ALL * failing,
     rates, failing, reason: failing ? OUTCOMES[failures.indexOf(Math.max(...failures))] : null,
     extra: store.config?.fan_out > 1 ? 0 : rate((part) => part.extra),
   };
@@ -37,6 +41,7 @@ export function waitAt(store, { t_ns, servers, queue }, index) {
   const from_ns = backloggedSince(store, t_ns, index);
   const parts = partsOf(store, from_ns, t_ns);
   if (!parts?.every(({ stride }) => stride === 1)) return null;
+  if (countIn(parts, (part) => part.failedAt[index], from_ns, t_ns)) return null; // these depart too, but shorten nobody's wait
   const departures = countIn(parts, (part) => part.departed[index], from_ns, t_ns);
   return departures < FEW_DEPARTURES ? null : (queue[index] * (t_ns - from_ns)) / departures;
 }
