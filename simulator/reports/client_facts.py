@@ -121,7 +121,8 @@ def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down:
     if (last_ok_ns := stall.get("last_ok_ns")) and (not stall["ended"] or from_ns - last_ok_ns <= BRIEFLY_IDLE * (until_ns - from_ns)):
         from_ns = last_ok_ns
     values = {"unit": units(result), **_period(result, from_ns, until_ns)}
-    failed = Phrase(N_("In that time, {units} failed or timed out."), units=units(result, stall["failed"])) if stall["failed"] else ""
+    exactly, about = N_("In that time, {units} failed or timed out."), N_("In that time, about {units} failed or timed out.")
+    failed = Phrase(about if result.is_load else exactly, units=units(result, stall["failed"])) if stall["failed"] else ""
     if stall["ended"]:
         claim = Phrase(N_("no {unit} succeeded from {start} to {end}"), **values)
         in_order = sorted(others, key=lambda other: other["from_ns"])

@@ -211,7 +211,9 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         clauses(Phrase(N_("no invariant was violated")), more),
         quantity,
         detail=joined(
-            Phrase(N_("Guarantees that this design does not give were not checked.")) if unpromised(result) else "",
+            Phrase(N_("Guarantees that this design does not give were not checked."))
+            if unpromised(result.document.system, result.summary)
+            else "",
             Phrase(template, count=number(missed), all=number(len(reached))) if missed else "",
         ),
         evidence={"invariants": len(checked), "events": result.summary["events"]},

@@ -57,8 +57,14 @@ COUNTS = {
         Count("lost", FAILURE, (N_("{count} acknowledged record lost"), N_("{count} acknowledged records lost"))),
         Count("deleted_unread", FAILURE, (N_("{count} record deleted unread"), N_("{count} records deleted unread")), "deleted_unread"),
         Count("passed_over", FAILURE, (N_("{count} record skipped by consumers"), N_("{count} records skipped by consumers"))),
+        Count("skipped", WARNING, (N_("{count} record skipped by an offset reset"), N_("{count} records skipped by an offset reset"))),
         Count("stored_twice", WARNING, (N_("{count} record stored twice"), N_("{count} records stored twice"))),
         Count("read_again", WARNING, (N_("{count} record read more than once"), N_("{count} records read more than once"))),
+        Count(
+            "skipped_at_start",
+            Severity.NOTE,
+            (N_("{count} record skipped by starting at the latest offset"), N_("{count} records skipped by starting at the latest offset")),
+        ),
     ),
     "sharded_files": (
         Count("unavailable", FAILURE, (N_("{count} unavailable block at the end"), N_("{count} unavailable blocks at the end"))),

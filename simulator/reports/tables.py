@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.reports import columns
 from simulator.reports.columns import FAILURE_ORIGINS, FAILURE_REASONS, LATENCIES, P99, cell, column, value_at
 from simulator.reports.model import Cell, Column, Row, Severity, Table, Value
-from simulator.reports.result import Result
+from simulator.reports.result import Result, Summary
 from simulator.reports.system_facts import COUNTS, metric_column
 from simulator.reports.units import interval, moment, titled
 from simulator.scenarios.mistake import Phrase
@@ -36,14 +36,17 @@ def invariants(result: Result) -> list[Property]:
     facts, applicable = result.document.facts, result.summary.get("promises")
     if applicable is not None:
         return [check for check in facts.properties if check.key in applicable]
-    skipped = unpromised(result)
+    skipped = unpromised(result.document.system, result.summary)
     return [check for check in facts.properties if check.always and check.applies(result.document.options) and check.key not in skipped]
 
 
-def unpromised(result: Result) -> set[str]:
+def unpromised(system: str, summary: Summary) -> set[str]:
     """The invariants that the run has counterexamples of without violating them, because its design does not promise them."""
-    violated = {row["property"] for row in result.summary.get("breaches", ())}
-    return {key for key, metric in COUNTEREXAMPLES.get(result.document.system, {}).items() if result.metric(metric)} - violated
+    if system not in COUNTEREXAMPLES:
+        return set()
+    violated = {row["property"] for row in summary.get("breaches", ())}
+    counted = {row["key"] for row in summary.get("metrics", ()) if row["value"]}
+    return {key for key, metric in COUNTEREXAMPLES[system].items() if metric in counted} - violated
 
 
 def run_tables(result: Result) -> list[Table]:

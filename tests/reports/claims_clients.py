@@ -159,7 +159,7 @@ def further_outage(reading: Reading, start: Shown, stop: Shown) -> None:
     outage(reading, start, stop, None)
 
 
-@claim("In that time, {N} {OPS} failed or timed out")
+@claim("In that time, (?:about )?{N} {OPS} failed or timed out")
 def failed_meanwhile(reading: Reading, count: int) -> None:
     """Those that ended in the period."""
     (start, stop), failures, step_ns = reading.period, reading.trace.requests.failed, reading.trace.step_ns

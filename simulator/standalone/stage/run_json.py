@@ -7,6 +7,7 @@ from simulator.engine.hot_reload import derived
 from simulator.engine.measure import OF_SYSTEM, compared
 from simulator.engine.system import find_system
 from simulator.reports.language import get_language, gettext
+from simulator.reports.tables import unpromised
 from simulator.standalone.advice.imported import calibration_of, calibration_warnings
 from simulator.standalone.advice.warnings import lane_warnings, reading_warnings
 from simulator.standalone.custom_systems.folder import engine_of
@@ -88,8 +89,8 @@ def change(run: RunData) -> dict | None:
 
 
 def _effect_rows(run: RunData, before: dict, after: dict) -> list[dict]:
-    """Of a system's own metrics, only the counters are measured from the action on."""
-    facts = find_system(run.document["system"])
+    """Of a system's own metrics, only the counters are measured from the action on. An architecture measures all from then on."""
+    facts = None if run.document["system"] == "architecture" else find_system(run.document["system"])
     whole = {measure.at for measure in facts.measures if measure.at.startswith(OF_SYSTEM) and not measure.grows} if facts else set()
     return [row | {"title": gettext("{title} (whole run)").format(title=row["title"])} if row["key"] in whole else row
             for row in _rows(run, before, after)]
@@ -114,6 +115,7 @@ def summary(run: RunData) -> dict | None:
     reading, calibration = found.get("recording"), calibration_of(run.document)
     of_log = map(said, reading_warnings(reading)) if reading else ()
     warnings = list(dict.fromkeys([*of_log, *calibration_warnings(run.document), *found.get("warnings", ())]))
-    added = {name: value for name, value in (("calibration", calibration), ("warnings", warnings)) if value}
+    unchecked = sorted(unpromised(run.document["system"], found))
+    added = {name: value for name, value in (("calibration", calibration), ("warnings", warnings), ("unpromised", unchecked)) if value}
     added |= {name: said(text) for name, text in corrections(run).items()}
     return {name: value for name, value in found.items() if name not in (CHANGE, TIMELINE)} | added

@@ -82,14 +82,14 @@ function axis(ticks, left, width, y) {
 }
 
 /** The axis, and the actions in view. A title that has no room before the next action goes on a second line, or is left to the tooltip. */
-function timeAxis({ chart: { from_ns, until_ns }, marks, width }, x, left, bottom) {
+function timeAxis({ chart: { from_ns, until_ns }, marks, series, width }, x, left, bottom) {
   const step_ns = 1e9 * timeStep(Math.max(1, until_ns - from_ns) / 1e9, Math.max(2.5, (width - left) / 80));
   const ticks = multiples(from_ns, until_ns, step_ns).map((at_ns) => [x(at_ns), timeTick(at_ns, until_ns < IN_SECONDS_NS ? 0 : until_ns)]);
   const shown = marks.filter(({ at_ns }) => at_ns >= from_ns && at_ns <= until_ns).map(({ at_ns, title }) => ({ at: x(at_ns), title }));
-  let taken = 0; // the right end of the second line
+  let taken = 0; // the right end of the second line, where several lanes would need room for their titles
   return html`${axis(ticks, left, width, bottom)}${shown.map(({ at, title }, index) => {
     const [before, after] = [index ? 0 : at - 10, (shown[index + 1]?.at ?? width + 6) - at - 16];
-    const isLow = widthOf(title) > 1.12 * Math.max(before, after) && at > taken && at + widthOf(title) < 0.75 * width;
+    const isLow = series.length === 1 && widthOf(title) > 1.12 * Math.max(before, after) && at > taken && at + widthOf(title) < 0.75 * width;
     const goesLeft = !isLow && widthOf(title) > after && before > after;
     const room = isLow ? Infinity : goesLeft ? before : after;
     taken = isLow ? at + widthOf(title) + 10 : taken;

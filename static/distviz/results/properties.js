@@ -14,7 +14,8 @@ export function standing({ run, store }, system) {
   const received = Object.fromEntries(store.segments().flatMap(({ tables }) => (tables.reached ?? []).map(({ property, at_ns }) => [property, at_ns])));
   const reached = run.summary?.reached ?? received;
   const listed = run.summary?.promises && [...run.summary.promises, ...breaches.map(({ property }) => property)];
-  return system.properties.filter(({ key, when }) => (listed ? listed.includes(key) : applies(when, run.config))).map(({ key, always, sentence }) => {
+  const promised = system.properties.filter(({ key }) => !run.summary?.unpromised?.includes(key));
+  return promised.filter(({ key, when }) => (listed ? listed.includes(key) : applies(when, run.config))).map(({ key, always, sentence }) => {
     const breach = breaches.find(({ property }) => property === key) ?? null;
     const at_ns = always ? breach?.at_ns ?? null : reached[key] ?? null;
     const state = always ? (breach ? "broken" : "held") : at_ns === null ? "open" : "reached";

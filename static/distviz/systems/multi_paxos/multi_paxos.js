@@ -16,7 +16,8 @@ const PROTOCOL = {
   status: ({ phase }) => (phase === "preparing" ? t("candidate") : t("follower")),
   roundLine({ phase, ballot, promised }, hue) {
     const followed = phase === "following" ? promised : ballot;
-    return { text: followed ? t("ballot {ballot}", { ballot: followed.number }) : t("no promise yet"), hue };
+    const text = followed ? t("ballot {ballot}", { ballot: followed.number }) : t("no promise yet");
+    return phase === "following" && ballot ? { text } : { text, hue }; // the hue is that of the server's own ballot, if it ever had one
   },
   votes: ({ phase, promises }) => (phase === "preparing" ? Object.keys(promises).length : null),
   applied: ({ applied }) => applied,

@@ -19,6 +19,7 @@ function findings({ frame: { t_ns, nodes, cut }, run: { config }, progress: { la
   });
   const blocked = nodes.filter((node) => node.state === "up" && isBlocked(node));
   if (!blocked.length) return [...service, ...faults];
+  blocked.push(...nodes.filter((node) => node.state === "paused" && isBlocked(node)));
   const who = blocked.length > 2 ? t("{count} participants", { count: number(blocked.length) }) : named(blocked);
   return [
     finding(OUTAGE, tn("{nodes} is in doubt and holds its locks", "{nodes} are in doubt and hold their locks", blocked.length, { nodes: who }), { label: t("Blocked") }),
