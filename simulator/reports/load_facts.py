@@ -147,7 +147,7 @@ def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str
 
 
 def _outages(result: Result, queue: Queue) -> list[tuple[int, int | None]]:
-    """When an instance of a message queue was down. Its backlog then seems to end, and to begin anew at the restart."""
+    """When an instance of a message queue was down. Its backlog then seems to end, and to begin again at the restart."""
     outages = result.timeline.get("outages", ()) if result.timeline and queue.get("holds_messages") else ()
     return [(from_ns, until_ns) for node, from_ns, until_ns in outages if node.rpartition("-")[0] == queue["name"]]
 
