@@ -80,7 +80,9 @@ def test_a_server_gives_the_local_results(name, there, owner, ring, tmp_path):
         del cell["stamp"]
     assert set(exported) - set(local.summary) == JOB_FIELDS
     about_the_log = {"recording", "warnings"} if local.summary["recording"] else set()  # the server has the requests, not the file
-    assert {key for key, value in local.summary.items() if exported[key] != value} <= about_the_log
+    assert exported["report"].pop("warnings") == exported["warnings"]
+    expected = local.summary | {"report": {key: value for key, value in local.summary["report"].items() if key != "warnings"}}
+    assert {key for key, value in expected.items() if exported[key] != value} <= about_the_log
     for file, table in (("results.csv", local.cells), ("replications.csv", local.replications)):
         reader = csv.DictReader(io.StringIO(owner.get(api_path(served) + file).decode()))
         assert reader.fieldnames == table.columns and list(reader) == as_csv_rows(table)
