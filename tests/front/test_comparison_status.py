@@ -29,6 +29,10 @@ def p99(requests, t_ns):
     return f"{ns / S:#.3g} s" if ns >= S else f"{ns / 1e6:.3g} ms"
 
 
+def queued(requests, t_ns):
+    return sum(one["sent_ns"] + one["at_server"] <= t_ns and not one["sent_ns"] + one["start"] <= t_ns for one in requests)
+
+
 @pytest.mark.proof
 def test_an_overloaded_lane_is_contrasted_with_one_that_keeps_up(compare):
     t_ns = 17_654_321_000
@@ -43,10 +47,7 @@ def test_queues_are_contrasted_while_the_p99_does_not_show_the_overload(compare)
     """The requests that round robin sends to a paused server have no response yet."""
     pause = {"actions": [{"at_ns": 2 * S, "kind": "pause", "target": "server-0"}]}
     status, (stuck, _) = compare(9 * S, document(10, 80, 5, [{"count": 4}]) | pause, document(10, 80, 5, [{"count": 4}]))
-    queued = sum(
-        request["sent_ns"] + request["at_server"] <= 9 * S and not request["sent_ns"] + request["start"] <= 9 * S for request in stuck
-    )
-    assert status["words"].startswith(f"“A” cannot keep up, “B” can: {queued} requests are queued against ")
+    assert status["words"].startswith(f"“A” cannot keep up, “B” can: {queued(stuck, 9 * S)} requests are queued against ")
 
 
 @pytest.mark.proof
@@ -67,7 +68,7 @@ def test_a_lane_that_rejects_requests_is_not_said_to_keep_up(compare):
 @pytest.mark.proof
 def test_no_lane_keeps_up_and_different_loads_are_not_the_same_requests(compare):
     status, (high, low) = compare(9 * S, *(document(10, rate_per_s, 50, [{"count": 4}]) for rate_per_s in (200, 150)))
-    assert status["words"] == f"No lane can keep up: p99 latency is {p99(low, 9 * S)} to {p99(high, 9 * S)}."
+    assert status["words"] == f"No lane can keep up: total queue length is {queued(low, 9 * S):,} to {queued(high, 9 * S):,}."
 
 
 @pytest.mark.proof

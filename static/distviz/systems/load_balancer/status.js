@@ -124,11 +124,16 @@ function overloadContrast(sides) {
   if (!worst) return null;
   const copes = sides.find(({ symptoms, now }) => !symptoms.length && backlogOf(now).kind === "none");
   const best = copes ?? sides.filter(({ overloaded }) => !overloaded).sort((a, b) => a.now.queued - b.now.queued)[0];
-  if (!best) return { impact: t("No lane can keep up"), evidence: latencyRange(sides), subject: worst };
+  const queued = ({ now }) => approximate(number(now.queued), now.steady);
+  if (!best) {
+    const counts = sides.toSorted((a, b) => a.now.queued - b.now.queued).map(queued);
+    const [low, high] = [counts[0], counts.at(-1)];
+    const evidence = low === high ? t("total queue length is {count}", { count: low }) : t("total queue length is {low} to {high}", { low, high });
+    return { impact: t("No lane can keep up"), evidence, subject: worst };
+  }
   const names = { worst: worst.name, best: best.name };
   const slower = worst.responses.p99 >= CLEAR_RATIO * best.responses.p99; // not if the queued requests have had no response yet
   if (!slower && worst.now.queued < 2 * best.now.queued) return null;
-  const queued = ({ now }) => approximate(number(now.queued), now.steady);
   const [high, low] = [worst, best].map(slower ? ({ responses }) => p99Text(responses) : queued);
   const values = { high, low: copes ? low : t("{value} in {lanes}", { value: low, lanes: best.name }) };
   return {

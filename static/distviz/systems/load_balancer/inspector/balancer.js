@@ -28,7 +28,8 @@ function viewOf({ store, run }, shown, id) {
   const { kind, cache, count } = run.config?.balancers ?? {};
   return {
     ...frontsOf(store, shown)[index], from_ns: shown.from_ns, around: hitsAround(store, shown.t_ns, index), kind: kind?.name ?? "ideal",
-    cached: Boolean(cache?.on), alone: (count ?? 1) === 1, servers: shown.servers.length,
+    cached: Boolean(cache?.on), alone: (count ?? 1) === 1,
+    servers: store.segment(shown.number).keyframe.servers.filter(({ state }) => state !== "removed").length,
   };
 }
 

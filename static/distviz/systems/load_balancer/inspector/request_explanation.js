@@ -72,7 +72,8 @@ function placeOf({ at_balancer: balancer, at_server: there, start, depart }, off
   if (passed(depart)) return t("on its way back from {server}", { server });
   if (passed(start)) return t("in service on {server}", { server });
   if (passed(there)) return t("queued at {server}", { server });
-  return passed(balancer) ? t("on its way to {server}", { server }) : t("on its way to the balancer");
+  if (!passed(balancer)) return t("on its way to the balancer");
+  return server ? t("on its way to {server}", { server }) : t("at the balancer");
 }
 
 /** When the request's server last went into `state` while the request was alive; null if it did not. */

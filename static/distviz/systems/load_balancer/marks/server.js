@@ -19,7 +19,7 @@ export function condition({ state, slow, speed, known_down: noticed }) {
   else if (state === "draining") words.push(t("draining"));
   else if (state === "removed") words.push(t("removed"));
   else if (state === "starting") words.push(t("starting"));
-  else if (noticed) words.push(t("up, no traffic yet"));
+  else if (noticed) words.push(t("marked unhealthy"));
   const factor = slowness({ slow, speed });
   if (factor > 1) words.push(t("{factor}× slower", { factor: number(factor, 1) }));
   if (slow < 1) words.push(t("{factor}× faster", { factor: number(1 / slow, 1) }));

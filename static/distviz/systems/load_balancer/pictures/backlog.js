@@ -132,8 +132,7 @@ function faultsOf({ shown, backlog, flow }, named, narrow) {
 function stateOf(server, queued) {
   const words = condition(server);
   const full = server.queue_limit > 0 && queued >= 0.9 * server.queue_limit;
-  const unlisted = server.state === "up" && server.known_down ? words.replace(t("up, no traffic yet"), t("marked unhealthy")) : words;
-  return [unlisted !== t("up") && unlisted, full && (queued >= server.queue_limit ? t("queue full") : t("queue almost full"))].filter(Boolean).join(t(", "));
+  return [words !== t("up") && words, full && (queued >= server.queue_limit ? t("queue full") : t("queue almost full"))].filter(Boolean).join(t(", "));
 }
 
 /** Writes each note beside its row, or just below the previous note. Returns the [top, bottom] of those that fit. */
@@ -182,7 +181,7 @@ function captionOf(scene, unit, size, width, theme) {
   const place = state ? t("at {server} ({state})", { server: server.id, state }) : t("at {server}", { server: server.id });
   return [
     { ...title, text: t("{count} queued", { count: approximate(number(kind === "one" ? shown.queue[longest] : total), shown.steady) }) },
-    { ...plain, weight: 600, text: kind === "one" ? place : t("at {count} servers", { count: number(shown.queue.filter(Boolean).length) }) },
+    { ...plain, weight: 600, text: kind === "one" || shown.queue[longest] === total ? place : t("at {count} servers", { count: number(shown.queue.filter(Boolean).length) }) },
     unit > 1 && { size: size - 1, colour: theme.ink3, text: t("1 dot = {count} requests", { count: number(unit) }) },
     time && { ...plain, text: t("a new request waits about {time}", { time }) },
     ...failures,

@@ -2,7 +2,7 @@
 
 import { sizeCanvas } from "../../../lib/canvas.js";
 import { number } from "../../../lib/format.js";
-import { t } from "../../../lib/text.js";
+import { tn } from "../../../lib/text.js";
 import { prepare, stroke } from "../../../marks/dots.js";
 import { WAY, clear, flight, flightBuffer } from "../../../trace/flight.js";
 import { along, boxAt, fan, frontAt, nodeAt, wireIn, wireOut, wireToHub } from "../layouts/fan.js";
@@ -75,7 +75,8 @@ export class Picture {
     });
     if ((layout.servers.columns > 1 || layout.servers.pitch < 12.5) && !layout.stacked) {
       const style = { size: 11.5, weight: 600, colour: theme.ink2, align: "right" };
-      write(nodes, t("{count} servers", { count: number(layout.count) }), (layout.hub.x + layout.servers.x) / 2, layout.servers.y + 6, style, theme);
+      const count = shown.servers.filter(({ state }) => state !== "removed").length;
+      write(nodes, tn("{count} server", "{count} servers", count, { count: number(count) }), (layout.hub.x + layout.servers.x) / 2, layout.servers.y + 6, style, theme);
     }
     drawBacklog(nodes, layout, scene, theme);
   }
