@@ -301,6 +301,14 @@ def test_svg_export_has_a_dot_per_device(page, stage):
     assert 120 in map(sizes.count, set(sizes))
 
 
+def test_fields_of_crashed_nodes_are_not_shown_as_current(ask):
+    site = {"id": "site-0", "state": "up", "fields": {"uplink": "up"}}
+    regions = [{"id": "region-0", "state": state} for state in ("up", "down")]
+    assert [ask("systems/edge/fleet.js", "uplinkOf", site, region, []) for region in regions] == ["up", "down"]
+    device = {"state": "down", "fields": {"connected": 1, "queued": 3, "installing": 1}}
+    assert ask("systems/edge/format.js", "deviceNotes", device, None) == ["no reading yet", "not connected"]
+
+
 def test_broker_is_overloaded_from_ten_queued_connection_requests(ask):
     brokers = [{}, {"knocking": 9}, {"knocking": 10}, {"knocking": 11}]
     assert [ask("systems/edge/fleet.js", "isSwamped", fields) for fields in brokers] == [False, False, True, True]

@@ -1,6 +1,7 @@
 // The nodes of an edge system by tier, totals over their devices, and their recent events.
 
 import { sizeOf } from "./ages.js";
+import { isGone } from "../../marks/node.js";
 import { nodeIdOf } from "../../trace/messages.js";
 
 export const PLACES = ["device", "edge", "cloud"];
@@ -24,7 +25,7 @@ function gather(nodes) {
   for (const device of devices) at.get(device.fields.site)?.push(device);
   return {
     cloud, region, sites, devices, at, heard: region.fields.heard ?? {}, all: sum(devices, sizeOf), connected: sum(devices, connectedOf),
-    installing: total(devices, "installing"), updated: sum(devices, (device) => updatedOf(device, cloud)), broken: total(devices, "broken"),
+    installing: sum(devices, installingOf), updated: sum(devices, (device) => updatedOf(device, cloud)), broken: total(devices, "broken"),
     dropped: total(nodes, "dropped"),
   };
 }
@@ -47,6 +48,11 @@ export function connectedOf({ state, fields }) {
   return RUNNING.includes(state) ? fields.connected : 0;
 }
 
+/** A crash aborts an installation, but the field keeps its value until the restart. */
+export function installingOf(node) {
+  return isGone(node) ? 0 : node.fields.installing ?? 0;
+}
+
 /** Whether a site's spool is full. Its level is rounded down to whole percents, and the last bytes are too few for a message. */
 export function isFull({ spool }) {
   return spool >= 0.99;
@@ -57,7 +63,7 @@ export function isFull({ spool }) {
 export function uplinkOf(node, above, cut) {
   const believed = RUNNING.includes(node.state) && node.fields.uplink === "up";
   if (isCut(cut, node.id, above.id)) return believed ? "unnoticed" : "cut";
-  return believed ? "up" : "down";
+  return believed && !isGone(above) ? "up" : "down";
 }
 
 /** Whether the link between two nodes has failed in either direction. */

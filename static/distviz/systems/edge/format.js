@@ -2,8 +2,9 @@
 
 import { brief, number, percent, span, three } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
-import { connectedOf, isFull, uplinkOf, valuesOf } from "./fleet.js";
+import { connectedOf, installingOf, isFull, uplinkOf, valuesOf } from "./fleet.js";
 import { sizeOf } from "./ages.js";
+import { isGone } from "../../marks/node.js";
 
 /** Formats an age coarsely enough to be read while it grows: "0.4 s", "12 s", "3 min", "2.5 h". */
 export function ageText(ns) {
@@ -47,7 +48,8 @@ export function waveText({ wave, waves, phase }) {
 }
 
 export function spoolText(fields) {
-  return isFull(fields) ? t("spool full") : t("spool {share}", { share: percent(fields.spool) });
+  const share = fields.spool === 0 && fields.queued > 0 ? `<${percent(0.01)}` : percent(fields.spool); // the level is rounded down
+  return isFull(fields) ? t("spool full") : t("spool {share}", { share });
 }
 
 /** Notes on a site, the region or the cloud, most urgent first: [{text, short: an abbreviation or "", tone: "bad" | "warn" | "value" |
@@ -74,7 +76,7 @@ export function notesOf(node, linked) {
 
 /** Notes on a device or batch, as strings. `oldest_ns`: the age of its oldest data, or null if the region has none yet. */
 export function deviceNotes(node, oldest_ns) {
-  const { queued, dropped, installing, updated, broken, firmware, place } = node.fields;
+  const { queued, dropped, updated, broken, firmware, place } = node.fields;
   const [size, connected] = [sizeOf(node), connectedOf(node)];
   const some = (count, singular, plural) => count > 0 && (size === 1 ? singular : plural({ count: number(count) }));
   const age = oldest_ns !== null && { age: ageText(oldest_ns) };
@@ -82,9 +84,9 @@ export function deviceNotes(node, oldest_ns) {
     size > 1 && devicesText(size),
     age ? (size > 1 ? t("data up to {age} old", age) : t("data {age} old", age)) : t("no reading yet"),
     some(size - connected, t("not connected"), (params) => t("{count} not connected", params)),
-    queued > 0 && t("{count} queued", { count: number(queued) }), dropped > 0 && t("{count} dropped", { count: number(dropped) }),
+    queued > 0 && !isGone(node) && t("{count} queued", { count: number(queued) }), dropped > 0 && t("{count} dropped", { count: number(dropped) }),
     some(broken, t("broken by the update"), (params) => t("{count} broken by the update", params)),
-    some(installing, t("installing"), (params) => t("{count} installing", params)),
+    some(installingOf(node), t("installing"), (params) => t("{count} installing", params)),
     some(updated, t("firmware {version}", { version: firmware }), (params) => t("{count} updated", params)),
     place && t("last task ran {place}", { place: placeText(place) }),
   ].filter(Boolean);

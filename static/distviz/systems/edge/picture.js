@@ -12,7 +12,7 @@ import { CanvasPen } from "../../marks/pen.js";
 import { drawConnectQueue, drawSpill, drawCard, widthOf } from "./sites.js";
 import { agesOf, boundsOf, gradesOf, heardOf, sizeOf } from "./ages.js";
 import { clusterFrame } from "../../trace/cluster.js";
-import { connectedOf, fleetOf, isCut, isSwamped, mostAtOneSite, recently, sum, uplinkOf, updatedOf } from "./fleet.js";
+import { connectedOf, fleetOf, installingOf, isCut, isSwamped, mostAtOneSite, recently, sum, uplinkOf, updatedOf } from "./fleet.js";
 import { illsOf } from "../../trace/usual.js";
 import { Picture as Cards } from "../../pictures/cards.js";
 import { Links } from "./links.js";
@@ -83,7 +83,7 @@ export class Picture extends Cards {
   }
 
   #runsOf(node) {
-    const { broken = 0, installing = 0 } = node.fields;
+    const [broken, installing] = [node.fields.broken ?? 0, installingOf(node)];
     const updated = updatedOf(node, this.fleet.cloud);
     return runsOf(gradesOf(heardOf(this.fleet.heard, node), sizeOf(node), this.t_ns, this.bounds), { connected: connectedOf(node), broken, installing, updated });
   }
@@ -172,7 +172,7 @@ export class Picture extends Cards {
     if (!captioned) return;
     const [made_ns] = heardOf(this.fleet.heard, device);
     const { queued } = device.fields;
-    const text = queued > 0 ? t("{count} queued", { count: number(queued) }) : made_ns ? ageText(this.t_ns - made_ns) : "";
+    const text = queued > 0 && !isGone(device) ? t("{count} queued", { count: number(queued) }) : made_ns ? ageText(this.t_ns - made_ns) : "";
     pen.text(x, box.y + box.height - 11, text, { size: 11 * this.plan.scale, weight: 560, colour: this.theme.ink2, align: "center" });
   }
 

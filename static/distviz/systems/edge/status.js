@@ -126,7 +126,7 @@ function disconnected({ devices, all, installing }, { gauges: { connected }, t_n
 /** More devices are listed as offline than are disconnected. */
 function wills({ cloud, all, connected }) {
   const alive = (cloud.fields.offline ?? 0) - (all - connected);
-  return alive > 0 && degraded(tn("the cloud lists {count} connected device as offline", "the cloud lists {count} connected devices as offline", alive, { count: number(alive) }));
+  return alive > 0 && !isGone(cloud) && degraded(tn("the cloud lists {count} connected device as offline", "the cloud lists {count} connected devices as offline", alive, { count: number(alive) }));
 }
 
 function freshness({ all }, { gauges }, ages) {
