@@ -12,7 +12,7 @@ import { illsOf, usualHealth } from "../trace/usual.js";
 import { Picture } from "../pictures/logs.js";
 import { linkText } from "./actions.js";
 import { keyOf } from "./key_measure.js";
-import { against, groupsText } from "./partition_groups.js";
+import { against, differInNodes, groupsText } from "./partition_groups.js";
 import * as anomalies from "../history/anomalies.js";
 import { LazyModule } from "../controls/lazy.js";
 import { Body } from "../inspector/content_actors.js";
@@ -146,7 +146,7 @@ function titleOf(desk, { node, nodes, message, link, operation, event, lane = 0,
 function tip(entry, hit, desk) {
   const own = entry.picture.tip(hit, entry.shown);
   if (own !== null) return own;
-  if (hit.message !== undefined) return titleOf(desk, { message: hit.message, t_ns: entry.shown.t_ns, lane: 0 });
+  if (hit.message !== undefined) return titleOf(desk, { message: hit.message, t_ns: entry.shown.t_ns, lane: entry.lane });
   if (hit.link !== undefined) return conditionOf(desk, hit) === t("open") ? "" : `${linkText(hit.link)}: ${conditionOf(desk, hit)}`;
   if (entry.picture.levelOf(hit.node, entry.shown) === "card") return "";
   return `${hit.node}: ${conditionOf(desk, { node: hit.node })}`;
@@ -216,7 +216,8 @@ export function apart(desk, nodes) {
   const groups = spec && against(present(desk).map(({ id }) => id), nodes);
   if (!spec) return [];
   const title = nodes.length > 1 ? t("Partition these nodes from the rest") : t("Partition this node from the rest");
-  return [{ spec, target: "", states: [], title, params: { groups: groups ? groupsText(groups) : "" }, reason: groups ? "" : t("There are no other nodes.") }];
+  const reason = differInNodes(desk.frames()) ? t("The lanes have different nodes: use Isolate instead.") : groups ? "" : t("There are no other nodes.");
+  return [{ spec, target: "", states: [], title, params: { groups: groups ? groupsText(groups) : "" }, reason }];
 }
 
 function doubleClick(desk, { node }) {

@@ -11,7 +11,7 @@ import { unattended } from "../lib/unattended.js";
 import { isGoing } from "./run_progress.js";
 import { Mirror } from "./screen_reader_text.js";
 
-/** `pictures`: the array into which the lane puts {picture, stale, shown, drawn} for the loop to draw. */
+/** `pictures`: the array into which the lane puts {picture, stale, shown, drawn, lane} for the loop to draw. */
 export function Lane({ desk, acting, index, pictures }) {
   const wrap = useRef(null);
   const lane = desk.lanes.value[index];
@@ -76,7 +76,7 @@ export function Ahead({ desk, index }) {
 function usePicture(wrap, pictures, index, drawn, { kernel }) {
   useLayoutEffect(() => {
     const picture = new kernel.Picture([...wrap.current.querySelectorAll("canvas")]);
-    const entry = { picture, stale: true, shown: null, drawn };
+    const entry = { picture, stale: true, shown: null, drawn, lane: index };
     pictures[index] = entry;
     const fit = () => {
       picture.resize(wrap.current.clientWidth, wrap.current.clientHeight);

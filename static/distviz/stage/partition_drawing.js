@@ -5,7 +5,7 @@ import { computed, html, useMemo } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { barred } from "./actions.js";
-import { LINKS_AT_MOST, against, groupsText, groupsWithout, partsOf } from "./partition_groups.js";
+import { LINKS_AT_MOST, against, differInNodes, groupsText, groupsWithout, partsOf } from "./partition_groups.js";
 
 const TOLD_AT_MOST = 4;
 const CLOSED_PX = 44;
@@ -57,7 +57,7 @@ export function cut(desk, acting, { groups }) {
 
 /** Part `nodes` from all others; without any, wait for a stroke. */
 export function partition(desk, acting, nodes) {
-  const reason = barred(desk);
+  const reason = barred(desk) || (nodes.length > 0 && differInNodes(desk.frames()) && t("The lanes have different nodes: use Isolate instead."));
   if (reason) return desk.toast(reason, { bad: true });
   const frame = desk.frame();
   const groups = frame && nodes.length ? against(present(frame), nodes) : null;

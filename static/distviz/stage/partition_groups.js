@@ -49,6 +49,11 @@ export function against(ids, inside) {
   return within.length && outside.length ? [within, outside] : null;
 }
 
+/** Whether the lanes with these frames differ in their nodes. One list of groups then does not fit them all. */
+export function differInNodes(frames) {
+  return new Set(frames.filter(Boolean).map(({ nodes }) => nodes.map(({ id }) => id).sort().join())).size > 1;
+}
+
 /** The two to four groups, possibly overlapping, that the directed cuts [[a, b], ...] leave; null if a link is down in one direction only. */
 export function partitionOf(ids, cut) {
   const directed = new Set(cut.map(([a, b]) => `${a} ${b}`));
