@@ -14,6 +14,8 @@ export function StoryPanel({ desk, acting }) {
   const beats = story.applicable.value;
   const current = story.current.value;
   const diverged = beats.length < story.beats.length && !beats.at(-1)?.taken;
+  // An action after the last beat leaves the story whole, but may outdate its text.
+  const dated = diverged || (!story.added.value.length && desk.lanes.value[0].run.journal.length > 0 && !beats.at(-1)?.taken);
   const absent = desk.end_ns < desk.duration_ns && beats.find(({ at_ns }) => at_ns > desk.end_ns);
   const intro = current < 0 && !diverged && opening(desk.scenario?.text ?? "");
   return html`<section class="story" aria-label=${t("What is happening")}>
@@ -21,7 +23,7 @@ export function StoryPanel({ desk, acting }) {
     ${intro && html`<p class="story-intro">${intro}</p>`}
     <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === current ? "step" : undefined}>
       <button type="button" class="story-title" disabled=${beat.at_ns > desk.end_ns} onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
-      ${index === current && html`<p>${diverged && html`<b>${t("At {time}:", { time: moment(beat.at_ns, desk.duration_ns) })}</b> `}${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
+      ${index === current && html`<p>${dated && html`<b>${t("At {time}:", { time: moment(beat.at_ns, desk.duration_ns) })}</b> `}${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
     ${absent && html`<p class="story-own">${t("The run stopped at {time}, before beat {number}.", { time: moment(desk.end_ns, desk.duration_ns), number: absent.number })}</p>`}
     ${diverged && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />
@@ -60,6 +62,6 @@ function CallToAction({ desk, acting, beat }) {
       setBusy(false);
     }
   };
-  if (beat.taken) return html`<button type="button" class="button" onClick=${() => acting.toParent()}>${t("Undo")}</button>`;
+  if (beat.done) return html`<button type="button" class="button" onClick=${() => acting.toParent()}>${t("Undo")}</button>`;
   return html`<button type="button" class="button primary" disabled=${busy || Boolean(desk.acting.value)} onClick=${press}>${beat.turn.label}</button>`;
 }

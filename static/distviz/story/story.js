@@ -3,12 +3,14 @@
 import { finishScenario, openProgress } from "../course/progress.js";
 import { computed, effect, signal } from "../lib/html.js";
 
-/** A beat in a run with this journal. If its action has been applied (`taken`), the beat moves to the action's time. */
+/** A beat in a run with this journal. If its action has been applied (`taken`), the beat moves to the action's time.
+ *  `done`: it has been applied, at whatever time. */
 function entry(beat, number, journal) {
   const action = beat.turn?.action;
   const action_ns = action?.at_ns ?? beat.at_ns;
-  const taken = Boolean(action) && journal.some(({ kind, target, at_ns }) => kind === action.kind && target === action.target && at_ns === action_ns);
-  return { ...beat, number, taken, at_ns: taken ? action_ns : beat.at_ns };
+  const alike = journal.filter(({ kind, target }) => kind === action?.kind && target === action.target);
+  const taken = alike.some(({ at_ns }) => at_ns === action_ns);
+  return { ...beat, number, taken, done: alike.length > 0, at_ns: taken ? action_ns : beat.at_ns };
 }
 
 /** Written and added beats in order of time, numbered anew. An opening beat comes first, and any other follows the written one of its time. */
