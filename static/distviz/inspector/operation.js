@@ -16,7 +16,7 @@ export function Operation({ desk, id, lane, t_ns, version }) {
   const rows = [
     [t("client"), html`<button type="button" class="link-button" onClick=${() => desk.select({ node: client })}>${client}</button>`],
     [t("request"), f], [t("key"), text(key)], [t("value"), text(value)], [t("started"), time(invoked)],
-    [t("finished"), completed === null ? t("not yet") : time(completed)], [t("duration"), span((over ? completed : t_ns) - invoked)],
+    [t("finished"), over ? time(completed) : t("not yet")], [t("duration"), span(Math.max(0, (over ? completed : t_ns) - invoked))],
     [t("outcome"), over ? html`<span class=${`outcome ${outcome}`}>${outcomeWord(outcome)}</span>` : t("waiting")], [t("response"), over ? operation.resultText?.() ?? text(result) : null],
   ];
   const { OperationDetails } = desk.kernel;

@@ -41,15 +41,15 @@ function stateOf(desk) {
   };
   const half = members.length >> 1;
   const most = half * 2 * (ids.length - half) > CUTS_AT_MOST ? Math.floor(CUTS_AT_MOST / (2 * ids.length)) : half;
-  return { count: most + 1, ...standing(ids, frame.cut ?? [], members), groups, role };
+  return { count: most + 1, ...standing(ids, frame, members), groups, role };
 }
 
 /** Where the slider stands: {at, words}. */
-function standing(ids, cut, members) {
+function standing(ids, { cut = [], links = [] }, members) {
   const groups = cut.length ? partitionOf(ids, cut) : [ids];
   const known = new Set(members);
   const sizes = groups?.map((group) => group.filter((id) => known.has(id)).length).sort((a, b) => b - a);
-  if (sizes?.length === 1) return { at: 0, words: t("healthy") };
+  if (sizes?.length === 1) return { at: 0, words: links.some(({ extra_ms, loss }) => extra_ms > 0 || loss > 0) ? t("no partition") : t("healthy") };
   const plain = sizes?.length === 2 && sizes[1] > 0 && sizes[0] + sizes[1] === members.length; // else a bridge, three sides, or another role
   return plain ? { at: sizes[1], words: sizes.join(" | ") } : { at: 0, words: t("custom partition") };
 }
