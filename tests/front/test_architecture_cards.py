@@ -3,9 +3,9 @@
 CARDS = """async (readings) => {
   const { cardOf } = await import("/static/distviz/systems/architecture/picture/card_model.js");
   const part = { name: "api", kind: "service" };
-  return readings.map((reading) => {
+  return readings.map(({ bottleneck, ...reading }) => {
     const components = new Map([["api", { kind: "service", instances: [{ id: "api-0", state: "up" }], ...reading }]]);
-    const { tone, badge, harms } = cardOf(part, { components, links: [] });
+    const { tone, badge, harms } = cardOf(part, { components, links: [], bottleneck });
     return [tone, badge?.text ?? null, harms];
   });
 }"""
@@ -47,6 +47,13 @@ def test_first_harm_becomes_the_badge_unless_the_condition_has_one(page, site):
     assert healthy == [None, None, []]
     assert harmed == ["bad", "1 forgery accepted", ["2 duplicate side effects"]]
     assert stalled == ["warn", "Stalled", ["1 forgery accepted", "2 duplicate side effects"]]
+
+
+def test_component_is_unreachable_only_if_no_call_succeeds(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    bottleneck = {"component": "api", "resource": "unreachable", "saturated": True}
+    cards = page.evaluate(CARDS, [{"bottleneck": bottleneck, "p99_ms": p99_ms} for p99_ms in (None, 5)])
+    assert [badge for _tone, badge, _harms in cards] == ["Unreachable", "Calls lost"]
 
 
 def test_function_is_marked_once_busy_and_starting_environments_reach_its_limit(page, site):

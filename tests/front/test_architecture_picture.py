@@ -131,7 +131,7 @@ def test_calls_lost_in_the_network_are_not_shown_as_queued(page, site):
       return picture.texts.map(({ text }) => text).join("|");""",
         at_s * S,
     )
-    assert re.search(r"\d+ hanging", written) and "Unreachable" in written and not re.search("queued|waits", written)
+    assert re.search(r"\d+ hanging", written) and "Calls lost" in written and not re.search("queued|waits", written)
 
 
 @pytest.mark.proof

@@ -35,7 +35,7 @@ function attackType({ part, outgoing }, targets) {
 }
 
 /** Stalled connections are shown while they accumulate; any other resource only once it is full. */
-function exhausted(row, component, { rate, attack_rate, errors, rejected, utilisation, threads }, type) {
+function exhausted(row, component, { rate, attack_rate, errors, rejected, utilisation, threads, instances }, type) {
   const { index, kind, part, nodes } = component;
   const ended = total(component.incoming, (link) => row.rate("link_ended", link.index)); // as for `errors`, of which the dropped calls are a part
   const dropped = { type, dropped_per_s: rejected, dropped_share: rate === null ? null : Math.min(errors ?? 0, ratio(rejected, ended) ?? 0) };
@@ -48,7 +48,7 @@ function exhausted(row, component, { rate, attack_rate, errors, rejected, utilis
     return { resource, limit: threads.limit, attacker, users: attacker === null ? null : threads.used - attacker, full: isFull && !part.cookies, ...dropped };
   }
   if (!isBusy) return null;
-  const limit = total(nodes, ({ node }) => node.fields.cores);
+  const limit = total(nodes.filter((_, at) => !["down", "off"].includes(instances[at].state)), ({ node }) => node.fields.cores);
   const share = attack_rate / (rate + attack_rate);
   return { resource: "cpu", limit, attacker: share * utilisation * limit, users: (1 - share) * utilisation * limit, full: true, ...dropped };
 }

@@ -1,10 +1,11 @@
 // The status line of an architecture: severity and impact, then the cause. Its figures are those of readings.js.
 
-import { listed, number, percent, span } from "../../lib/format.js";
+import { listed, number, span } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, VIOLATION, cause, finding, named, sentences } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
 import { componentsOf, bottleneckFindings, rateText } from "./bottleneck.js";
+import { shareText } from "./picture/figures.js";
 import { readingsAt } from "./readings.js";
 
 const SEVERAL = 5;
@@ -52,8 +53,7 @@ function impact({ service: [failure], progress, store }, { goodput, window_ns },
   if (!goodput.failed || (failure.level === OUTAGE && progress.stall)) return { ...failure, ...severity };
   const shareOf = ({ served, failed }) => failed / (served + failed);
   const worst = goodput.requests.length > 1 && goodput.requests.find(({ failed }) => failed >= MOST * goodput.failed);
-  const share = shareOf(worst || goodput);
-  const values = { share: percent(share, share < 0.1 || share > 0.99 ? 1 : 0), type: worst?.name, time: span(window_ns) };
+  const values = { share: shareText(shareOf(worst || goodput)), type: worst?.name, time: span(window_ns) };
   const fact = worst ? t("{share} of {type} requests failed in the last {time}", values)
     : store.config.parts.some(({ hostile }) => hostile) ? t("{share} of user requests failed in the last {time}", values) : t("{share} of requests failed in the last {time}", values);
   return { ...failure, ...severity, fact };

@@ -78,7 +78,7 @@ function conditionOf({ reading, instances, bottleneck, threat, error, idle, kind
   if (reading.exhausted) return attack(t("Under attack"));
   if (threat?.type === "byzantine") return attack(t("Byzantine replicas"));
   if (reading.function?.throttled_per_s > 0) return badge("bad", t("Throttled"), SIGNS.bottleneck);
-  if (isUnreachable({ bottleneck })) return badge("bad", t("Unreachable"), SIGNS.down);
+  if (isUnreachable({ bottleneck })) return badge("bad", known(reading.p99_ms) ? t("Calls lost") : t("Unreachable"), SIGNS.down); // a p99 means that some succeed
   if (bottleneck) return badge("bad", t("Bottleneck"), SIGNS.bottleneck);
   if (reading.stalled && kind !== "attacker" && kind !== "clients") return badge("warn", t("Stalled"), SIGNS.waiting);
   if (count("down")) return badge("warn", t("{count} of {all} down", { count: count("down"), all: instances.length }), SIGNS.down);

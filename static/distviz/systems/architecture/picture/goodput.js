@@ -26,8 +26,8 @@ export function drawGoodput(pen, box, { goodput, window_ns }, attacked) {
     pen.text(title, 14, 23, { size: 13, bold: true, colour: "ink", width: width - 28 });
     const used = pen.text(shareText(share), 14, 58, { size: 30, bold: true, colour, width: 112, least: 22 });
     pen.spans(counts, width - 14, 42, { align: "right", width: width - 34 - used });
-    const base = offered > 0 ? t("of {rate} that ended", { rate: rateText(offered) }) : "";
-    pen.text(base, width - 14, 58, { align: "right", width: width - 34 - used });
+    const rest = offered > 0 ? t("{rate} req/s fail", { rate: rateText(failed) }) : "";
+    pen.text(rest, width - 14, 58, { align: "right", width: width - 34 - used });
     pen.bar({ x: 14, y: 70, width: width - 28, height: 10 }, segments, { radius: 2 });
     if (recent) pen.text(t("All rates, % and p99: last {time}", recent), 14, 117, { width: width - 28 });
     const failing = failed > 0 ? pen.text(failureText(reasons, failed), width - 14, 99, { bold: true, colour: "failed", align: "right", width: 156 }) : 0;

@@ -2,6 +2,7 @@
 
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
+import { isUnreachable } from "./card_model.js";
 import { durationText, perSecond, shareText } from "./figures.js";
 
 export function tipOf({ node, component, arrow }, scene, shown) {
@@ -9,8 +10,8 @@ export function tipOf({ node, component, arrow }, scene, shown) {
   const card = scene.cards?.get(component);
   if (card?.error) return card.error;
   if (card) {
-    const { rate, p99_ms, errors } = card.reading;
-    const figures = t("{name}: {rate}, p99 {p99}, {errors} failed", { name: card.name, rate: perSecond(rate), p99: durationText(p99_ms), errors: shareText(errors) });
+    const { rate, attack_rate, p99_ms, errors } = card.reading;
+    const figures = t("{name}: {rate}, p99 {p99}, {errors} failed", { name: card.name, rate: perSecond(card.part.hostile ? attack_rate : rate), p99: durationText(p99_ms), errors: shareText(errors) });
     return scene.detailed && card.name.length <= 14 ? "" : figures;
   }
   const link = arrow && scene.links?.find(({ arrow: { source, target } }) => source === arrow[0] && target === arrow[1]);
@@ -22,8 +23,11 @@ export function tipOf({ node, component, arrow }, scene, shown) {
 function instanceTip(node, scene, shown) {
   const found = shown?.nodes[shown.index.get(node)];
   if (!found) return "";
-  const state = scene.cards?.get(found.role)?.instances.find(({ id }) => id === node)?.state;
+  const card = scene.cards?.get(found.role);
+  const state = card?.instances.find(({ id }) => id === node)?.state;
   const condition = { down: t("crashed"), paused: t("paused"), starting: t("starting"), draining: t("draining") }[state];
   const { busy, waiting, cores } = found.fields;
-  return condition ? `${node}: ${condition}` : t("{node}: {busy} of {cores} cores busy, {waiting} queued", { node, busy: number(busy), cores: number(cores), waiting: number(waiting) });
+  const values = { node, busy: number(busy), cores: number(cores), waiting: number(waiting) };
+  if (condition) return `${node}: ${condition}`;
+  return card && isUnreachable(card) ? t("{node}: {busy} of {cores} cores busy, {waiting} queued or hanging", values) : t("{node}: {busy} of {cores} cores busy, {waiting} queued", values);
 }
