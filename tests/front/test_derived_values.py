@@ -71,6 +71,15 @@ def test_consumer_groups_are_those_that_running_brokers_coordinate(evaluate):
     assert groups == [{"name": "a", "generation": 1}, {"name": "b", "generation": 1}]
 
 
+def test_a_replaced_group_coordinator_is_ignored(evaluate):
+    nodes = [
+        {"role": "broker", "state": "up", "fields": {"leads": {"__consumer_offsets-7": epoch}, "groups": {"a": {"phase": phase}}}}
+        for epoch, phase in ((1, "Stable"), (0, "Empty"))
+    ]
+    groups = evaluate('return (await load("systems/replicated_log/consumer_groups")).groupsOf(given);', nodes)
+    assert groups == [{"name": "a", "phase": "Stable"}]
+
+
 def test_the_longest_queue_of_each_sample_is_charted(evaluate):
     queues = evaluate("""
       const { Series } = await load("trace/series");

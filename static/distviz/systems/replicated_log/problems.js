@@ -72,7 +72,7 @@ function replication(partition, { config, cluster }) {
 }
 
 function consumption({ head, groups, skipped, repeated }, { config, t_ns }) {
-  const shared = groups.find(({ readers }) => readers.length > 1)?.readers.map(({ id }) => id).sort();
+  const shared = groups.map(({ readers }) => readers.filter(({ state }) => state === "up").map(({ id }) => id).sort()).find((ids) => ids.length > 1);
   const open = head?.spans.find(({ kind }) => kind === "open");
   const age_ns = t_ns - open?.since_ns;
   const blocks = groups.length > 0 && config.consumers.isolation === "read_committed" && age_ns > 1e6 * config.producers.transaction_ms + OVERDUE_NS;

@@ -72,14 +72,14 @@ function brokerCard({ fields: { standing, groups = {} } }) {
   return Object.keys(groups).length ? { status: t("group coordinator") } : {};
 }
 
-function producerCard({ fields: { standing, written = 0, acknowledged = 0, refused = 0, unknown = 0 } }, config) {
+function producerCard({ state, fields: { standing, written = 0, acknowledged = 0, refused = 0, unknown = 0 } }, config) {
   const pending = written - acknowledged - refused - unknown;
   const lines = [
     { text: t("{count} written", { count: number(written) }), minor: true },
     { text: t("{count} acknowledged", { count: number(acknowledged) }), brief: t("{count} acked", { count: number(acknowledged) }) },
     refused > 0 && { text: t("{count} rejected", { count: number(refused) }), tone: "bad" },
     unknown > 0 && { text: t("{count} timed out", { count: number(unknown) }), tone: "warn" },
-    { text: t("{count} pending", { count: number(pending) }), tone: pending > 0 ? "strong" : "" },
+    state !== "down" && state !== "removed" && { text: t("{count} pending", { count: number(pending) }), tone: pending > 0 ? "strong" : "" },
   ].filter(Boolean);
   return standing === "fenced" ? { status: t("fenced"), tone: "bad", lines } : { status: `acks=${config.producers.acks}`, lines };
 }

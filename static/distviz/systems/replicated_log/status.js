@@ -11,9 +11,16 @@ import { latched, operationRows, sampled, switched, windowOf } from "../../trace
  *  rebalance of a healthy group takes about six. */
 const BEHIND_S = 8;
 const TREND_NS = 5e9;
+const INTERNAL_MIN_ISR = 2;
 
 const isWrite = ({ f }) => f !== "poll" && f !== "seek"; // an idle consumer's poll waits by design
 const counted = (count) => ({ count: number(count) });
+
+/** Kafka's counts include the partitions of internal topics, which the picture does not draw. */
+function withInternal(fact, nodes, matches) {
+  const count = Object.entries(partitionMetadata(nodes)).filter(([name, state]) => name.startsWith("__") && matches(state)).length;
+  return count ? t("{fact} ({count} internal)", { fact, ...counted(count) }) : fact;
+}
 
 function findings(context) {
   const { frame, service, faults } = context;
@@ -30,14 +37,18 @@ function findings(context) {
 function availability({ frame: { nodes, gauges }, run: { config } }) {
   const partitions = Object.values(partitionMetadata(nodes));
   const stopped = new Set(nodes.filter(({ state }) => state !== "up").map(({ id }) => id));
-  const orphaned = partitions.filter(({ leader }) => leader !== null && stopped.has(`broker-${leader}`)).length;
+  const isOrphaned = ({ leader }) => leader !== null && stopped.has(`broker-${leader}`);
+  const orphaned = partitions.filter(isOrphaned).length;
   const level = gauges.offline + orphaned >= partitions.length ? OUTAGE : FAILED;
   const short = gauges.under_min_isr;
   return [
-    gauges.offline > 0 && finding(level, tn("{count} partition is offline", "{count} partitions are offline", gauges.offline, counted(gauges.offline))),
-    orphaned > 0 && finding(level, tn("the leader of {count} partition is not running", "the leaders of {count} partitions are not running", orphaned, counted(orphaned))),
+    gauges.offline > 0 && finding(level, withInternal(tn("{count} partition is offline", "{count} partitions are offline", gauges.offline, counted(gauges.offline)),
+      nodes, ({ leader }) => leader === null)),
+    orphaned > 0 && finding(level, withInternal(tn("the leader of {count} partition is not running", "the leaders of {count} partitions are not running", orphaned, counted(orphaned)),
+      nodes, isOrphaned)),
     short > gauges.offline && finding(config.producers.acks === "all" ? FAILED : DEGRADED,
-      tn("{count} partition is below min.insync.replicas", "{count} partitions are below min.insync.replicas", short, counted(short))),
+      withInternal(tn("{count} partition is below min.insync.replicas", "{count} partitions are below min.insync.replicas", short, counted(short)),
+        nodes, ({ isr, replicas }) => isr.length < Math.min(INTERNAL_MIN_ISR, replicas.length))),
   ];
 }
 
@@ -50,10 +61,11 @@ function losses({ deleted_unread: deleted, skipped }) {
 }
 
 /** Nodes start one after the other, and the first controller leads as soon as it has started. */
-function redundancy({ frame: { t_ns, gauges: { under_replicated: count, under_min_isr: short, controllers } }, run: { config } }) {
+function redundancy({ frame: { t_ns, nodes, gauges: { under_replicated: count, under_min_isr: short, controllers } }, run: { config } }) {
   return [
     controllers === 0 && t_ns > 1e6 * config.stagger_ms && finding(DEGRADED, t("there is no active controller")),
-    count > short && finding(DEGRADED, tn("{count} partition is under-replicated", "{count} partitions are under-replicated", count, counted(count))),
+    count > short && finding(DEGRADED, withInternal(tn("{count} partition is under-replicated", "{count} partitions are under-replicated", count, counted(count)),
+      nodes, ({ isr, replicas, adding = [] }) => isr.length < replicas.length - adding.length)),
   ];
 }
 

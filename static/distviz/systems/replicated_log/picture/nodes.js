@@ -89,7 +89,7 @@ export function drawHeadings(brush, { producers, consumers, groups, config }, { 
   if (producers.length) brush.label(body.x, y, t("Producers"), style);
   const width = brush.label(area.x, y, t("Partition logs"), style) + 10;
   const { replication_factor: factor, min_insync_replicas: least } = config.topics;
-  brush.label(area.x + width, y, t("replication factor {factor}, at least {least} in sync", { factor, least: Math.min(least, factor) }), { room: area.width - width, whole: true, colour: brush.theme.ink3 });
+  brush.label(area.x + width, y, t("replication factor {factor}, min ISR {least}", { factor, least: Math.min(least, factor) }), { room: area.width - width, whole: true, colour: brush.theme.ink3 });
   if (!consumers.length) return;
   const { x } = boxes.get(consumers[0].node.id);
   const used = brush.label(x, y, t("Consumers"), style) + 8;
