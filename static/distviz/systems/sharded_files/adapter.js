@@ -7,7 +7,7 @@ import { t } from "../../lib/text.js";
 import { apart } from "../../stage/adapter_actors.js";
 import { Block } from "./block.js";
 import { Blocks, hasBlocks } from "./block_list.js";
-import { livenessOf, rackOf } from "./files.js";
+import { headOf, livenessOf, rackOf } from "./files.js";
 import { liveWord } from "./slot.js";
 import { findings } from "./status.js";
 
@@ -21,7 +21,7 @@ export function adapt(kernel) {
       return { ...measure, title: store.config?.design?.name === "gfs" ? t("Under-replicated (master's view)") : t("Under-replicated (NameNode's view)") };
     },
     nodeNotes,
-    nodeRows: (node) => (rackOf(node) === null ? [] : [{ name: t("considered"), value: (frame) => nodeNotes(frame)(node.id) || t("alive") }]),
+    nodeRows: (node) => (rackOf(node) === null ? [] : [{ name: t("considered"), value: (frame) => nodeNotes(frame)(node.id) || (headOf(frame.nodes) ? t("alive") : t("unknown")) }]),
     NodeDetails: Blocks,
     hidesField: (node, name) => name === "blocks" && hasBlocks(node),
     marks: (selection, lane) => ({ ...kernel.marks(selection, lane), block: selection?.block, rack: selection?.rack }),

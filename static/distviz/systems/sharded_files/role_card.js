@@ -19,7 +19,7 @@ export function isSplitBrain(nodes) {
 /** The lines below a node's name, most important first: [{texts: longest first, tone}]. */
 export function roleLines(node, ills, splitBrain) {
   const { role, state, fields } = node;
-  if (state === "down" || state === "removed") return [line("failed", condition(node, [state]))];
+  if (state !== "up") return [line(state === "paused" ? "unknown" : "failed", condition(node, [state]))];
   const own = role === "client" ? clientLines(fields) : role === "journal_node" ? journalLines(fields)
     : role === "administrator" ? [line("", t("manages the membership"), t("membership"))] : serverLines(role, fields, splitBrain);
   return [ills.length > 0 && line("unknown", condition(node, ills), t("degraded")), ...own].filter(Boolean);

@@ -6,7 +6,7 @@ import { arrangeRacks, cabinetAt } from "./racks.js";
 import { blockAt, blockGrid, blocksOf } from "./blocks.js";
 import { drawCabinet } from "./cabinet.js";
 import { levelOf } from "../../marks/node.js";
-import { contentAreas, drawSlot, fullness, scaleOf, slotWords } from "./slot.js";
+import { contentAreas, drawSlot, fullText, fullness, scaleOf, slotWords } from "./slot.js";
 import { cutChip } from "../../marks/wire.js";
 import { countOf, headOf, livenessOf, rackOf } from "./files.js";
 import { hasGauge } from "../../trace/gauges.js";
@@ -194,7 +194,7 @@ export class Picture extends Cards {
     const share = fullness(one.fields);
     const words = [
       slotWords(one, illsOf(one, this.usual.get(node)), this.live[node]), typeof one.fields.replicas === "number" && tn("{count} replica", "{count} replicas", one.fields.replicas, { count: number(one.fields.replicas) }),
-      share !== null && t("{share} full", { share: percent(share) }), block !== undefined && t("block {number}", { number: block }),
+      share !== null && fullText(share), block !== undefined && t("block {number}", { number: block }),
     ];
     return `${node}: ${words.filter(Boolean).join(t(", "))}`;
   }
@@ -231,9 +231,15 @@ export function headline(frame, store) {
     counted("under_replicated", t("under-replicated"), "warn"), counted("lost", t("lost"), "bad"), counted("replicating", t("being replicated"), "busy"),
     ...sourceLines(frame.nodes, head, store?.config), ...movedLine(frame, store),
     head?.fields.safe_mode && { key: "safe_mode", title: t("safe mode"), value: t("on"), tone: "warn", hint: t("The NameNode is waiting for block reports and rejects writes.") },
-    !head && frame.nodes.some(({ fields }) => fields.liveness) && { key: "headless", title: t("NameNode"), value: t("none running"), tone: "bad" },
+    !head && headlessLine(frame.nodes.filter(({ fields }) => fields.liveness)),
   ];
   return lines.filter(Boolean);
+}
+
+/** Any of the metadata `servers` that is still up is a standby. */
+function headlessLine(servers) {
+  const title = { master: t("master"), administrator: t("administrator") }[servers[0]?.role] ?? t("NameNode");
+  return servers.length > 0 && { key: "headless", title, value: servers.some(({ state }) => state === "up") ? t("none active") : t("none running"), tone: "bad" };
 }
 
 /** The counts are the metadata server's, which learns of a crash only after a timeout. Until then the true counts follow them, if the

@@ -17,6 +17,8 @@ export function fullness({ used_mb: used, capacity_mb: capacity }) {
   return typeof used === "number" && capacity > 0 ? Math.min(1, used / capacity) : null;
 }
 
+export const fullText = (share) => t("{share} full", { share: share > 0 && share < 0.005 ? `<${percent(0.01)}` : percent(share) });
+
 const SCALES = [0.02, 0.05, 0.1, 0.25, 0.5, 1];
 
 /** The share of its capacity at which a bar is to be full, so that something is seen of nearly empty nodes: a round one. */
@@ -209,7 +211,7 @@ function figureTexts(node) {
   const [count, share] = [node.fields.replicas, fullness(node.fields)];
   if (typeof count !== "number") return [];
   const text = countText(unitOf(node), count);
-  return share === null ? [text] : [`${text}${t(", ")}${t("{share} full", { share: percent(share) })}`, text];
+  return share === null ? [text] : [`${text}${t(", ")}${fullText(share)}`, text];
 }
 
 function alarmOf({ node, live, ills }, theme) {

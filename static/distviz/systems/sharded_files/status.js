@@ -23,7 +23,7 @@ export function findings({ frame, progress, service, late, faults }) {
     ...faults,
     unregistered.length > 0 && finding(DEGRADED, tn("{nodes} is running but declared dead", "{nodes} are running but declared dead", unregistered.length, { nodes: named(unregistered) }), { isCause: true }),
     arriving > 0 && finding(HEALTHY, tn("{count} shard is being moved", "{count} shards are being moved", arriving, counted(arriving))),
-    lost === 0 && short === 0 && finding(HEALTHY, t("no block is missing or under-replicated"), { ifHealthy: true }),
+    lost === 0 && short === 0 && finding(HEALTHY, t("no block is reported missing or under-replicated"), { ifHealthy: true }),
   ];
 }
 
