@@ -18,6 +18,7 @@ TOLD = """async ([attempts, t_ns]) => {
   return { lines: Object.fromEntries(lines), most, names: attempts.map(({ attempt }) => parseAttempt(attempt)), span: spanAt(t_ns) };
 }"""
 STRAGGLERS = """async (given) => [...(await import("/static/distviz/systems/map_reduce/tasks.js")).stragglersOf(...given)]"""
+UNREACHABLE = """async (given) => [...(await import("/static/distviz/systems/map_reduce/tasks.js")).unreachableFrom(...given).keys()]"""
 WRAPPED = """async ([text, letters, count]) => {
   const { wrapped } = await import("/static/distviz/systems/map_reduce/labels.js");
   const pen = { width: ({ length }) => length, context: { font: "1px monospace", measureText: ({ length }) => ({ width: length }) } };
@@ -107,6 +108,17 @@ def test_straggler_takes_half_as_long_again_as_the_completed_attempts_of_its_kin
     assert stragglers(maps, 50) == ["m4.0"], "the mean is 20, and no reducer has completed"
     assert stragglers(maps, 71) == ["m3.0", "m4.0"], "an overdue attempt counts with its time so far"
     assert stragglers([attempt("r2.0", 0, 20, how="done")], 50) == ["r0.0"], "a reducer that still copies is waiting for others"
+
+
+def test_isolating_a_worker_marks_only_that_worker(blank):
+    names = ["client-0", "master-0", "file_system-0", "worker-0", "worker-1"]
+    nodes = [{"id": name, "role": name[:-2], "state": "up", "fields": {"active": True}} for name in names]
+
+    def marked(isolated):
+        cut = [[src, dst] for src in names for dst in names if src != dst and isolated in (src, dst)]
+        return {name for name in blank.evaluate(UNREACHABLE, [nodes, cut]) if name.startswith("worker")}
+
+    assert [marked(name) for name in ("worker-1", "client-0", "master-0")] == [{"worker-1"}, set(), {"worker-0", "worker-1"}]
 
 
 def test_long_record_wraps_between_words_and_its_last_line_is_shortened(blank):

@@ -66,6 +66,7 @@ function mapStatus({ split, crash, output }, { ended, running }, { nodes, late, 
     return { ...status("done", holder, t("done on {worker}", { worker: holder }), t("done")), hasOutput: true };
   }
   if (failed.length && !done) return status("bad", worker, ...crashTexts(failed.length, crash));
+  if (alive[0]?.state === "paused") return status("warn", worker, t("paused on {worker}", { worker }), t("paused"));
   if (alive.length && late.has(alive[0].attempt)) return status("warn", worker, t("straggler on {worker}", { worker }), t("straggler"));
   if (alive.length && done) return status("warn", worker, t("re-executing on {worker}", { worker }), t("re-executing"));
   if (alive.length) return status("running", worker, t("running on {worker}", { worker }), t("running"));
@@ -85,6 +86,7 @@ function reduceStatus({ part, attempt, usable, worker, input, output }, mean, { 
   if (attempt.how === "killed") return status("idle", worker, t("killed"));
   if (attempt.how === "failed") return status("bad", worker, t("failed on {worker}", { worker }), t("failed"));
   if (!usable) return status("bad", worker, t("lost with {worker}", { worker }), t("lost"));
+  if (attempt.state === "paused") return status("warn", worker, t("paused on {worker}", { worker }), t("paused"));
   const failure = failures.find((candidate) => candidate.part === part);
   if (failure) {
     const values = { task: `m${failure.split}`, worker: failure.source };

@@ -4,6 +4,7 @@ import { number } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
 import { cross, hatch } from "../../marks/badge.js";
 import { markEntry, swatch } from "../../marks/legend_entries.js";
+import { isGone } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { TEXT_FROM, recordsPerDot } from "./flow_layout.js";
 import { drawCorner } from "./gantt.js";
@@ -60,7 +61,7 @@ export function ganttEntries({ ended, running, late }, ills) {
     ...ills.map(markEntry),
     some("failed") && entry(t("failed attempt"), (context, x, y, theme) => cross(context, x, y, 4, theme.failed)),
     ended.some(({ gone }) => gone) && entry(t("output lost"), swatch(null, (theme) => theme.failed, [3, 2])),
-    (some("killed") || some("lost") || running.some(({ state }) => state !== "up")) && entry(t("killed or lost"), swatch((theme) => `${theme.stopped}66`)),
+    (some("killed") || some("lost") || running.some(isGone)) && entry(t("killed or lost"), swatch((theme) => `${theme.stopped}66`)),
     running.some(({ phase }) => phase === "copy" || phase === "read")
       && entry(t("fetching input"), (context, x, y, theme) => hatch(context, { x: x - 6, y: y - 5, width: 12, height: 10 }, theme.ink2, 4)),
     running.some(estimatedEnd) && entry(t("estimated time left"), swatch(null, (theme) => theme.ink3, [3, 2])),

@@ -29,7 +29,7 @@ export function headline({ nodes, t_ns, gauges }) {
     late.length > 0 && late.length < 4 && { key: "late", title: t("stragglers"), value: late.map((attempt) => parseAttempt(attempt).task).join(t(", ")), tone: "warn", hint: t("Stragglers: these tasks are taking much longer than the tasks that have already finished.") },
     fields.phase === "done" && { key: "job", title: t("job"), value: t("done") },
     fields.phase === "failed" && { key: "job", title: t("job"), value: t("failed"), tone: "bad" },
-    master.state !== "up" && { key: "master", title: t("master"), value: t("none running"), tone: "bad" },
+    master.state !== "up" && { key: "master", title: t("master"), value: t("none active"), tone: "bad" },
   ].filter(Boolean);
 }
 

@@ -2,7 +2,7 @@
 
 import { number, span } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { levelOf } from "../../marks/node.js";
+import { isGone, levelOf } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { Picture as Cards } from "../../pictures/cards.js";
 import { RoutedLinks } from "../../pictures/routed_links.js";
@@ -18,7 +18,7 @@ import { flowEntries, ganttEntries, squareEntries } from "./legend.js";
 import { jobTitle } from "./records.js";
 import { drawShuffle, drawTransfers } from "./shuffle.js";
 import { drawLabel, drawTrunk, roleTexts } from "./strip.js";
-import { beginOf, crashesOf, endedOf, estimatedEnd, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf } from "./tasks.js";
+import { beginOf, crashesOf, endedOf, estimatedEnd, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf, unreachableFrom } from "./tasks.js";
 
 /** Falls back to the default picture if there are too many workers for rows. Without sampled records, as in a job of sizes only or
  *  a run stored by an earlier version, the Gantt chart takes all the room. */
@@ -48,7 +48,7 @@ export class Picture extends Cards {
   }
 
   know({ nodes, t_ns, cut }, { store }) {
-    this.cut = cut;
+    this.unreachable = unreachableFrom(nodes, cut);
     const changed = this.seen !== nodes || this.seenIn !== this.plan; // a resize or a new theme makes a new plan for the same nodes
     if (changed) this.#learn(nodes);
     if (!this.plan) return;
@@ -80,7 +80,7 @@ export class Picture extends Cards {
   }
 
   particulars({ id, role }) {
-    return role === "worker" ? { lost: this.lost.includes(id), unreachable: this.cut.find(([src]) => src === id)?.[1] ?? "" } : {};
+    return role === "worker" ? { lost: this.lost.includes(id), unreachable: this.unreachable.get(id) ?? "" } : {};
   }
 
   reachOf(box, place) {
@@ -174,13 +174,15 @@ export class Picture extends Cards {
     if (!attempt) return `${node}: ${headTexts(found, ills, this.lost.includes(node), this.particulars(found).unreachable)[0]}`;
     const over = this.ended.find((bar) => bar.attempt === attempt);
     const since = (over ?? this.running.find((bar) => bar.attempt === attempt))?.since_ns ?? shown.t_ns;
+    const crash = over?.how === "done" ? null : this.crashes.find(({ worker, at_ns }) => worker === node && at_ns >= since);
+    const until = Math.min(over?.until_ns ?? shown.t_ns, crash?.at_ns ?? Infinity);
     const { task, nth } = parseAttempt(attempt);
-    const values = { task, nth: number(nth + 1), time: span((over?.until_ns ?? shown.t_ns) - since), how: howText(over?.how) };
+    const values = { task, nth: number(nth + 1), time: span(until - since), how: howText(over?.how ?? (isGone(found) ? "lost" : found.state)) };
     return t("{task}, attempt {nth}: {how}, {time}", values);
   }
 }
 
 function howText(how) {
-  const words = { done: () => t("done"), killed: () => t("killed, another attempt finished first"), failed: () => t("failed"), lost: () => t("lost") };
+  const words = { done: () => t("done"), killed: () => t("killed"), failed: () => t("failed"), lost: () => t("lost"), paused: () => t("paused") };
   return words[how]?.() ?? t("running");
 }

@@ -6,10 +6,10 @@ export function parseAttempt(attempt) {
   return { kind: task[0] === "m" ? "map" : "reduce", task, nth: Number(number) % 1000 };
 }
 
-/** The active master, else the most recently active one; undefined if the frame has none. */
+/** The active master of the highest epoch, else the most recently active one; undefined if the frame has none. */
 export function masterOf(nodes) {
-  const masters = nodes.filter(({ role }) => role === "master");
-  return masters.find(({ fields, state }) => fields.active && state === "up") ?? masters.sort((a, b) => b.fields.epoch - a.fields.epoch)[0];
+  const masters = nodes.filter(({ role }) => role === "master").sort((a, b) => b.fields.epoch - a.fields.epoch);
+  return masters.find(({ fields, state }) => fields.active && state === "up") ?? masters[0];
 }
 
 /** The nodes without those that still have the state of an earlier job, such as crashed ones. */
@@ -42,6 +42,16 @@ export function undetectedLosses(nodes) {
   const done = ended.filter(({ attempt, how }) => how === "done" && parseAttempt(attempt).kind === "map");
   const tasks = (attempts) => new Set(attempts.map(({ attempt }) => parseAttempt(attempt).task)).size;
   return Math.max(0, Math.min(counted, tasks(done)) - tasks(done.filter(({ worker }) => !down.has(worker))));
+}
+
+/** A Map from a node to one that it cannot reach. A broken link counts at the end that has more of them, so that an isolated node does
+ *  not mark all others, unless all need it: the master or the file system. Workers never talk to the client. */
+export function unreachableFrom(nodes, cut) {
+  const broken = new Map();
+  for (const id of cut.flat()) broken.set(id, (broken.get(id) ?? 0) + 1);
+  const [client, fileSystem] = ["client", "file_system"].map((wanted) => nodes.find(({ role }) => role === wanted)?.id);
+  const needed = [masterOf(nodes)?.id, fileSystem];
+  return new Map(cut.filter(([src, dst]) => dst !== client && (needed.includes(dst) || broken.get(src) >= broken.get(dst))).reverse());
 }
 
 /** When a running attempt expects to end; 0 if unknown. While it reads a remote split, `until_ns` is only the end of the read. */
