@@ -63,7 +63,8 @@ function pendingCard(operation, before, t_ns, words, { duration_ns }) {
     return { tone: "warn", lines: [{ text: [t("no reply for {time}", { time: roughly(waited_ns) }), t("no reply")], tone: "warn", strong: true }, subject] };
   }
   const failing = before && before.outcome !== "ok" && !isTransaction(before);
-  return { tone: failing ? "warn" : undefined, lines: [subject, { text: t("waiting") }, ...(failing ? [{ text: [t("last one failed"), t("failing")], tone: "warn" }] : [])] };
+  const last = before?.outcome === "info" ? [t("last: no reply"), t("no reply")] : [t("last one failed"), t("failing")];
+  return { tone: failing ? "warn" : undefined, lines: [subject, { text: t("waiting") }, ...(failing ? [{ text: last, tone: "warn" }] : [])] };
 }
 
 /** A duration to two digits, so that a card is not repainted in every frame. */

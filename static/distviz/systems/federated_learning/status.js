@@ -48,7 +48,7 @@ function learning(federation) {
 }
 
 function attack({ last, clients }) {
-  const attackers = clients.filter(({ poisoning }) => poisoning);
+  const attackers = clients.filter(({ poisoning, node }) => poisoning && node.state === "up");
   const aggregated = attackers.filter(({ update, held: own }) => update && own.lied_from > 0 && own.lied_from <= last.round);
   const values = { count: number(attackers.length), all: number(clients.length) };
   if (aggregated.length > 0 && aggregated.every(({ update }) => !update.kept)) return cause(t("the server almost entirely ignores the poisoned updates from {count} of {all} clients", values));

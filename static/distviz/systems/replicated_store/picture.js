@@ -6,7 +6,7 @@ import { swatch } from "../../marks/legend_entries.js";
 import { isGone } from "../../marks/node.js";
 import { clientCards } from "../consensus/clients.js";
 import { ProtocolPicture } from "../consensus/picture.js";
-import { actingPrimaries } from "./status.js";
+import { actingPrimaries, isFenced } from "./status.js";
 import { replicaKeys } from "./trace/copies.js";
 import { transactionCards, transactionTiers } from "./transaction_cards.js";
 
@@ -47,13 +47,13 @@ export class Picture extends ProtocolPicture {
       Object.assign(this, { known: nodes, ordered, keys: replicaKeys(nodes, !(replication.n < replicas), ordered) });
     }
     return (node) => {
-      if (node.role === "replica") return replicaCard(node, this.keys.get(node.id) ?? [], primaries, words, replication.name === "chain");
+      if (node.role === "replica") return replicaCard(node, this.keys.get(node.id) ?? [], primaries, words, replication.name === "chain", isFenced(node, t_ns, store.config));
       return node.role === "client" ? client(node) : serviceCard(node, replication.name === "chain");
     };
   }
 }
 
-function replicaCard(node, keys, primaries, words, chained) {
+function replicaCard(node, keys, primaries, words, chained, fenced) {
   const { fields } = node;
   const values = keyLines(keys, words);
   if (isGone(node)) return { lines: [...(fields.leading === true ? [{ text: chained ? t("was the head") : t("was the primary") }] : []), ...values.map(({ text }) => ({ text }))] };
@@ -69,7 +69,7 @@ function replicaCard(node, keys, primaries, words, chained) {
     node.hue >= 0 && fields.epoch > 0 && { text: t("epoch {epoch}", { epoch: number(fields.epoch) }), hue: node.hue },
   ].filter(Boolean);
   const title = chained ? chainPosition(node) : leads && t("primary");
-  const status = leads && node.state === "up" && !primaries.includes(node) ? t("lease expired") : title || divergence;
+  const status = title && fenced ? t("lease expired") : title || divergence;
   return { status, fault: rival ? "" : divergence, obvious: !leads && !title, leads, tone: rival ? "bad" : divergence ? "warn" : undefined, lines };
 }
 
@@ -95,10 +95,10 @@ function keyLine({ key, values, standing }, words) {
 }
 
 /** The master of primary-backup replication, or the timestamp oracle. */
-function serviceCard({ role, fields: { view } }, chained = false) {
-  if (role === "oracle") return { lines: [{ text: t("issues timestamps") }] };
+function serviceCard({ role, state, fields: { view } }, chained = false) {
+  if (role === "oracle") return { lines: state === "up" ? [{ text: t("issues timestamps") }] : [] };
   if (!view?.members?.length) return { lines: [] };
   const [first, last] = [{ node: view.members[0] }, { node: view.members.at(-1) }];
   const roles = chained ? [t("head: {node}", first), t("tail: {node}", last)] : [t("primary: {node}", first)];
-  return { lines: [t("epoch {epoch}", { epoch: number(view.epoch) }), ...roles].map((text) => ({ text })) };
+  return { lines: [t("epoch {epoch}", { epoch: number(view.epoch) }), ...(view.open ? [t("not yet agreed")] : roles)].map((text) => ({ text })) };
 }

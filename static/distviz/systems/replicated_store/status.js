@@ -22,8 +22,12 @@ export function findings({ frame: { t_ns, nodes, cut, gauges }, run, store, serv
 /** The running replicas that act as primary. A deposed primary is harmless once its lease has expired, unless the planted bug
  *  makes it ignore the lease. */
 export function actingPrimaries(nodes, t_ns, config) {
-  const isFenced = ({ lease_ns }) => config?.faulty !== "missing_fence" && lease_ns > 0 && lease_ns < t_ns;
-  return nodes.filter(({ state, fields }) => state === "up" && fields.leading === true && !isFenced(fields));
+  return nodes.filter((node) => node.state === "up" && node.fields.leading === true && !isFenced(node, t_ns, config));
+}
+
+/** Whether a replica's lease has expired by its own clock, and it respects that. */
+export function isFenced({ fields: { lease_ns }, skew_ms = 0 }, t_ns, config) {
+  return config?.faulty !== "missing_fence" && lease_ns > 0 && lease_ns < t_ns + skew_ms * 1e6;
 }
 
 /** The members of `workload` that depend on the run; see stage/adapters.js. */

@@ -100,6 +100,6 @@ function waitLine(txn, fields, { deadlocked }) {
 }
 
 /** An acceptor of Paxos Commit. */
-export function acceptorCard() {
-  return { lines: [{ text: t("stores the votes") }] };
+export function acceptorCard({ state }) {
+  return { lines: state === "up" ? [{ text: t("stores the votes") }] : [] };
 }
