@@ -6,9 +6,10 @@ from itertools import groupby
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
-from simulator.reports.model import Mark
+from simulator.reports.model import Finding, Mark
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised, counted, listed, sentence
+from simulator.reports.stressors import stressors
 from simulator.reports.units import interval, number, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -48,6 +49,7 @@ EVENTS = {
     "deploy": N_("a deploy"),
     "add_server": N_("a server added"),
     "crash_at": N_("a crash point set on {target}"),
+    "unreached": N_("a crash point that was never reached set on {target}"),
     "restart": N_("{target} restarted"),
     "stand": N_("an election started by {target}"),
     "reset": N_("all connections of {target} closed"),
@@ -169,14 +171,16 @@ def conditions(result: Result) -> list[str]:
     if result.raw.get("guess_note"):
         found.append(N_("guessed values"))
     stopped = [] if result.stopped_ns is None else [Phrase(N_("the run stopped early at {time}"), time=time(result.stopped_ns))]
-    return [*map(Phrase, found), *stopped]
+    return [*map(Phrase, found), *(stressors(result) if result.is_load and result.actions else ()), *stopped]
 
 
-def main_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:
-    """Those that fit into a headline. If there are too many faults, the user's latest are named, or else one that lasts."""
+def main_assumptions(general: Sequence[str], faults: Sequence[Fault], worst: Finding | None = None) -> list[str]:
+    """Those that fit into a headline. Of too many faults: those that may have caused `worst`, the user's latest, or one that lasts."""
     if len(faults) <= MAX_IN_HEADLINE:
         return [*general, *(fault.text for fault in faults)]
-    named = [fault for fault in faults if fault.by_user][-MAX_IN_HEADLINE:] or lasting(faults)[:1]
+    suspects = _in_effect(faults, worst.from_ns or 0, worst.at_ns or 0) if worst and worst.severity.is_problem else []
+    latest = [fault for fault in faults if fault.by_user][-1 if suspects else -MAX_IN_HEADLINE :]
+    named = [fault for fault in faults if fault in (*suspects[-MAX_IN_HEADLINE:], *latest)] or lasting(faults)[:1]
     named = named or [next((fault for fault in faults if fault.kind in STATES), faults[0])]
     others = [fault.text for fault in faults if fault not in named]
     rest = [Phrase(N_("{count} other faults or changes"), count=number(len(others)))] if others[1:] else others
@@ -192,6 +196,13 @@ def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str
 def headline(assumptions: Sequence[str], claim: str) -> Phrase:
     """The sentence that makes `claim` under the assumptions."""
     return sentence(Phrase(N_("with {assumptions}, {claim}"), assumptions=listed(assumptions), claim=claim) if assumptions else claim)
+
+
+def _in_effect(faults: Sequence[Fault], from_ns: int, shown_ns: int) -> list[Fault]:
+    """The faults that held when a problem began. Its start may be that of a window, so else those that began before it showed."""
+    held = [fault for fault in faults if fault.kind in STATES and (fault.until_ns is None or fault.until_ns >= from_ns)]
+    first_ns = min((fault.action.at_ns for fault in held if fault.action.at_ns <= shown_ns), default=0)
+    return [fault for fault in held if fault.action.at_ns <= max(from_ns, first_ns)] if from_ns else []
 
 
 def _kind(action: Action) -> str:
@@ -223,6 +234,8 @@ def _as_it_happened(fault: Fault, result: Result) -> Fault:
             return replace(fault, kind="crash", action=replace(fault.action, at_ns=from_ns, params={}), until_ns=until_ns)
         if fault.kind == "pause" and from_ns < (fault.until_ns or result.end_ns) and not _has_nemesis(result):
             return replace(fault, until_ns=from_ns)
+    if fault.kind == "crash_at" and result.timeline:
+        return replace(fault, kind="unreached")
     return replace(fault, has_known_end=False) if _has_nemesis(result) else fault
 
 

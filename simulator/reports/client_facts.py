@@ -128,7 +128,7 @@ def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down:
         in_order = sorted(others, key=lambda other: other["from_ns"])
         also = N_("No {unit} succeeded from {start} to {end} either.")
         more = [Phrase(also, unit=units(result), **_period(result, other["from_ns"], other["until_ns"])) for other in in_order]
-        detail = joined(failed, "" if is_down else Phrase(N_("Later ones succeeded.")), *more)
+        detail = joined(failed, "" if is_down else Phrase(N_("Service resumed after that.")), *more)
     elif result.timeline and result.timeline["ok"][-1]:
         claim = Phrase(N_("no {unit} succeeded after {start}"), **values)
         is_untried = not result.totals.pending and stall["until_ns"] < result.end_ns - 2 * result.window_ns
@@ -219,6 +219,8 @@ def _label(result: Result, failed: int) -> Phrase:
 
 def _reasons(result: Result) -> str:
     """Why they failed. The outcomes of an architecture include those of attackers, and are then left out."""
+    if result.totals.unknown == 1 and not result.totals.failed:
+        return Phrase(N_("Its outcome is unknown: it may have taken effect."))
     if result.totals.unknown:
         forms = (
             N_("Of these, {count} has an unknown outcome: it may have taken effect."),

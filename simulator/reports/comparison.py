@@ -127,7 +127,7 @@ def comparison_report(results: Mapping[str, Result] | Lanes) -> Report:
     return Report(
         "comparison",
         Severity.WARNING if is_mixed else findings[0].severity,
-        assumptions.headline(assumptions.main_assumptions(general, faults), conclusion.claim),
+        assumptions.headline(assumptions.main_assumptions(general, faults, findings[0]), conclusion.claim),
         basis(lanes.results, [fact for facts in lanes.facts for fact in facts]),
         tuple(assumptions.all_assumptions(general, faults)),
         findings,

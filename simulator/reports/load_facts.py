@@ -225,10 +225,13 @@ def _still_queued(result: Result, queue: Queue, backlog: Backlog | None) -> Fact
     course: str = ""
     if backlog and _has_own_start(result, queue, backlog):
         course = Phrase(template, peak=number(peak), **interval(backlog["from_ns"], backlog["peak_ns"]))
+    is_draining = 2 * length < peak
+    still, fewer = N_("{held} still queued at {place} when the run ended"), N_("{claim}, down from {peak}")
+    claim = Phrase(still, held=_held(queue, length, True), place=_place(queue))
     return Fact(
         "backlog",
-        Severity.FAILURE if 2 * length >= peak else Severity.WARNING,
-        Phrase(N_("{held} still queued at {place} when the run ended"), held=_held(queue, length, True), place=_place(queue)),
+        Severity.WARNING if is_draining else Severity.FAILURE,
+        Phrase(fewer, claim=claim, peak=number(peak)) if is_draining else claim,
         queue_quantity(result, queue),
         Phrase(N_("a backlog of {held} at the end"), held=_held(queue, length)),
         LASTING * length,

@@ -21,6 +21,8 @@ from simulator.scenarios.mistake import Phrase, restored
 
 QUEUE_PROBLEMS = ("growing", "backlog", "overload")
 LESS_THAN_AN_OUTAGE = (*QUEUE_PROBLEMS, "lag", "stale_data", "no_metadata")
+REDUNDANCY = ("final_state", "passed_state")
+"""As warnings, these are about lost redundancy, which matters less than anything that clients noticed."""
 KEEPS_UP = N_("A system keeps up when none of its queues keeps growing.")
 IN_WARM_UP = N_("A fault began during the warm-up. Requests sent before {time} are not counted, even if they failed.")
 NO_TIMELINE = N_("An earlier version stored only this run's totals, so episodes such as an overload that passed are not reported.")
@@ -33,14 +35,15 @@ def run_report(result: Result) -> Report:
 
         return program_report(result)
     facts, faults, general = facts_of(result), assumptions.faults_of(result), assumptions.conditions(result)
-    main = assumptions.main_assumptions(general, faults)
+    findings = tuple(fact.finding([result]) for fact in facts)
+    main = assumptions.main_assumptions(general, faults, findings[0])
     return Report(
         "run",
         facts[0].severity,
         sentence(facts[0].title) if facts[0].title and not main else assumptions.headline(main, _claim(result, facts)),
         basis([result], facts),
         tuple(assumptions.all_assumptions(general, faults)),
-        tuple(fact.finding([result]) for fact in facts),
+        findings,
         tuple(run_tables(result)),
         warnings_of(result),
         f"{_outcome(result, facts)} {'holds' if facts[0].severity is Severity.OK else 'fails'}",
@@ -61,7 +64,8 @@ def facts_of(result: Result) -> list[Fact]:
     def order(fact: Fact) -> tuple[int, bool, bool]:
         """The headline names the user's faults, so what was over before them must not pass for their effect."""
         is_earlier = fact.severity is Severity.WARNING and fact.window is not None and (fact.at_ns or fact.window[1]) < acted_ns
-        return fact.severity.rank, is_earlier, is_down and fact.kind in LESS_THAN_AN_OUTAGE
+        is_minor = fact.severity is Severity.WARNING and fact.kind in REDUNDANCY
+        return fact.severity.rank, is_earlier, is_minor or (is_down and fact.kind in LESS_THAN_AN_OUTAGE)
 
     return sorted([*passed, *facts], key=order)
 
@@ -142,6 +146,8 @@ def _claim(result: Result, facts: Sequence[Fact]) -> str:
     claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
     if failed := _main_failures(result, facts):
         return clauses(claim, Phrase(N_("{units} failed"), units=units(result, int(failed.amount))))
+    if worst.kind == "blocked" and (outage := next((fact for fact in facts if fact.outcome == "lasting outage"), None)):
+        return clauses(claim, outage.claim)
     if worst.severity is Severity.WARNING and keeps_up(facts) and worst.kind != "bottleneck":
         return Phrase(N_("{claim}; otherwise the system keeps up"), claim=claim)
     return claim

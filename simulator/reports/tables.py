@@ -193,12 +193,9 @@ def _checks(result: Result) -> Iterator[Table]:
     def row(check: Property, at_ns: int | None, text: str, severity: Severity) -> Row:
         return Row(Phrase(check.sentence), (Cell(at_ns, Phrase(text, time=moment(at_ns)), severity=severity),))
 
-    def outcome(check: Property) -> Row:
-        if check.key in violated:
-            return row(check, violated[check.key], N_("violated at {time}"), Severity.VIOLATION)
-        return row(check, None, N_("holds"), Severity.OK)
-
-    rows = [outcome(check) for check in sorted(invariants(result), key=lambda check: check.key not in violated)]
+    checks = invariants(result)
+    rows = [row(check, violated[check.key], N_("violated at {time}"), Severity.VIOLATION) for check in checks if check.key in violated]
+    rows += [row(check, None, N_("holds"), Severity.OK) for check in checks if check.key not in violated]
     yield Table("invariants", Phrase(N_("Invariants")), (OUTCOME,), tuple(rows))
     rows = [
         row(check, None, N_("not reached"), Severity.NOTE)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from math import inf
+from statistics import mode
 
 from tests.reports.claims_text import PLACES, Checkers, Shown, require, seconds, series
 from tests.reports.claims_trace import Span, Trace, spans
@@ -119,6 +120,48 @@ def attackers(when: When) -> None:
     require(when.trace.document.config["attack"]["attackers"], "there are none")
 
 
+@assumption("garbage collection pauses")
+def collects_garbage(when: When) -> None:
+    """In the options."""
+    require(any(group.stops.every_s for group in when.trace.document.options.servers), "there are none")
+
+
+@assumption("bursty traffic")
+def bursts(when: When) -> None:
+    """In the options."""
+    require(when.trace.document.options.arrivals.law == "bursty", "it is not")
+
+
+@assumption("a load peak")
+def load_peak(when: When) -> None:
+    """More requests were sent in the next two seconds than in two at the mean rate of the quietest tenth of the run."""
+    sent, end_ns = when.trace.all_requests.sent, when.trace.end_ns
+    quietest = min(((part * end_ns / 10 <= sent) & (sent < (part + 1) * end_ns / 10)).sum() for part in range(10)) / (end_ns / 10)
+    rate = ((when.start.value <= sent) & (sent < when.start.value + 2e9)).sum() / 2e9
+    require(rate > 1.4 * quietest, f"{rate * 1e9} a second were sent then, and {quietest * 1e9} at least")
+
+
+@assumption("{NAME} at {P} speed")
+def slow_server(when: When, name: str, share: Shown) -> None:
+    """Of that of most servers, as the trace first shows them."""
+    speeds = _speeds(when.trace)
+    require(share.fits(speeds[name] / mode(speeds.values())), f"the speeds are {speeds}")
+
+
+@assumption("{N} slow servers")
+def slow_servers(when: When, count: int) -> None:
+    """Slower than most."""
+    speeds = [*_speeds(when.trace).values()]
+    require(count == sum(speed < mode(speeds) for speed in speeds), f"the speeds are {speeds}")
+
+
+@assumption("a crash point that was never reached set on {NAME}")
+def unreached(when: When, node: str) -> None:
+    """The node did not crash afterwards."""
+    when.actions("crash_at", node)
+    require(all(start < when.start.high for start, _stop in when.trace.while_node(node, _is_down)), "it crashed later")
+
+
 @assumption("random faults")
 def nemesis(when: When) -> None:
     """The nemesis is on."""
@@ -224,6 +267,10 @@ def paused(when: When, nodes: str) -> None:
 def draining(when: When, nodes: str) -> None:
     """By its state."""
     _require_nodes(when, nodes, lambda node: when.trace.while_node(node, lambda row: row["state"] == "draining"))
+
+
+def _speeds(trace: Trace) -> dict[str, float]:
+    return {server["id"]: server["speed"] for server in trace.segments[0].keyframe["servers"]}
 
 
 def _is_down(row: dict) -> bool:

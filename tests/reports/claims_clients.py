@@ -120,7 +120,8 @@ def reasons(reading: Reading, text: str) -> None:
 
 
 @claim("Of these, {N} ha(?:s|ve) an unknown outcome: (?:it|they) may have taken effect")
-def unknown(reading: Reading, count: int) -> None:
+@claim("Its outcome is unknown: it may have taken effect")
+def unknown(reading: Reading, count: int = 1) -> None:
     """Jepsen's `info`."""
     actual = len(reading.trace.requests.having("info"))
     require(count == actual, f"{actual} are unknown")
@@ -168,7 +169,7 @@ def failed_meanwhile(reading: Reading, count: int) -> None:
     require(least <= count <= most, f"{least} to {most} did")
 
 
-@claim("Later ones succeeded")
+@claim("Service resumed after that")
 def resumed(reading: Reading) -> None:
     """Something succeeded at the end of the period."""
     stop, trace = reading.period[1], reading.trace

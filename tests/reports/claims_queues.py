@@ -85,11 +85,13 @@ def final_length(reading: Reading, count: int) -> None:
     require(count == reading.levels.final, f"{reading.levels.final} were queued at {reading.place}")
 
 
-@claim(f"{{N}} {ITEMS} (?:was|were) still queued at {{TEXT}} when the run ended")
-def still_queued(reading: Reading, count: int, place: str) -> None:
-    """The last sample."""
-    _queue(reading, place)
+@claim(f"{{N}} {ITEMS} (?:was|were) still queued at {{TEXT}} when the run ended(?:, down from {{N}})?")
+def still_queued(reading: Reading, count: int, place: str, earlier: int | None) -> None:
+    """The last sample, and the highest since the queue was last empty."""
+    queue = _queue(reading, place)
     final_length(reading, count)
+    most = queue.between(queue.t[queue.last == 0].max(initial=0), inf).max()
+    require(earlier is None or count < earlier == most, f"the peak was {most}")
 
 
 @claim("The backlog began at {T}")

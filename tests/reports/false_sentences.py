@@ -22,6 +22,7 @@ RUNS = {
         GROWTH + "At the peak, at 50 s, 641 requests were queued at the load balancer and its servers",
         "The queue at server-9 grows by about 7 a second. Serving them would take about 1 s",
         "3 requests were still queued at server-9 when the run ended",
+        "641 requests were still queued at the load balancer and its servers when the run ended, down from 5,000",
         "At 10 s, 641 requests were queued at server-9",
         "server-0 was overloaded from 10 s to 20 s",
         "A backlog built up at server-0 at 10 s and was still there when it crashed, by 20 s",
@@ -45,7 +46,7 @@ RUNS = {
         OUTAGE + "In that time, 7 requests failed or timed out",
         OUTAGE + "Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts",
         OUTAGE + "Service had not resumed when the run ended",
-        "No request succeeded from 6.71 s to 8 s. Later ones succeeded",
+        "No request succeeded from 6.71 s to 8 s. Service resumed after that",
         "100 % of the failures are calls to web that reached no running instance or were lost in a crash",
         "100 % of the failures are timeouts while waiting for nobody",
         "web would saturate first, with a mean utilisation of 90 %",
@@ -115,6 +116,11 @@ RUNS = {
 ASSUMPTIONS = {
     "load_balancer": [
         "A planted bug",
+        "Garbage collection pauses",
+        "Bursty traffic",
+        "A load peak at 10 s",
+        "server-9 at 50 % speed",
+        "2 slow servers",
         "“Resize” on server-3 at 30 s",
         "server-7 paused from 44.3 s to 50 s",
         "server-7 draining from 44.3 s",
@@ -129,7 +135,7 @@ ASSUMPTIONS = {
         "A slow disk on server-0 from 6 s",
         "server-0 slowed down from 7.03 s",
     ],
-    "paxos": ["A network partition from 0 s to 1 s"],
+    "paxos": ["A network partition from 0 s to 1 s", "A crash point that was never reached set on acceptor-0 at 1 s"],
     "sharded_files": ["Rack 1 down from 2 s to 50 s"],
 }
 

@@ -33,7 +33,7 @@ def kinds(result) -> list[str]:
 def test_requests_lost_to_a_crash_are_not_an_overload():
     lanes = {"Round robin": {"strategy.name": "round_robin"}, "Peak EWMA": {"strategy.name": "peak_ewma"}}
     comparison = distviz.compare("one-slow-server", lanes, actions=CRASH)
-    assert comparison.verdict == "With server-2 down from 19.5 s, Peak EWMA keeps up and Round robin does not."
+    assert comparison.verdict == "With server-9 at 20 % speed and server-2 down from 19.5 s, Peak EWMA keeps up and Round robin does not."
     assert kinds(comparison) == ["growing", "crash_losses", "distribution"]
     assert comparison["Peak EWMA"].summary["service"].startswith("Error limit exceeded: 8 of")
     totals = comparison.report.table("totals")
@@ -78,6 +78,14 @@ def test_a_fault_is_not_blamed_for_a_queue_that_grew_before_it():
     run = distviz.simulate("one-slow-server", {"strategy.name": "round_robin"}, actions=CRASH)
     assert "before the first fault or change" in run.report.findings[0].detail
     assert "before the first" not in distviz.simulate("one-slow-server", {"strategy.name": "round_robin"}).report.findings[0].detail
+
+
+def test_the_headline_names_the_faults_that_held_when_the_worst_problem_began():
+    times_s = {"node-0": 2, "node-1": 2, "node-2": 2, "node-3": 7, "node-4": 8, "client-0": 9}
+    actions = [Action(at_s * S, "crash", node) for node, at_s in times_s.items()]
+    document = distviz.load_scenario({"format": "distviz-scenario/1", "system": "raft", "duration_s": 10, "config": {}}).document
+    headline = run_report(record(document, 1, actions).result()).headline
+    assert headline.startswith("With node-0, node-1 and node-2 down from 2 s, client-0 down from 9 s and 2 other faults or changes, ")
 
 
 def test_a_missing_name_node_is_reported_although_no_client_needs_it():
