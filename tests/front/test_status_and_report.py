@@ -31,7 +31,9 @@ SUPPORT = {
     "Job failed": {"job"},
 }
 """For a red status, the kinds of finding of which the report must have one. Any problem supports the other red ones."""
-COORDINATION = re.compile(r"Outage: (there is no leader|no quorum|the leader, \S+ cannot reach a quorum|no master is active)")
+COORDINATION = re.compile(
+    r"Outage: (there is no leader|no quorum|the leader, \S+ (cannot reach a quorum|is not responding)|no master is active)"
+)
 """These are about the servers. The report has a finding only if clients noticed, or if the run ends that way."""
 
 

@@ -39,6 +39,7 @@ function led(leaders, able, protocol) {
     const fact = able.length === 1 ? t("{names} each claim to be leader, but only {leader} can reach a quorum", { names, leader: able[0].id }) : t("{names} each claim to be leader", { names });
     return finding(able.length ? DEGRADED : OUTAGE, fact, able.length ? { label: leaders.length === 2 ? t("Two leaders") : t("Multiple leaders") } : {});
   }
+  if (leaders[0].state === "paused") return finding(OUTAGE, t("the leader, {leader}, is not responding", { leader }));
   return able.length ? finding(HEALTHY, t("{leader} is the leader", { leader }), { leader }) : finding(OUTAGE, t("the leader, {leader}, cannot reach a quorum", { leader }));
 }
 

@@ -149,7 +149,7 @@ export function headline({ nodes, gauges }) {
     { key: "round", title: t("round"), value: t("{done} of {all}", { done: number(roundShown(federation)), all: number(held.rounds) }) },
     { key: "traffic", title: t("sent"), value: Number.isFinite(gauges.traffic) ? trafficText(gauges.traffic) : t("unknown") },
     held.epsilon > 0 && { key: "epsilon", title: t("privacy budget used"), value: `ε ${three(held.epsilon)}` },
-    some("poisoning", t("poisoning clients"), clients.filter(({ poisoning }) => poisoning).length, "bad"),
+    some("poisoning", t("poisoning clients"), clients.filter(({ poisoning, node }) => poisoning && node.state === "up").length, "bad"),
     some("late", t("late clients"), countOf(federation, "late"), "warn"),
     some("dropped", t("dropped out"), countOf(federation, "dropped"), "warn"),
   ].filter(Boolean);
