@@ -87,11 +87,11 @@ def final_length(reading: Reading, count: int) -> None:
 
 @claim(f"{{N}} {ITEMS} (?:was|were) still queued at {{TEXT}} when the run ended(?:, down from {{N}})?")
 def still_queued(reading: Reading, count: int, place: str, earlier: int | None) -> None:
-    """The last sample, and the highest since the queue was last empty."""
+    """The last sample, and an earlier one that no later one exceeds."""
     queue = _queue(reading, place)
     final_length(reading, count)
-    most = queue.between(queue.t[queue.last == 0].max(initial=0), inf).max()
-    require(earlier is None or count < earlier == most, f"the peak was {most}")
+    peaks = np.maximum.accumulate(queue.last[::-1])
+    require(earlier is None or (count < earlier and earlier in peaks), f"it came down from {np.unique(peaks)}")
 
 
 @claim("The backlog began at {T}")

@@ -81,11 +81,11 @@ def test_a_fault_is_not_blamed_for_a_queue_that_grew_before_it():
 
 
 def test_the_headline_names_the_faults_that_held_when_the_worst_problem_began():
-    times_s = {"node-0": 2, "node-1": 2, "node-2": 2, "node-3": 7, "node-4": 8, "client-0": 9}
+    times_s = {"server-0": 2, "server-1": 2, "server-2": 2, "server-3": 7, "server-4": 8, "client-0": 9}
     actions = [Action(at_s * S, "crash", node) for node, at_s in times_s.items()]
     document = distviz.load_scenario({"format": "distviz-scenario/1", "system": "raft", "duration_s": 10, "config": {}}).document
     headline = run_report(record(document, 1, actions).result()).headline
-    assert headline.startswith("With node-0, node-1 and node-2 down from 2 s, client-0 down from 9 s and 2 other faults or changes, ")
+    assert headline.startswith("With server-0, server-1 and server-2 down from 2 s, client-0 down from 9 s and 2 other faults or changes, ")
 
 
 def test_a_missing_name_node_is_reported_although_no_client_needs_it():
