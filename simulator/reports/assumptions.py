@@ -49,7 +49,7 @@ EVENTS = {
     "deploy": N_("a deploy"),
     "add_server": N_("a server added"),
     "crash_at": N_("a crash point set on {target}"),
-    "unreached": N_("a crash point that was never reached set on {target}"),
+    "unreached": N_("an unreached crash point set on {target}"),
     "restart": N_("{target} restarted"),
     "stand": N_("an election started by {target}"),
     "reset": N_("all connections of {target} closed"),
@@ -171,7 +171,7 @@ def conditions(result: Result) -> list[str]:
     if result.raw.get("guess_note"):
         found.append(N_("guessed values"))
     stopped = [] if result.stopped_ns is None else [Phrase(N_("the run stopped early at {time}"), time=time(result.stopped_ns))]
-    return [*map(Phrase, found), *(stressors(result) if result.is_load and result.actions else ()), *stopped]
+    return [*map(Phrase, found), *(stressors(result) if result.is_load else ()), *stopped]
 
 
 def main_assumptions(general: Sequence[str], faults: Sequence[Fault], worst: Finding | None = None) -> list[str]:

@@ -47,7 +47,7 @@ NOUN_OF_SYSTEM = {
     "two_phase_commit": "transaction",
 }
 ANOMALIES = {
-    "lost": (Severity.FAILURE, N_("Lost writes"), (N_("{count} lost write"), N_("{count} lost writes"))),
+    "lost": (Severity.FAILURE, N_("Lost writes"), (N_("at least {count} lost write"), N_("at least {count} lost writes"))),
     "duplicated": (Severity.FAILURE, N_("Duplicated writes"), (N_("{count} duplicated write"), N_("{count} duplicated writes"))),
     "stale": (Severity.WARNING, N_("Stale reads"), (N_("{count} stale read"), N_("{count} stale reads"))),
 }
@@ -69,8 +69,9 @@ def client_facts(result: Result) -> Iterator[Fact]:
     stalls = _stalls(result)
     is_down = any(not stall["ended"] for stall in stalls)
     passed = [stall for stall in stalls if stall["ended"]]
-    yield from (_outage(result, stall) for stall in stalls if not stall["ended"])
-    if passed and stalls[0] in passed:
+    is_longest_over = bool(passed) and stalls[0] in passed
+    yield from (_outage(result, stall, () if is_longest_over else passed) for stall in stalls if not stall["ended"])
+    if is_longest_over:
         yield _outage(result, passed[0], passed[1:], is_down)
     if failed := int(quantities.failures([result]).value(result) or 0):
         yield _crash_losses(result, failed) or _failures(result, failed, is_down)
@@ -116,25 +117,24 @@ def _period(result: Result, from_ns: int, until_ns: int) -> dict[str, str]:
 
 
 def _outage(result: Result, stall: Stall, others: Sequence[Stall] = (), is_down: bool = False) -> Fact:
-    """others: shorter outages that also ended. is_down: a later one did not."""
+    """others: shorter outages that ended. is_down: a later one did not."""
     from_ns, until_ns = stall["from_ns"], stall["until_ns"] if stall["ended"] else result.end_ns
     if (last_ok_ns := stall.get("last_ok_ns")) and (not stall["ended"] or from_ns - last_ok_ns <= BRIEFLY_IDLE * (until_ns - from_ns)):
         from_ns = last_ok_ns
     values = {"unit": units(result), **_period(result, from_ns, until_ns)}
     exactly, about = N_("In that time, {units} failed or timed out."), N_("In that time, about {units} failed or timed out.")
     failed = Phrase(about if result.is_load else exactly, units=units(result, stall["failed"])) if stall["failed"] else ""
+    in_order, also = sorted(others, key=lambda other: other["from_ns"]), N_("No {unit} succeeded from {start} to {end} either.")
+    more = [Phrase(also, unit=units(result), **_period(result, other["from_ns"], other["until_ns"])) for other in in_order]
     if stall["ended"]:
         claim = Phrase(N_("no {unit} succeeded from {start} to {end}"), **values)
-        in_order = sorted(others, key=lambda other: other["from_ns"])
-        also = N_("No {unit} succeeded from {start} to {end} either.")
-        more = [Phrase(also, unit=units(result), **_period(result, other["from_ns"], other["until_ns"])) for other in in_order]
         detail = joined(failed, "" if is_down else Phrase(N_("Service resumed after that.")), *more)
     elif result.timeline and result.timeline["ok"][-1]:
         claim = Phrase(N_("no {unit} succeeded after {start}"), **values)
         is_untried = not result.totals.pending and stall["until_ns"] < result.end_ns - 2 * result.window_ns
         untried = N_("None was sent after {time}, so the run does not show whether service resumed.")
         end = Phrase(untried, time=time(stall["until_ns"])) if is_untried else Phrase(N_("Service had not resumed when the run ended."))
-        detail = joined(failed, end)
+        detail = joined(failed, end, *more)
     else:
         claim, detail = Phrase(N_("no {unit} succeeded"), **values), ""
     is_brief = stall["ended"] and not result.is_load and until_ns - from_ns < LONG_OUTAGE * result.end_ns
@@ -214,6 +214,8 @@ def _severity(result: Result, failed: int) -> Severity:
 def _label(result: Result, failed: int) -> Phrase:
     if result.is_load:
         return counted(failed, (N_("{count} failed request"), N_("{count} failed requests")))
+    if result.totals.unknown:
+        return counted(failed, (N_("{count} failed or timed-out operation"), N_("{count} failed or timed-out operations")))
     return counted(failed, (N_("{count} failed operation"), N_("{count} failed operations")))
 
 

@@ -130,7 +130,7 @@ def _began_earlier(result: Result, queue: Queue) -> str:
     """The headline names the faults, which must not pass for the cause of a queue that was growing already."""
     began_ns = next((backlog["from_ns"] for backlog in queue["backlogs"] if backlog["until_ns"] is None), result.end_ns)
     is_earlier = result.actions and began_ns + result.window_ns < result.actions[0].at_ns
-    return Phrase(N_("The backlog began at {start}, before the first fault or change."), start=time(began_ns)) if is_earlier else ""
+    return Phrase(N_("The backlog began at {start}, before the first action."), start=time(began_ns)) if is_earlier else ""
 
 
 def _what_is_counted(result: Result, queue: Queue, final_length: int = 0) -> str:

@@ -141,13 +141,15 @@ def _outcome(result: Result, facts: Sequence[Fact]) -> str:
 
 
 def _claim(result: Result, facts: Sequence[Fact]) -> str:
-    """The worst fact, with its failures, or with the reassurance that a minor problem allows."""
+    """The worst fact, with its failures or the outages around it, or with the reassurance that a minor problem allows."""
     worst = facts[0]
     claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
     if failed := _main_failures(result, facts):
         return clauses(claim, Phrase(N_("{units} failed"), units=units(result, int(failed.amount))))
-    if worst.kind == "blocked" and (outage := next((fact for fact in facts if fact.outcome == "lasting outage"), None)):
-        return clauses(claim, outage.claim)
+    outages = [fact for fact in facts if fact.kind == "outage" and fact.severity is Severity.FAILURE]
+    if worst.kind in ("blocked", "outage") and any(not fact.evidence["ended"] for fact in outages):
+        shown = [worst, *outages] if worst.kind == "blocked" else outages
+        return clauses(*(fact.claim for fact in shown))
     if worst.severity is Severity.WARNING and keeps_up(facts) and worst.kind != "bottleneck":
         return Phrase(N_("{claim}; otherwise the system keeps up"), claim=claim)
     return claim

@@ -54,7 +54,7 @@ def _unanswered(result: Result) -> Iterator[Fact]:
         claim, count = Phrase(N_("the run ended with {units} left unanswered"), units=units(result, overdue)), overdue
     else:
         return
-    detail = Phrase(N_("They count as unsuccessful."))
+    detail = Phrase(N_("The totals do not count them as failed."))
     label = Phrase(N_("{count} unanswered at the end"), count=number(count))
     yield Fact("overdue", Severity.FAILURE, claim, quantities.successes(True), label, count, detail, {"count": count})
 

@@ -7,7 +7,8 @@ from typing import TypedDict, cast
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.reports.result import Result
-from simulator.reports.units import number, percent, time
+from simulator.reports.sentences import counted
+from simulator.reports.units import time
 from simulator.scenarios.mistake import Phrase
 
 SLOW, PEAK = 0.5, 1.5
@@ -23,12 +24,15 @@ class Group(TypedDict):
 
 
 def stressors(result: Result) -> Iterator[Phrase]:
-    """Noun phrases for a headline that names faults, which would otherwise pass for the cause of everything."""
+    """Noun phrases for the headline, in which a fault would otherwise pass for the cause of everything."""
     if result.document.system != "load_balancer":
         return
     options = result.document.options.model_dump(include={"servers", "arrivals"})
     groups, arrivals = cast(list[Group], options["servers"]), options["arrivals"]
-    yield from _slow_servers([group["speed"] for group in groups for _server in range(group["count"])])
+    speeds = [group["speed"] for group in groups for _server in range(group["count"])]
+    limit = SLOW * median_high(speeds)
+    if slow := sum(speed <= limit for speed in speeds):
+        yield counted(slow, (N_("a slow server"), N_("{count} slow servers")))
     if any(group["stops"]["every_s"] for group in groups):
         yield Phrase(N_("garbage collection pauses"))
     if arrivals["law"] == "bursty":
@@ -37,12 +41,3 @@ def stressors(result: Result) -> Iterator[Phrase]:
         at_s, rate = max(arrivals["points"], key=lambda point: point[1])
         if 0 < at_s * S < result.end_ns and rate >= PEAK * min(rate for _at_s, rate in arrivals["points"]):
             yield Phrase(N_("a load peak at {time}"), time=time(at_s * S))
-
-
-def _slow_servers(speeds: list[float]) -> Iterator[Phrase]:
-    usual = median_high(speeds)
-    slow = [index for index, speed in enumerate(speeds) if speed <= SLOW * usual]
-    if slow[1:]:
-        yield Phrase(N_("{count} slow servers"), count=number(len(slow)))
-    elif slow:
-        yield Phrase(N_("{server} at {share} speed"), server=f"server-{slow[0]}", share=percent(speeds[slow[0]] / usual, 0))

@@ -233,7 +233,8 @@ def _consumer_lag(result: Result) -> Iterator[Fact]:
         first_ns, last_ns, peak_ns, peak_s = period
         claim = Phrase(N_("consumers were {age} behind at {time}"), age=time(peak_s * S), time=time(peak_ns))
         label = Phrase(N_("a peak consumer lag of at least {age}"), age=time(peak_s * S))
-        detail = Phrase(N_("That is the age of the oldest unprocessed record. The run ended with {records}."), records=records)
+        template = N_("That is the age of the oldest unprocessed record. The run ended with {records} below the high watermark.")
+        detail = Phrase(template, records=records)
         yield Fact("lag", WARNING, claim, quantity, label, peak_s, detail, {"age_s": peak_s, "ended": True}, (first_ns, last_ns), peak_ns)
 
 
@@ -291,7 +292,7 @@ def _learning(result: Result) -> Iterator[Fact]:
         label = counted(planned - rounds, (N_("{count} unfinished round"), N_("{count} unfinished rounds")))
         yield Fact("rounds", WARNING, claim, quantities.successes(False), label, planned - rounds, evidence={"rounds": rounds})
     if accuracy > LEARNED and worst is not None and worst < BLIND * accuracy:
-        label = Phrase(N_("only {share} accuracy on one digit"), share=percent(worst))
+        label = Phrase(N_("an accuracy of {share} on one digit"), share=percent(worst))
         claim, quantity = Phrase(N_("the run ended with {what}"), what=label), _quantity(result, "worst_label", "worst_label")
         yield Fact("weak_digit", WARNING, claim, quantity, label, 1 - worst, evidence={"accuracy": worst})
 

@@ -226,7 +226,7 @@ def _parts(result: Result) -> Iterator[Table]:
         N_("Server"),
         columns.SERVERS,
         rows("servers"),
-        N_("Counts include every attempt. A paused server counts as busy."),
+        N_("Counts include every attempt. A request in service keeps its slot busy during a pause."),
     )
     hours = result.summary.get("span_s", 0) / 3600
     components = [

@@ -141,21 +141,14 @@ def load_peak(when: When) -> None:
     require(rate > 1.4 * quietest, f"{rate * 1e9} a second were sent then, and {quietest * 1e9} at least")
 
 
-@assumption("{NAME} at {P} speed")
-def slow_server(when: When, name: str, share: Shown) -> None:
-    """Of that of most servers, as the trace first shows them."""
-    speeds = _speeds(when.trace)
-    require(share.fits(speeds[name] / mode(speeds.values())), f"the speeds are {speeds}")
-
-
-@assumption("{N} slow servers")
-def slow_servers(when: When, count: int) -> None:
-    """Slower than most."""
-    speeds = [*_speeds(when.trace).values()]
+@assumption("{N} slow servers", "a slow server")
+def slow_servers(when: When, count: int = 1) -> None:
+    """Slower than most, as the trace first shows them."""
+    speeds = [server["speed"] for server in when.trace.segments[0].keyframe["servers"]]
     require(count == sum(speed < mode(speeds) for speed in speeds), f"the speeds are {speeds}")
 
 
-@assumption("a crash point that was never reached set on {NAME}")
+@assumption("an unreached crash point set on {NAME}")
 def unreached(when: When, node: str) -> None:
     """The node did not crash afterwards."""
     when.actions("crash_at", node)
@@ -267,10 +260,6 @@ def paused(when: When, nodes: str) -> None:
 def draining(when: When, nodes: str) -> None:
     """By its state."""
     _require_nodes(when, nodes, lambda node: when.trace.while_node(node, lambda row: row["state"] == "draining"))
-
-
-def _speeds(trace: Trace) -> dict[str, float]:
-    return {server["id"]: server["speed"] for server in trace.segments[0].keyframe["servers"]}
 
 
 def _is_down(row: dict) -> bool:

@@ -86,7 +86,7 @@ def _age(gauge: str) -> Measure:
     return lambda trace: (trace.gauge(gauge).peak * S - trace.window_ns, trace.gauge(gauge).peak * S)
 
 
-@has("{N} failed {OPS}")
+@has("{N} failed (?:or timed-out )?{OPS}")
 def _failed(_context: None, count: int) -> Problem:
     return Problem(_exactly(lambda trace: len(trace.requests.failed)), Shown(count, 0))
 

@@ -100,7 +100,7 @@ def backlog_began(reading: Reading, start: Shown) -> None:
     _require_backlog(reading, start, None)
 
 
-@claim("The backlog began at {T}, before the first fault or change")
+@claim("The backlog began at {T}, before the first action")
 def backlog_began_earlier(reading: Reading, start: Shown) -> None:
     """By the trace's actions. An autoscaler's are neither."""
     backlog_began(reading, start)

@@ -202,7 +202,7 @@ def guessing(reading: Reading) -> None:
     require(reading.trace.gauge("accuracy").final < 0.2, "it is twice as good as guessing")
 
 
-@claim("the run ended with only {P} accuracy on one digit")
+@claim("the run ended with an accuracy of {P} on one digit")
 def weak_digit(reading: Reading, share: Shown) -> None:
     """By the server's learning curve."""
     actual = min([row["value"] for row in reading.trace.field("curve") if row["value"]][-1][-1]["by_label"])
@@ -241,7 +241,9 @@ def final_lag(reading: Reading, age: Shown) -> None:
     require(age.fits(actual), f"it was {seconds(actual)}")
 
 
-@claim("That is the age of the oldest of {N} unprocessed records?", "The run ended with {N} unprocessed records?")
+@claim(
+    "That is the age of the oldest of {N} unprocessed records?", "The run ended with {N} unprocessed records?(?: below the high watermark)?"
+)
 def unprocessed(reading: Reading, count: int) -> None:
     """By the gauge."""
     require(count == reading.trace.gauge("lag").final, f"there are {reading.trace.gauge('lag').final}")
@@ -251,7 +253,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "A system keeps up when none of its queues keeps growing",
     "Only a longer run can show when it drains, if ever",
     "That is the age of the oldest unprocessed record",
-    "They count as unsuccessful",
+    "The totals do not count them as failed",
     "That includes messages that are still waiting to be accepted",
     "It includes calls that are lost or delayed on the way",
     "A queue counts every call, including retries, abandoned calls and those that the totals leave out",

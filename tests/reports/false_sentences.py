@@ -16,7 +16,7 @@ RUNS = {
         GROWTH + "At the end, 640 requests were queued",
         GROWTH + "Unstable: the offered load is 500 % of the servers' capacity, so the queues grow for as long as the load lasts",
         GROWTH + "The backlog began at 55 s",
-        GROWTH + "The backlog began at 55 s, before the first fault or change",
+        GROWTH + "The backlog began at 55 s, before the first action",
         GROWTH + "There was another backlog from 1 s to 3 s",
         GROWTH + "Its sampled peak was 300, at 50 s",
         GROWTH + "At the peak, at 50 s, 641 requests were queued at the load balancer and its servers",
@@ -71,7 +71,7 @@ RUNS = {
         "Accuracy fell from 89.6 % to 49.6 %",
         "That is close to random guessing",
         "Only 7 of 9 rounds finished",
-        "The run ended with only 0 % accuracy on one digit",
+        "The run ended with an accuracy of 0 % on one digit",
     ],
     "map_reduce": [
         "The job completed in 24 s",
@@ -119,7 +119,6 @@ ASSUMPTIONS = {
         "Garbage collection pauses",
         "Bursty traffic",
         "A load peak at 10 s",
-        "server-9 at 50 % speed",
         "2 slow servers",
         "“Resize” on server-3 at 30 s",
         "server-7 paused from 44.3 s to 50 s",
@@ -135,7 +134,7 @@ ASSUMPTIONS = {
         "A slow disk on server-0 from 6 s",
         "server-0 slowed down from 7.03 s",
     ],
-    "paxos": ["A network partition from 0 s to 1 s", "A crash point that was never reached set on acceptor-0 at 1 s"],
+    "paxos": ["A network partition from 0 s to 1 s", "An unreached crash point set on acceptor-0 at 1 s"],
     "sharded_files": ["Rack 1 down from 2 s to 50 s"],
 }
 

@@ -33,7 +33,7 @@ def kinds(result) -> list[str]:
 def test_requests_lost_to_a_crash_are_not_an_overload():
     lanes = {"Round robin": {"strategy.name": "round_robin"}, "Peak EWMA": {"strategy.name": "peak_ewma"}}
     comparison = distviz.compare("one-slow-server", lanes, actions=CRASH)
-    assert comparison.verdict == "With server-9 at 20 % speed and server-2 down from 19.5 s, Peak EWMA keeps up and Round robin does not."
+    assert comparison.verdict == "With a slow server and server-2 down from 19.5 s, Peak EWMA keeps up and Round robin does not."
     assert kinds(comparison) == ["growing", "crash_losses", "distribution"]
     assert comparison["Peak EWMA"].summary["service"].startswith("Error limit exceeded: 8 of")
     totals = comparison.report.table("totals")
@@ -76,7 +76,7 @@ def test_an_overload_that_has_passed_is_named_with_its_time():
 
 def test_a_fault_is_not_blamed_for_a_queue_that_grew_before_it():
     run = distviz.simulate("one-slow-server", {"strategy.name": "round_robin"}, actions=CRASH)
-    assert "before the first fault or change" in run.report.findings[0].detail
+    assert "before the first action" in run.report.findings[0].detail
     assert "before the first" not in distviz.simulate("one-slow-server", {"strategy.name": "round_robin"}).report.findings[0].detail
 
 

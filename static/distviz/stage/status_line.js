@@ -75,6 +75,6 @@ export function comparisonStatus(lanes, t_ns, desk) {
   const others = states.filter(({ words }) => words !== worst.words);
   const rest = [...new Set(others.map(({ label }) => label))].map((label) =>
     t("{label} in {lanes}.", { label, lanes: quoted(where((state) => others.includes(state) && state.label === label)) }));
-  const first = t("{label} in {lanes}: {facts}.", { ...worst, lanes: others.length ? quoted(where((state) => !others.includes(state))) : t("all runs") });
+  const first = t("{label} in {lanes}: {facts}.", { ...worst, lanes: others.length ? quoted(where((state) => !others.includes(state))) : t("all lanes") });
   return { tone: worst.tone, words: first, more: sentences(...rest, figures) };
 }

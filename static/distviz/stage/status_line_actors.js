@@ -65,8 +65,8 @@ function lastAnomaly({ summary }, t_ns, duration_ns) {
   const values = { time: moment(last.at_ns, duration_ns) };
   const [level, label, fact] = {
     stale: [DEGRADED, t("Stale read"), t("a read at {time} returned an overwritten value", values)],
-    lost: [FAILED, t("Lost write"), t("a write acknowledged at {time} was lost", values)],
-    duplicated: [FAILED, t("Duplicated write"), t("a write acknowledged at {time} reappeared after a newer write", values)],
+    lost: [FAILED, t("Lost write"), t("a write acknowledged at {time} is lost by the end of the run", values)],
+    duplicated: [FAILED, t("Duplicated write"), t("a write acknowledged at {time} later reappears after a newer write", values)],
   }[last.kind];
   return finding(level, fact, { label, next: { title: t("Show"), run: (desk) => openFlag(desk, last) } });
 }

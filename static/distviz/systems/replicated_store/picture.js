@@ -42,7 +42,8 @@ export class Picture extends ProtocolPicture {
     const client = clientCards(store, t_ns, words);
     const { replication = {}, replicas } = store.config ?? {};
     const primaries = actingPrimaries(nodes, t_ns, store.config);
-    const ordered = primaries.length < 2; // in a split brain, the write that will be discarded may be the latest
+    // With a split brain, logical clocks or a skewed clock, the write that will be discarded may be the latest.
+    const ordered = primaries.length < 2 && replication.name !== "causal" && !(replication.name === "dynamo" && nodes.some(({ skew_ms }) => skew_ms));
     if (this.known !== nodes || this.ordered !== ordered) {
       Object.assign(this, { known: nodes, ordered, keys: replicaKeys(nodes, !(replication.n < replicas), ordered) });
     }

@@ -7,7 +7,7 @@ import { TONES, durationText, emphasised, errorTone, failedText, known, perSecon
 
 /** `attacked`: whether the diagram has attackers, whose traffic does not count. */
 export function drawGoodput(pen, box, { goodput, window_ns }, attacked) {
-  const { share = null, offered, served, failed, p99_ms, reasons = [] } = goodput ?? {};
+  const { share = null, served, failed, p99_ms, reasons = [] } = goodput ?? {};
   const title = attacked ? t("Goodput of real users") : t("Goodput");
   const colour = !known(share) ? "ink3" : share > 0.99 ? "ok" : TONES[share < 0.9 ? "bad" : errorTone(1 - share)].text;
   const segments = known(share) ? [[share, "ok"]] : [];
@@ -25,9 +25,7 @@ export function drawGoodput(pen, box, { goodput, window_ns }, attacked) {
     }
     pen.text(title, 14, 23, { size: 13, bold: true, colour: "ink", width: width - 28 });
     const used = pen.text(shareText(share), 14, 58, { size: 30, bold: true, colour, width: 112, least: 22 });
-    pen.spans(counts, width - 14, 42, { align: "right", width: width - 34 - used });
-    const rest = offered > 0 ? t("{rate} req/s fail", { rate: rateText(failed) }) : "";
-    pen.text(rest, width - 14, 58, { align: "right", width: width - 34 - used });
+    pen.spans(counts, width - 14, 58, { align: "right", width: width - 34 - used });
     pen.bar({ x: 14, y: 70, width: width - 28, height: 10 }, segments, { radius: 2 });
     if (recent) pen.text(t("All rates, % and p99: last {time}", recent), 14, 117, { width: width - 28 });
     const failing = failed > 0 ? pen.text(failureText(reasons, failed), width - 14, 99, { bold: true, colour: "failed", align: "right", width: 156 }) : 0;
