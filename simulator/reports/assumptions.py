@@ -47,7 +47,6 @@ EVENTS = {
     "delay": N_("a message delayed"),
     "flush": N_("the caches flushed"),
     "deploy": N_("a deploy"),
-    "add_server": N_("a server added"),
     "crash_at": N_("a crash point set on {target}"),
     "unreached": N_("an unreached crash point set on {target}"),
     "restart": N_("{target} restarted"),
@@ -57,9 +56,12 @@ EVENTS = {
     "move": N_("{target} moved to another site"),
     "roll_out": N_("an update rolled out"),
     "corrupt": N_("an attempt to corrupt a replica on {target}"),
-    "add_consumer": N_("a consumer added"),
-    "add_producer": N_("a producer added"),
-    **dict.fromkeys(("add_worker", "add_data_node"), N_("a node added")),
+}
+ADDITIONS = {
+    "add_server": (N_("a server added"), N_("{count} servers added")),
+    "add_consumer": (N_("a consumer added"), N_("{count} consumers added")),
+    "add_producer": (N_("a producer added"), N_("{count} producers added")),
+    **dict.fromkeys(("add_worker", "add_data_node"), (N_("a node added"), N_("{count} nodes added"))),
 }
 LINK_FAULTS = ("cut", "delay_link", "lose", "duplicate_link")
 RESTARTS = ("restart", "restart_wiped")
@@ -94,10 +96,13 @@ class Fault:
     by_user: bool
     until_ns: int | None = None
     has_known_end: bool = True
+    count: int = 1
 
     @property
     def name(self) -> Phrase:
         """Without its time, such as "server-2 down"."""
+        if self.kind in ADDITIONS:
+            return counted(self.count, ADDITIONS[self.kind])
         params = {name: value if isinstance(value, str) else number(value) for name, value in self.action.params.items()}
         generic = N_("“{title}” on {target}") if self.action.target else N_("“{title}”")
         is_restart = self.kind == "crash" and self.until_ns == self.action.at_ns
@@ -117,7 +122,10 @@ class Fault:
 
     def _target(self) -> str:
         if self.kind in LINK_FAULTS:
-            return counted(len(self.targets), (N_("link {name}"), N_("{count} links")), name=self.targets[0].replace("->", " → "))
+            source, _arrow, target = self.targets[0].partition("->")
+            if self.targets[1:] == (f"{target}->{source}",):
+                return Phrase(N_("link {name}"), name=f"{source} ↔ {target}")
+            return counted(len(self.targets), (N_("link {name}"), N_("{count} one-way links")), name=f"{source} → {target}")
         return listed(self.targets) if len(self.targets) <= MAX_NAMED else Phrase(N_("{count} nodes"), count=number(len(self.targets)))
 
 
@@ -245,4 +253,4 @@ def _has_nemesis(result: Result) -> bool:
 
 def _merged(group: list[Fault]) -> Fault:
     targets = tuple(dict.fromkeys(fault.action.target for fault in group))
-    return replace(group[0], targets=targets, by_user=any(fault.by_user for fault in group))
+    return replace(group[0], targets=targets, by_user=any(fault.by_user for fault in group), count=len(group))

@@ -158,7 +158,8 @@ def _conclusion(lanes: Lanes) -> Conclusion:
             return Conclusion(facts.claim, "undecided")
         passed = N_("every lane keeps up") if lanes.results[0].is_load else N_("no invariant was violated in any lane")
         return difference or Conclusion(Phrase(passed), "same")
-    worst = lanes.problems[0]
+    gravest = [problem for problem in lanes.problems if problem.worst.severity is lanes.problems[0].worst.severity]
+    worst = next((problem for problem in gravest if problem.worst.outcome == "lasting outage" and not problem.spared), gravest[0])
     if difference and worst.spared:
         return difference
     common = _summary(lanes, worst)

@@ -190,8 +190,12 @@ def _findings(config: Config, setup: Setup, drawn: Rows, mitigated: Rows) -> Ite
     elif failing and state != "unstable":
         template = N_("At {load}, a disturbance can cause an outage that never ends.")
         yield _finding("other_load", Severity.NOTE, template, load=load_text(failing[0], setup["unit"]))
-    elif state != "unstable" and all(link.tries == 1 for link in config.links):
+    elif state != "unstable" and all(link.tries == 1 for link in config.links) and not _redelivers(config):
         yield _finding("no_retries", Severity.NOTE, N_("No call is retried, so there can be no retry storm."))
+
+
+def _redelivers(config: Config) -> bool:
+    return any(part.kind == "queue" and part.tries > 1 for part in config.parts)
 
 
 def _capacity(setup: Setup, assumed: Sequence[str]) -> Iterator[Finding]:
@@ -208,7 +212,8 @@ def _capacity(setup: Setup, assumed: Sequence[str]) -> Iterator[Finding]:
 def titles(config: Config, setup: Setup) -> tuple[Phrase, Phrase]:
     """The headings of the two maps."""
     attempts = max((link.tries for link in config.links), default=1)
-    drawn = Phrase(N_("As drawn: up to {count} attempts per call") if attempts > 1 else N_("As drawn: no retries"), count=attempts)
+    once = N_("As drawn: only messages are retried") if _redelivers(config) else N_("As drawn: no retries")
+    drawn = Phrase(N_("As drawn: up to {count} attempts per call") if attempts > 1 else once, count=attempts)
     if setup["mitigation"] == mitigations.RETRY_BUDGET:
         return drawn, Phrase(N_("With a retry budget of {share}"), share=percent(mitigations.TOKEN_RATIO, 0))
     return drawn, Phrase(N_("With load shedding"))

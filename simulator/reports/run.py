@@ -146,13 +146,20 @@ def _claim(result: Result, facts: Sequence[Fact]) -> str:
     claim = Phrase(N_("the system does not keep up: {claim}"), claim=worst.claim) if worst.kind == "growing" else worst.claim
     if failed := _main_failures(result, facts):
         return clauses(claim, Phrase(N_("{units} failed"), units=units(result, int(failed.amount))))
-    outages = [fact for fact in facts if fact.kind == "outage" and fact.severity is Severity.FAILURE]
-    if worst.kind in ("blocked", "outage") and any(not fact.evidence["ended"] for fact in outages):
-        shown = [worst, *outages] if worst.kind == "blocked" else outages
-        return clauses(*(fact.claim for fact in shown))
+    if worst.kind in ("blocked", "outage") and (down := _lasting_outage(facts)):
+        return clauses(claim if worst.kind == "blocked" else "", down)
     if worst.severity is Severity.WARNING and keeps_up(facts) and worst.kind != "bottleneck":
         return Phrase(N_("{claim}; otherwise the system keeps up"), claim=claim)
     return claim
+
+
+def _lasting_outage(facts: Sequence[Fact]) -> str:
+    """The claim of an outage that does not end. A few successes before it must not hide a longer one."""
+    outages = {fact.evidence["ended"]: fact for fact in facts if fact.kind == "outage" and fact.severity is Severity.FAILURE}
+    last, longest = outages.get(False), outages.get(True)
+    if last and last.window and longest:
+        return Phrase(N_("{claim} or after {start}"), claim=longest.claim, start=time(last.window[0]))
+    return last.claim if last else ""
 
 
 def _violations(result: Result) -> Iterator[Fact]:

@@ -1,6 +1,7 @@
 """Checks a report's assumptions, such as "server-3 down from 25 s to 40 s", against the states of nodes and links and the actions."""
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from math import inf
@@ -29,7 +30,6 @@ EVENTS = {
     "an update rolled out": "roll_out",
     "the caches flushed": "flush",
     "a deploy": "deploy",
-    "a (?:server|node|producer|consumer) added": r"add_\w+",
 }
 """Assumptions that only say that an action was taken, with its kind."""
 
@@ -106,6 +106,20 @@ def _register_event(pattern: str, kind: str) -> None:
 
 for _pattern, _kind in EVENTS.items():
     _register_event(_pattern, _kind)
+
+
+@assumption("(?:a|{N}) (?:server|node|producer|consumer)s? added")
+def added(when: When, count: int | None) -> None:
+    """That many of one kind, with the same parameters."""
+    counts = Counter((row["kind"], str(row["params"])) for row in when.actions(r"add_\w+"))
+    require((count or 1) in counts.values(), f"these were added: {counts}")
+
+
+@assumption("link {NAME} ↔ {NAME} {TEXT}")
+def both_ways(when: When, one: str, other: str, how: str) -> None:
+    """Each direction."""
+    links(when, one, other, None, how)
+    links(when, other, one, None, how)
 
 
 @assumption("a planted bug")
@@ -224,7 +238,7 @@ def uplink_down(when: When, site: str) -> None:
     when.require(_while_network(when.trace, lambda row: [site, "region-0"] in row["cut"]), may_begin_earlier=True)
 
 
-@assumption("(?:link {NAME} → {NAME}|{N} links) {TEXT}")
+@assumption("(?:link {NAME} → {NAME}|{N} one-way links) {TEXT}")
 def links(when: When, source: str | None, target: str | None, count: int | None, how: str) -> None:
     """That many links had that fault for that time."""
     kind = {"down": "cut", "delayed": "delay_link", "losing messages": "lose", "duplicating messages": "duplicate_link"}[how]

@@ -154,6 +154,13 @@ def outage(reading: Reading, start: Shown | None, stop: Shown | None, after: Sho
     require(waiting and start.low < trace.end_ns, "no client was waiting in that time")
 
 
+@claim("no {OPS} succeeded from {T} to {T} or after {T}")
+def two_outages(reading: Reading, start: Shown, stop: Shown, after: Shown) -> None:
+    """Both."""
+    outage(reading, start, stop, None)
+    outage(reading, None, None, after)
+
+
 @claim("No {OPS} succeeded from {T} to {T} either")
 def further_outage(reading: Reading, start: Shown, stop: Shown) -> None:
     """Another one."""

@@ -54,7 +54,7 @@ function stallLines(partitions, frame) {
   return [{ key: "stalled", title: t("stalled partitions"), value: number(stalled), tone: "bad", hint }];
 }
 
-const prospect = (seconds) => (seconds > 0 ? t("in ~{count} s", { count: three(seconds) }) : t("never at this rate"));
+const prospect = (seconds) => (seconds > 0 ? t("in ~{count} s", { count: three(seconds) }) : t("unknown"));
 
 export const fieldLabels = () => ({
   adding: t("adding replicas"), assigned: t("assigned"), base: t("base offset"), broker: t("broker ID"), brokers: t("brokers"),

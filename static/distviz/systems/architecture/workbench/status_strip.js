@@ -18,7 +18,7 @@ export function StatusStrip({ desk, acting }) {
     return html`<div class="verdict-strip ${hint?.bad ? "failed" : ""}" role="status"><p>${hint?.text ?? t("Starting the run")}</p></div>`;
   }
   const component = overloaded(readingsOf(desk) ?? {});
-  const isOverloaded = component && workbench.instancesOf(component).some(({ state }) => state === "up");
+  const isOverloaded = component && workbench.instancesOf(component).every(({ state }) => state !== "down" && state !== "paused");
   const first = isOverloaded && !workbench.stale.value ? { title: t("Size {name} for this load", { name: component }), run: () => askAbout(workbench, "size", component) } : null;
   return html`<${VerdictStrip} desk=${desk} acting=${acting} first=${first} />`;
 }
