@@ -63,7 +63,7 @@ COUNTS = {
         Count(
             "skipped_at_start",
             Severity.NOTE,
-            (N_("{count} record skipped by starting at the latest offset"), N_("{count} records skipped by starting at the latest offset")),
+            (N_("{count} record before the consumers' starting offset"), N_("{count} records before the consumers' starting offset")),
         ),
     ),
     "sharded_files": (
@@ -287,14 +287,14 @@ def _learning(result: Result) -> Iterator[Fact]:
         yield Fact("learning", FAILURE, claim, quantity, label, 1 - accuracy, detail, evidence)
     else:
         yield Fact("learning", Severity.OK, after, quantity, evidence=evidence)
-    if 0 < rounds < (planned := result.document.options.model_dump(include={"rounds"})["rounds"]) and result.journal:
-        claim = Phrase(N_("only {count} of {all} rounds finished"), count=number(rounds), all=number(planned))
-        label = counted(planned - rounds, (N_("{count} unfinished round"), N_("{count} unfinished rounds")))
-        yield Fact("rounds", WARNING, claim, quantities.successes(False), label, planned - rounds, evidence={"rounds": rounds})
     if accuracy > LEARNED and worst is not None and worst < BLIND * accuracy:
         label = Phrase(N_("an accuracy of {share} on one digit"), share=percent(worst))
         claim, quantity = Phrase(N_("the run ended with {what}"), what=label), _quantity(result, "worst_label", "worst_label")
         yield Fact("weak_digit", WARNING, claim, quantity, label, 1 - worst, evidence={"accuracy": worst})
+    if 0 < rounds < (planned := result.document.options.model_dump(include={"rounds"})["rounds"]) and result.journal:
+        claim = Phrase(N_("only {count} of {all} rounds finished"), count=number(rounds), all=number(planned))
+        label = counted(planned - rounds, (N_("{count} unfinished round"), N_("{count} unfinished rounds")))
+        yield Fact("rounds", WARNING, claim, quantities.successes(False), label, planned - rounds, evidence={"rounds": rounds})
 
 
 def _job(result: Result) -> Iterator[Fact]:

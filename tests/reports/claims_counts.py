@@ -35,7 +35,7 @@ METRICS = {
     "records? read more than once": ("read_again",),
     "records? skipped by consumers": ("passed_over",),
     "records? skipped by an offset reset": ("skipped",),
-    "records? skipped by starting at the latest offset": ("skipped_at_start",),
+    "records? before the consumers' starting offset": ("skipped_at_start",),
     "reads? that violates? causality": ("missed",),
     "records? appended twice": ("twice",),
     "unavailable blocks? at the end": ("unavailable",),

@@ -92,7 +92,7 @@ def _effect_rows(run: RunData, before: dict, after: dict) -> list[dict]:
     """Of a system's own metrics, only the counters are measured from the action on. An architecture measures all from then on."""
     facts = None if run.document["system"] == "architecture" else find_system(run.document["system"])
     whole = {measure.at for measure in facts.measures if measure.at.startswith(OF_SYSTEM) and not measure.grows} if facts else set()
-    return [row | {"title": gettext("{title} (whole run)").format(title=row["title"])} if row["key"] in whole else row
+    return [row | {"title": gettext("{title} (final value)").format(title=row["title"])} if row["key"] in whole else row
             for row in _rows(run, before, after)]
 
 

@@ -86,8 +86,8 @@ def metrics(world: Cluster[Config]) -> list[groups.Metric]:
 
 
 MEASURES = (
-    Measure("latency_ms.p99", N_("p99 (writes and polls)"), "ms", -1),
-    Measure("latency_ms.mean", N_("Mean latency (writes and polls)"), "ms", -1),
+    Measure("latency_ms.p99", N_("p99 (writes)"), "ms", -1),
+    Measure("latency_ms.mean", N_("Mean latency (writes)"), "ms", -1),
     Measure("operations.ok", N_("Succeeded (writes and polls)"), "", 1),
     Measure("operations.info", N_("Outcome unknown (writes and polls)"), "", -1),
     Measure("operations.open", N_("Still pending (writes and polls)"), "", -1),

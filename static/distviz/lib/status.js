@@ -21,18 +21,16 @@ export function named(nodes) {
 }
 
 /** Combines findings into {level, tone, label, clauses, facts, words, next, remedy}. Falsy entries are skipped, and the first of equally severe
- *  ones leads. One cause is always named, and those without room are counted; healthy findings appear only if nothing has failed. */
+ *  ones leads. Every cause is named; healthy findings appear only if nothing has failed. */
 export function statusOf(findings) {
   const sorted = findings.filter(Boolean).sort((a, b) => b.level - a.level);
   const [{ level, label: own, next }] = sorted;
   const causes = sorted.filter(({ isCause }) => isCause);
   const symptoms = sorted.filter((item) => !item.isCause && item.level > HEALTHY).slice(0, MAX_FACTS - 1);
   const good = level > DEGRADED ? [] : sorted.filter((item) => item.level === HEALTHY && !(level && item.ifHealthy));
-  const shown = [...symptoms, ...causes, ...good].slice(0, MAX_FACTS).sort((a, b) => b.level - a.level);
-  const clauses = shown.map(({ fact }) => fact);
-  const left = causes.filter((item) => !shown.includes(item));
-  const others = left.length > 1 ? [t("{count} more kinds of fault", { count: number(left.length) })] : left.map(({ fact }) => fact);
-  const facts = [...clauses, ...others].join(t("; "));
+  const room = Math.max(MAX_FACTS, symptoms.length + causes.length);
+  const clauses = [...symptoms, ...causes, ...good].slice(0, room).sort((a, b) => b.level - a.level).map(({ fact }) => fact);
+  const facts = clauses.join(t("; "));
   const label = own ?? [t("Healthy"), t("Degraded"), t("Partial outage"), t("Outage"), t("Invariant violated")][level];
   return { level, tone: TONES[level], label, clauses, facts, words: t("{label}: {facts}.", { label, facts }), next, remedy: sorted.find((item) => item.remedy)?.remedy };
 }

@@ -54,7 +54,7 @@ export function findings({ frame, system, service, faults }) {
 function hanging({ t_ns, open }, { latency_limit_ns, stall }, faulty, { counts }) {
   const late = open.filter((operation) => counts(operation) && t_ns - operation.invoked_ns >= (faulty || stall ? 1 : 3) * latency_limit_ns);
   const values = { count: number(late.length), time: span(t_ns - late[0]?.invoked_ns) };
-  return late.length ? [finding(DEGRADED, tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}", late.length, values))] : [];
+  return late.length ? [finding(DEGRADED, tn("{count} slow operation has been pending for {time}", "{count} slow operations have been pending for up to {time}", late.length, values))] : [];
 }
 
 /** The last anomaly that a client has observed. Lost and duplicated writes take precedence, because a design may allow stale reads. */

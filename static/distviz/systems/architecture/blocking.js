@@ -1,6 +1,6 @@
 // The bottleneck with its demand and capacity, and the components that are blocked on it; see readings.js.
 
-import { drainRate, startRate } from "./component_readings.js";
+import { drainRate, isUneven, startRate } from "./component_readings.js";
 import { ratio, total } from "./figures.js";
 
 /** The values of the column `bottleneck_resource`. */
@@ -68,7 +68,7 @@ function demandOf(row, bottleneck, readings) {
 /** By the utilisation law: what it completes, divided by the utilisation of the resource. Null for faults and for causes such as errors. */
 function capacityOf(row, component, resource) {
   const completed = resource === "deliveries" ? drainRate(row, component) : row.value("completed", component.index);
-  if (!completed) return null;
+  if (!completed || isUneven(row, component)) return null;
   if (resource === "cores" || POOLS.includes(resource)) return ratio(completed, row.value(resource === "cores" ? "utilisation" : "pool_utilisation", component.index));
   return THROTTLES.includes(resource) ? completed : null;
 }

@@ -84,9 +84,15 @@ function resources(row, component) {
   return {
     utilisation: row.meta ? row.value("utilisation", index) : recorded !== null && recorded >= 0 ? recorded : null,
     of_busiest: row.count("of_busiest", index) > 0, resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
-    wait_ms: queued === 0 ? 0 : nodes.some(({ node }) => node.state === "paused") ? null : ratio(1000 * queued, drainRate(row, component)),
+    wait_ms: queued === 0 ? 0 : nodes.some(({ node }) => node.state === "paused") || isUneven(row, component) ? null : ratio(1000 * queued, drainRate(row, component)),
     threads: limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
   };
+}
+
+/** Whether nearly all of a service's queue is at one of its running instances. Its total rate then gives neither a wait nor a capacity. */
+export function isUneven(row, { kind, nodes }) {
+  const queues = nodes.filter(({ node }) => node.state === "up").map((instance) => levelOf(row, { nodes: [instance] }, "waiting", "outside"));
+  return kind === "service" && queues.length > 1 && Math.max(...queues) > 0.8 * total(queues, (queued) => queued);
 }
 
 /** The rate at which calls leave a component's queues, attack traffic included: a message when it is first delivered, a call when it ends. */

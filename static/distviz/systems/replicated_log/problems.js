@@ -71,7 +71,7 @@ function replication(partition, { config, cluster }) {
   ];
 }
 
-function consumption({ head, groups, skipped, repeated }, { config, t_ns }) {
+function consumption({ head, mark, groups, skipped, repeated }, { config, t_ns }) {
   const shared = groups.map(({ readers }) => readers.filter(({ state }) => state === "up").map(({ id }) => id).sort()).find((ids) => ids.length > 1);
   const open = head?.spans.find(({ kind }) => kind === "open");
   const age_ns = t_ns - open?.since_ns;
@@ -86,6 +86,7 @@ function consumption({ head, groups, skipped, repeated }, { config, t_ns }) {
     deleted > 0 && bad(t("{count} deleted", counted(deleted)), tn("Retention deleted {count} unread record", "Retention deleted {count} unread records", deleted, counted(deleted))),
     blocks && bad(t("blocked"), t("A transaction left open at offset {offset} blocks consumers", { offset: number(open.from) })),
     unread && whyUnread(unread),
+    groups.some(({ position }) => position > mark) && warn(t("watermark lags"), t("The high watermark is behind what was already read")),
     repeated && warn(t("reprocessed"), t("Records have been processed more than once")),
   ];
 }
