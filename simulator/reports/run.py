@@ -148,7 +148,8 @@ def _claim(result: Result, facts: Sequence[Fact]) -> str:
         return clauses(claim, Phrase(N_("{units} failed"), units=units(result, int(failed.amount))))
     if worst.kind in ("blocked", "outage") and (down := _lasting_outage(facts)):
         return clauses(claim if worst.kind == "blocked" else "", down)
-    if worst.severity is Severity.WARNING and keeps_up(facts) and worst.kind != "bottleneck":
+    has_more = worst.kind == "bottleneck" or any(fact.kind == "hanging" for fact in facts[1:])
+    if worst.severity is Severity.WARNING and keeps_up(facts) and not has_more:
         return Phrase(N_("{claim}; otherwise the system keeps up"), claim=claim)
     return claim
 

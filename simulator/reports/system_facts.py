@@ -185,7 +185,8 @@ def _state(result: Result, state: State) -> Iterator[Fact]:
         over_ns = next((at_ns for at_ns, _value in values if at_ns > last_ns), None)  # unknown while the node that counts is down
         label, window = counted(peak, state.forms), (max(0, first_ns - result.window_ns), over_ns or result.end_ns)
         claim = Phrase(N_("{fact} at {time}"), fact=Phrase(THERE_WERE[peak != 1], what=label), time=time(peak_ns))
-        said = joined(Phrase(N_("That began after {start} and was over by {end}."), **interval(*window)) if over_ns else "", source)
+        course = Phrase(N_("That began after {start} and was over by {end}."), **interval(*window)) if over_ns else ""
+        said = joined(course, Phrase(N_("The count is sampled, so it may have been higher in between.")), source)
         label, evidence = Phrase(N_("{what} for a while"), what=label), {"gauge": state.gauge, "count": peak}
         yield Fact("passed_state", WARNING, claim, quantity, label, peak, said, evidence, window, peak_ns, f"state {state.gauge}")
 

@@ -8,7 +8,9 @@ from typing import NamedTuple, cast
 from simulator.engine.properties import Property
 from simulator.engine.words import N_
 from simulator.reports import columns
+from simulator.reports.client_facts import client_facts
 from simulator.reports.columns import FAILURE_ORIGINS, FAILURE_REASONS, LATENCIES, P99, cell, column, value_at
+from simulator.reports.load_facts import growth
 from simulator.reports.model import Cell, Column, Row, Severity, Table, Value
 from simulator.reports.result import Result, Summary
 from simulator.reports.system_facts import COUNTS, metric_column
@@ -165,9 +167,15 @@ def _distinct(figures: list[Figure]) -> list[Figure]:
 
 
 def _cell(figure: Figure, result: Result) -> Cell:
-    if figure.column in LATENCIES.values() and result.summary.get("stable") is False:
+    if figure.column in LATENCIES.values() and result.summary.get("stable") is False and _delays_responses(result):
         return Cell(None, Phrase(N_("keeps rising")))
     return cell(figure.column, figure.read(result))
+
+
+def _delays_responses(result: Result) -> bool:
+    """Whether the growing queue is one that responses wait in. No client waits for a message queue, and none is served in an outage."""
+    found = growth(result)
+    return not (found and found.queue.get("holds_messages")) and not any(fact.outcome == "lasting outage" for fact in client_facts(result))
 
 
 def _ranked(of: Column, cells: list[Cell], is_sound: Sequence[bool]) -> list[Cell]:
@@ -226,7 +234,9 @@ def _parts(result: Result) -> Iterator[Table]:
         N_("Server"),
         columns.SERVERS,
         rows("servers"),
-        N_("Counts include every attempt. A request in service keeps its slot busy during a pause."),
+        N_(
+            "“Sent” counts every attempt; “Succeeded” and “Failed” count requests. A request in service keeps its slot busy during a pause."
+        ),
     )
     hours = result.summary.get("span_s", 0) / 3600
     components = [
@@ -235,8 +245,8 @@ def _parts(result: Result) -> Iterator[Table]:
         if row["kind"] != "clients"
     ]
     note = N_(
-        "Times are means over successful requests. Failed calls are the error responses that a component sent, including those to retries; "
-        "calls that only timed out at the caller or never arrived are not counted."
+        "Times are means over successful requests. Failed calls are those that an instance answered with an error, refused or lost in a "
+        "crash, including retries; calls that only timed out at the caller or found no instance are not counted."
     )
     yield table("components", N_("By component"), N_("Component"), columns.COMPONENTS, components, note)
     origins = [

@@ -84,6 +84,17 @@ def test_a_queue_drains_and_demands_at_the_rate_of_all_its_messages(page, site, 
 
 
 @pytest.mark.proof
+def test_a_queue_at_one_instance_gives_neither_a_wait_nor_a_capacity(page, site):
+    document = scenario("architecture", 10, {"parts": [clients(150), service("web", constant(10), instances=3, cores=1)]})
+    steps = [(1, "crash", {}), (2, "restart", {}), (3, "slower", {"factor": 4})]
+    actions = [{"at_ns": at * S, "kind": kind, "target": "web-1", "params": params} for at, kind, params in steps]
+    load(page, site, recorded(document | {"actions": actions}))
+    [now] = readings(page, [9 * S])
+    assert now["components"]["web"]["queued"] > 20 and now["bottleneck"]["component"] == "web"
+    assert now["components"]["web"]["wait_ms"] is None and now["bottleneck"]["capacity"] is None
+
+
+@pytest.mark.proof
 def test_a_bottleneck_behind_a_queue_is_not_blamed_for_failed_requests(page, site):
     load(page, site, recorded(pipeline(0)))
     assert "s. api is rejecting calls; behind a queue, the bottleneck is worker: demand" in lines(page, [15 * S])[0]["words"]

@@ -38,7 +38,7 @@ def test_arrival_rate_does_not_look_ahead_at_the_start(trace):
 
 def test_arrivals_are_told_over_a_second(trace):
     rates = trace.evaluate("() => [1.5, 2, 2.72].map((s) => frame(store, s * 1e9).rate_per_s)")
-    for at_s, rate in zip((1.5, 2, 2.75), rates, strict=True):  # to the end of the sample that holds the moment
+    for at_s, rate in zip((1.5, 2, 2.7), rates, strict=True):  # to the last sample before the moment
         sent = [row for row in TRAFFIC.rows if at_s - 1 < row[1] <= at_s]
         assert abs(rate - len(sent)) <= 2, (at_s, rate, len(sent))
 

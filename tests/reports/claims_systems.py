@@ -260,6 +260,7 @@ def unprocessed(reading: Reading, count: int) -> None:
     "A participant that has voted yes can neither commit nor abort until it learns the decision, and keeps its locks",
     "Without one, clients cannot create files or look up where their data is",
     "These are the master's counts",
+    "The count is sampled, so it may have been higher in between",
     "Guarantees that this design does not give were not checked",
     "The messages that a queue keeps on disk are not counted while it is down",
     "The controller counts these, including internal partitions, and notices a crash only after a timeout",

@@ -115,6 +115,12 @@ def test_a_crash_does_not_pass_for_the_end_of_a_message_backlog():
 
 
 @pytest.mark.proof
+def test_a_growing_message_queue_does_not_make_latency_rise():
+    run = distviz.simulate("architecture-hidden-outage", actions=[(40, "slower", "mailer-0", {"factor": 4})])
+    assert "growing" in kinds(run) and "keeps rising" not in [cell.text for cell in run.report.table("totals").rows[0].cells]
+
+
+@pytest.mark.proof
 def test_a_second_outage_is_named():
     branch = record(library.builtin()["architecture-zone"], 1, [Action(15 * S, "crash", "database-1")])
     report = run_report(branch.result())

@@ -30,7 +30,7 @@ export function frame(trace, t_ns) {
     in_system: totals.sent - totals.ok - totals.failed,
     pending, queued: sum(queue) + (pending?.count ?? 0), busy_total: sum(busy),
     totals, exact, steady: (counted !== null && !pending?.count) || isSample(place),
-    ...rateUpTo(trace, segment, place.current), ...(!totals.sent && { rate_per_s: 0 }),
+    ...rateUpTo(trace, place.share < 1 && place.low ? place.low : place.high), ...(!totals.sent && { rate_per_s: 0 }),
     rate_factor: rateAt(segment, t_ns),
   };
 }
@@ -67,7 +67,7 @@ function startOf(segment, row) {
 const RATE_OVER_NS = 1e9; // one sample alone holds so few arrivals that its rate jumps
 
 /** Arrivals a second over the second that ends with sample `row`, or over the sample where that is longer; if the segment before is not held, part of it comes after. */
-function rateUpTo(trace, segment, row) {
+function rateUpTo(trace, [row, segment]) {
   const { t_ns: times, sent: counts } = segment.tables.samples;
   let until_ns = times[row];
   let next = row + 1;

@@ -22,7 +22,7 @@ export function findBottleneck(row, components, readings) {
   return {
     component: found.name, resource, saturated, queued_at: components[row.diagnosis("queued_at")]?.name ?? null,
     awaited: resource !== "deliveries" && [...callersOf(found)].some(({ kind }) => kind === "clients"),
-    demand: row.window_ns ? demandOf(row, found, readings) : null, capacity: row.window_ns ? capacityOf(row, found, resource) : null,
+    demand: row.window_ns ? demandOf(row, found, readings) : null, capacity: row.window_ns ? capacityOf(row, found, resource, readings.get(found.name)) : null,
   };
 }
 
@@ -66,9 +66,9 @@ function demandOf(row, bottleneck, readings) {
 }
 
 /** By the utilisation law: what it completes, divided by the utilisation of the resource. Null for faults and for causes such as errors. */
-function capacityOf(row, component, resource) {
+function capacityOf(row, component, resource, { instances }) {
   const completed = resource === "deliveries" ? drainRate(row, component) : row.value("completed", component.index);
-  if (!completed || isUneven(row, component)) return null;
+  if (!completed || isUneven(row, component, instances)) return null;
   if (resource === "cores" || POOLS.includes(resource)) return ratio(completed, row.value(resource === "cores" ? "utilisation" : "pool_utilisation", component.index));
   return THROTTLES.includes(resource) ? completed : null;
 }

@@ -42,9 +42,10 @@ export function componentReading(row, component, changes, stalled) {
   const { index, kind } = component;
   const traffic = kind === "clients" ? clientTraffic(row, component) : serverTraffic(row, component);
   const hits = row.count("hits", index);
+  const instances = instancesOf(row, component, changes, stalled);
   return {
-    kind, ...traffic, p99_ms: row.value("p99_ms", index), ...resources(row, component), blocked_on: null, stalled,
-    instances: instancesOf(row, component, changes, stalled), latency: latencyOf(row, component),
+    kind, ...traffic, p99_ms: row.value("p99_ms", index), ...resources(row, component, instances), blocked_on: null, stalled,
+    instances, latency: latencyOf(row, component),
     hit_share: kind === "cache" ? ratio(hits, hits + row.count("misses", index)) : null,
     backlog: kind === "queue" ? row.count("backlog", index) ?? levelOf(row, component, "pending") : null,
     dead_letters: kind === "queue" ? row.count("dead_letters", index) ?? levelOf(row, component, "dead_letters") : null,
@@ -74,7 +75,7 @@ function clientTraffic(row, component) {
 }
 
 /** Where the queue for threads has a limit, `queued` is that queue: calls that wait for a core already hold a thread. */
-function resources(row, component) {
+function resources(row, component, instances) {
   const { index, kind, nodes } = component;
   if (kind === "clients") return { utilisation: null, resource: null, queued: 0, queue_limit: null, wait_ms: null, threads: null };
   const queue_limit = row.count("queue_limit", index) || null;
@@ -84,14 +85,14 @@ function resources(row, component) {
   return {
     utilisation: row.meta ? row.value("utilisation", index) : recorded !== null && recorded >= 0 ? recorded : null,
     of_busiest: row.count("of_busiest", index) > 0, resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
-    wait_ms: queued === 0 ? 0 : nodes.some(({ node }) => node.state === "paused") || isUneven(row, component) ? null : ratio(1000 * queued, drainRate(row, component)),
+    wait_ms: queued === 0 ? 0 : instances.some(({ state }) => state === "paused") || isUneven(row, component, instances) ? null : ratio(1000 * queued, drainRate(row, component)),
     threads: limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
   };
 }
 
 /** Whether nearly all of a service's queue is at one of its running instances. Its total rate then gives neither a wait nor a capacity. */
-export function isUneven(row, { kind, nodes }) {
-  const queues = nodes.filter(({ node }) => node.state === "up").map((instance) => levelOf(row, { nodes: [instance] }, "waiting", "outside"));
+export function isUneven(row, { kind, nodes }, instances) {
+  const queues = nodes.filter((_, at) => instances[at].state === "up").map((instance) => levelOf(row, { nodes: [instance] }, "waiting", "outside"));
   return kind === "service" && queues.length > 1 && Math.max(...queues) > 0.8 * total(queues, (queued) => queued);
 }
 

@@ -117,11 +117,10 @@ function drawShortQueue(pen, size, card) {
 }
 
 function drawQueue(pen, size, card) {
-  const { queue_limit, wait_ms: drain_ms, rejected } = isUnreachable(card) ? {} : card.reading;
+  const { queue_limit, wait_ms, rejected } = isUnreachable(card) ? {} : card.reading;
   const queued = queuedOf(card);
   const paused = card.instances.some(({ state }) => state === "paused");
   const limit = paused || queued > queue_limit ? null : queue_limit; // it does not bound calls that wait for a core or at a paused instance
-  const wait_ms = paused ? null : drain_ms;
   const { width, height } = size;
   const full = limit > 0 && queued >= 0.98 * limit;
   const bound = !(limit > 0) ? [] : full ? [[width > 200 ? `${t("limit {count}", { count: number(limit) })}: ` : "", "ink2"], [t("full"), "failed", true]] : [[t("limit {count}", { count: number(limit) }), "ink2"]];

@@ -49,7 +49,7 @@ export function failuresAt(origin, { shown, flow }, { size, titleSize = size, wi
   if (flow.origin !== origin || !isFailing(shown, flow)) return [];
   const values = { rate: rateText(flow.failingThere) };
   return [
-    { size: titleSize, weight: 700, colour: theme.failed, text: width < 80 ? t("{rate}/s fail", values) : t("{rate} requests/s fail", values) },
+    { size: titleSize, weight: 700, colour: theme.failed, text: width < 80 ? t("{rate}/s fail", values) : t("{rate} req/s fail", values) },
     { size, colour: theme.failed, text: flow.hasOneReason ? outcomeTitle(flow.reason) : t("most often: {reason}", { reason: outcomeTitle(flow.reason) }) },
   ];
 }
