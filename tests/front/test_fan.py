@@ -157,7 +157,7 @@ def test_failures_are_written_beside_the_node_at_which_they_occur(probe):
     def headline(scenario, t_ns):
         drawn = probe(scenario)[0]("draw", t_ns, 1076, 470)
         assert "No long queue" not in drawn["texts"]
-        (text,) = (text for text in drawn["placed"] if re.match(r"\d+ requests/s( fail)?$", text["text"]))
+        (text,) = (text for text in drawn["placed"] if re.match(r"\d+ (requests/s|req/s fail)$", text["text"]))
         return text, drawn["layout"]
 
     text, layout = headline("black-hole", 23 * S)

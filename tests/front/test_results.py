@@ -62,7 +62,8 @@ def test_a_violation_opens_with_its_causes(page, site):
     report = open_results(page, site, fake)
     assert_shows(page, report)
     further = page.get_by_role("list", name="Further assumptions").get_by_role("listitem")
-    expect(further).to_have_text(report["assumptions"][2:])  # the headline names the planted bug and one fault
+    named = ("A planted bug", "server-0 down from 3.8 s to 5.5 s")  # by the headline
+    expect(further).to_have_text([text for text in report["assumptions"] if text not in named])
     page.get_by_role("button", name="Show me at").first.click()
     expect(page.get_by_role("region", name="Why?")).to_be_visible()
     expect(page.locator(".transport-now")).to_contain_text(f"{report['findings'][0]['at_ns'] / S:.3f}")

@@ -36,7 +36,8 @@ def test_simulate_without_django_prints_what_the_management_command_prints(words
     direct = run("simulate", *words, terminal=terminal, python=["-X", "importtime"])
     managed = run("simulate", *words, "--settings", "tests.settings", terminal=terminal)
     assert " simulator.scenarios.play\n" in direct.out + direct.err and " django\n" not in direct.out + direct.err
-    assert (direct.code, re.sub(r"import time:.*\n", "", direct.out)) == (0, managed.out)
+    bar = re.compile(r"\x1b\[\?25l.*\x1b\[\?25h(?:\r|\x1b\[\d*[AK])*", re.DOTALL)  # appears only on a busy machine, and is erased
+    assert (direct.code, bar.sub("", re.sub(r"import time:.*\n", "", direct.out))) == (0, bar.sub("", managed.out))
 
 
 @pytest.mark.proof
