@@ -4,7 +4,7 @@ import gc
 import os
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from importlib import import_module
 
 STANDALONE = ("simulate", "hunt", "judge", "import", "list", "compare", "experiment", "check-system", "maelstrom")
@@ -44,7 +44,13 @@ def execute(argv: list[str]) -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     from django.core.management import execute_from_command_line
 
-    execute_from_command_line(argv)
+    from distviz.database_errors import check_folders, one_sentence
+
+    command = "".join(argv[1:2])
+    with nullcontext() if "--traceback" in argv else one_sentence(command):
+        if not _chooses_settings(argv[2:]) and {"-h", "--help"}.isdisjoint(argv):
+            check_folders(command)
+        execute_from_command_line(argv)
 
 
 def _tune_garbage_collection() -> None:
@@ -60,7 +66,11 @@ def _tune_garbage_collection() -> None:
 
 def _needs_settings(words: list[str]) -> bool:
     """Whether the settings are loaded already, or an option can change which commands exist. Django accepts no abbreviation for that."""
-    return _settings_are_loaded() or any(word.partition("=")[0] in ("--settings", "--pythonpath") for word in words)
+    return _settings_are_loaded() or _chooses_settings(words)
+
+
+def _chooses_settings(words: list[str]) -> bool:
+    return any(word.partition("=")[0] in ("--settings", "--pythonpath") for word in words)
 
 
 def _settings_are_loaded() -> bool:

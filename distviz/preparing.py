@@ -6,6 +6,7 @@ import sys
 from hashlib import sha256
 from pathlib import Path
 
+from distviz.environment import database
 from distviz.house import Refused
 from distviz.parent import die_with_parent
 
@@ -15,8 +16,7 @@ PATTERNS = ("requirements.txt", "distviz/settings.py", "simulator/*/migrations/*
 def prepare(root: Path, var: Path, environment: dict) -> str:
     """Run `manage.py prepare` where it has something to do; what it says to the person, "" for nothing."""
     stamp, now = var / "prepared", fingerprint(root, environment)
-    there = bool(environment.get("DATABASE_URL")) or (var / "db.sqlite3").exists()
-    if there and stamp.exists() and stamp.read_text() == now:
+    if stamp.exists() and stamp.read_text() == now and _has_database(root, var, environment.get("DATABASE_URL", "")):
         return ""
     parent = os.getpid()
     done = subprocess.run(
@@ -26,6 +26,12 @@ def prepare(root: Path, var: Path, environment: dict) -> str:
         raise Refused("the database could not be prepared; see the error above.")
     stamp.write_text(now)
     return done.stdout.strip()
+
+
+def _has_database(root: Path, var: Path, url: str) -> bool:
+    """False if an SQLite file has been removed since it was prepared."""
+    found = database(url, var.absolute())
+    return "sqlite" not in found["ENGINE"] or (root / found["NAME"]).exists()
 
 
 def fingerprint(root: Path, environment: dict) -> str:
