@@ -89,7 +89,7 @@ def _below(schema: Schema, root: Schema, value: object, path: tuple[str, ...]) -
         if tag := _part(union, "discriminator").get("propertyName"):  # it selects among all alternatives, not only the chosen one
             about = {name: union[name] for name in ("title", "description") if name in union}
             properties = properties | {str(tag): about | {"enum": choices_of(union, root)}}
-        members = [(name, _part(properties, name), value.get(name, _default(_part(properties, name), root))) for name in properties]
+        members = [(name, _part(properties, name), value.get(name, default_of(_part(properties, name), root))) for name in properties]
     elif isinstance(value, list) and any(isinstance(item, dict) for item in value):
         members = [(str(index), _part(schema, "items"), item) for index, item in enumerate(value[:MAX_ITEMS])]
     if path:
@@ -98,7 +98,8 @@ def _below(schema: Schema, root: Schema, value: object, path: tuple[str, ...]) -
         yield from _below(inner, root, below, (*path, name))
 
 
-def _default(schema: Schema, root: Schema) -> object:
+def default_of(schema: Schema, root: Schema) -> object:
+    """The value of an option that a config leaves out; for a group, an empty object."""
     schema = followed(schema, root)
     return schema.get("default", {} if "properties" in schema else None)
 

@@ -1,0 +1,67 @@
+"""`Scenario.options` reads every path that is valid as input, and is still the dictionary of earlier releases."""
+
+import copy
+import json
+import pickle
+
+import pytest
+
+import distviz
+from simulator.engine.system import system_keys
+from simulator.python_api.tables import flattened
+from simulator.scenarios.option_paths import option_paths
+from simulator.scenarios.wants import schema_of
+
+KEY = "one-slow-server"
+
+
+@pytest.mark.parametrize(
+    ("path", "value"),
+    [
+        ("servers.0.count", 5),
+        ("servers.1.stops.length.mean_ms", 7),
+        ("config.servers.0.count", 5),
+        ("config.timeout_ms", 900),
+        ("strategy", {"name": "random"}),
+        ("retries.retry_on.0", "timeout"),
+        ("duration_s", 50),
+        ("seed", 12),
+        ("title.en", "Mine"),
+    ],
+)
+def test_a_path_that_was_set_can_be_read(path, value):
+    assert path in distviz.load_scenario(KEY).options
+    options = distviz.load_scenario(KEY, {path: value}).options
+    assert options[path] == options.get(path) == value
+
+
+def test_an_option_of_a_group_that_is_off_is_none():
+    options = distviz.load_scenario(KEY).options
+    assert options["objective"] is None and options["objective.below_ms"] is None
+    assert distviz.load_scenario(KEY, {"objective.below_ms": 7}).options["objective.below_ms"] == 7
+
+
+def test_other_paths_are_missing():
+    options = distviz.load_scenario(KEY).options
+    for path in ("servers.2", "servers.-1", "servers.0.cont", "timeout_ms.x", "objective.x", "seed.0", "config", "system", "", 0):
+        assert path not in options and options.get(path, "default") == "default"
+        with pytest.raises(KeyError):
+            options[path]
+
+
+def test_it_lists_and_copies_as_before():
+    scenario = distviz.load_scenario(KEY)
+    options, released = scenario.options, flattened(scenario.to_dict()["config"])
+    assert isinstance(options, dict) and (options, repr(options), json.dumps(options)) == (released, repr(released), json.dumps(released))
+    assert copy.deepcopy(options)["servers.0.count"] == pickle.loads(pickle.dumps(options))["servers.0.count"] == 9
+    del options["timeout_ms"]
+    assert "timeout_ms" not in options
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("system", system_keys())
+def test_every_option_that_the_command_line_lists_can_be_read(system):
+    scenario = distviz.load_scenario(system)
+    options = scenario.options
+    for option in option_paths(schema_of(scenario.document.facts.config), scenario.to_dict()["config"]):
+        assert options[".".join(option.path)] == option.value
