@@ -11,7 +11,7 @@ from simulator.parts.option_error import OptionError
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.option_paths import choices_of, option_paths, unknown_field, wrong_choice, wrong_value
 from simulator.scenarios.spelling import similar
-from simulator.scenarios.wants import at, chosen, one_of, schema_of, tags, wants
+from simulator.scenarios.wants import at, chosen, member, one_of, schema_of, tags, wants
 
 MAX_BYTES = 512 * 1024
 MAX_DEPTH = 32
@@ -126,7 +126,7 @@ def _mistake(problems: list[dict], model: type[BaseModel], tree: dict, prefix: s
     located = [(_path(problem["loc"], tree, root), problem) for problem in problems]
     first = located[0][0]
     path, problem = max((item for item in located if item[0][:len(first)] == first), key=lambda item: len(item[0]))
-    say = _SENTENCES.get(problem["type"], _wrong)
+    say = _wrong_key if problem["loc"][-2:] == (problem.get("input"), "[key]") else _SENTENCES.get(problem["type"], _wrong)
     mistake = say(problem, path, (root, tree), prefix)
     if name := _component_name(root, tree, path):
         return Mistake(mistake.field, Phrase(N_("{said} (Component: “{name}”)"), said=mistake.sentence, name=name))
@@ -148,9 +148,9 @@ def _path(loc: tuple, tree, root: dict) -> tuple:
     for step in loc:
         schema = chosen(schema, root, value)
         if isinstance(value, list) and isinstance(step, int) and step < len(value):
-            below, inner = value[step], schema.get("items", {})
+            below, inner = value[step], member(schema, step)
         elif isinstance(value, dict) and (step in value or step in schema.get("properties", {})):
-            below, inner = value.get(step), schema.get("properties", {}).get(step, {})
+            below, inner = value.get(step), member(schema, step)
         else:
             continue
         path.append(step)
@@ -162,11 +162,26 @@ def _wrong(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     root, tree = found
     field = dotted(path, prefix)
     schema = at(root, root, path, tree)
+    if not {"type", "anyOf", "enum", "const", "discriminator"} & schema.keys():  # only pydantic knows what it wanted
+        return Mistake(field, Phrase("{field}: {said}", field=field or "document", said=problem["msg"]))
+    if problem["type"] in ("string_too_long", "string_too_short") and "pattern" in schema:  # it may well be of that form
+        schema = {name: value for name, value in schema.items() if name != "pattern"}
     given, choices = problem.get("input"), choices_of(schema, root)
     meant = [] if not isinstance(given, str) else [given] if given in choices else similar(given, choices)
     if "discriminator" in schema:  # a name where its object belongs
         meant = [f"{dotted((*path, tags(schema)['name']))}={one}" for one in meant]
     return Mistake(field, wrong_value(field or "document", wants(schema, root), [one for one in meant if one != given]))
+
+
+def _wrong_key(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
+    """The key of a mapping is wrong, not its value."""
+    root, tree = found
+    field, schema = dotted(path[:-1], prefix), at(root, root, path[:-1], tree)
+    keys = {"type": "string"} | schema.get("propertyNames", {})
+    if problem["type"] == "string_pattern_mismatch":
+        keys["pattern"] = problem["ctx"]["pattern"]
+    wanted = wants(keys if len(keys) > 1 else {"type": "integer"}, root)  # JSON Schema cannot describe keys that are numbers
+    return Mistake(field, Phrase(N_("Each key of {field} must be {wanted}."), field=field or "document", wanted=wanted))
 
 
 def _missing(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:

@@ -33,12 +33,21 @@ def at(schema: dict, root: dict, path: tuple, value) -> dict:
         return schema
     step = path[0]
     if isinstance(step, int):
-        inner = schema.get("items", {})
         below = value[step] if isinstance(value, list) and step < len(value) else None
     else:
-        inner = schema.get("properties", {}).get(step, {})
         below = value.get(step) if isinstance(value, dict) else None
-    return at(inner, root, path[1:], below)
+    return at(member(schema, step), root, path[1:], below)
+
+
+def member(schema: dict, step: str | int) -> dict:
+    """The schema of a list's item, an object's field or a mapping's value; {} where there is none."""
+    if isinstance(step, int):
+        fixed = schema.get("prefixItems", ())
+        inner = fixed[step] if step < len(fixed) else schema.get("items")
+    else:
+        any_value = next(iter(schema.get("patternProperties", {}).values()), schema.get("additionalProperties"))
+        inner = schema.get("properties", {}).get(step, any_value)
+    return inner if isinstance(inner, dict) else {}
 
 
 def chosen(schema: dict, root: dict, value) -> dict:
@@ -116,25 +125,41 @@ def _ranged(noun: Phrase, schema: dict) -> Phrase:
         return Phrase(N_("{number} of at least {least}"), number=noun, least=_figure(least))
     if above is not None:
         return Phrase(N_("{number} greater than {above}"), number=noun, above=_figure(above))
+    if most is not None:
+        return Phrase(N_("{number} of at most {most}"), number=noun, most=_figure(most))
+    if below is not None:
+        return Phrase(N_("{number} less than {below}"), number=noun, below=_figure(below))
     return noun
 
 
 def _text(schema: dict) -> Phrase:
+    if "format" in schema:
+        return Phrase(N_("a string of the form {pattern}"), pattern=schema["format"])
     if "pattern" in schema:
         return Phrase(N_("a string of the form {pattern}"), pattern=schema["pattern"])
     if "maxLength" in schema:
         least, most = schema.get("minLength", 0), schema["maxLength"]
         return Phrase(N_("a string of {least} to {most} characters"), least=least, most=most)
+    if schema.get("minLength"):
+        return Phrase(N_("a string of {least} or more characters"), least=schema["minLength"])
     return Phrase(N_("a string"))
 
 
 def _list(schema: dict) -> Phrase:
+    if schema.get("minItems") == schema.get("maxItems", 0) > 1:
+        return Phrase(N_("a list of {count} items"), count=schema["maxItems"])
     if "maxItems" in schema:
         return Phrase(N_("a list of {least} to {most} items"), least=schema.get("minItems", 0), most=schema["maxItems"])
+    if schema.get("minItems"):
+        return Phrase(N_("a list of {least} or more items"), least=schema["minItems"])
     return Phrase(N_("a list"))
 
 
 def _object(schema: dict) -> Phrase:
+    if "maxProperties" in schema:
+        return Phrase(N_("an object of {least} to {most} entries"), least=schema.get("minProperties", 0), most=schema["maxProperties"])
+    if schema.get("minProperties"):
+        return Phrase(N_("an object of {least} or more entries"), least=schema["minProperties"])
     if "properties" not in schema:
         return Phrase(N_("an object"))
     return Phrase(N_("an object with: {names}"), names=", ".join(schema["properties"]))

@@ -16,7 +16,7 @@ def create(client, visibility: str = "private") -> str:
     return run
 
 
-def patch(client, run: str, body: dict):
+def patch(client, run: str, body: dict | str):
     return client.patch(f"/api/runs/{run}/layout/", body, content_type="application/json")
 
 
@@ -50,12 +50,24 @@ def test_a_layout_changes_nothing_but_title_and_positions(visitor):
     assert Run.objects.get(pk=copy["id"]).trace_key == before.trace_key
 
 
-@pytest.mark.parametrize("body", [{"positions": {"a": [1]}}, {"positions": {"a": ["x", 2]}}, {"positions": [1, 2]}, {"title": ""}])
-def test_an_invalid_layout_is_refused(visitor, body):
+def test_an_invalid_layout_is_refused_with_its_cause(visitor):
     run = create(visitor)
     before = Run.objects.get().document
-    assert patch(visitor, run, body).status_code == 400
+    coordinate = "positions.a.0 must be an integer from -1,000,000 to 1,000,000."
+    not_finite = "The body contains NaN, Infinity or a number that is too large."
+    for body, error in [
+        ({"positions": {str(name): [0, 0] for name in range(201)}}, "positions must be an object of 0 to 200 entries."),
+        ({"positions": {"a" * 41: [0, 0]}}, "Each key of positions must be a string of 0 to 40 characters."),
+        ({"positions": {"a": [1]}}, "positions.a must be a list of 2 items."),
+        *(({"positions": {"a": [x, 2]}}, coordinate) for x in (10**30, 1e300, 1.5, "x", None, True)),
+        *((f'{{"positions": {{"a": [{x}, 2]}}}}', not_finite) for x in ("NaN", "1e999")),
+        ({"positions": [1, 2]}, 'positions: Expected a dictionary of items but got type "list".'),
+        ({"title": ""}, "title: This field may not be blank."),
+    ]:
+        response = patch(visitor, run, body)
+        assert (response.status_code, response.json()["error"]) == (400, error)
     assert Run.objects.get().document == before
+    assert patch(visitor, run, {"positions": {"a": [16.0, 0]}}).status_code == 200  # as in a scenario file
 
 
 def test_only_the_owner_saves_a_layout(person, client_of):

@@ -6,7 +6,7 @@ from django.db import transaction
 
 from simulator.runs.access import Who, needs_change
 from simulator.runs.models import Run
-from simulator.scenarios.checked import checked
+from simulator.scenarios.checked import checked, tidied
 from simulator.scenarios.content import Line, Part
 from simulator.scenarios.positions import Positions
 
@@ -19,7 +19,7 @@ class _Layout(Part):
 def set_layout(run: Run, changes: Mapping[str, object], who: Who) -> None:
     """Save `title` and `positions`, as far as `changes` has them. Raises Mistake if one is invalid, and Forbidden for another's run."""
     needs_change(who, run)
-    fields = checked(_Layout, dict(changes)).model_dump(exclude_none=True)
+    fields = checked(_Layout, {name: tidied(value, name, 1) for name, value in changes.items()}).model_dump(exclude_none=True)
     with transaction.atomic():
         row = Run.objects.select_for_update().filter(pk=run.pk)
         run.document = row.values_list("document", flat=True).get() | fields

@@ -50,7 +50,7 @@ def parse(body: bytes | str, values_at_most: int | None = VALUES_AT_MOST):
     except RecursionError:
         raise ParseError(_("The body is nested too deeply.")) from None
     except ValueError:  # NaN, Infinity, or a number of thousands of digits
-        raise ParseError(_("The body contains a number that JSON does not allow.")) from None
+        raise ParseError(_("The body contains NaN, Infinity or a number that is too large.")) from None
     raise ParseError(_("The body contains NUL characters or unpaired surrogates."))
 
 
@@ -71,4 +71,6 @@ def _storable(value, depth: int = 0) -> bool:
         return all(_storable(key, depth) and _storable(inner, depth + 1) for key, inner in value.items())
     if isinstance(value, list):
         return all(_storable(inner, depth + 1) for inner in value)
-    return value not in (float("inf"), float("-inf"))
+    if value in (float("inf"), float("-inf")):  # such as 1e999
+        raise ValueError(value)
+    return True
