@@ -60,6 +60,7 @@ MIDDLEWARE = [
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "simulator.web.errors.ErrorPages",
+    "simulator.web.page_limits.PageLimits",
 ]
 
 TEMPLATES = [{
@@ -179,6 +180,7 @@ DISTVIZ_MEMORY_MB = environment.number("DISTVIZ_MEMORY_MB", 2048)
 DISTVIZ_LEASE_S = environment.number("DISTVIZ_LEASE_S", 20)
 DISTVIZ_KEEP_DAYS = environment.limit("DISTVIZ_KEEP_DAYS")
 DISTVIZ_QUOTA_MB = environment.limit("DISTVIZ_QUOTA_MB")
+DISTVIZ_DISK_RESERVE_MB = environment.limit("DISTVIZ_DISK_RESERVE_MB")
 DISTVIZ_BODY_BYTES = environment.number("DISTVIZ_BODY_BYTES", 256 * 1024 * 1024)
 DISTVIZ_ON_DEMAND = environment.flag("DISTVIZ_ON_DEMAND")
 DISTVIZ_PRIVATE_TRACES = environment.flag("DISTVIZ_PRIVATE_TRACES")
@@ -222,11 +224,12 @@ LOGGING = {
 
 # How often one person may ask: {"<scope>-<role>": (times, seconds)}; what is not named has no limit.
 # In open mode there is one person, and it is their machine; a password is guarded all the same: of sign-ins, failures are counted
-# (simulator/web/accounts/failures.py).
+# (simulator/web/accounts/failures.py). "<scope>-address" is for all visitors at one address, and has room for 1,000 students.
 DISTVIZ_THROTTLES = {"login-account": (10, 600), "login-anywhere": (100, 3600), "login-address": (300, 600), "mail-visitor": (30, 3600)}
 if DEPLOYED:
     DISTVIZ_THROTTLES |= {
-        "read-visitor": (1200, 60), "read-member": (2400, 60),
-        "write-visitor": (240, 60), "write-member": (480, 60),
-        "heavy-visitor": (60, 60), "heavy-member": (120, 60),
+        "read-visitor": (6000, 300), "read-member": (2400, 60), "read-address": (30_000, 300),
+        "write-visitor": (240, 60), "write-member": (480, 60), "write-address": (3000, 300),
+        "heavy-visitor": (60, 60), "heavy-member": (120, 60), "heavy-address": (1500, 600),
+        "code-visitor": (120, 600), "code-member": (120, 600), "code-address": (3600, 3600),
     }

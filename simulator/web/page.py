@@ -3,11 +3,12 @@
 from functools import wraps
 from math import isfinite
 
-from django.http import HttpRequest, HttpResponseNotAllowed
+from django.http import HttpRequest, HttpResponse, HttpResponseNotAllowed
 from django.utils.translation import gettext as _
 
 from simulator.runs import Forbidden, Mistake
 from simulator.web.errors import answer
+from simulator.web.throttling import RateLimited
 
 S = 1_000_000_000
 
@@ -23,6 +24,8 @@ def page(*methods: str):
                 return HttpResponseNotAllowed(sorted(allowed))
             try:
                 return view(request, *arguments, **named)
+            except RateLimited as error:
+                return too_many_requests(request, error)
             except Mistake as slip:
                 return answer(request, slip.status, slip.say(_))
             except Forbidden as no:
@@ -31,6 +34,13 @@ def page(*methods: str):
         return guarded
 
     return guard
+
+
+def too_many_requests(request: HttpRequest, error: RateLimited) -> HttpResponse:
+    """The error page for a request over its rate limit."""
+    response = answer(request, error.status, error.say(_))
+    response["Retry-After"] = str(error.wait_s)
+    return response
 
 
 def start_ns(seconds: str | None, duration_ns: int) -> int | None:

@@ -1,37 +1,110 @@
-"""How often each role may ask. Rates are settings: DISTVIZ_THROTTLES["<scope>-<role>"] = (times, seconds)."""
+"""Rate limits, as token buckets in each process. DISTVIZ_THROTTLES["<scope>-<role>"] = (times, seconds); without a rate there is no limit.
+
+A bucket holds `times` tokens and refills in `seconds`. A user has one for their account, and the visitors at an address share one.
+A lecture hall may be behind that address, so with a rate "<scope>-address" each browser has its own bucket, and that rate limits their
+sum. A client gains nothing by dropping its cookie, and at most the address's rate by rotating it.
+"""
 
 import time
+from ipaddress import IPv6Address, IPv6Network
+from math import ceil
+from threading import Lock
+from typing import NamedTuple
 
 from django.conf import settings
 from django.core.cache import cache
+from django.http import HttpRequest
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
 
+_lock = Lock()
 
-def wait_s(scope: str, who, address: str) -> int:
-    """0 and one more counted, or how many whole seconds to wait. A user is counted by account, others by address.
 
-    The log of the last moments is kept in Django's cache; without a rate in the settings there is no limit.
-    """
-    times, seconds = settings.DISTVIZ_THROTTLES.get(f"{scope}-{who.role}", (0, 0))
-    if not times:
-        return 0
-    key = f"throttle-{scope}-user-{who.user.pk}" if who.signed_in else f"throttle-{scope}-{address}"
-    now = time.time()
-    moments = [moment for moment in cache.get(key, ()) if moment > now - seconds]
-    if len(moments) >= times:
-        return max(1, round(moments[0] + seconds - now))
-    cache.set(key, [*moments, now], seconds)
-    return 0
+class RateLimited(Mistake):
+    """A request over its rate limit, which may be repeated in `wait_s` seconds."""
+
+    def __init__(self, wait_s: int):
+        super().__init__("", Phrase(N_("Too many requests: try again in {seconds} s."), seconds=wait_s), status=429)
+        self.wait_s = wait_s
+
+
+class Bucket(NamedTuple):
+    """A token bucket. The cache holds its tokens and the time at which they were counted; a full bucket has no entry."""
+
+    key: str
+    times: int
+    seconds: int
+
+    def tokens(self, now: float) -> float:
+        """The tokens at `now`."""
+        tokens, counted = cache.get(self.key, (self.times, now))
+        return float(min(self.times, tokens + max(0, now - counted) * self.times / self.seconds))
+
+
+class Sender(NamedTuple):
+    """The sender of a request. `browser` tells the visitors at one address apart; the client chooses it."""
+
+    who: Who
+    address: str
+    browser: str = ""
+
+    def wait_s(self, scope: str, count: bool = True) -> int:
+        """The whole seconds until a request is allowed. If that is 0, `count` takes a token from each bucket."""
+        buckets = self._buckets(scope)
+        with _lock:
+            now = time.time()
+            levels = [(bucket, bucket.tokens(now)) for bucket in buckets]
+            wait = max((ceil((1 - tokens) * bucket.seconds / bucket.times) for bucket, tokens in levels if tokens < 1), default=0)
+            if count and not wait:
+                for bucket, tokens in levels:
+                    cache.set(bucket.key, (tokens - 1, now), bucket.seconds)
+        return wait
+
+    def throttle(self, scope: str, count: bool = True) -> None:
+        """Like `wait_s`, but raises RateLimited.
+
+        For a short code, count only the unknown ones. Over the limit a valid one is refused too, so that the response reveals nothing.
+        """
+        if wait := self.wait_s(scope, count):
+            raise RateLimited(wait)
+
+    def _buckets(self, scope: str) -> list[Bucket]:
+        rates, own, shared = settings.DISTVIZ_THROTTLES, f"{scope}-{self.who.role}", f"{scope}-address"
+        if self.who.signed_in:
+            keys = {own: self.who.user.pk}
+        elif shared in rates:
+            keys = {own: f"{network(self.address)}-{self.browser}", shared: network(self.address)}
+        else:
+            keys = {own: network(self.address)}
+        buckets = (Bucket(f"throttle-{name}-{key}", *rates.get(name, (0, 0))) for name, key in keys.items())
+        return [bucket for bucket in buckets if bucket.times]
+
+
+def wait_s(scope: str, who: Who, address: str) -> int:
+    """0 and one more counted, or how many whole seconds to wait. Visitors are told apart by their sessions, if they have any."""
+    return Sender(who, address, who.session_key).wait_s(scope)
 
 
 def throttle(scope: str, who: Who, address: str) -> None:
-    """One more counted; Mistake where it is one too many."""
-    wait = wait_s(scope, who, address)
-    if wait:
-        raise Mistake("", Phrase(N_("Too many requests: try again in {seconds} s."), seconds=wait), status=429)
+    """One more counted; RateLimited where it is one too many."""
+    if wait := wait_s(scope, who, address):
+        raise RateLimited(wait)
+
+
+def sender(request: HttpRequest, who: Who) -> Sender:
+    """The sender of an HTTP request. On a deployment visitors have no session, but every page gives them a CSRF cookie."""
+    return Sender(who, asker(request), request.META.get("CSRF_COOKIE", ""))
+
+
+def network(address: str) -> str:
+    """The rate-limit key of an address. For IPv6 it is the /64, since one client controls all of it."""
+    try:
+        found = IPv6Address(address)
+    except ValueError:
+        return address
+    return str(found.ipv4_mapped or IPv6Network((found, 64), strict=False))
 
 
 def address_of(peer: str, forwarded: str) -> str:

@@ -274,6 +274,28 @@ def test_valid_code_redirects_and_wrong_code_shows_form(visitor, client_of):
     assert client.get("/follow/").status_code == 200
 
 
+def test_only_unknown_codes_count_against_the_limit_on_guesses(visitor, client_of, settings):
+    settings.DISTVIZ_THROTTLES = {"code-visitor": (2, 3600), "code-address": (5, 3600)}
+    lessons = []
+
+    @class_of(visitor, client_of(), client_of())
+    async def story(leads, guesses, follows):
+        lessons.append((await Teacher(leads).show())["lesson"])
+        for code in ("222222", "222222", "222222", "333333"):  # a retry is no further guess
+            assert (await followed(guesses, code))["field"] == "lesson"
+        for code in ("444444", lessons[0]):
+            assert "Too many requests" in (await followed(guesses, code))["error"]
+        assert (await followed(follows, lessons[0]))["is"] == "lesson"
+
+    def status(code: str, browser: str) -> int:
+        return client_of().get(f"/follow/{code}/", headers={"Cookie": f"csrftoken={browser * 32}"}).status_code
+
+    assert [status(lessons[0], "a") for _ in range(6)] == [302] * 6
+    assert [status("222222", browser) for browser in "abcdef"] == [404] * 5 + [429]
+    refused = client_of().get(f"/follow/{lessons[0]}/")
+    assert refused.status_code == 429 and int(refused["Retry-After"]) > 0 and f'value="{lessons[0]}"' in refused.text
+
+
 @pytest.mark.proof
 def test_lesson_works_across_web_servers(visitor, client_of):
     async def elsewhere(lesson, key):

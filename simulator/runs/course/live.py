@@ -28,7 +28,8 @@ PICTURE_BYTES = 300_000
 STAGE_BYTES = 600_000
 """Target sizes of a compressed trace. Larger ones keep a sample of their requests or messages."""
 
-_traces: SingleFlight[str, bytes] = SingleFlight(128)
+_traces: SingleFlight[str, bytes] = SingleFlight(256)
+"""Large enough for the whole course, so that a process computes each trace once."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +58,11 @@ def question_runs(concept: str, language: str) -> list[RunData]:
 def trace_name(run: RunData) -> str:
     """A name that changes whenever the trace of one of these runs does."""
     return f"{run.id.hex[:16]}-{run.segment_count}"
+
+
+def is_cached(run: RunData) -> bool:
+    """Whether this process has the trace of one of `question_runs`, or is computing it."""
+    return trace_name(run) in _traces
 
 
 def question_trace(run: RunData) -> bytes:

@@ -70,6 +70,11 @@ def verdicts(run: Run) -> JsonObject:
     return web_jobs.shared(_kept, run.pk, _verdicts, run.pk)
 
 
+def has_cached_verdicts(run_id: UUID) -> bool:
+    """Whether this process has the verdicts of that run, or is computing them."""
+    return run_id in _kept
+
+
 def prepare(run: Run) -> History:
     """The history in the stored segments of `run`, whichever engine computed them."""
     return of_rows(operations(run))

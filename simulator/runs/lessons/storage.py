@@ -27,7 +27,9 @@ CODE_LENGTH = 6
 TTL_MS = 600_000
 """A lesson expires this long after the teacher's last update."""
 
-MAX_FOLLOWERS = 500
+MAX_FOLLOWERS = 2000
+"""A hall of 1,000 students, whose lost connections are still counted for SEAT_S after they reconnect."""
+
 SEAT_S = 30
 """A follower without a heartbeat for this long is no longer counted."""
 

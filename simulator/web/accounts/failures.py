@@ -15,7 +15,6 @@ import time
 from collections.abc import Iterable
 from dataclasses import dataclass
 from hashlib import sha256
-from ipaddress import IPv6Address, IPv6Network
 from typing import NamedTuple
 
 from django.conf import settings
@@ -25,7 +24,7 @@ from django.utils.crypto import get_random_string
 from redis.exceptions import RedisError
 
 from simulator.runs.announce import connection
-from simulator.web.throttling import asker
+from simulator.web.throttling import asker, network
 
 KNOWN = "known-browser"
 KNOWN_S = 365 * 24 * 3600
@@ -62,7 +61,7 @@ class Attempt:
 
 def attempt(request: HttpRequest, username: str) -> Attempt:
     """The attempt of `request` to sign in as `username`."""
-    account, address = _short(username.casefold()), _network(asker(request))
+    account, address = _short(username.casefold()), network(asker(request))
     known = str(request.get_signed_cookie(KNOWN, "", salt=KNOWN, max_age=KNOWN_S))
     if known.startswith(f"{account}:"):
         counted = {"login-account": known, "login-address": address}
@@ -83,15 +82,6 @@ def _count(scope: str, key: str) -> Count:
     times, seconds = settings.DISTVIZ_THROTTLES[scope]
     number, gone_s = divmod(int(time.time()), seconds)
     return Count(f"distviz:{scope}:{_short(key)}:{number}", times, seconds - gone_s)
-
-
-def _network(address: str) -> str:
-    """The rate-limit key of an address. For IPv6 it is the /64, since one client controls all of it."""
-    try:
-        found = IPv6Address(address)
-    except ValueError:
-        return address
-    return str(found.ipv4_mapped or IPv6Network((found, 64), strict=False))
 
 
 def _short(text: str) -> str:

@@ -29,9 +29,8 @@ from django.utils.translation import gettext_lazy as __
 
 from simulator.web.accounts import failures
 from simulator.web.accounts.models import Scope, Token
-from simulator.web.errors import answer
-from simulator.web.page import page
-from simulator.web.throttling import asker, wait_s
+from simulator.web.page import page, too_many_requests
+from simulator.web.throttling import RateLimited, asker, wait_s
 from simulator.web.who import who_of
 
 MAX_TOKENS = 50
@@ -127,7 +126,7 @@ class ForgottenPassword(views.PasswordResetView):
             return redirect("forgotten")
         wait = wait_s("mail", who_of(request), asker(request))
         if wait:
-            return answer(request, 429, _("Too many requests: try again in {seconds} s.").format(seconds=wait))
+            return too_many_requests(request, RateLimited(wait))
         return super().post(request, *arguments, **named)
 
     def form_valid(self, form: forms.Form) -> HttpResponse:

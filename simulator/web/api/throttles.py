@@ -2,7 +2,7 @@
 
 from rest_framework.throttling import BaseThrottle
 
-from simulator.web.throttling import asker, wait_s
+from simulator.web.throttling import sender
 from simulator.web.who import who_of
 
 
@@ -14,7 +14,7 @@ class Throttle(BaseThrottle):
 
     def allow_request(self, request, view):
         """True where the rate allows one more."""
-        self.left = wait_s(self.scope, who_of(request), asker(request))
+        self.left = sender(request, who_of(request)).wait_s(self.scope)
         return self.left == 0
 
     def wait(self):

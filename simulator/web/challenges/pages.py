@@ -36,6 +36,7 @@ from simulator.web.challenges import form, presentation
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.sharing.reach import on_loopback
+from simulator.web.throttling import sender
 from simulator.web.who import remembered
 
 ASSIGNMENTS_SHOWN = 50
@@ -115,6 +116,8 @@ def new(request: HttpRequest) -> HttpResponse:
     if not who.may_create:
         return redirect(f"{reverse('login')}?next={request.get_full_path()}")
     run = lookup.run(request.GET["run"], who) if request.GET.get("run") else None
+    if run is not None or request.method == "POST":
+        sender(request, who).throttle("heavy")  # drafting and saving both simulate
     context: dict[str, object] = {"run": run and {"id": str(run.pk), "url": reverse("run", args=[run.pk])}, "page_data": data_of(request)}
     if request.method == "POST":
         try:
@@ -199,6 +202,7 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
         access.needs_change(who, row)  # the form contains the lesson, which gives the solution away
     typed, refused = form.typed(row.document), ""
     if request.method == "POST":
+        sender(request, who).throttle("heavy")  # the solution is checked again
         try:
             service.change_challenge(row, who, row.document | form.texts(request.POST))
             return redirect("challenge", key=key)

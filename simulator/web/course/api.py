@@ -10,11 +10,13 @@ from drf_spectacular.types import OpenApiTypes
 from rest_framework import serializers as s
 from rest_framework.request import Request
 from rest_framework.response import Response
+from rest_framework.throttling import BaseThrottle
 
 from simulator.runs.course import service
 from simulator.standalone.spreadsheet import cell
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation
+from simulator.web.api.throttles import Heavy
 from simulator.web.course import program_table
 from simulator.web.course.class_pages import find_class
 from simulator.web.course.class_table import csv_rows
@@ -84,7 +86,15 @@ class Stories(Api):
         return Response(body)
 
 
-class ClassCSV(Api):
+class ClassExport(Api):
+    """An export of a whole class."""
+
+    def get_throttles(self) -> list[BaseThrottle]:
+        """Add the heavy throttle, because the work of every learner is read."""
+        return [*super().get_throttles(), Heavy()]
+
+
+class ClassCSV(ClassExport):
     """The progress of a class as CSV."""
 
     @operation(N_("The progress of a class, with one row per learner. Teacher only."), OpenApiTypes.STR, media="text/csv")
@@ -92,7 +102,7 @@ class ClassCSV(Api):
         return _csv(f"distviz-class-{id}.csv", csv_rows(service.class_progress(find_class(id, self.who), self.who)))
 
 
-class ProgramsCSV(Api):
+class ProgramsCSV(ClassExport):
     """The program runs submitted to a class, as CSV."""
 
     @operation(N_("The unverified program runs submitted to a class, with one row each. Teacher only."), OpenApiTypes.STR, media="text/csv")

@@ -29,6 +29,7 @@ from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm, R
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.sharing.reach import on_loopback
+from simulator.web.throttling import sender
 from simulator.web.who import remembered
 
 LONGEST_ID = 18
@@ -96,6 +97,8 @@ def course_class(request: HttpRequest, id: UUID) -> HttpResponse:
     joined = list(service.memberships(who))
     membership = next((found for found in joined if found.course_class_id == row.pk), None)
     teaches = who.may_create and who.made(row)
+    if teaches:
+        sender(request, who).throttle("heavy")  # the table reads the progress of every learner
     return render(
         request,
         "classes/class.html",

@@ -17,6 +17,8 @@ from simulator.web.course import contexts
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import ServerLinks
 from simulator.web.page import page
+from simulator.web.page_limits import limits_itself
+from simulator.web.throttling import sender
 from simulator.web.who import remembered
 
 LINKS = ServerLinks()
@@ -46,12 +48,17 @@ def concept(request: HttpRequest, key: str) -> HttpResponse:
     return _rendered(request, who, "course/concept.html", contexts.concept(_known(key), course.outline(who), LINKS))
 
 
+@limits_itself
 @page("GET")
 def trace(request: HttpRequest, key: str, lane: int) -> HttpResponse:
-    """The trace of one lane of a concept's live picture."""
+    """The trace of one lane of a concept's live picture. It is the same for everyone, so everyone is counted as a visitor."""
+    reader = sender(request, Who())
+    reader.throttle("read")
     runs = live.question_runs(_known(key), "en")
     if lane >= len(runs):
         raise Http404
+    if not live.is_cached(runs[lane]):
+        reader.throttle("heavy")
     response = HttpResponse(live.question_trace(runs[lane]), content_type="application/octet-stream")
     if request.GET.get("v") == live.trace_name(runs[lane]):
         patch_cache_control(response, public=True, max_age=YEAR_S, immutable=True)

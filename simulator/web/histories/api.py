@@ -9,6 +9,7 @@ from rest_framework.response import Response
 
 from simulator.reports.history import histories_report
 from simulator.runs import Mistake, access, service
+from simulator.runs.histories.verdicts import has_cached_verdicts
 from simulator.runs.jobs import web_jobs
 from simulator.web import lookup
 from simulator.web.api.base import Api, checked
@@ -64,8 +65,8 @@ class Verdicts(Api):
     """The verdicts for the history of a run."""
 
     def get_throttles(self):
-        """The run is computed again."""
-        return [*super().get_throttles(), Heavy()]
+        """The history is checked once, however many students ask."""
+        return [*super().get_throttles(), *([] if has_cached_verdicts(self.kwargs["id"]) else [Heavy()])]
 
     @operation(N_("Checks a run's client history and returns a verdict for each consistency model."), history_shapes.VerdictsShape, 409, 413)
     def get(self, request, id):

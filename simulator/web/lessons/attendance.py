@@ -11,6 +11,7 @@ To followers, on every change: {"is": "lesson", "lesson", "state": "led" | "away
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
+from uuid import uuid4
 
 from django.utils.translation import gettext_noop as N_
 
@@ -19,7 +20,7 @@ from simulator.runs.access import Who
 from simulator.runs.lessons import storage
 from simulator.runs.lessons.messages import parse_lead
 from simulator.web.lessons.room import Seat, take_seat
-from simulator.web.throttling import throttle
+from simulator.web.throttling import Sender
 
 Send = Callable[[dict[str, object]], Awaitable[None]]
 Work = Callable[[Coroutine[object, None, None]], Coroutine[object, None, None]]
@@ -32,7 +33,8 @@ class Attendance:
         self._send = send
         self._work = work
         self._who = who
-        self._address = address
+        self._sender = Sender(who, address, browser=uuid4().hex)
+        self._tried: str | None = None
         self._seat: Seat | None = None
         self._forwarding: asyncio.Task[None] | None = None
 
@@ -50,7 +52,7 @@ class Attendance:
             code, key = update.lesson, update.key
             followers = await asyncio.to_thread(storage.lead, update, self._who)
         else:
-            throttle("write", self._who, self._address)
+            self._sender.throttle("write")
             code, key = await asyncio.to_thread(storage.begin, update, self._who)
             followers = 0
         await self._send({"is": "led", "lesson": code, "key": key, "followers": followers})
@@ -61,8 +63,12 @@ class Attendance:
 
     async def _follow(self, message: dict[str, object]) -> None:
         await self._leave({})
-        throttle("read", self._who, self._address)  # codes are short, so prevent enumeration
-        self._seat = await take_seat(_text(message, "lesson"))
+        self._sender.throttle("read")
+        code = storage.normalized(_text(message, "lesson"))
+        if code != self._tried:  # followers retry while a lesson is restored after an outage, which is no further guess
+            self._sender.throttle("code", count=await asyncio.to_thread(storage.find, code) is None)
+            self._tried = code
+        self._seat = await take_seat(code)
         self._forwarding = asyncio.create_task(self._work(self._forward(self._seat)))
 
     async def _forward(self, seat: Seat) -> None:

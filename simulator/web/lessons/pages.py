@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from simulator.runs import Mistake
 from simulator.runs.lessons import storage
 from simulator.web.page import S, page
-from simulator.web.throttling import asker, throttle
+from simulator.web.throttling import RateLimited, sender
 from simulator.web.who import who_of
 
 
@@ -28,10 +28,14 @@ def code(request: HttpRequest) -> HttpResponse:
 @page("GET")
 def lesson(request: HttpRequest, code: str) -> HttpResponse:
     """Redirect to the teacher's current stage."""
-    throttle("read", who_of(request), asker(request))  # codes are short, so prevent enumeration
     typed = storage.normalized(code)[:20]
     try:
+        sender(request, who_of(request)).throttle("code", count=storage.find(typed) is None)
         shown = storage.get(typed).shown
+    except RateLimited as error:
+        response = _field(request, typed, error.say(_), error.status)
+        response["Retry-After"] = str(error.wait_s)
+        return response
     except Mistake as error:
         return _field(request, typed, error.say(_), error.status)
     if shown is None:

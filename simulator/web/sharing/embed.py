@@ -17,14 +17,17 @@ from django.views.decorators.clickjacking import xframe_options_exempt
 from simulator.runs.models import Comparison, Run
 from simulator.web import lookup
 from simulator.web.page import start_ns
+from simulator.web.page_limits import limits_itself
 from simulator.web.sharing import display
+from simulator.web.throttling import RateLimited, sender
 
 METHODS = ("GET", "HEAD")
 
 
 def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """Allow any page, including a local file, to frame the view. A 404 is rendered inside the frame."""
+    """Allow any page, including a local file, to frame the view. An error is rendered inside the frame."""
 
+    @limits_itself
     @xframe_options_exempt
     @csp_replace({"frame-ancestors": None})
     @wraps(view)
@@ -32,7 +35,11 @@ def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
         if request.method not in METHODS:
             return HttpResponseNotAllowed(METHODS)
         try:
+            sender(request, display.ANONYMOUS).throttle("read")
             return view(request, **named)
+        except RateLimited as error:
+            content = render_to_string("embed_missing.html", {"sentence": error.say(_)})
+            return HttpResponse(content, status=error.status, headers={"Retry-After": str(error.wait_s)})
         except Http404:
             sentence = _("This run is private or no longer exists.")
             return HttpResponse(render_to_string("embed_missing.html", {"sentence": sentence}), status=404)

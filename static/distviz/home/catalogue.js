@@ -28,6 +28,7 @@ export function keepFiltering(place) {
     const { searcher } = await import("./search.js");
     search = searcher({}, lines); // titles and summaries only, until the index has arrived
     filter();
+    if (!(await response).ok) return form.elements.q.addEventListener("focus", loadIndex, { once: true }); // rate limited, for example
     const index = await (await response).json();
     search = searcher(index.concepts, lines.map((line) => ({ ...line, ...index.scenarios[line.address] })));
     filter();
