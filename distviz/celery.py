@@ -5,13 +5,14 @@ import logging
 import os
 import time
 
+from billiard import current_process
 from celery import Celery, bootsteps
 from celery.concurrency import get_implementation
 from celery.signals import task_postrun, task_prerun, worker_init, worker_process_init, worker_ready
 from kombu.transport import TRANSPORT_ALIASES
 
 from distviz import compiler
-from distviz.parent import die_with_parent
+from distviz.parent import terminate_with_parent
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # a buffer for each core would count against a job's memory limit
@@ -93,7 +94,9 @@ def _count_the_time(task, **_):
 
 @worker_process_init.connect
 def _end_with_the_worker(**_):
-    die_with_parent()
+    # Celery does this on Linux only. On SIGTERM a pool process kills the job that it is running.
+    if worker := current_process()._parent_pid:  # the solo pool has no processes
+        terminate_with_parent(worker)
 
 
 @worker_process_init.connect

@@ -79,8 +79,8 @@ class Child:
             return
         try:
             os.killpg(self.process.pid, signal.SIGKILL)
-        except ProcessLookupError:
-            pass  # nothing is left
+        except (ProcessLookupError, PermissionError):
+            pass  # nothing is left; macOS reports a group of zombies as forbidden
         self.process.wait()
 
 

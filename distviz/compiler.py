@@ -5,6 +5,7 @@ function.
 """
 
 import os
+import signal
 import subprocess
 import sys
 import time
@@ -33,7 +34,7 @@ def _supervise() -> None:
 
     crashes = 0
     try:
-        while start().wait() != 0:
+        while run() != 0:
             if crashes >= AWAITED_RESTARTS:
                 withdraw()
             time.sleep(BACKOFF_S[min(crashes, len(BACKOFF_S) - 1)])
@@ -42,15 +43,20 @@ def _supervise() -> None:
         withdraw()
 
 
-def start() -> subprocess.Popen[bytes]:
-    """Start a compiler process. The calling thread must outlive it."""
-    command = [sys.executable, "-c", f"from distviz.compiler import main; main({os.getpid()})"]
-    return subprocess.Popen(command, cwd=Path(__file__).resolve().parent.parent, stdin=subprocess.DEVNULL)
+def run() -> int:
+    """Run a compiler process, which dies with this one, and return its exit code."""
+    command = [sys.executable, "-c", "from distviz.compiler import main; main()"]
+    root = Path(__file__).resolve().parent.parent
+    # die_with_parent takes no lock that another thread could hold during the fork.
+    process = subprocess.Popen(command, cwd=root, stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=die_with_parent)  # noqa: PLW1509
+    code = process.wait()
+    with suppress(ProcessLookupError, PermissionError):
+        os.killpg(process.pid, signal.SIGKILL)  # its watchdog
+    return code
 
 
-def main(parent: int) -> None:
-    """Compile the missing kernels. Exits when the process `parent` does."""
-    die_with_parent(parent=parent)
+def main() -> None:
+    """Compile the missing kernels."""
     _lower_priority()
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     import django
@@ -62,8 +68,7 @@ def main(parent: int) -> None:
 
 
 def _lower_priority() -> None:
-    """Lower the CPU priority. With Linux autogroup scheduling, a process's niceness only counts within its session."""
-    os.setsid()
+    """Lower the CPU priority. With Linux autogroup scheduling, a process's niceness only counts within its session, which is its own."""
     os.nice(NICE)
     with suppress(OSError):  # autogroup is not available everywhere
         Path("/proc/self/autogroup").write_text(str(NICE), encoding="ascii")

@@ -12,6 +12,8 @@ from pathlib import Path
 from distviz.places import START
 
 VALKEY_S = 10.0
+RELEASE_S = 1.0
+"""How long the web server of a killed supervisor may take to release its port."""
 
 
 class Refused(Exception):
@@ -36,6 +38,14 @@ def alone(var: Path) -> Iterator[None]:
 
 def needs_free(port: int) -> None:
     """Refused where something listens on the port."""
+    deadline = time.monotonic() + RELEASE_S
+    while not _is_free(port):
+        if time.monotonic() > deadline:
+            raise Refused(f"port {port} is already in use; choose another: {START.format(port + 1)}.")
+        time.sleep(0.02)
+
+
+def _is_free(port: int) -> bool:
     with socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
@@ -43,7 +53,8 @@ def needs_free(port: int) -> None:
         except PermissionError:
             raise Refused(f"port {port} requires root privileges; choose one above 1023: {START.format(8001)}.") from None
         except OSError:
-            raise Refused(f"port {port} is already in use; choose another: {START.format(port + 1)}.") from None
+            return False
+    return True
 
 
 def needs_folder(path: str) -> None:
@@ -74,5 +85,8 @@ def wait_for_port(port: int) -> None:
 def write_pids(var: Path, pids: dict[str, int | None]) -> None:
     """Note the process ids in var/pids.json, whole or not at all."""
     draft = var / "pids.json.new"
-    draft.write_text(json.dumps(pids))
-    os.replace(draft, var / "pids.json")
+    try:
+        draft.write_text(json.dumps(pids))
+        os.replace(draft, var / "pids.json")
+    except OSError:  # distviz must run on a full disk too, or nothing could be deleted
+        (var / "pids.json").unlink(missing_ok=True)

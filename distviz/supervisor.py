@@ -16,7 +16,7 @@ from distviz import places, preparing, redis_server
 from distviz.children import Child, stop_all
 from distviz.first_page import FirstPage
 from distviz.house import Refused, alone, free_port, needs_folder, needs_free, wait_for_port, write_pids
-from distviz.parent import die_with_parent
+from distviz.parent import terminate_with_parent
 
 ROOT = Path(__file__).resolve().parent.parent
 TICK_S = 0.05
@@ -34,7 +34,7 @@ def main() -> int:
     for number in SIGNALS:
         signal.signal(number, _stop)
     if "MAKELEVEL" in os.environ:
-        die_with_parent(signal.SIGTERM)
+        terminate_with_parent(os.getppid())
     try:
         var = places.data().resolve()
         port = _port()
