@@ -11,6 +11,7 @@ from simulator.engine import compiled
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
+from simulator.runs import kernel_cache
 from simulator.runs.scheduling import compiler
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
@@ -28,14 +29,14 @@ def ready() -> float:
     """Import code and begin one Run of each system, without compiling anything; seconds it took."""
     compiled.elsewhere[0] = True
     compiler.announce()
-    compiler.report_progress(0.0)  # nobody has looked whether it is the machine code of today's program
+    compiler.report_progress(1.0 if kernel_cache.has_event_loops() else 0.0)  # the compiler may get no CPU time to check this
     return begin()
 
 
 def compile_all() -> None:
     """Compile all that is missing, what plain Scenarios need first; then find out how fast experiments are here."""
     with compiler.exclusive():
-        compiled.begun = _Told()
+        compiled.begun = None if kernel_cache.has_event_loops() else _Told()  # tasks wait while progress is below 1
         try:
             warm()
         finally:

@@ -2,14 +2,13 @@
 
 import os
 import signal
-from types import SimpleNamespace
 
 import pytest
 
 from distviz import compiler as process
 from simulator.engine import compiled
 from simulator.engine.compiled import NotCompiled
-from simulator.runs import service, warm
+from simulator.runs import kernel_cache, service, warm
 from simulator.runs.experiments import speed, worker
 from simulator.runs.scheduling import compiler, task_queue
 from tests.runs.test_experiments import DOCUMENT, SIZING
@@ -22,6 +21,7 @@ def installation(tmp_path, settings, monkeypatch):
     monkeypatch.setattr(compiled, "begun", None)
     monkeypatch.setattr(warm, "begin", lambda: 0.0)
     monkeypatch.setattr(speed, "measure", lambda: None)
+    monkeypatch.setattr(kernel_cache, "has_event_loops", lambda: False)
     yield
     compiler.withdraw()
 
@@ -53,6 +53,23 @@ def test_late_or_failed_strategy_compilation_does_not_block_tasks(monkeypatch):
     warm.compile_all()
     assert during == [True] and after == [False] * len(warm.strategies())
     assert compiler.done() == 1.0 and not waits()
+
+
+def test_nothing_waits_if_the_event_loops_are_cached(monkeypatch):
+    during = []
+    monkeypatch.setattr(kernel_cache, "has_event_loops", lambda: True)
+    monkeypatch.setattr(warm, "warm", lambda: (compile_something(), during.append(waits())))
+    monkeypatch.setattr(warm.play, "prepare", lambda _document: None)
+    warm.ready()
+    assert compiler.done() == 1.0 and not waits(), "the compiler has not started yet"
+    warm.compile_all()
+    assert during == [False]
+
+
+def test_completion_of_an_earlier_start_does_not_count():
+    compiler.report_progress(1.0)
+    warm.ready()
+    assert waits()
 
 
 @pytest.mark.parametrize("left", [None, "0.99", "0.0", "", "null", "{"])
@@ -88,7 +105,7 @@ def test_killed_compiler_does_not_block_tasks():
 def test_tasks_wait_for_at_most_two_compiler_restarts(monkeypatch, codes, expected):
     waited, left = [], iter(codes)
     monkeypatch.setattr(process, "BACKOFF_S", (0.0,))
-    monkeypatch.setattr(process, "start", lambda: SimpleNamespace(wait=lambda: waited.append(waits()) or next(left)))
+    monkeypatch.setattr(process, "run", lambda: waited.append(waits()) or next(left))
     warm.ready()
     process.supervise().join(60)
     assert waited == expected and not waits()

@@ -1,13 +1,12 @@
 """On its first start, a worker can run all common tasks immediately while one process compiles."""
 
 from fcntl import LOCK_EX, LOCK_NB, flock
-from types import SimpleNamespace
 
 import pytest
 
 from distviz import compiler as process
 from simulator.engine import compiled
-from simulator.runs import warm
+from simulator.runs import kernel_cache, warm
 from simulator.runs.experiments import speed
 from simulator.runs.scheduling import compiler
 from simulator.systems.architecture.kernel import compilation as architectures
@@ -36,6 +35,7 @@ def test_only_one_process_compiles_at_a_time(tmp_path, settings, monkeypatch):
         compiled.begun("run")
 
     monkeypatch.setattr(compiled, "begun", None)
+    monkeypatch.setattr(kernel_cache, "has_event_loops", lambda: False)
     monkeypatch.setattr(warm, "warm", busy)
     monkeypatch.setattr(warm.play, "prepare", lambda _document: None)
     monkeypatch.setattr(speed, "measure", lambda: None)
@@ -64,7 +64,7 @@ def test_quick_compilation_runs_first(monkeypatch):
 def test_killed_compiler_is_restarted_until_it_succeeds(monkeypatch):
     codes = [-9, -9, 0, 1]
     monkeypatch.setattr(process, "BACKOFF_S", (0.0,))
-    monkeypatch.setattr(process, "start", lambda: SimpleNamespace(wait=lambda: codes.pop(0)))
+    monkeypatch.setattr(process, "run", lambda: codes.pop(0))
     process.supervise().join(60)
     assert codes == [1]
 
