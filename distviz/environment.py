@@ -121,4 +121,4 @@ def database(url: str, var: Path) -> dict:
 def sqlite(path: Path) -> dict:
     """SQLite as a server wants it: readers beside one writer, and a writer that waits for its turn."""
     options = {"init_command": SQLITE_PRAGMAS, "transaction_mode": "IMMEDIATE", "timeout": 20}
-    return {"ENGINE": "django.db.backends.sqlite3", "NAME": str(path), "OPTIONS": options}
+    return {"ENGINE": "simulator.runs.disk.sqlite", "NAME": str(path), "OPTIONS": options}

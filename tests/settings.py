@@ -12,6 +12,8 @@ from distviz.settings import *  # noqa: E402, F403
 
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 
+DATABASES["default"]["TEST"] = {"NAME": ":memory:"}  # noqa: F405  pytest-django assumes it only for Django's own backend
+
 # The test database is in memory, where a reader's table lock makes a write from another thread fail at once. Without these locks,
 # readers and the writer do not block each other, as in the product's WAL mode.
 DATABASES["default"]["OPTIONS"]["init_command"] += " PRAGMA read_uncommitted=ON;"  # noqa: F405

@@ -8,6 +8,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.gallery import versions
 from simulator.runs.access import Who, needs_change, needs_create
+from simulator.runs.disk.space import needs_space
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, sharing_warning, disclosure_warning
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
@@ -60,6 +61,7 @@ def save_scenario(document: dict, who: Who, key: str | None = None, visibility: 
     Mistake (409, field confirm) where it shares something of a private Recording, unless that is `confirmed`.
     """
     needs_create(who)
+    needs_space()
     checked = parsed_scenario(document)
     made = Scenario(key=key or _key(checked), document=checked.document(), visibility=_visibility(visibility), origin=origin, **who.marks())
     if visibility != Visibility.PRIVATE:

@@ -1,5 +1,6 @@
 """Error pages: one sentence each. Under /api/ the same sentence as JSON."""
 
+import logging
 import sys
 from contextlib import contextmanager
 
@@ -9,6 +10,7 @@ from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
+from simulator.runs.disk import failures, space
 from simulator.web.outages import OUTAGE_ERRORS
 from simulator.web.context import STRANGER
 
@@ -24,7 +26,21 @@ SENTENCES = {
     429: __("Too many requests. Wait a moment and try again."),
     500: __("An internal error occurred. It has been logged."),
     503: __("A required service is not responding. Try again in a moment."),
+    507: __(space.FULL.template),
 }
+
+log = logging.getLogger(__name__)
+
+
+def outage_status(error: BaseException) -> int | None:
+    """507 for a full disk, 503 for a service that is down, and None for any other error. It logs the cause, and may block."""
+    if failures.is_disk_full(error):
+        failures.report(error)
+        return space.STATUS
+    if isinstance(error, OUTAGE_ERRORS):
+        log.warning("a service did not respond: %s", error)
+        return 503
+    return None
 
 
 def answer(request: HttpRequest, status: int, sentence: str = "") -> HttpResponse:
@@ -66,8 +82,12 @@ def not_found(request, exception=None):
 
 
 def server_error(request):
-    """handler500. Where the database or the broker is away, that is no fault of ours."""
-    return answer(request, 503 if isinstance(sys.exc_info()[1], OUTAGE_ERRORS) else 500)
+    """handler500. Where the database or the broker is away, or the disk is full, that is no fault of ours."""
+    error = sys.exception()
+    if failures.is_disk_full(error):
+        failures.report(error)
+        return answer(request, space.STATUS)
+    return answer(request, 503 if isinstance(error, OUTAGE_ERRORS) else 500)
 
 
 def csrf(request, reason=""):

@@ -1,4 +1,4 @@
-"""Health probes of the database, the broker and the workers, for /healthz."""
+"""Health probes of the database, the broker, the workers and the disk, for /healthz."""
 
 import asyncio
 import logging
@@ -12,6 +12,7 @@ from django.db import Error as DatabaseError
 from django.db import connection
 
 from simulator.runs import announce
+from simulator.runs.disk import failures, space
 from simulator.runs.scheduling import workers
 
 T = TypeVar("T")
@@ -62,7 +63,12 @@ class Probe(Generic[T]):
 def _database() -> bool:
     with connection.cursor() as cursor:
         cursor.execute("SELECT 1")
-    return True
+    return space.is_writable()
+
+
+def disk_has_space() -> bool:
+    """Whether new work is accepted, and no write has just failed for lack of space."""
+    return space.has_space() and not failures.failed_recently()
 
 
 def probes() -> dict[str, Probe[bool]]:
@@ -71,4 +77,5 @@ def probes() -> dict[str, Probe[bool]]:
         "database": Probe(_database),
         "broker": Probe(lambda: bool(announce.connection().ping())),
         "worker": Probe(lambda: workers.live_count() > 0),
+        "disk": Probe(disk_has_space),
     }

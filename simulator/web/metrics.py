@@ -11,8 +11,10 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.multiprocess import MultiProcessCollector, mark_process_dead
 from prometheus_client.registry import Collector
 
+from simulator.runs.disk import space
 from simulator.runs.models import Experiment, Hunt, Run, State
 from simulator.runs.scheduling import task_queue, workers
+from simulator.web.health import disk_has_space
 
 TIMEOUT_S = 8.0
 """Below the default scrape timeout of 10 s. Counting the rows of a large database is slow."""
@@ -36,14 +38,20 @@ class Shared(Collector):
                 states.add_metric([state], counts.get(state, 0))
             yield states
         queue = GaugeMetricFamily("distviz_queue_tasks", "Tasks waiting in the queue.", labels=["priority"])
-        for title, priority in (("runs", 0), ("others", task_queue.LOW_PRIORITY)):
-            queue.add_metric([title], task_queue.waiting(priority))
+        for title, priorities in (("runs", task_queue.RUN_PRIORITIES), ("others", [task_queue.LOW_PRIORITY])):
+            queue.add_metric([title], task_queue.waiting(*priorities))
         yield queue
         yield GaugeMetricFamily("distviz_workers", "Workers with a recent heartbeat.", workers.live_count())
         spent = CounterMetricFamily("distviz_computing_seconds", "Worker compute time in seconds, by task type.", labels=["task"])
         for task, seconds in workers.spent().items():
             spent.add_metric([task], seconds)
         yield spent
+        yield GaugeMetricFamily(
+            "distviz_disk_full", "1 if new work is refused, or a write just failed, for lack of space.", not disk_has_space()
+        )
+        if disk := space.measure():
+            yield GaugeMetricFamily("distviz_disk_available_bytes", "Space that SQLite can still fill.", space.available_bytes(disk))
+            yield GaugeMetricFamily("distviz_disk_reserve_bytes", "New work is refused if less space is available.", disk.reserve)
 
 
 def text() -> bytes:

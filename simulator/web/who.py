@@ -36,7 +36,7 @@ def remembered(request) -> Who:
     """The asker, with a session to own what is made: in open mode a visitor gets one at the first look. The local user needs none."""
     request.session.get(VISITOR)  # a key that was not given here, of another site on this host, falls away once it is read
     if settings.DISTVIZ_OPEN and not _is_local(request):
-        request.session.keep_alive()
+        request.session.keep_alive(optional=request.method in ("GET", "HEAD"))
     return who_of(request)
 
 

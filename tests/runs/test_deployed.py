@@ -125,7 +125,7 @@ def test_a_probe_needs_neither_tls_nor_the_name_of_the_site(running):
     def healthy():
         try:
             with urllib.request.urlopen(probe, timeout=60) as answer:
-                return json.load(answer) == {"database": True, "broker": True, "worker": True}
+                return json.load(answer) == {"database": True, "broker": True, "worker": True, "disk": True}
         except urllib.error.HTTPError as missing:
             assert missing.code == 503
             missing.close()

@@ -52,27 +52,27 @@ def healthy():
 
 
 def test_healthz_lists_components_and_returns_503_if_one_is_down(healthy):
-    assert health_of("/healthz", healthy) == (200, {"database": True, "broker": True, "worker": True})
+    assert health_of("/healthz", healthy) == (200, {"database": True, "broker": True, "worker": True, "disk": True})
 
     def away():
         raise OperationalError("no such host: db.secret.example")
 
     healthy.parts["database"] = health.Probe(away)
-    assert health_of("/healthz", healthy) == (503, {"database": False, "broker": True, "worker": True})
+    assert health_of("/healthz", healthy) == (503, {"database": False, "broker": True, "worker": True, "disk": True})
 
 
 def test_healthz_can_exclude_workers(healthy):
     healthy.parts["worker"] = health.Probe(lambda: False)
     assert health_of("/healthz?part=database&part=broker", healthy) == (200, {"database": True, "broker": True})
-    assert health_of("/healthz?part=disk", healthy)[0] == 400
+    assert health_of("/healthz?part=memory", healthy)[0] == 400
 
 
 def test_healthz_probes_real_services(transactional_db, valkey):  # noqa: F811
-    assert health_of("/healthz") == (503, {"database": True, "broker": True, "worker": False})
+    assert health_of("/healthz") == (503, {"database": True, "broker": True, "worker": False, "disk": True})
     workers.heartbeat("one")
     assert health_of("/healthz")[0] == 200
     valkey.kill_group()
-    assert health_of("/healthz") == (503, {"database": True, "broker": False, "worker": False})
+    assert health_of("/healthz") == (503, {"database": True, "broker": False, "worker": False, "disk": True})
 
 
 def test_hung_probe_times_out_and_runs_only_once(healthy, monkeypatch):

@@ -14,6 +14,7 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
+from simulator.runs.disk.space import needs_space
 from simulator.runs.experiments import questions, repeats, speed, stages
 from simulator.standalone.experiments.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
@@ -207,7 +208,8 @@ def _inputs_that_fit(who: Who, cell: ScenarioDocument) -> dict:
 
 
 def _check_room(who: Who) -> None:
-    """Mistake (429) where one more Experiment would be more than `who` may have unfinished at a time."""
+    """Mistake (429) where one more Experiment would be more than `who` may have unfinished at a time, or (507) the disk has no room."""
+    needs_space()
     most = who.budget.concurrent_experiments
     marks = {name: value or None for name, value in who.marks().items() if name == "owner"} or who.marks()
     if Experiment.objects.filter(state__in=UNFINISHED, **marks).count() + 1 > most:

@@ -15,6 +15,7 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_change, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
+from simulator.runs.disk.space import needs_space
 from simulator.standalone.histories.verdicts import TITLES
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
@@ -158,7 +159,8 @@ def _check_size(document: ScenarioDocument, seeds: int, who: Who) -> None:
 
 
 def _check_room(who: Who) -> None:
-    """Mistake (429) where one more Hunt would be more than `who` may have unfinished at a time."""
+    """Mistake (429) where one more Hunt would be more than `who` may have unfinished at a time, or (507) the disk has no room."""
+    needs_space()
     most = who.budget.concurrent_hunts
     marks = {name: value or None for name, value in who.marks().items() if name == "owner"} or who.marks()
     if Hunt.objects.filter(state__in=UNFINISHED, **marks).count() + 1 > most:

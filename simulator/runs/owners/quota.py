@@ -7,6 +7,7 @@ from django.db.models.functions import Length
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import MB, Who, mine
+from simulator.runs.disk.space import needs_space
 from simulator.runs.models import Recording, Run
 
 
@@ -23,7 +24,8 @@ def most_bytes(who: Who) -> int | None:
 
 
 def needs_quota(who: Who) -> None:
-    """Raise Mistake (413) if `who` has used up the quota."""
+    """Raise Mistake (413) if `who` has used up the quota, or (507) if the disk has no room for new work."""
+    needs_space()
     most = most_bytes(who)
     if most is not None and stored_bytes(who) >= most:
         sentence = N_("Your runs and recordings have used up your storage quota of {most:,} MB. Delete some first.")

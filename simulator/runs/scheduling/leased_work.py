@@ -23,6 +23,7 @@ from django.utils import timezone
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.announce import announce
+from simulator.runs.disk import failures, space
 from simulator.runs.jobs import child, notes
 from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
@@ -43,6 +44,9 @@ GROWTH = 4
 
 HEARTBEAT_S = 2.0
 """The interval of lease renewals and cancellation checks. It is reduced for short leases."""
+
+DISK_CHECK_S = 0.02
+"""How often a computation checks the free disk space."""
 
 log = logging.getLogger(__name__)
 
@@ -101,17 +105,27 @@ def ending_on_error(row: Run | Search, finish: Callable[[FinalState, Phrase], No
         if child.inside():
             raise  # its supervisor reports it, once the memory is free
         finish(State.BUDGET, out_of_memory())
-    except DatabaseError:
-        raise  # the row stays unfinished; the reconciler queues it again
-    except Exception as error:  # a bug: log the traceback, show the user a message, and keep the worker alive
-        if terminate_handler_fired():  # during shutdown, compiled code can turn SystemExit into another error
+    except Exception as error:
+        if failures.is_disk_full(error):
+            failures.report(error)
+            failures.vacuum(type(row))
+            finish(State.FAILED, space.STOPPED)
+        elif isinstance(error, DatabaseError):
+            raise  # the row stays unfinished; the reconciler queues it again
+        elif terminate_handler_fired():  # during shutdown, compiled code can turn SystemExit into another error
             raise SystemExit from error
-        own = custom_error_message(error)
-        if own is None:
-            log.exception("%s failed", name)
-        elif (seed := seed_of(error)) is not None:
-            own = Phrase(N_("{error} (seed {seed})"), error=own, seed=seed)
-        finish(State.FAILED, own or Phrase(N_("An internal error occurred during the computation. It has been logged.")))
+        else:
+            finish(State.FAILED, _bug_message(error, name))
+
+
+def _bug_message(error: Exception, name: str) -> Phrase:
+    """The message for an error in a custom system, or else in distviz, whose traceback is logged."""
+    own = custom_error_message(error)
+    if own is None:
+        log.exception("%s failed", name)
+    elif (seed := seed_of(error)) is not None:
+        own = Phrase(N_("{error} (seed {seed})"), error=own, seed=seed)
+    return own or Phrase(N_("An internal error occurred during the computation. It has been logged."))
 
 
 def take_step(
@@ -135,6 +149,7 @@ def take_step(
             queue(row.pk, row.generation, task_queue.CHAINS)
         return
     with ending_on_error(row, partial(finish_search, row), too_long):
+        space.check_running_work()
         check_loadable(row.document)
         chains = work(row)
         if chains:
@@ -206,13 +221,15 @@ def chunk_size(seconds_each: float | None, before: int, left: int) -> int:
 class LeaseHeartbeat:
     """Called frequently during a computation to renew the lease. Raises WorkCancelled if `extend` returns a false value.
 
-    Inside `supervised`, the job's supervisor also renews the lease, however long the job goes without calling.
+    It raises DiskFull if the disk is nearly full. Inside `supervised`, the job's supervisor also renews the lease, however long the job
+    goes without calling.
     """
 
     def __init__(self, extend: Callable[[datetime], object], defer: Callable[[], None] | None = None) -> None:
         self._lease = notes.Lease(extend, defer)
         self._extend, self._every_s = extend, min(HEARTBEAT_S, settings.DISTVIZ_LEASE_S / 4)
         self._next = time.monotonic() + self._every_s
+        self._next_disk_check = 0.0
 
     @contextmanager
     def supervised(self) -> Iterator["LeaseHeartbeat"]:
@@ -221,10 +238,14 @@ class LeaseHeartbeat:
             yield self
 
     def __call__(self) -> None:
-        """Renew the lease if that is due."""
+        """Check the disk and renew the lease, if they are due."""
         limits.alive()
-        if time.monotonic() < self._next:
+        now = time.monotonic()
+        if now >= self._next_disk_check:
+            self._next_disk_check = now + DISK_CHECK_S
+            space.check_running_work()
+        if now < self._next:
             return
-        self._next = time.monotonic() + self._every_s
+        self._next = now + self._every_s
         if not self._extend(lease()):
             raise WorkCancelled

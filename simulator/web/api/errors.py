@@ -1,7 +1,5 @@
 """Every error of the REST floor: {"error": one sentence, "field": dotted path or ""} with the right status."""
 
-import logging
-
 from django.core.exceptions import PermissionDenied, RequestDataTooBig, SuspiciousOperation
 from django.http import Http404
 from django.utils.translation import gettext as _
@@ -10,10 +8,7 @@ from rest_framework.response import Response
 from rest_framework.views import set_rollback
 
 from simulator.runs import Forbidden, Mistake, NotCompiled
-from simulator.web.outages import OUTAGE_ERRORS
-from simulator.web.errors import SENTENCES
-
-logger = logging.getLogger(__name__)
+from simulator.web.errors import SENTENCES, outage_status
 
 
 def answer(exception: Exception, context: dict) -> Response | None:
@@ -30,9 +25,8 @@ def answer(exception: Exception, context: dict) -> Response | None:
         return said(403, SENTENCES[403])
     if isinstance(exception, Http404):
         return said(404, SENTENCES[404])
-    if isinstance(exception, OUTAGE_ERRORS):
-        logger.warning("a service did not respond: %s", exception)
-        return said(503, SENTENCES[503])
+    if status := outage_status(exception):
+        return said(status, SENTENCES[status])
     if isinstance(exception, NotCompiled):
         return said(503, _("A simulation of this size needs the compiled kernel, which is not ready yet. Compilation happens only once. "
                            "Try again in a few minutes."))

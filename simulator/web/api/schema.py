@@ -20,6 +20,7 @@ MEANINGS = {
     422: "This Idempotency-Key was already used with a different body.",
     429: "A rate limit or concurrency limit was exceeded.",
     503: "A required service is not responding.",
+    507: "The server is out of disk space.",
 }
 BINARY = OpenApiTypes.BINARY
 REPORT = shape_of(Report, "Report")
@@ -38,8 +39,8 @@ class SessionScheme(OpenApiAuthenticationExtension):
 
 
 def operation(summary: str, answer=None, *errors: int, status: int = 200, body=None, media: str = "", **more):
-    """Document one operation: what it does, its answer, its body, and its errors beside 401, 403, 404, 429 and 503."""
-    wrong = {code: OpenApiResponse(shapes.Error, MEANINGS[code]) for code in sorted({401, 403, 404, 429, 503, *errors})}
+    """Document one operation: what it does, its answer, its body, and its errors beside 401, 403, 404, 429, 503 and 507."""
+    wrong = {code: OpenApiResponse(shapes.Error, MEANINGS[code]) for code in sorted({401, 403, 404, 429, 503, 507, *errors})}
     key = (status, media) if media else status
     request = {"multipart/form-data": body} if body in UPLOADS else body
     document = extend_schema(summary=summary, request=request, responses={key: answer, **wrong}, **more)

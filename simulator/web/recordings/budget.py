@@ -15,6 +15,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework.response import Response
 
 from simulator.runs import Forbidden, Mistake, Phrase, access
+from simulator.runs.disk.space import needs_space
 from simulator.web.accounts.access import TokenAccess
 from simulator.web.api.errors import answer
 from simulator.web.bodies import IMPORT_PATH, JSON_BYTES, UPLOAD_PATH, declared, refuse
@@ -70,6 +71,8 @@ def _refusal(scope: HttpScope) -> Response | None:
             access.needs_create(who)
         if scope["path"] != IMPORT_PATH:  # an export's recordings may be many times the size of their source logs
             check(who, declared(scope["headers"]))
+        if scope["path"] in (UPLOAD_PATH, IMPORT_PATH):  # a preview stores nothing
+            needs_space()
     except (Mistake, Forbidden, DatabaseError) as error:
         with translation.override(translation.get_language_from_request(request)):
             return answer(error, {})

@@ -7,6 +7,9 @@ from django.contrib.auth import get_user_model
 from django.core.management import call_command
 from django.core.management.base import BaseCommand
 
+from simulator.runs.disk.upkeep import restore_reserve
+from simulator.runs.management.full_disk import reporting_full_disk
+
 NAME = "admin"
 
 
@@ -15,6 +18,7 @@ class Command(BaseCommand):
 
     help = "Migrate the database, load the built-in scenarios, collect static files (deployed mode) and create the first administrator."
 
+    @reporting_full_disk("the database and the static files")
     def handle(self, *args, **options):
         """Print, once, how the new administrator signs in."""
         from simulator.runs.challenges.repository import load_builtin as load_challenges  # not for --help: these load every system
@@ -30,3 +34,4 @@ class Command(BaseCommand):
             password = secrets.token_urlsafe(12)
             users.create_superuser(NAME, password=password)
             self.stdout.write(f"sign in to /admin/ as {NAME} with the password {password} (shown only once)")
+        restore_reserve()

@@ -9,6 +9,9 @@ from django.core.management.base import BaseCommand
 from django.db import Error as DatabaseTrouble
 from django.db import close_old_connections
 
+from simulator.runs.disk import failures, upkeep
+from simulator.runs.management.full_disk import reporting_full_disk
+from simulator.runs.models import Run
 from simulator.runs.scheduling import task_queue
 from simulator.runs.reconcile import reconcile
 from simulator.runs.owners.retention import delete_expired
@@ -27,11 +30,14 @@ class Command(BaseCommand):
         """--every SECONDS."""
         parser.add_argument("--every", type=float, metavar="SECONDS", help="repeat forever at this interval")
 
+    @reporting_full_disk("the database")
     def handle(self, *args, every=None, **options):
         """Print how many were queued, or loop."""
+        self._disk = upkeep.DiskWatch()
         if every is None:
             self.stdout.write(f"{reconcile()} requeued")
             delete_expired()
+            self._disk.check()
             return
         if not settings.DISTVIZ_ON_DEMAND:
             task_queue.queue_preparation()
@@ -45,12 +51,17 @@ class Command(BaseCommand):
 
     def _look(self, troubled: bool, due: bool) -> bool:
         """One pass, with what is `due` once an hour; whether there was trouble. Trouble that goes on is logged once."""
-        close_old_connections()
+        if not upkeep.is_low():
+            close_old_connections()
         try:
+            self._disk.check()
             reconcile()
             if due:
                 delete_expired()
         except (redis.RedisError, DatabaseTrouble) as trouble:
+            if failures.is_disk_full(trouble):
+                failures.react(trouble)
+                failures.vacuum(Run)
             if not troubled:
                 log.warning("reconciliation failed, will retry: %s", trouble)
             return True

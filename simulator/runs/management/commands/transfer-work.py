@@ -6,6 +6,7 @@ from django.contrib.auth import get_user_model
 from django.core.management.base import BaseCommand, CommandError
 
 from simulator.runs.access import Who, mine
+from simulator.runs.management.full_disk import reporting_full_disk
 from simulator.runs.models import Run
 from simulator.runs.owners import ownership
 from simulator.runs.owners.owner_keys import LOCAL, aliases
@@ -24,6 +25,7 @@ class Command(BaseCommand):
         target.add_argument("--to-account", metavar="NAME", help="transfer the work to this account")
         target.add_argument("--to-visitor", metavar="ID", help="transfer the work to another visitor in the list, or to local")
 
+    @reporting_full_disk("the database")
     def handle(self, *args: str, **options: str) -> None:
         """List, or transfer."""
         visitors = ownership.visitors()

@@ -1,0 +1,96 @@
+"""Recognises the errors of a full disk, and tells the other processes about them."""
+
+import errno
+import logging
+import os
+import sqlite3
+import tempfile
+from contextlib import suppress
+
+import redis
+from django.db import Error as DatabaseError
+from django.db import connection
+from django.db.models import Model
+
+from simulator.runs import announce
+from simulator.runs.disk import space
+
+NO_SPACE = (errno.ENOSPC, errno.EDQUOT)
+POSTGRES_DISK_FULL = "53100"
+
+MESSAGES = ("database or disk is full", *map(os.strerror, NO_SPACE))
+"""Texts are compared because an error from a job process has lost its cause, and with it the error code."""
+
+SQLITE_UNCLEAR = ("disk I/O error", "unable to open database file")
+"""What SQLite reports for an exceeded quota, or if the WAL's index does not fit, but also for a broken disk or a wrong path."""
+
+KEY = "distviz:disk-full"
+REMEMBERED_S = 30
+
+log = logging.getLogger(__name__)
+
+
+def is_disk_full(error: BaseException | None) -> bool:
+    """Whether a lack of disk space caused `error`. A failed rollback or session update may have replaced the original error."""
+    while error is not None:
+        if _is_disk_full(error):
+            return True
+        error = error.__context__
+    return False
+
+
+def report(error: BaseException) -> None:
+    """Log a write that failed for lack of space, and make room for the next one."""
+    log.warning("out of disk space: %s", str(error).partition("\n")[0])
+    react(error)
+
+
+def react(error: BaseException) -> None:
+    """Like `report`, for a caller that retries and logs by itself."""
+    disk = space.measure()
+    if disk is not None and disk.free < disk.reserve:
+        disk.provide_working_space()
+    elif not isinstance(error, space.DiskFull):  # no measurement shows it: a quota, PostgreSQL's disk or that of temporary files
+        if disk is not None and _refuses_writes(disk.database):
+            disk.release(disk.file_bytes // 2)
+        with suppress(redis.RedisError):
+            announce.connection().set(KEY, 1, ex=REMEMBERED_S)
+
+
+def vacuum(model: type[Model]) -> None:
+    """Make room for updates in a table that cannot grow. PostgreSQL keeps a dead row for every lease renewal until then."""
+    if connection.vendor == "postgresql":
+        with suppress(DatabaseError), connection.cursor() as cursor:
+            cursor.execute(f"VACUUM (SKIP_LOCKED) {connection.ops.quote_name(model._meta.db_table)}")
+
+
+def failed_recently() -> bool:
+    """Whether any process has just reported a lack of space that cannot be measured. False while the broker is down."""
+    if announce.silent():
+        return False
+    try:
+        return bool(announce.connection().exists(KEY))
+    except redis.RedisError:
+        announce.failed()
+        return False
+
+
+def _is_disk_full(error: BaseException) -> bool:
+    if isinstance(error, OSError):
+        return error.errno in NO_SPACE
+    if not isinstance(error, DatabaseError | sqlite3.Error | redis.ResponseError):
+        return isinstance(error, space.DiskFull)
+    text = str(error)
+    if getattr(error.__cause__, "sqlstate", None) == POSTGRES_DISK_FULL or any(message in text for message in MESSAGES):
+        return True
+    disk = space.measure() if text in SQLITE_UNCLEAR else None
+    return disk is not None and (disk.free < disk.reserve or _refuses_writes(disk.database))
+
+
+def _refuses_writes(database: str) -> bool:
+    try:
+        with tempfile.TemporaryFile(dir=os.path.dirname(database) or ".") as file:
+            file.write(bytes(space.SMALL_WRITE_BYTES))
+    except OSError as error:
+        return error.errno in NO_SPACE
+    return False

@@ -1,0 +1,1 @@
+"""The database ENGINE for SQLite. Django looks for it in base.py."""

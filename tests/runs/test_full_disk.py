@@ -1,0 +1,168 @@
+"""The reserve, and what workers and commands do when the disk fills up."""
+
+import errno
+import os
+import pickle
+import sqlite3
+
+import psycopg
+import pytest
+from django.core.management import CommandError, call_command
+from django.db import OperationalError, connection, transaction
+
+from distviz.house import write_pids
+from simulator.runs import Mistake, service
+from simulator.runs.disk import failures, reserve, space, upkeep
+from simulator.runs.disk.reserve import MB
+from simulator.runs.experiments.worker import conduct
+from simulator.runs.hunts.worker import pursue
+from simulator.runs.models import Run, State
+from simulator.runs.runs import preparation, worker
+from simulator.scenarios.document import parse
+from simulator.standalone.told import told
+from tests.runs.conftest import DOCUMENT, PROTOCOL
+from tests.runs.simulated_disk import RESERVE, leave, small_disk  # noqa: F401
+
+FULL = "database or disk is full"
+
+
+def insert(size: int) -> None:
+    with transaction.atomic():
+        connection.cursor().execute("INSERT INTO blobs VALUES (randomblob(%s))", [size])
+
+
+@pytest.mark.parametrize(
+    ("disk_mb", "setting", "reserve_mb", "file_mb"), [(16, None, 2, 1), (1_000_000, None, 64, 32), (1_000_000, 5000, 5000, 32)]
+)
+def test_reserve_fits_the_disk(monkeypatch, settings, disk_mb, setting, reserve_mb, file_mb):
+    settings.DISTVIZ_DISK_RESERVE_MB = setting
+    monkeypatch.setattr(os, "statvfs", lambda _path: os.statvfs_result((MB, MB, disk_mb, 1, 1, 0, 0, 0, 0, 255)))
+    disk = reserve.disk_of("db")
+    assert (disk.reserve, disk.file_bytes) == (reserve_mb * MB, file_mb * MB)
+
+
+def test_check_needs_no_connection_while_there_is_space(small_disk):  # noqa: F811
+    connection.close()
+    space.needs_space()
+    assert connection.connection is None
+
+
+def test_deleting_fits_on_a_full_disk_and_makes_room(small_disk):  # noqa: F811
+    upkeep.restore_reserve()
+    insert(3 * MB)
+    insert(1)  # reuses the WAL, which shortens it
+    small_disk.fill()
+    with pytest.raises(Mistake) as refusal:
+        space.needs_space()
+    assert refusal.value.status == 507 and space.is_writable()
+    connection.cursor().execute("DELETE FROM blobs WHERE rowid = 1")
+    assert small_disk.free >= 0 and space.has_space()
+    assert (small_disk.folder / "db-reserve").stat().st_size < RESERVE // 2
+    small_disk.foreign = 0
+    upkeep.restore_reserve()
+    assert (small_disk.folder / "db-reserve").stat().st_size == RESERVE // 2
+
+
+def test_write_is_refused_if_its_checkpoint_would_not_fit(small_disk):  # noqa: F811
+    with pytest.raises(OperationalError) as failure:
+        insert(9 * MB)
+    assert failures.is_disk_full(failure.value) and failures.is_disk_full(pickle.loads(pickle.dumps(failure.value)))
+    insert(MB)
+    assert space.has_space()
+
+
+def test_io_error_counts_only_if_the_disk_is_full(small_disk):  # noqa: F811
+    assert not failures.is_disk_full(OperationalError("disk I/O error"))
+    small_disk.fill()
+    assert failures.is_disk_full(OperationalError("disk I/O error"))
+    assert not failures.is_disk_full(OperationalError("database is locked"))
+
+
+def test_exceeded_quota_releases_the_reserve_file(small_disk, monkeypatch):  # noqa: F811
+    def over_quota(**_options):
+        raise OSError(errno.EDQUOT, "over quota")
+
+    upkeep.restore_reserve()
+    monkeypatch.setattr(failures.tempfile, "TemporaryFile", over_quota)
+    error = OperationalError("disk I/O error")
+    assert failures.is_disk_full(error)
+    failures.report(error)
+    assert (small_disk.folder / "db-reserve").stat().st_size == RESERVE // 4
+
+
+def test_postgres_error_is_recognised_in_any_language():
+    with pytest.raises(OperationalError) as failure, connection.wrap_database_errors:
+        raise sqlite3.OperationalError("konnte Datei nicht erweitern")
+    assert not failures.is_disk_full(failure.value)
+    failure.value.__cause__ = psycopg.errors.DiskFull()
+    assert failures.is_disk_full(failure.value)
+
+
+def test_backup_that_cannot_fit_is_refused(small_disk):  # noqa: F811
+    insert(MB)
+    small_disk.fill()
+    with pytest.raises(CommandError, match="Not enough disk space for the backup"):
+        call_command("backup", str(small_disk.folder / "copy"))
+    assert not list(small_disk.folder.glob("copy*"))
+
+
+def test_prepare_names_the_disk(monkeypatch):
+    def full(*_arguments, **_options):
+        raise OperationalError(FULL)
+
+    monkeypatch.setattr("simulator.runs.management.commands.prepare.call_command", full)
+    with pytest.raises(CommandError, match="Not enough disk space for the database"):
+        call_command("prepare")
+
+
+def test_supervisor_runs_without_its_pid_file(tmp_path):
+    write_pids(tmp_path, {"web": 1})
+    (tmp_path / "pids.json.new").mkdir()  # makes the write fail
+    write_pids(tmp_path, {"web": 2})
+    assert not (tmp_path / "pids.json").exists()
+
+
+@pytest.mark.parametrize("sudden", [False, True])
+def test_run_ends_with_its_followers_and_keeps_its_segments(db, who, other, leave, monkeypatch, sudden):  # noqa: F811
+    monkeypatch.setattr("simulator.runs.scheduling.leased_work.DISK_CHECK_S", 0)
+    leader = service.create_run(PROTOCOL, who)
+
+    def fill_the_disk() -> None:
+        service.create_run(PROTOCOL, other)
+        if sudden:
+            raise OperationalError(FULL)
+        leave(0.7)
+
+    worker.execute(leader.pk, "task", alone=False, between=fill_the_disk)
+    assert [(run.state, told(run.error), run.segment_count) for run in Run.objects.all()] == [(State.FAILED, space.STOPPED, 1)] * 2
+
+
+def test_accepted_run_may_use_a_part_of_the_reserve(db, who, leave):  # noqa: F811
+    run = service.create_run(PROTOCOL, who)
+    leave(0.8)
+    worker.execute(run.pk, "task")
+    assert Run.objects.get().state == State.DONE
+
+
+def test_hunt_and_experiment_end_and_new_ones_are_refused(db, who, leave):  # noqa: F811
+    def create_hunt():
+        return service.create_hunt(PROTOCOL, who, seeds=5)
+
+    def create_experiment():
+        axes = [{"path": "arrivals.rate_per_s", "values": [10, 20]}]
+        return service.create_experiment(DOCUMENT | {"duration_s": 1}, who, {"axes": axes, "seeds": 2, "warm_up_s": 0})
+
+    started = [(create_hunt(), pursue, create_hunt), (create_experiment(), conduct, create_experiment)]
+    leave(0.7)
+    for row, step, create in started:
+        step(row.pk, row.generation)
+        row.refresh_from_db()
+        assert (row.state, told(row.error)) == (State.FAILED, space.STOPPED)
+        with pytest.raises(Mistake, match="out of disk space"):
+            create()
+
+
+def test_precomputation_leaves_a_small_disk_to_users(db, leave, monkeypatch):  # noqa: F811
+    monkeypatch.setattr(preparation, "_documents", lambda: [parse(PROTOCOL)] * 2)
+    leave(10)
+    assert preparation.prepare(1, "task") is None and not Run.objects.exists()

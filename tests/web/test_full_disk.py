@@ -1,0 +1,99 @@
+"""What users and monitoring see when the disk is full."""
+
+import errno
+import json
+
+import pytest
+from asgiref.sync import async_to_sync
+from asgiref.testing import ApplicationCommunicator
+from django.contrib.sessions.models import Session
+from django.db import OperationalError, connection
+from django.test import Client
+
+from simulator.runs.disk import failures, space
+from simulator.web import health
+from simulator.web.full_disk import FullDisk
+from tests.runs.conftest import valkey  # noqa: F401
+from tests.runs.simulated_disk import leave  # noqa: F401
+from tests.web.conftest import DOCUMENT
+
+pytestmark = pytest.mark.django_db
+
+REFUSAL = {"error": space.FULL, "field": ""}
+
+
+def failing_writes(table: str = ""):
+    """A context in which the database refuses writes to `table`, or to all tables."""
+
+    def execute(run, sql, *rest):
+        if sql.startswith(("INSERT", "UPDATE")) and table in sql:
+            raise OperationalError("database or disk is full")
+        return run(sql, *rest)
+
+    return connection.execute_wrapper(execute)
+
+
+@pytest.mark.parametrize("path", ["/api/runs/", "/api/scenarios/"])
+def test_new_work_is_refused_below_the_reserve(visitor, leave, path):  # noqa: F811
+    leave(0.99)
+    response = visitor.post(path, {"document": DOCUMENT}, "application/json")
+    assert (response.status_code, response.json()) == (507, REFUSAL)
+    leave(1)
+    assert visitor.post(path, {"document": DOCUMENT}, "application/json").status_code == 201
+
+
+def test_failed_write_gives_507(visitor):
+    with failing_writes():
+        response = visitor.post("/api/runs/", {"document": DOCUMENT}, "application/json")
+    assert (response.status_code, response.json()) == (507, REFUSAL)
+
+
+def test_form_names_the_disk(boss):
+    boss.raise_request_exception = False
+    with failing_writes():
+        response = boss.post("/admin/auth/group/add/", {"name": "class"})
+    assert response.status_code == 507 and "<h1>Out of disk space</h1>" in response.text
+
+
+def test_pages_are_read_without_storing_a_session(visitor):
+    session = visitor.session
+    del session["renewed"]
+    session.save()
+    with failing_writes():
+        assert visitor.get("/judge/").status_code == 200
+        stranger = Client().get("/judge/")
+    assert stranger.status_code == 200 and "sessionid" not in stranger.cookies and Session.objects.count() == 1
+
+
+def test_sign_in_that_cannot_be_stored_names_the_disk(person):
+    person("ada")
+    with failing_writes('UPDATE "django_session"'):
+        response = Client(raise_request_exception=False).post("/accounts/login/", {"username": "ada", "password": "secret"})
+    assert response.status_code == 507
+
+
+@pytest.mark.parametrize("number", [errno.ENOSPC, errno.EDQUOT])
+def test_body_that_does_not_fit_gives_507(number):
+    async def spool(_scope, receive, _send):
+        await receive()
+        raise OSError(number, "no room")
+
+    async def post():
+        request = ApplicationCommunicator(FullDisk(spool), {"type": "http", "method": "POST", "path": "/api/recordings/", "headers": []})
+        await request.send_input({"type": "http.request", "body": b"log"})
+        return [await request.receive_output(60) for _part in range(3)]
+
+    start, body, end = async_to_sync(post)()
+    assert (start["status"], json.loads(body["body"]), end.get("more_body")) == (507, REFUSAL, None)
+
+
+@pytest.mark.parametrize(("share", "database", "disk"), [(1, True, True), (0.5, True, False), (0, False, False)])
+def test_health_tells_refused_work_from_refused_writes(leave, share, database, disk):  # noqa: F811
+    leave(share)
+    assert (health._database(), health.disk_has_space()) == (database, disk)
+
+
+def test_health_reports_a_failure_that_cannot_be_measured(valkey):  # noqa: F811
+    assert health.disk_has_space()
+    failures.report(OSError(errno.ENOSPC, "no room"))
+    assert not health.disk_has_space()
