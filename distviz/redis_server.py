@@ -4,6 +4,7 @@ import re
 import shutil
 import subprocess
 from collections.abc import Iterator
+from contextlib import suppress
 from importlib import metadata
 from pathlib import Path
 from typing import NamedTuple
@@ -13,8 +14,8 @@ from distviz.house import Refused
 MIN_VERSION = (7, 0)
 """The minimum Redis version. Every release of Valkey is newer."""
 
-UNRECORDED_WRITER = "Valkey 9.1"
-"""The server used by the releases that did not record which server wrote the append-only file."""
+PERSISTENCE = "appendonly no\nsave 60 1\nstop-writes-on-bgsave-error no\nshutdown-on-sigterm force\n"
+"""A snapshot every minute and at shutdown, if it fits. With an append-only file, a full disk makes the server refuse all writes."""
 
 
 class Server(NamedTuple):
@@ -36,16 +37,17 @@ def find() -> Server:
 
 
 def claim(folder: Path, server: Server) -> None:
-    """Prepare the data folder for `server`, discarding an append-only file that another server or release wrote.
+    """Prepare the data folder for `server`, discarding a snapshot that another server or release wrote.
 
     Servers refuse to start on each other's snapshot formats. The file holds queued tasks, which the reconciler queues again.
     """
     folder.mkdir(parents=True, exist_ok=True)
-    record, files = folder / "written-by", folder / "appendonlydir"
-    writer = record.read_text(encoding="utf-8").strip() if record.exists() else UNRECORDED_WRITER
-    if writer != server.release and files.exists():
-        shutil.rmtree(files)
-    record.write_text(f"{server.release}\n", encoding="utf-8")
+    shutil.rmtree(folder / "appendonlydir", ignore_errors=True)  # of earlier releases
+    record = folder / "written-by"
+    if not record.exists() or record.read_text(encoding="utf-8").strip() != server.release:
+        (folder / "dump.rdb").unlink(missing_ok=True)
+        with suppress(OSError):  # on a full disk; the next start then discards the snapshot
+            record.write_text(f"{server.release}\n", encoding="utf-8")
 
 
 def _candidates() -> Iterator[str]:

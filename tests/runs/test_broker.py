@@ -55,6 +55,8 @@ def lose(connection: Connection) -> None:
 @pytest.mark.proof
 def test_unacked_task_survives_redis_restart(valkey, settings):
     connection, (message,) = busy(settings.REDIS_URL)
+    with Connection(settings.REDIS_URL) as other:
+        other.default_channel.client.save()  # the broker's own snapshot would come a minute later
     valkey.kill_group()
     lose(connection)
     valkey.start()

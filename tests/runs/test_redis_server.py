@@ -1,4 +1,4 @@
-"""`make run` prefers an installed broker, and never hands it an append-only file that another server wrote."""
+"""`make run` prefers an installed broker, and never hands it a snapshot that another server wrote."""
 
 import os
 import signal
@@ -51,14 +51,16 @@ def test_the_embedded_server_is_the_fallback(installed, versions, monkeypatch):
 
 @pytest.mark.parametrize(
     ("writer", "reader", "kept"),
-    [(None, "Valkey 9.1", True), (None, "Redis 7.0", False), ("Redis 7.0", "Redis 7.0", True), ("Redis 8.2", "Valkey 9.1", False)],
+    [(None, "Valkey 9.1", False), ("Redis 7.0", "Redis 7.0", True), ("Redis 8.2", "Valkey 9.1", False)],
 )
-def test_an_append_only_file_is_kept_only_for_the_server_that_wrote_it(tmp_path, writer, reader, kept):
+def test_a_snapshot_is_kept_only_for_the_server_that_wrote_it(tmp_path, writer, reader, kept):
     if writer:
         redis_server.claim(tmp_path, redis_server.Server("", writer))
     (tmp_path / "appendonlydir").mkdir()
+    (tmp_path / "dump.rdb").touch()
     redis_server.claim(tmp_path, redis_server.Server("", reader))
-    assert (tmp_path / "appendonlydir").exists() == kept
+    assert (tmp_path / "dump.rdb").exists() == kept
+    assert not (tmp_path / "appendonlydir").exists()
 
 
 def count_starts(var) -> int:
@@ -79,5 +81,5 @@ def count_starts(var) -> int:
 def test_the_broker_keeps_its_data_and_starts_despite_the_file_of_another_server(tmp_path):
     assert [count_starts(tmp_path), count_starts(tmp_path)] == [1, 2]
     (tmp_path / "valkey" / "written-by").write_text("Redis 99.0\n")
-    next((tmp_path / "valkey" / "appendonlydir").glob("*.base.rdb")).write_bytes(b"REDIS0099")
+    (tmp_path / "valkey" / "dump.rdb").write_bytes(b"REDIS0099")
     assert count_starts(tmp_path) == 1
