@@ -107,8 +107,8 @@ def valkey(var: Path, environment: dict) -> Child:
     port, password = free_port(), secrets.token_urlsafe(24)
     environment["REDIS_URL"] = f"redis://:{password}@127.0.0.1:{port}/0"
     # Through its standard input, so that the password is in no list of processes and in no file.
-    config = (f'bind 127.0.0.1\nport {port}\nrequirepass {password}\ndir "{folder}"\nsave ""\nappendonly yes\n'
-              f'appendfsync everysec\nmaxmemory-policy noeviction\nloglevel warning\nlogfile "{folder}/valkey.log"\n')
+    config = (f'bind 127.0.0.1\nport {port}\nrequirepass {password}\ndir "{folder}"\n{redis_server.PERSISTENCE}'
+              f'maxmemory-policy noeviction\nloglevel warning\nlogfile "{folder}/valkey.log"\n')
     return Child("valkey", [server.path, "-"], environment, signal.SIGTERM, config, about={"port": port})
 
 
