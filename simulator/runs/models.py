@@ -110,8 +110,8 @@ class Run(Owned):
     Runs with the same Trace share its Segments. `lineage` says which Run stores them: [[first number, run id], ...],
     rising; `segment_count` says how many there are, without a gap. A Branch begins with those below `first_segment`.
 
-    `trace_key` stands for all that decides the Trace (runs/identity.py); null until a worker has begun. Only one Run of a key
-    is computed at a time. Others are `running` with it: they `follows` it.
+    `trace_key` stands for all that decides the Trace (runs/identity.py); null until a worker has begun, except in a Branch. Only
+    one Run of a key is computed at a time. Others are queued and running with it: they `follows` it.
 
     One engine computes all of a Run: `engine_version` says which. `older` is what one before it had made of the same:
     {"engine_version", "digest", "summary"}, both null where it had computed only what this Run comes from, and once the Run is

@@ -22,10 +22,18 @@ def reconcile() -> int:
     the broker does not answer: then nothing can be queued either.
     """
     now = timezone.now()
-    runs, steps = ((State.RUNNING,) if task_queue.waiting(priority) else UNFINISHED for priority in (0, task_queue.LOW_PRIORITY))
+    runs, steps = ((State.RUNNING,) if count else UNFINISHED for count in (task_queue.waiting_runs(), task_queue.waiting(task_queue.LOW_PRIORITY)))
+    if runs != UNFINISHED:
+        _renew_queued(now)
     if steps != UNFINISHED and not workers.live_count():
         steps = ()  # they stay RUNNING, and would be queued again after every lease until a worker comes
     return _runs(runs, now) + _searches(Hunt, task_queue.queue_hunt, steps, now) + _searches(Experiment, task_queue.queue_experiment, steps, now)
+
+
+def _renew_queued(now: datetime) -> None:
+    """Keep the leases of queued Runs alive in a backlog, or its last Runs would be queued twice as it ends."""
+    until = lease()
+    Run.objects.filter(state=State.QUEUED, lease_until__gt=now, lease_until__lt=now + (until - now) / 2).update(lease_until=until)
 
 
 def _runs(states: tuple, now: datetime) -> int:

@@ -38,8 +38,8 @@ class Shared(Collector):
                 states.add_metric([state], counts.get(state, 0))
             yield states
         queue = GaugeMetricFamily("distviz_queue_tasks", "Tasks waiting in the queue.", labels=["priority"])
-        for title, priorities in (("runs", task_queue.RUN_PRIORITIES), ("others", [task_queue.LOW_PRIORITY])):
-            queue.add_metric([title], task_queue.waiting(*priorities))
+        queue.add_metric(["runs"], task_queue.waiting_runs())
+        queue.add_metric(["others"], task_queue.waiting(task_queue.LOW_PRIORITY))
         yield queue
         yield GaugeMetricFamily("distviz_workers", "Workers with a recent heartbeat.", workers.live_count())
         spent = CounterMetricFamily("distviz_computing_seconds", "Worker compute time in seconds, by task type.", labels=["task"])

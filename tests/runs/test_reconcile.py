@@ -43,8 +43,19 @@ def test_what_is_held_or_finished_stays(run, queued, state, seconds):
     assert reconcile.reconcile() == 0 and queued == []
 
 
-def test_a_long_queue_is_no_reason_to_make_it_longer(run, who, queued, waiting):
-    waiting[0] = 7
+@pytest.mark.parametrize("priority", task_queue.RUN_PRIORITIES)
+def test_queued_runs_keep_their_lease_in_a_backlog(run, queued, waiting, priority):
+    left(run, "queued", -5)
+    reconcile.reconcile()
+    assert Run.objects.get().lease_until < timezone.now() + timedelta(seconds=6), "an empty queue has lost the task"
+    waiting[priority] = 1
+    reconcile.reconcile()
+    assert Run.objects.get().lease_until > timezone.now() + timedelta(seconds=6) and queued == []
+
+
+@pytest.mark.parametrize("priority", task_queue.RUN_PRIORITIES)
+def test_a_long_queue_is_no_reason_to_make_it_longer(run, who, queued, waiting, priority):
+    waiting[priority] = 7
     lost = service.create_run(DOCUMENT, who)
     left(run, "queued", 99)
     left(lost, "running", 99)

@@ -138,9 +138,9 @@ def identical_submissions(found: Iterable[Student]) -> dict[int, list[str]]:
 def with_teachers(run: Run) -> Run:
     """Annotate `run` with the assignments and classes it was submitted to, whose teachers may then view it."""
     if run.visibility == Visibility.PRIVATE and run.state == State.DONE:
-        run.teachers = [submission.assignment for submission in run.hand_ins.select_related("assignment")]
-        if is_recorded(run):
-            run.teachers += [submission.course_class for submission in run.program_submissions.select_related("course_class")]
+        programs = run.program_submissions.select_related("course_class") if is_recorded(run) else ()
+        assignments = [submission.assignment for submission in run.hand_ins.select_related("assignment")]
+        run.teachers = assignments + [submission.course_class for submission in programs]
     return run
 
 

@@ -142,6 +142,6 @@ class Supervisor:
 
 def _others_queued() -> bool:
     try:
-        return bool(task_queue.waiting(0) or task_queue.waiting(task_queue.LOW_PRIORITY))
+        return bool(task_queue.waiting_runs() or task_queue.waiting(task_queue.LOW_PRIORITY))
     except redis.RedisError:
         return False

@@ -29,9 +29,13 @@ def recordings_of(item: Owned) -> list[Recording]:
     cached = item.__dict__
     if "recordings_of" not in cached:
         keys = recording_keys(item)
-        rows = Recording.objects.filter(key__in=keys).only("key", "name", "owner", "session_key", "visibility")
-        cached["recordings_of"] = list(rows.annotate(listed=F("figures__reading__endpoints"))) if keys else []
+        cached["recordings_of"] = _with_endpoints(keys) if keys else []
     return list(cached["recordings_of"])
+
+
+def _with_endpoints(keys: list[str]) -> list[Recording]:
+    rows = Recording.objects.filter(key__in=keys).only("key", "name", "owner", "session_key", "visibility")
+    return list(rows.annotate(listed=F("figures__reading__endpoints")))
 
 
 def private_recordings(item: Owned) -> list[Recording]:

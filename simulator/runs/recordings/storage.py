@@ -125,7 +125,9 @@ def traffic_of(document: dict, owner: Owned) -> dict | None:
     What the lines of the log say is left out: the result may be shown to others.
     """
     key = ((document.get("config") or {}).get("arrivals") or {}).get("recording")
-    rows = Recording.objects.defer("arrays").filter(key=key) if key else Recording.objects.none()
+    if not key:
+        return None
+    rows = Recording.objects.defer("arrays").filter(key=key)
     own = rows.filter(same_owner(owner)).first()
     row = own or rows.exclude(visibility=Visibility.PRIVATE).first() or rows.filter(usable_by_owner(owner)).first()
     return row and {name: value for name, value in reading_of(row).items() if name not in logs.OF_LINES}

@@ -11,7 +11,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.simulation import plan
 from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase
+from simulator.runs import Mistake, Phrase, plain_sql
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_see, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
@@ -27,12 +27,14 @@ from simulator.runs.program_runs import storage as program_storage
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
 from simulator.standalone.inputs.documents import checked_journal
 from simulator.runs.runs.recompute import came_from
-from simulator.runs.runs.sharing import borrow, release, share
+from simulator.runs.runs.sharing import loans, release, share
+from simulator.runs.write_transaction import write_transaction
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.checked import checked
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument, ScheduledAction, parse, with_config
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.size import expected_work
+from simulator.scenarios.stored_documents import parse_stored
 
 if TYPE_CHECKING:
     from simulator.maelstrom.recording import ProgramRecording
@@ -63,7 +65,7 @@ def create_replay(document: ScenarioDocument, recording: "ProgramRecording", who
     """A new Run that replays a program, queued. `document` is the run that `recording` recorded."""
     needs_create(who)
     _check_duration(document, who)
-    run = _unsaved(document, who, recording.header.seed, [], older=older)
+    run = _unsaved(document.document(), document.duration_ns, who, recording.header.seed, [], older=older)
     with transaction.atomic():
         _begin_all([run], who)
         program_storage.store(run, recording)
@@ -123,12 +125,17 @@ def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Sce
 
 def branch_comparison(comparison: Comparison, at_ns: int, action: dict, who: Who) -> Comparison:
     """A Comparison whose lanes are Branches of the lanes of `comparison`, all with the same Action."""
+    return branch_lanes(comparison, list(comparison.runs.order_by("lane")), at_ns, action, who)[0]
+
+
+def branch_lanes(comparison: Comparison, lanes: Sequence[Run], at_ns: int, action: dict, who: Who) -> tuple[Comparison, list[Run]]:
+    """`branch_comparison` for a caller that has loaded the `lanes`, in order, and needs the new ones."""
     needs_create(who)
-    lanes = list(comparison.runs.order_by("lane"))
-    made = Comparison(title=comparison.title, document=comparison.document, scenario=comparison.scenario, parent=comparison,
+    made = Comparison(title=comparison.title, document=comparison.document, scenario_id=comparison.scenario_id, parent=comparison,
                       branch_at_ns=at_ns, visibility=_inherited(comparison, who), **who.marks())
-    _begin_all([_branch(lane, at_ns, action, who, comparison=made) for lane in lanes], who, made)
-    return made
+    branches = [_branch(lane, at_ns, action, who, comparison=made) for lane in lanes]
+    _begin_all(branches, who, made)
+    return made, branches
 
 
 class LaneChange(TypedDict):
@@ -167,7 +174,7 @@ def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Compari
     needs_create(who)
     if not can_see(who, parent):
         raise Mistake("run", N_("Run not found."), status=404)
-    document = parse(parent.document)
+    document = parse_stored(parent.document)
     refuse_program(document)
     raw = checked(ScheduledAction, {**action, "at_ns": at_ns}, "action").model_dump()
     others = [*parent.document["actions"], *parent.journal]
@@ -195,10 +202,10 @@ def unasked(document: ScenarioDocument, who: Who) -> Run:
 
 def _begin_all(runs: list[Run], who: Who, comparison: Comparison | None = None) -> None:
     """Store all or none. They were checked before the transaction: an estimate may wait for a job, and SQLite has one writer."""
-    with transaction.atomic():
+    with write_transaction():
         _check_room(who, len(runs))
         if comparison:
-            comparison.save(force_insert=True)
+            plain_sql.insert(comparison)
         for run in runs:
             _begin(run)
 
@@ -206,30 +213,32 @@ def _begin_all(runs: list[Run], who: Who, comparison: Comparison | None = None) 
 def _begin(run: Run) -> None:
     """Store a new Run: with all that there is of the same, or for a worker to compute."""
     run.lineage = run.lineage or [[0, str(run.id)]]
-    with transaction.atomic():
+    with transaction.atomic(savepoint=False):
         known = share(run)
-        run.save(force_insert=True)
-        borrow(run)
+        plain_sql.insert(run)
+        for loan in loans(run):
+            plain_sql.insert(loan)
         if not known:
             transaction.on_commit(partial(task_queue.queue, run.id))
 
 
 def _new(document: ScenarioDocument, who: Who, seed: int | None, journal: Iterable[Action], **fields) -> Run:
     """An unsaved Run within the budget of `who`; `journal` has been checked."""
-    check_loadable(document.document())
+    stored = document.document()
+    check_loadable(stored)
     journal = list(journal)
     seed = document.seed if seed is None else seed
     if isinstance(seed, bool) or not isinstance(seed, int) or not 0 <= seed <= MAX_SEED:
         raise Mistake("seed", Phrase(N_("seed must be an integer from 0 to {most:,}."), most=MAX_SEED))
     _check_size(document, journal, who)
-    return _unsaved(document, who, seed, journal, **fields)
+    return _unsaved(stored, document.duration_ns, who, seed, journal, **fields)
 
 
-def _unsaved(document: ScenarioDocument, who: Who, seed: int, journal: list[Action], **fields) -> Run:
-    cut = plan(document.duration_ns)
+def _unsaved(document: dict, duration_ns: int, who: Who, seed: int, journal: list[Action], **fields) -> Run:
+    cut = plan(duration_ns)
     return Run(
-        document=document.document(), seed=seed, journal=[action.document() for action in journal],
-        engine_version=engine_of(document.document()), duration_ns=cut.duration_ns, window_ns=cut.window_ns, sample_ns=cut.sample_ns,
+        document=document, seed=seed, journal=[action.document() for action in journal],
+        engine_version=engine_of(document), duration_ns=cut.duration_ns, window_ns=cut.window_ns, sample_ns=cut.sample_ns,
         budget_events=who.budget.events, budget_bytes=who.budget.trace_bytes,
         lease_until=lease(), **who.marks(), **fields)
 
@@ -266,8 +275,9 @@ def _check_room(who: Who, wanted: int) -> None:
     """Mistake (429) where `wanted` more Runs would be more than `who` may have unfinished at a time, or (413) no room to store them."""
     needs_quota(who)
     most = who.budget.concurrent_runs
-    marks = {name: value or None for name, value in who.marks().items() if name == "owner"} or who.marks()
-    if Run.objects.filter(state__in=UNFINISHED, **marks).count() + wanted > most:
+    column, owner = ("owner_id", who.user.pk) if who.signed_in else ("session_key", who.session_key)
+    unfinished = plain_sql.rows(f"SELECT id FROM {Run._meta.db_table} WHERE {column} = %s AND state IN ('queued', 'running')", owner)
+    if len(unfinished) + wanted > most:
         sentence = N_("You have reached the limit on concurrent runs ({most}). Wait for one to finish, or cancel one.")
         raise Mistake("run", Phrase(sentence, most=most), status=429)
 

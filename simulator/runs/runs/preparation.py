@@ -6,24 +6,26 @@ These runs have no owner, and share their segments with identical runs. They are
 from functools import cache
 
 import redis
-from django.conf import settings
 from django.db import transaction
 
 from simulator.engine import compiled
-from simulator.runs.access import Who
-from simulator.runs.announce import connection
+from simulator.runs.access import MB, Who
+from simulator.runs.disk.space import has_space
 from simulator.runs.models import Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.runs.creation import unasked
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.sharing import share
 from simulator.runs.runs.worker import execute
-from simulator.runs.scheduling import compiler
+from simulator.runs.scheduling import compiler, task_queue
 from simulator.runs.scheduling.leased_work import WorkCancelled
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.library import builtin
 
 NOBODY = Who()
+
+SPARE_BYTES = 256 * MB
+"""The disk space that precomputation leaves to users, who cannot delete its runs."""
 
 
 def prepare(place: int, runner: str) -> int | None:
@@ -34,6 +36,8 @@ def prepare(place: int, runner: str) -> int | None:
     if place == 0:
         _delete_outdated()
     for number, document in list(enumerate(_documents()))[place:]:
+        if not has_space(SPARE_BYTES):
+            return None
         if compiled.elsewhere[0] and document.facts.kernel == "traffic" and compiler.done() < 1:
             return number
         run = _begin(document)
@@ -75,7 +79,7 @@ def _delete_outdated() -> None:
 def _yield_to_users() -> None:
     """Raise WorkCancelled if a user's task is queued."""
     try:
-        waiting = connection().llen(settings.CELERY_TASK_DEFAULT_QUEUE)
+        waiting = task_queue.waiting_runs()
     except redis.RedisError:
         return
     if waiting:

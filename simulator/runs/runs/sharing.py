@@ -1,27 +1,34 @@
 """Trace sharing: a run identical to a finished one reuses its trace, and one identical to a running one follows it.
 
-A follower is `running` under the leader's lease, and the leader's worker updates its progress and final state. If the leader is cancelled,
-deleted or stopped by a lower limit, one follower takes over from there and the others follow that one.
+A follower has the leader's state and lease, and the leader's worker updates its progress. If the leader is cancelled, deleted or stopped
+by a lower limit, one follower takes over from there and the others follow that one.
 """
 
+import math
 from collections.abc import Iterable
 from functools import partial
 from uuid import UUID
 
 from django.conf import settings
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from simulator.runs.models import Loan, Run, State
+from simulator.runs import plain_sql
+from simulator.runs.models import UNFINISHED, Loan, Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import same_owner
+from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.program_runs.storage import is_recorded, storable
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.leased_work import FinalState, lease
+
+LEADER = """follows_id IS NULL AND (state = 'running' OR state = 'queued' AND runner = '')
+AND lease_until > %s AND budget_events <= %s AND budget_bytes <= %s"""
+"""A queued run with a `runner` waits for a slot or the compiler, in an order of its own."""
 
 
 def share(run: Run) -> bool:
@@ -32,32 +39,47 @@ def share(run: Run) -> bool:
     if run.older and run.older["digest"]:
         return False  # it is recomputed for comparison with an older engine's result
     key, now = trace_key(run), timezone.now()
-    others = Run.objects.select_for_update(no_key=True).filter(trace_key=key).exclude(pk=run.pk).order_by("created", "pk")
-    if settings.DISTVIZ_PRIVATE_TRACES:
-        precomputed = Q(owner=None, session_key="")
-        others = others.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC) | precomputed)
-    known = others.filter(state=State.DONE, summary__events__lte=run.budget_events, trace_bytes__lte=run.budget_bytes).first()
-    if known is not None:
+    known = _identical(run, key, "state = 'done' AND trace_bytes <= %s", run.budget_bytes)
+    if known is not None and (known.summary or {}).get("events", math.inf) <= run.budget_events:
         _attach(run, known)
         run.state, run.follows, run.finished = State.DONE, None, now
         run.digest, run.summary = known.digest, summary_for(run, known.summary)
     else:
-        leader = others.filter(
-            state=State.RUNNING, follows=None, lease_until__gt=now, budget_events__lte=run.budget_events, budget_bytes__lte=run.budget_bytes
-        ).first()
+        # A worker that has taken `run` should not leave it to one that nobody has begun.
+        condition = LEADER if run._state.adding else f"{LEADER} AND started IS NOT NULL"
+        leader = _identical(
+            run, key, f"{condition} ORDER BY created", connection.ops.adapt_datetimefield_value(now), run.budget_events, run.budget_bytes
+        )
         if leader is None:
+            if run.branch_at_ns is not None:
+                run.trace_key = key  # a class makes the same branch many times before a worker begins the first
             return False
         _attach(run, leader)
-        run.state, run.follows, run.lease_until = State.RUNNING, leader, leader.lease_until
+        run.state, run.follows, run.lease_until = leader.state, leader, leader.lease_until
     run.trace_key, run.started, run.runner = key, run.started or now, ""
     return True
 
 
+def _identical(run: Run, key: str, condition: str, *parameters: object) -> Run | None:
+    """Another run with the trace `key` that meets the SQL `condition` and that `run` may share. It is locked for the transaction."""
+    if settings.DISTVIZ_PRIVATE_TRACES:
+        precomputed = Q(owner=None, session_key="")
+        allowed = Run.objects.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC) | precomputed, trace_key=key)
+        subquery, values = allowed.order_by().values("pk").query.sql_with_params()
+        condition, parameters = f"{condition} AND id IN ({subquery})", (*parameters, *values)
+    lock = " FOR NO KEY UPDATE" if connection.features.has_select_for_update else ""
+    found = plain_sql.load(Run, f"trace_key = %s AND id <> %s AND {condition} LIMIT 1{lock}", key, run.pk, *parameters)
+    return found[0] if found else None
+
+
 def borrow(run: Run) -> None:
     """Record which runs hold the segments of the saved `run`."""
-    holders = {UUID(holder) for _first, holder in run.lineage} - {run.pk}
-    if holders:
-        Loan.objects.bulk_create([Loan(run=run, holder_id=holder) for holder in sorted(holders)], ignore_conflicts=True)
+    Loan.objects.bulk_create(loans(run), ignore_conflicts=True)
+
+
+def loans(run: Run) -> list[Loan]:
+    """An unsaved loan for each other run that holds segments of `run`."""
+    return [Loan(run_id=run.pk, holder_id=holder) for holder in sorted({UUID(holder) for _first, holder in run.lineage} - {run.pk})]
 
 
 def summary_for(run: Run, summary: dict[str, object]) -> dict[str, object]:
@@ -69,14 +91,14 @@ def summary_for(run: Run, summary: dict[str, object]) -> dict[str, object]:
 
 
 def followers(run: Run) -> QuerySet:
-    """The running runs that follow `run`."""
-    return Run.objects.filter(follows=run.pk, state=State.RUNNING)
+    """The unfinished runs that follow `run`."""
+    return Run.objects.filter(follows=run.pk, state__in=UNFINISHED)
 
 
 def advance(run: Run, **progress: object) -> list[UUID]:
     """Update the followers with `progress`, and return their ids."""
     found = followers(run)
-    return list(found.values_list("pk", flat=True)) if found.update(**progress) else []
+    return list(found.order_by().values_list("pk", flat=True)) if found.update(**progress) else []
 
 
 def end(run: Run, state: FinalState, facts: dict[str, object]) -> list[UUID]:
@@ -84,12 +106,14 @@ def end(run: Run, state: FinalState, facts: dict[str, object]) -> list[UUID]:
     found = followers(run)
     if state == State.BUDGET:
         _requeue(found.filter(Q(budget_events__gt=run.budget_events) | Q(budget_bytes__gt=run.budget_bytes)))
-    ended = list(found.defer("summary"))
-    summary = facts.get("summary")
-    for follower in ended:
-        own = facts | {"summary": summary_for(follower, summary)} if summary and isinstance(summary, dict) else facts
-        Run.objects.filter(pk=follower.pk).update(state=state, follows=None, finished=timezone.now(), **own)
-    return [follower.pk for follower in ended]
+    ended, summary = list(found.order_by().values_list("pk", flat=True)), facts.get("summary")
+    if not ended:
+        return []
+    found.update(state=state, follows=None, finished=timezone.now(), **facts)
+    if isinstance(summary, dict) and recording_keys(run):
+        for follower in Run.objects.filter(pk__in=ended).defer("summary"):
+            Run.objects.filter(pk=follower.pk).update(summary=summary_for(follower, summary))
+    return ended
 
 
 def release(run: Run) -> None:

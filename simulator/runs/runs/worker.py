@@ -26,6 +26,7 @@ from simulator.standalone import codec
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
+from simulator.runs.scheduling.task_queue import OTHER_SEGMENTS, RESULTS
 from simulator.runs.models import Run, Segment, State
 from simulator.standalone.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.program_runs import storage as program_storage
@@ -34,8 +35,10 @@ from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.runs.await_compiler import requeue_while_compiling
+from simulator.runs.runs.preemption import Turn
 from simulator.runs.runs.recompute import renew
-from simulator.runs.runs.sharing import advance, borrow, end, followers, summary_for, share
+from simulator.runs.runs.requeue import preempt
+from simulator.runs.runs.sharing import advance, borrow, end, followers, release, summary_for, share
 from simulator.standalone.told import kept
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.standalone.advice.simulation_advice import advice_for
@@ -45,7 +48,7 @@ from simulator.standalone.stage.run_reports import TIMELINE
 from simulator.standalone.stage.summary import stage_summary
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import measure_effect
-from simulator.scenarios.document import parse
+from simulator.scenarios.stored_documents import parse_stored
 
 forward(__name__, "simulator.former.runs")
 
@@ -81,6 +84,7 @@ def take(run_id: UUID, runner: str, alone: bool = True) -> Run | None:
         if run is None:
             return None
         if run.engine_version != engine_of(run.document):
+            release(run)
             renew(run)
         shown = not _begun(run, runner, alone)
     if shown:
@@ -109,6 +113,7 @@ def _begun(run: Run, runner: str, alone: bool) -> bool:
             return False
         run.trace_key = None
         run.save()
+    followers(run).update(state=State.RUNNING, lease_until=run.lease_until)
     return True
 
 
@@ -117,6 +122,7 @@ def _shared(run: Run) -> bool:
         return False
     run.save()
     borrow(run)
+    release(run)  # nobody would update the followers of a follower
     return True
 
 
@@ -130,17 +136,23 @@ def _compute(run: Run, between: Callable[[], None] | None = None) -> None:
 def _computed(run: Run, store: "Store") -> Callable[[], None]:
     """Compute and store the Segments; what is returned records how the Run ended."""
     until = time.monotonic() + settings.DISTVIZ_TASK_S
+    turn = Turn(run, may_give_way=store.between is None)
     playing = prepare(run)
     store.keep_lease()
     try:
         for segment in playing.segments(store.count, store.lived):
             store.add(segment)
             _check_limits(run, store, playing, until)
+            if playing.now_ns < run.duration_ns and turn.ends_after(store.batches):
+                store.flush()
+                return partial(preempt, run, OTHER_SEGMENTS)
         store.flush()
     except Limit as limit:
         store.flush()
         advice = advice_for(_inputs(run), playing).stored() | {TIMELINE: playing.timeline()}
         return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary() | advice), error=kept(limit.sentence))
+    if _has_effect(run, playing) and turn.ends_before_effect(store.batches):
+        return partial(preempt, run, RESULTS)
     summary = summary_for(run, stage_summary(_inputs(run), playing, playing.summary()))
     done = partial(_finish, run, State.DONE, digest=playing.digest(), older=_judged(run.older, playing))
     notes.on_limit(partial(_without_change, partial(done, summary=summary)), _time_is_up())
@@ -166,7 +178,7 @@ def _judged(older: dict | None, playing: play.Playing) -> dict | None:
 def prepare(run: Run, inputs: Mapping[str, object] | None = None) -> play.Playing:
     """An execution of `run` from its beginning, set up. inputs: its recordings, if they are not in the database."""
     check_loadable(run.document)
-    document = parse(run.document)
+    document = parse_stored(run.document)
     inputs = inputs or (program_storage.stored(run) if document.facts.replays_program else inputs_of(document))
     playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs)
     if run.engine_version != engine_of(run.document) or (run.older and run.older["digest"]):
@@ -176,19 +188,24 @@ def prepare(run: Run, inputs: Mapping[str, object] | None = None) -> play.Playin
 
 def _inputs(run: Run, recordings: Mapping | None = None) -> Inputs:
     """Without `recordings`, the advice has no prediction, and needs no further simulation."""
-    return Inputs(parse(run.document), recordings or {}, [Action(**action) for action in run.journal], run.seed)
+    return Inputs(parse_stored(run.document), recordings or {}, [Action(**action) for action in run.journal], run.seed)
 
 
 def _predicted(run: Run, playing: play.Playing) -> dict:
     """The advice with a prediction, which replays a fitted log several times. Empty where there is none, as after further actions."""
     if run.document["system"] != LOAD_BALANCER or run.journal or not recording_keys(run):
         return {}
-    return advice_for(_inputs(run, inputs_of(parse(run.document), run)), playing).stored()
+    return advice_for(_inputs(run, inputs_of(parse_stored(run.document), run)), playing).stored()
+
+
+def _has_effect(run: Run, playing: play.Playing) -> bool:
+    """Whether `run` is a Branch that is small enough to measure what its Action changed."""
+    return run.branch_at_ns is not None and bool(run.journal) and playing.events <= MEASURED_AT_MOST[system_named(run.document["system"]).kernel]
 
 
 def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict:
     """{"change": what the Action of a Branch changed, see scenarios/action_effect.py}; nothing where that would take too long."""
-    if run.branch_at_ns is None or not run.journal or playing.events > MEASURED_AT_MOST[system_named(run.document["system"]).kernel]:
+    if not _has_effect(run, playing):
         return {}
 
     def lived() -> None:
@@ -196,7 +213,7 @@ def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict
         if time.monotonic() > until:
             raise Limit(State.DONE, _time_is_up())
 
-    document = parse(run.document)
+    document = parse_stored(run.document)
     try:
         found = measure_effect(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document), lived)
     except Limit:
@@ -229,6 +246,7 @@ class Store:
         self.between = between
         self.count = run.segment_count
         self.bytes = run.trace_bytes
+        self.batches = 0
         self._batch: list[Segment] = []
         self._batch_bytes = 0
         self._flushed = float("-inf")
@@ -258,6 +276,7 @@ class Store:
             return
         _store(self.run, self._batch, self.bytes + self._batch_bytes)
         notes.unsaved(None)
+        self.batches += 1
         self.count, self.bytes = self._batch[-1].number + 1, self.bytes + self._batch_bytes
         self._batch, self._batch_bytes, self._flushed = [], 0, time.monotonic()
         if self.between:

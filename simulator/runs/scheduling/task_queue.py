@@ -24,6 +24,9 @@ RETRIES = {"max_retries": 1, "interval_start": 0, "interval_step": 0.1, "interva
 CHAINS = 4
 """The maximum number of concurrent steps of one hunt or experiment. Each step queues the next."""
 
+RUN_PRIORITIES = FIRST_SEGMENTS, OTHER_SEGMENTS, RESULTS = 0, 3, 6
+"""The priorities of the phases of a run (runs/preemption.py), most urgent first. Redis has these three and the next."""
+
 LOW_PRIORITY = 9
 """The lowest priority in Redis. A new run waits only for running steps, not for queued ones."""
 
@@ -37,10 +40,10 @@ log = logging.getLogger(__name__)
 _silent_until = [0.0]
 
 
-def queue(run_id: UUID) -> None:
+def queue(run_id: UUID, priority: int = FIRST_SEGMENTS) -> None:
     """Queue a run. If the broker is down, the reconciler queues it after recovery."""
     try:
-        _send(RUN, [str(run_id)])
+        _send(RUN, [str(run_id)], priority=priority)
     except OperationalError as error:
         log.warning("run %s is not queued yet: %s", run_id, error)
         Run.objects.filter(pk=run_id, state=State.QUEUED).update(lease_until=timezone.now())
@@ -77,6 +80,11 @@ def waiting(priority: int) -> int:
     step = max(step for step in Channel.priority_steps if step <= priority)  # kombu keeps a list for each
     queue = settings.CELERY_TASK_DEFAULT_QUEUE
     return int(connection().llen(f"{queue}{Channel.sep}{step}" if step else queue))
+
+
+def waiting_runs(until: int = RESULTS) -> int:
+    """The number of queued runs in the phases up to `until`. Raises RedisError if the broker is unreachable."""
+    return sum(waiting(priority) for priority in RUN_PRIORITIES if priority <= until)
 
 
 def _queue_steps(kind: type[Hunt | Experiment], task: str, key: UUID, generation: int, chains: int) -> None:

@@ -76,3 +76,8 @@ def unattended(row: Run | Hunt | Experiment) -> bool:
     if "unattended" not in found:
         found["unattended"] = live_count() == 0
     return bool(found["unattended"])
+
+
+def has_attendance_changed(row: Run) -> bool:
+    """Whether the answer of `unattended` that is cached on `row` is out of date."""
+    return "unattended" in row.__dict__ and row.__dict__["unattended"] != (live_count() == 0)

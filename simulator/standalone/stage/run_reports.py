@@ -9,8 +9,8 @@ from simulator.reports.comparison import Lanes, comparison_report
 from simulator.reports.model import Report
 from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, has_episode, run_report
-from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.stored_documents import parse_stored
 from simulator.standalone.stage.data import JsonObject, RunData
 
 TIMELINE = "timeline"
@@ -22,7 +22,7 @@ def result_of(run: RunData, summary: Mapping[str, object] | None) -> Result | No
     if not (summary and run.summary and "events" in summary):
         return None
     try:
-        document = parse(run.document)
+        document = parse_stored(run.document)
     except Mistake:
         return None
     journal = [Action(**action) for action in run.journal]  # type: ignore[arg-type]

@@ -41,6 +41,6 @@ def _demand_ns(config: Config) -> float:
 
 def _queues_everything(config: Config) -> bool:
     """Whether every request stays in memory until it is served, and the servers never change."""
-    changed = {name for name, option in Config.model_fields.items() if getattr(config, name) != option.get_default()}
+    changed = {name for name, option in Config.model_fields.items() if getattr(config, name) != option.default}
     plain_servers = all(group.queue_limit is None and group.slowness.every_s is None for group in config.servers)
     return plain_servers and changed <= {"arrivals", "service", "servers", "strategy", "sources", "classes", "attacks", "fan_out"}
