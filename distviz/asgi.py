@@ -18,6 +18,7 @@ from django.conf import settings  # noqa: E402
 from simulator.engine import compiled, system  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
+from simulator.web.full_disk import FullDisk  # noqa: E402
 from simulator.web.monitoring import Operators  # noqa: E402
 from simulator.web.recordings.budget import UploadBudget  # noqa: E402
 from simulator.web.socket.routing import websocket  # noqa: E402
@@ -32,11 +33,12 @@ import_module("simulator.systems")
 system.registered()  # import all systems now, so that no request does it in its thread
 compiled.elsewhere[0] = True  # no page waits for a compiler
 
-limited = BodyLimit(UploadBudget(Clients(pages)), settings.DISTVIZ_BODY_BYTES)
+limited = BodyLimit(UploadBudget(FullDisk(Clients(pages))), settings.DISTVIZ_BODY_BYTES)
 application = Operators(ProtocolTypeRouter({
     "http": StaticFiles(limited) if settings.DISTVIZ_OPEN else limited,
     "websocket": Clients(websocket),
 }))
 
 gc.freeze()
+gc.set_threshold(20_000)  # by default, a class that loads its runs has the whole heap searched several times a second
 gc.enable()

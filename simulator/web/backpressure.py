@@ -9,13 +9,14 @@ from typing import Any, Protocol, cast
 
 from daphne.cli import CommandLineInterface  # first: it installs the asyncio reactor
 
-from daphne import http_protocol  # isort: skip
+from daphne import http_protocol, ws_protocol  # isort: skip
 from daphne.server import Server  # isort: skip
 from autobahn.twisted import websocket as transport  # isort: skip
 from autobahn.websocket import protocol  # isort: skip
 
 from simulator.web.access_log import in_configured_format
 from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
+from simulator.web.socket.daphne_protocol import QuickProtocol
 
 AHEAD_BYTES = 256 * 1024
 """The maximum amount of a body buffered ahead of the application."""
@@ -197,6 +198,7 @@ def _streamed(application: Application) -> Application:
 def install() -> None:
     """Enable backpressure for every Daphne server started from now on, including from its command line."""
     http_protocol.WebRequest = StreamedRequest
+    ws_protocol.WebSocketFactory.protocol = QuickProtocol
     CommandLineInterface.server_class = StreamingServer
     for module in (protocol, transport):
         # Autobahn colours function names for a disabled debug message, twice per frame. With 200 sockets that took a fifth of the server's

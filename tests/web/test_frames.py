@@ -1,11 +1,12 @@
-"""The cache of binary frames: one read for many askers, bounded in bytes."""
+"""Binary frames, and the cache of their payloads: one read for many requests, bounded in bytes."""
 
 import asyncio
 from uuid import UUID
 
-from simulator.web.socket.frames import Frames, frame
+from simulator.web.socket.frames import Payloads, Source, frame
 
 RUN = UUID("12345678-1234-5678-1234-567812345678")
+SOURCE = Source(RUN, "7")
 
 
 def test_a_frame_is_version_run_number_payload():
@@ -13,69 +14,73 @@ def test_a_frame_is_version_run_number_payload():
     assert made == b"\x01" + RUN.bytes + b"\x02\x01\x00\x00" + b"xyz"
 
 
-def test_many_askers_share_one_read():
+def test_many_requests_share_one_read_and_what_it_read_ahead():
     reads = []
 
-    async def read(run, number):
-        reads.append(number)
-        await asyncio.sleep(0.01)
-        return b"payload"
+    async def read(source, number):
+        reads.append((source.engine_version, number))
+        await asyncio.sleep(0)
+        return {number: b"payload", number + 1: b"next"}
 
     async def story():
-        frames = Frames(read)
-        answers = await asyncio.gather(*(frames.get(RUN, 3) for _ in range(200)))
-        assert {bytes(answer) for answer in answers} == {frame(RUN, 3, b"payload")}
-        await frames.get(RUN, 3)
+        payloads = Payloads(read)
+        assert set(await asyncio.gather(*(payloads.get(SOURCE, 3) for _ in range(200)))) == {b"payload"}
+        assert await payloads.get(SOURCE, 4) == b"next"
+        assert await payloads.get(Source(RUN, "8"), 4) == b"payload"
 
     asyncio.run(story())
-    assert reads == [3]
+    assert reads == [("7", 3), ("8", 4)]
 
 
-def test_an_asker_that_goes_away_does_not_take_the_read_from_the_others():
-    async def read(run, number):
-        await asyncio.sleep(0.02)
-        return b"payload"
-
+def test_a_request_that_is_cancelled_does_not_take_the_read_from_the_others():
     async def story():
-        frames = Frames(read)
-        first, second = (asyncio.ensure_future(frames.get(RUN, 0)) for _ in range(2))
+        may_finish = asyncio.Event()
+
+        async def read(source, number):
+            await may_finish.wait()
+            return {number: b"payload"}
+
+        payloads = Payloads(read)
+        first, second = (asyncio.ensure_future(payloads.get(SOURCE, 0)) for _ in range(2))
         await asyncio.sleep(0)
         first.cancel()
-        assert await second == frame(RUN, 0, b"payload")
+        may_finish.set()
+        assert await second == b"payload"
 
     asyncio.run(story())
 
 
 def test_the_cache_is_bounded_in_bytes_and_what_is_missing_is_not_remembered():
-    async def read(run, number):
-        return b"x" * 79 if number < 10 else None
+    reads = []
+
+    async def read(source, number):
+        reads.append(number)
+        return {number: b"x" * 100} if number < 10 else {}
 
     async def story():
-        frames = Frames(read, bytes_at_most=300)
-        for number in range(10):
-            await frames.get(RUN, number)
-        assert frames.bytes == 300 and len(frames.kept) == 3
-        assert await frames.get(RUN, 99) is None
-        assert not frames.coming
-        frames.forget(RUN)
-        assert frames.bytes == 0
+        payloads = Payloads(read, bytes_at_most=300)
+        for number in (*range(10), 7, 6):
+            await payloads.get(SOURCE, number)
+        assert payloads.bytes == 300
+        assert [await payloads.get(SOURCE, 99) for _ in range(2)] == [None, None]
 
     asyncio.run(story())
+    assert reads == [*range(10), 6, 99, 99]
 
 
-def test_a_read_that_fails_fails_for_its_askers_only():
+def test_a_read_that_fails_fails_for_its_requests_only():
     broken = [True]
 
-    async def read(run, number):
+    async def read(source, number):
         if broken[0]:
             raise OSError("the database is away")
-        return b""
+        return {number: b""}
 
     async def story():
-        frames = Frames(read)
-        answers = await asyncio.gather(*(frames.get(RUN, 0) for _ in range(2)), return_exceptions=True)
+        payloads = Payloads(read)
+        answers = await asyncio.gather(*(payloads.get(SOURCE, 0) for _ in range(2)), return_exceptions=True)
         assert all(isinstance(answer, OSError) for answer in answers)
         broken[0] = False
-        assert await frames.get(RUN, 0) == frame(RUN, 0, b"")
+        assert await payloads.get(SOURCE, 0) == b""
 
     asyncio.run(story())

@@ -11,6 +11,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, Segment, State
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from simulator.runs.runs import stream_queries
 from simulator.standalone import codec
 from simulator.web.socket import shared_state
 from tests.web.browser import PATIENCE_S, Browser, opened, story
@@ -59,9 +60,9 @@ def test_rest_defaults_to_version_1(visitor, run):
 @pytest.mark.proof
 def test_each_socket_gets_its_requested_version(visitor, run, monkeypatch):
     reads, written = [], []
-    read, write = service.segment_payload, service.written_out
+    read, write = stream_queries.payloads_from, service.written_out
     expected = stored(run)
-    monkeypatch.setattr(service, "segment_payload", lambda run, number: reads.append(number) or read(run, number))
+    monkeypatch.setattr(stream_queries, "payloads_from", lambda run, number: reads.append(number) or read(run, number))
     monkeypatch.setattr(service, "written_out", lambda payload: written.append(bytes(payload)) or write(payload))
 
     async def whole():
@@ -81,7 +82,7 @@ def test_each_socket_gets_its_requested_version(visitor, run, monkeypatch):
     assert first.pop() == expected[2]
     assert first == third and all(map(is_as_released, first))
     assert second == fourth == expected
-    assert sorted(reads) == [0, 1, 2] and sorted(written) == sorted(expected)
+    assert reads == [0] and sorted(written) == sorted(expected)
 
 
 @pytest.mark.proof

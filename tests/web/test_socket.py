@@ -7,6 +7,7 @@ from channels.db import database_sync_to_async
 
 from simulator.runs import reader, service
 from simulator.runs.models import Run, State
+from simulator.runs.runs import stream_queries
 from simulator.web.socket import consumer, send_window
 from tests.web.browser import PATIENCE_S, Browser, announced, opened, story
 from tests.web.conftest import DOCUMENT, store, who_of
@@ -225,8 +226,8 @@ def test_a_client_that_takes_nothing_is_dropped_and_delays_nobody(visitor, run_o
 def test_two_hundred_watchers_read_each_segment_once(visitor, run_of, monkeypatch):
     run = run_of(who_of(visitor), 2, State.DONE)
     reads = []
-    original = service.segment_payload
-    monkeypatch.setattr(service, "segment_payload", lambda run, number: reads.append(number) or original(run, number))
+    original = stream_queries.payloads_from
+    monkeypatch.setattr(stream_queries, "payloads_from", lambda holder, first: reads.append(first) or original(holder, first))
 
     async def whole():
         browsers = [Browser(opened(visitor)) for _ in range(20)]
@@ -240,7 +241,7 @@ def test_two_hundred_watchers_read_each_segment_once(visitor, run_of, monkeypatc
             await browser.wire.disconnect()
 
     asyncio.run(whole())
-    assert sorted(reads) == [0, 1]
+    assert reads == [0]
 
 
 def test_a_deleted_run_is_told_and_let_go(visitor, run_of, monkeypatch):

@@ -3,30 +3,34 @@
 from uuid import UUID
 
 from django.conf import settings
+from django.http import Http404
 from django.utils import translation
 from django.utils.translation import gettext_noop as N_
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake, plain_sql, service
+from simulator.runs.access import can_see
+from simulator.runs.models import Comparison, Run
+from simulator.runs.runs.creation import branch_lanes
 from simulator.standalone.custom_systems import folder
-from simulator.web import lookup, shown
+from simulator.web import lookup
 from simulator.web.socket.messages import Message
+from simulator.web.socket.snapshots import Snapshot, loaded
 from simulator.web.throttling import throttle
 
 
-def act(message: Message, who, address: str, language: str) -> dict:
-    """Branch the Runs of an "act" message: one Run, or all lanes of one Comparison. The answer to send."""
+def act(message: Message, who, address: str, language: str, runs: list[Run] | None = None) -> list[Snapshot]:
+    """Branch the Runs of an "act" message: one Run, or all lanes of one Comparison. `runs`: these, if they are loaded. The new Runs."""
     with translation.override(language):
         throttle("write", who, address)
         folder.refresh(settings.DISTVIZ_SYSTEMS)
-        runs = [lookup.run(run, who) for run in message.runs]
+        runs = loaded(message.runs) if runs is None else runs
+        if len(runs) < len(message.runs) or not all(can_see(who, run) or can_see(who, service.with_teachers(run)) for run in runs):
+            raise Http404
         if len(runs) == 1:
             made = [service.branch(runs[0], message.at_ns, message.action, who)]
-            comparison = None
         else:
-            comparison = service.branch_comparison(_shared(runs), message.at_ns, message.action, who)
-            made = comparison.runs.select_related("scenario").order_by("lane")
-        return {"is": "branch", "tag": message.tag, "runs": [shown.run(run, who) for run in made],
-                "comparison": str(comparison.pk) if comparison else None}
+            made = branch_lanes(_shared(runs), sorted(runs, key=lambda run: run.lane), message.at_ns, message.action, who)[1]
+        return [Snapshot(run) for run in made]
 
 
 def cancel(run: UUID, who, address: str) -> None:
@@ -37,8 +41,8 @@ def cancel(run: UUID, who, address: str) -> None:
 
 def _shared(runs: list):
     """The Comparison whose lanes these Runs are, all of them."""
-    comparisons = {run.comparison for run in runs}
-    comparison = comparisons.pop()
-    if comparisons or comparison is None or comparison.runs.count() != len(runs):
+    key = runs[0].comparison_id
+    found = plain_sql.load(Comparison, f"id = %s AND (SELECT COUNT(*) FROM {Run._meta.db_table} WHERE comparison_id = %s) = %s", key, key, len(runs))
+    if not found or any(run.comparison_id != key for run in runs):
         raise Mistake("runs", N_("runs must be a single run, or all runs of one comparison."))
-    return comparison
+    return found[0]

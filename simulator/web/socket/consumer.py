@@ -7,7 +7,9 @@ Server to client: {"is": "run", "run": RUN}, {"is": "branch", "tag", "runs": [RU
 import asyncio
 import contextlib
 import logging
+import math
 import time
+from functools import partial
 from uuid import UUID
 
 import orjson
@@ -16,25 +18,26 @@ from django.http import Http404
 from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
-from redis.exceptions import RedisError
 
-from simulator.runs import Forbidden, Mistake, Phrase, access, service
+from simulator.runs import Forbidden, Mistake, Phrase, service
 from simulator.runs.reader import Pointer, Queue, subscribe
-from simulator.web.errors import SENTENCES
+from simulator.web.errors import SENTENCES, outage_status
 from simulator.web.lessons.attendance import Attendance
 from simulator.web.socket import actions
 from simulator.web.socket.language import spoken
 from simulator.web.socket.messages import Message, read, tag_of
 from simulator.web.socket.send_window import Window
-from simulator.web.socket.shared_state import Snapshot, live
-from simulator.web.socket.subscription import Bucket, Watch
+from simulator.web.socket.shared_state import live
+from simulator.web.socket.snapshots import Snapshot
+from simulator.web.socket.subscription import HELD_BACK_NEWS_S, HELD_BACK_S, Bucket, Watch, held_back_pace
 from simulator.web.throttling import address_of
 from simulator.web.who import who_of_socket
 
 RUNS_AT_MOST = 8
 
 LOOK_S = 2.0
-"""An unfinished Run that nothing is announced of is looked up in the database this often."""
+"""An unfinished Run that nothing is announced of is looked up in the database this often. A Segment is sent only if the
+viewer's permission was checked within this time."""
 
 STUCK, FLOOD, BROKEN = 4408, 4429, 1011
 """Close codes: acknowledged nothing for 30 s; spoke too often; our own mistake."""
@@ -78,6 +81,7 @@ class Socket:
         forwarded = dict(scope["headers"]).get(b"x-forwarded-for", b"").decode("latin1")
         self.address = address_of((scope.get("client") or [""])[0], forwarded)
         self.watches: dict[UUID, Watch] = {}
+        self.branched: dict[UUID, float] = {}  # when the Runs of the latest "act" were made
         self.bucket = Bucket()
         self.wake = asyncio.Event()
         self.attendance = Attendance(self._say, self.work, self.who, self.address)
@@ -123,14 +127,15 @@ class Socket:
             sentence = N_("At most {most} runs can be watched at a time: stop watching one first.")
             raise Mistake("run", Phrase(sentence, most=RUNS_AT_MOST))
         self.queue.watch(message.run)  # before the look, so that nothing falls between
-        snapshot = await self.live.snapshot(message.run)
-        if snapshot is None or not access.can_see(self.who, snapshot.run):
+        is_new = time.monotonic() - self.branched.pop(message.run, -math.inf) < LOOK_S
+        snapshot = await self.live.snapshots.get(message.run, self.who, whole=not is_new)
+        if snapshot is None:
             self._drop(message.run)
             raise Http404
         run = snapshot.run
-        window = Window(message.number, run.segment_count)
+        window = Window(message.number, run.segment_count, message.also, message.need)
         self.watches[run.pk] = Watch(run.pk, window, service.status_key(run), run.unfinished, run.segment_count, time.monotonic(), message.newest)
-        await self.emit({"type": "websocket.send", "text": snapshot.text(self.who, self.language)})
+        await self._say({"is": "run", "run": snapshot.json(self.who, self.language)})
         self.wake.set()
 
     async def do_unwatch(self, message: Message):
@@ -149,11 +154,17 @@ class Socket:
         if watch is None:
             raise Mistake("run", N_("You are not watching this run. Start watching it first."))
         watch.window.need(message.number)
+        watch.pace = held_back_pace()
         self.wake.set()
 
     async def do_act(self, message: Message):
         """Branch."""
-        await self._say(await self.live.do(actions.act, message, self.who, self.address, self.language))
+        made = await self.live.actions.submit(message.runs, partial(actions.act, message, self.who, self.address, self.language))
+        for snapshot in made:
+            self.live.snapshots.add(snapshot)
+        self.branched = {snapshot.run.pk: snapshot.checked for snapshot in made}
+        runs = [snapshot.json(self.who, self.language) for snapshot in made]
+        await self._say({"is": "branch", "tag": message.tag, "runs": runs, "comparison": made[0].run.comparison_id})
 
     async def do_cancel(self, message: Message):
         """Stop computing; those who watch hear of it."""
@@ -216,7 +227,7 @@ class Socket:
     async def look_after(self) -> None:
         """Look up what nothing is announced of, tell what had to wait, and drop a client that is stuck."""
         while True:
-            await asyncio.sleep(LOOK_S)
+            await asyncio.sleep(LOOK_S - time.monotonic() % LOOK_S)  # all sockets at once, so that they share a query
             if await self._stuck(time.monotonic()):
                 return
             for run, watch in list(self.watches.items()):
@@ -234,22 +245,24 @@ class Socket:
         watch = self.watches.get(run)
         if watch is None or (pointer and not watch.due(pointer.segments, pointer.state, time.monotonic())):
             return
+        if self.live.has_backlog and time.monotonic() - watch.told_at < HELD_BACK_NEWS_S:
+            return  # `look_after` tries again
         try:
-            await self._tell_one(watch, await self.live.snapshot(run, pointer, LOOK_S / 2))
+            await self._tell_one(watch, await self.live.snapshots.get(run, self.who, pointer, LOOK_S / 2))
         except OperationalError as trouble:
             log.warning("the database did not respond: %s", trouble)
 
     async def _tell_one(self, watch: Watch, snapshot: Snapshot | None) -> None:
         if self.watches.get(watch.run) is not watch:
             return
-        if snapshot is None or not access.can_see(self.who, snapshot.run):
+        if snapshot is None:
             self._drop(watch.run)
             return await self._complain(Http404(), "")
         run = snapshot.run
         self._heard(run.pk, Pointer(run.segment_count, run.state))
         if watch.due(run.segment_count, service.status_key(run), time.monotonic()):
             watch.told(run.segment_count, service.status_key(run), run.unfinished, time.monotonic())
-            await self.emit({"type": "websocket.send", "text": snapshot.text(self.who, self.language)})
+            await self._say({"is": "run", "run": snapshot.json(self.who, self.language)})
 
     async def _stuck(self, now: float) -> bool:
         """Drop a client that takes nothing; True where it was dropped."""
@@ -271,16 +284,19 @@ class Socket:
                 await asyncio.sleep(LOOK_S / 2)
                 continue
             if not any(sent):
-                await self.wake.wait()
+                is_held_back = any(watch.window.waiting for watch in self.watches.values())
+                with contextlib.suppress(TimeoutError):
+                    async with asyncio.timeout(HELD_BACK_S if is_held_back else None):
+                        await self.wake.wait()
 
     async def _send_one(self, watch: Watch) -> bool:
         number = watch.window.next()
-        if number is None:
+        if number is None or (self.live.has_backlog and not watch.pace.take(time.monotonic())):
             return False
         trouble = frame = None
         try:
-            frame = await self.live.frame(watch.run, number, watch.newest)
-        except Mistake as slip:
+            frame = await self._frame(watch, number)
+        except (Mistake, Http404) as slip:
             trouble = slip
         if self.watches.get(watch.run) is not watch:
             return False
@@ -288,7 +304,7 @@ class Socket:
             self._drop(watch.run)
             await self._complain(trouble, "")
             return False
-        if frame is None:  # deleted, it seems: the next look says what is
+        if frame is None:  # started again by another engine, it seems: the next look says what is
             watch.window.stored = min(watch.window.stored, number)
             watch.unfinished = True
             return False
@@ -296,9 +312,20 @@ class Socket:
         await self.emit({"type": "websocket.send", "bytes": frame})
         return True
 
+    async def _frame(self, watch: Watch, number: int) -> bytes | None:
+        """The frame of a Segment, or None if it is not stored. Http404 if the viewer may no longer see the Run."""
+        for seconds in (LOOK_S, 0.0):  # the second time with the current lineage: another Run may store the Segment by now
+            snapshot = await self.live.snapshots.get(watch.run, self.who, seconds=seconds)
+            if snapshot is None:
+                raise Http404
+            if frame := await self.live.frame(snapshot, number, watch.newest):
+                return frame
+        return None
+
     async def _complain(self, trouble: Exception, tag: str) -> None:
         """Say what is wrong in one sentence."""
         field = ""
+        status = None if isinstance(trouble, (Mistake, Forbidden, Http404)) else await asyncio.to_thread(outage_status, trouble)
         with translation.override(self.language):
             if isinstance(trouble, Mistake):
                 field, sentence = trouble.field, trouble.say(_)
@@ -306,9 +333,8 @@ class Socket:
                 sentence = trouble.sentence.say(_)
             elif isinstance(trouble, Http404):
                 field, sentence = "run", str(SENTENCES[404])
-            elif isinstance(trouble, (OperationalError, RedisError)):
-                log.warning("a service did not respond: %s", trouble)
-                sentence = str(SENTENCES[503])
+            elif status:
+                sentence = str(SENTENCES[status])
             else:
                 log.error("handling a websocket message failed", exc_info=trouble)
                 sentence = str(SENTENCES[500])

@@ -1,7 +1,7 @@
 """What a client may say over the socket, checked: every slip is one sentence that names the field.
 
 {"do": "watch", "run", "have": the last number it holds without a gap, -1 for none, "v": the newest version of a Segment
- that it reads, 1 if it does not say}
+ that it reads, 1 if it does not say, "also": the other numbers that it holds, "need": the number to send first}
 {"do": "ack", "run", "number"}: arrived, and so did all that was sent before it
 {"do": "need", "run", "number"}: send this one first, then what follows
 {"do": "unwatch", "run"}, {"do": "cancel", "run"}, {"do": "ping"}
@@ -10,6 +10,7 @@
 """
 
 from dataclasses import dataclass
+from functools import lru_cache
 from uuid import UUID
 
 import orjson
@@ -36,6 +37,8 @@ class Message:
     tag: str = ""
     newest: int = 1
     said: dict | None = None
+    also: tuple[int, ...] = ()
+    need: int | None = None
 
     @property
     def run(self) -> UUID:
@@ -77,8 +80,13 @@ def _object(text: str | None) -> dict:
 
 
 def _watch(said: dict) -> dict:
+    also = said.get("also", [])
+    if not isinstance(also, list):
+        raise Mistake("also", N_("also must be a list of segment numbers."))
     return {"runs": (_uuid(said.get("run"), "run"),), "number": _whole(said.get("have", -1), "have", -1, NUMBER_AT_MOST),
-            "newest": _whole(said.get("v", 1), "v", 1, NUMBER_AT_MOST)}
+            "newest": _whole(said.get("v", 1), "v", 1, NUMBER_AT_MOST),
+            "also": tuple(_whole(number, f"also.{place}", 0, NUMBER_AT_MOST) for place, number in enumerate(also)),
+            "need": _whole(said["need"], "need", 0, NUMBER_AT_MOST) if "need" in said else None}
 
 
 def _numbered(said: dict) -> dict:
@@ -120,10 +128,13 @@ def _action(action) -> dict:
     return whole
 
 
+_parsed_uuid = lru_cache(maxsize=4096)(UUID)  # every acknowledgement names its run
+
+
 def _uuid(value, field: str) -> UUID:
     try:
         if isinstance(value, str) and len(value) == 36:
-            return UUID(value)
+            return _parsed_uuid(value)
     except ValueError:
         pass  # the sentence below answers
     raise Mistake(field, Phrase(N_("{field} must be the id of a run."), field=field))

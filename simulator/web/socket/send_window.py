@@ -4,6 +4,7 @@ Pure: no clock, no socket, no database. `now` is seconds from any fixed moment.
 """
 
 from collections import deque
+from collections.abc import Iterable
 
 AT_MOST = 4
 """Unacknowledged Segments of one Run to one client."""
@@ -15,11 +16,11 @@ STUCK_S = 30.0
 class Window:
     """One client's view of one Run's Segments."""
 
-    def __init__(self, have: int, stored: int):
+    def __init__(self, have: int, stored: int, also: Iterable[int] = (), need: int | None = None):
         have = min(have, stored - 1)  # nobody holds what is not stored
         self.stored = stored
-        self.gone = set(range(have + 1))  # held by the client or on the way to it
-        self.cursor = have + 1
+        self.gone = {*range(have + 1), *(number for number in also if number < stored)}  # held by the client or on the way to it
+        self.cursor = have + 1 if need is None else need
         self.on_the_way = deque()
         self.since = 0.0
 
@@ -37,6 +38,8 @@ class Window:
         """The Segment to send now; None where the window is full or nothing is missing."""
         if self.full:
             return None
+        if self.cursor < self.stored and self.cursor not in self.gone:
+            return self.cursor
         if self.cursor >= self.stored and len(self.gone) >= self.stored:
             return None  # nothing is missing: the usual case, without looking at every number
         after = (number for number in range(self.cursor, self.stored) if number not in self.gone)

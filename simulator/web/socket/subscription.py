@@ -1,12 +1,23 @@
 """What one socket remembers about one Run it watches, and how often it may speak. No socket, no database."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from uuid import UUID
 
-from simulator.web.socket.send_window import Window
+from simulator.web.socket.send_window import AT_MOST, Window
 
 PAUSE_S = 1.0
 """Progress is told at most this often; a new state at once."""
+
+HELD_BACK_S = 1.0
+"""During a backlog of actions, a client gets one window of Segments at once, and then one Segment in this time."""
+
+HELD_BACK_NEWS_S = 10.0
+"""And it is told of a Run this often."""
+
+
+def held_back_pace() -> "Bucket":
+    """The allowance of a client that has just asked for something."""
+    return Bucket(1 / HELD_BACK_S, AT_MOST)
 
 
 @dataclass(slots=True)
@@ -20,6 +31,7 @@ class Watch:
     told_segments: int
     told_at: float
     newest: int = 1  # version of a Segment that the client reads
+    pace: "Bucket" = field(default_factory=held_back_pace)
 
     def due(self, segments: int, state: str, now: float) -> bool:
         """Whether the client is to be told now that the Run has `segments` and `state`.
