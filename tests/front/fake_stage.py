@@ -46,6 +46,7 @@ class FakeStage:
         self.deaf = False
         self.late = False  # Branches are made, but the answer is on its way for as long as this holds
         self.answers: list = []
+        self.branches: dict = {}  # fields in which a Branch differs from a finished run
         self.cancelled: list[str] = []
         for lane, (title, options) in enumerate(lanes):
             self._add(self._run(options, lane=lane, lane_title=title if len(lanes) > 1 else "", **run), options)
@@ -166,7 +167,7 @@ class FakeStage:
             crash, which = (int(number), action["at_ns"] / S, 1e9), {"server": "crashes", "balancer": "fronts"}[role]
             options = self.options[parent] | {which: [*self.options[parent].get(which, ()), crash]}
             old = self.runs[parent]
-            made.append(old | {"id": str(uuid.uuid4()), "parent": parent, "branch_at_ns": action["at_ns"], "journal": [*old["journal"], action]})
+            made.append(old | {"id": str(uuid.uuid4()), "parent": parent, "branch_at_ns": action["at_ns"], "journal": [*old["journal"], action]} | self.branches)
             self._add(made[-1], options)
         comparison = self._compared(made)
         answer = json.dumps({"is": "branch", "tag": message["tag"], "runs": made, "comparison": comparison})

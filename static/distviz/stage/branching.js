@@ -58,8 +58,15 @@ export class Acting {
     // Of what an older engine computed nothing is shared.
     const lanes = lanesOf(runs, this.desk.system, (run, index) => parents[index].store.fork(run.older ? 0 : first));
     this.coming = { lanes, comparison: this.#branchOf(comparison), first, acting };
-    for (const { run, store } of lanes) this.feeder.watch(run.id, store);
+    for (const { run, store } of lanes) this.feeder.watch(run.id, store, null, first);
+    this.#noteQueue();
     this.stored();
+  }
+
+  /** Lets the transport say that the Branch waits for a worker. */
+  #noteQueue() {
+    const { lanes, first, acting } = this.coming;
+    this.desk.acting.value = { ...acting, queued: lanes.some(({ run }) => run.state === "queued" && !run.unattended && run.segments <= first) };
   }
 
   /** Do not wait for the Branch any more. */
@@ -94,7 +101,10 @@ export class Acting {
     const lane = this.coming?.lanes.find((one) => one.run.id === run.id);
     if (lane) lane.run = run;
     for (const { lanes } of this.sets.values()) for (const known of lanes) if (known.run.id === run.id) known.run = run;
-    if (lane && run.error && !run.segments) this.refused({ tag: this.coming.acting.tag, error: run.error });
+    if (!lane) return;
+    if (isGoing(run) || run.segments > this.coming.first) return this.#noteQueue();
+    this.cancel();
+    this.desk.toast(run.error ?? t("The branch was cancelled."), { bad: true });
   }
 
   /** A Segment came in: the Branch takes the stage once each of its lanes covers the cursor. */
@@ -194,11 +204,14 @@ export class Acting {
     if (wanted !== null && Number.isFinite(Number(wanted))) this.desk.seek(Number(wanted) * 1e9);
   }
 
+  /** Give up, unless the Branch is known to be in a queue that workers are serving. */
   #late(tag) {
     if (this.desk.acting.peek()?.tag !== tag) return;
+    const isConnected = ["live", "polling"].includes(this.feeder.connection.peek().state);
+    if (isConnected && this.coming?.lanes.every(({ run }) => !run.unattended)) return void setTimeout(() => this.#late(tag), TIMEOUT_MS);
     this.coming = null;
     this.desk.acting.value = null;
-    this.desk.toast(t("The branch has not started: no worker is free, or the server cannot be reached."), { bad: true });
+    this.desk.toast(t("The branch has not started: no worker is responding, or the server cannot be reached."), { bad: true });
   }
 }
 

@@ -36,13 +36,14 @@ export function Progress({ runs }) {
 
 /** What Runs that are going wait for, or how far they are, in words and from 0 to 1 (null: nobody knows). */
 function standing(going) {
+  const [done, whole] = ["progress_ns", "duration_ns"].map((name) => going.reduce((sum, run) => sum + run[name], 0) / going.length);
   if (going.some((run) => run.state === "running")) {
-    const [done, whole] = ["progress_ns", "duration_ns"].map((name) => going.reduce((sum, run) => sum + run[name], 0) / going.length);
     return { label: t("Simulated {done} of {whole}", { done: span(done), whole: span(whole) }), share: done / whole };
   }
   if (going.some((run) => run.unattended)) return { label: t("No worker is responding"), share: null };
   const awaiting = going.find((run) => typeof run.compiled === "number");
-  return awaiting ? { label: t("Compiling (one-off)"), share: awaiting.compiled } : { label: t("Waiting for a free worker"), share: null };
+  if (awaiting) return { label: t("Compiling (one-off)"), share: awaiting.compiled };
+  return { label: t("Waiting for a free worker"), share: done ? done / whole : null };
 }
 
 function Stopped({ runs }) {

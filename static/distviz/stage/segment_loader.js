@@ -2,7 +2,7 @@
 //
 // What the stage asks of whatever feeds it; sharing/embedded_feed.js is the other one, which has no server:
 //   connection                    signal {state, failures}
-//   watch(run, store), unwatch(run), need(run, number)   runs by their ids
+//   watch(run, store, first?, need?), unwatch(run), need(run, number)   runs by ids
 //   send(message)                 JSON to the server; false where it cannot be heard
 //   explains(run, event), why(run, event, {signal})      whether an event can be explained, and the explanation
 //   judges(run), verdicts(run, {signal})                 the same of the history of its clients
@@ -36,12 +36,13 @@ export class Feeder {
     });
   }
 
-  /** Keep `store` filled with the Segments of `run` (an id). `first`: one that came with the page, {number, payload: in base64}. */
-  watch(run, store, first = null) {
+  /** Keep `store` filled with the Segments of `run` (an id). `first`: one that came with the page, {number, payload: in base64}.
+   *  `need`: the number to send before all others. */
+  watch(run, store, first = null, need = undefined) {
     if (this.stores.get(run) === store) return;
     this.stores.set(run, store);
     if (first) this.#put(run, store, first.number, Uint8Array.from(atob(first.payload), (letter) => letter.charCodeAt(0)));
-    this.#watch(run, store);
+    this.#watch(run, store, need);
   }
 
   unwatch(run) {
@@ -78,8 +79,10 @@ export class Feeder {
     return ask("GET", `/api/runs/${run}/verdicts/`, undefined, options);
   }
 
-  #watch(run, store) {
-    this.socket.send({ do: "watch", run, have: store.contiguous, v: NEWEST });
+  #watch(run, store, need) {
+    const have = store.contiguous;
+    const also = [...store.entries.keys()].filter((number) => number > have);
+    this.socket.send({ do: "watch", run, have, v: NEWEST, also: also.length ? also : undefined, need: need > have + 1 ? need : undefined });
   }
 
   #text(message) {

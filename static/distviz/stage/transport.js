@@ -49,9 +49,11 @@ function Time({ desk, acting }) {
   const now = useMemo(() => computed(() => moment(desk.readout.value, desk.duration_ns)), []);
   const note = useMemo(() => computed(() => {
     const lanes = desk.lanes.value;
-    if (desk.acting.value) return t("branching…");
+    if (desk.acting.value) return desk.acting.value.queued ? t("queued for a worker…") : t("branching…");
     if (desk.end_ns < desk.duration_ns && desk.readout.value >= desk.end_ns) return t("stopped");
-    return desk.waiting.value || lanes.some((lane) => desk.isAheadOf(lane)) ? t("waiting for the simulation…") : "";
+    if (!desk.waiting.value && !lanes.some((lane) => desk.isAheadOf(lane))) return "";
+    const isQueued = lanes.some(({ run }) => run.state === "queued" && !run.unattended && run.progress_ns <= desk.readout.value + run.window_ns);
+    return isQueued ? t("queued for a worker…") : t("waiting for the simulation…");
   }), []);
   return html`<div class="transport-time">
     <output class="transport-now" aria-label=${t("Playback position")}>${now}</output>
