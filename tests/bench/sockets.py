@@ -185,8 +185,8 @@ class Client:
         self.origin = origin or f"http://127.0.0.1:{port}"
         self.received = []
 
-    async def watch(self) -> None:
-        """Connect and ask for the Run; back when the first answer is there."""
+    async def connect(self) -> None:
+        """Open the socket."""
         self.reader, self.writer = await asyncio.open_connection("127.0.0.1", self.port)
         key = base64.b64encode(os.urandom(16)).decode()
         self.writer.write((f"GET /ws/ HTTP/1.1\r\nHost: 127.0.0.1:{self.port}\r\nOrigin: {self.origin}\r\nUpgrade: websocket\r\n"
@@ -194,6 +194,10 @@ class Client:
                            "Sec-WebSocket-Version: 13\r\n\r\n").encode())
         head = await self.reader.readuntil(b"\r\n\r\n")
         assert b" 101 " in head, head
+
+    async def watch(self) -> None:
+        """Connect and ask for the Run; back when the first answer is there."""
+        await self.connect()
         self.say({"do": "watch", "run": self.run, "have": -1})
         opcode, body = await self.frame()
         assert opcode == 1 and json.loads(body)["is"] == "run", body
