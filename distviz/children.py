@@ -5,7 +5,7 @@ import signal
 import subprocess
 import time
 
-from distviz.parent import die_with_parent
+from distviz.parent import kill_group, start_watchdog
 
 FIRST_PAUSE_S = 0.5
 LONGEST_PAUSE_S = 15.0
@@ -63,7 +63,7 @@ class Child:
         self.process = subprocess.Popen(
             self.command, env=self.environment, stdin=subprocess.PIPE if self.stdin else subprocess.DEVNULL,
             stdout=subprocess.DEVNULL if self.stdin else None,
-            start_new_session=True, preexec_fn=lambda: die_with_parent(last, parent))
+            start_new_session=True, preexec_fn=lambda: start_watchdog(last, parent))
         if self.stdin:
             self.process.stdin.write(self.stdin.encode())
             self.process.stdin.close()
@@ -77,10 +77,7 @@ class Child:
         """Kill what is left of it and of its children."""
         if self.process is None:
             return
-        try:
-            os.killpg(self.process.pid, signal.SIGKILL)
-        except (ProcessLookupError, PermissionError):
-            pass  # nothing is left; macOS reports a group of zombies as forbidden
+        kill_group(self.process.pid)
         self.process.wait()
 
 

@@ -5,7 +5,6 @@ function.
 """
 
 import os
-import signal
 import subprocess
 import sys
 import time
@@ -13,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from threading import Thread
 
-from distviz.parent import die_with_parent
+from distviz.parent import die_with_parent, kill_group, start_watchdog
 
 NICE = 10
 BACKOFF_S = (1.0, 5.0, 30.0, 300.0)
@@ -44,19 +43,25 @@ def _supervise() -> None:
 
 
 def run() -> int:
-    """Run a compiler process, which dies with this one, and return its exit code."""
-    command = [sys.executable, "-c", "from distviz.compiler import main; main()"]
-    root = Path(__file__).resolve().parent.parent
-    # die_with_parent takes no lock that another thread could hold during the fork.
-    process = subprocess.Popen(command, cwd=root, stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=die_with_parent)  # noqa: PLW1509
+    """Run a compiler process, and return its exit code."""
+    process = start()
     code = process.wait()
-    with suppress(ProcessLookupError, PermissionError):
-        os.killpg(process.pid, signal.SIGKILL)  # its watchdog
+    kill_group(process.pid)
     return code
 
 
-def main() -> None:
-    """Compile the missing kernels."""
+def start() -> subprocess.Popen[bytes]:
+    """Start a compiler process, which dies with this one."""
+    command = [sys.executable, "-c", "from distviz.compiler import main; main()"]
+    root = Path(__file__).resolve().parent.parent
+    # start_watchdog takes no lock that another thread could hold during the fork.
+    return subprocess.Popen(command, cwd=root, stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=start_watchdog)  # noqa: PLW1509
+
+
+def main(parent: int | None = None) -> None:
+    """Compile the missing kernels. On Linux, it exits when the process `parent` does, if one is given."""
+    if parent is not None:
+        die_with_parent(parent=parent)
     _lower_priority()
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     import django
@@ -68,7 +73,9 @@ def main() -> None:
 
 
 def _lower_priority() -> None:
-    """Lower the CPU priority. With Linux autogroup scheduling, a process's niceness only counts within its session, which is its own."""
+    """Lower the CPU priority. With Linux autogroup scheduling, a process's niceness only counts within its session."""
+    if os.getsid(0) != os.getpid():  # or the rest of the caller's session would be slowed down too
+        os.setsid()
     os.nice(NICE)
     with suppress(OSError):  # autogroup is not available everywhere
         Path("/proc/self/autogroup").write_text(str(NICE), encoding="ascii")

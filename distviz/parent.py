@@ -1,13 +1,19 @@
-"""Ends processes when their parent dies, even by SIGKILL. It works the same way on Linux and macOS."""
+"""Ends processes when their parent dies, even by SIGKILL. All but `die_with_parent` work the same way on Linux and macOS."""
 
 import atexit
+import ctypes
 import fcntl
 import os
 import signal
 import subprocess
+import sys
+from contextlib import suppress
 
 CHECK_S = 1.0
 """How often `terminate_with_parent` checks."""
+
+_PR_SET_PDEATHSIG = 1
+_LIBC = ctypes.CDLL(None, use_errno=True) if sys.platform == "linux" else None
 
 _WATCHDOG = "exec 3<&0; trap '' TERM; (read line; kill -$1 -$2; sleep 2; kill -9 -$2) <&3 &"
 """Waits in the background for the end of its input, then sends signal $1 to process group $2, and SIGKILL if that was not enough."""
@@ -25,7 +31,7 @@ def _open_lifeline() -> int:
 _LIFELINE = _open_lifeline()
 
 
-def die_with_parent(number: int = signal.SIGKILL, parent: int | None = None) -> None:
+def start_watchdog(number: int = signal.SIGKILL, parent: int | None = None) -> None:
     """The `preexec_fn` for a child with `start_new_session`: its process group gets the signal `number` when the parent dies.
 
     A shell in that group does the waiting, so the child may be any program, and may be busy or stopped. As a member, the shell also keeps
@@ -35,6 +41,25 @@ def die_with_parent(number: int = signal.SIGKILL, parent: int | None = None) -> 
         os._exit(1)
     command = ["/bin/sh", "-c", _WATCHDOG, "watchdog", str(int(number)), str(os.getpid())]
     subprocess.run(command, stdin=_LIFELINE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=True)
+
+
+def kill_group(leader: int) -> None:
+    """Kill what is left of the process group of the child `leader`, including its watchdog."""
+    with suppress(ProcessLookupError, PermissionError):  # nothing is left; macOS reports a group of zombies as forbidden
+        os.killpg(leader, signal.SIGKILL)
+
+
+def die_with_parent(number: int = signal.SIGKILL, parent: int | None = None) -> None:
+    """Have Linux send this process the signal `number` when its parent dies. On other systems it does nothing.
+
+    If `parent`, its process id, is gone already, the signal is sent now.
+    """
+    if _LIBC is None:
+        return
+    if _LIBC.prctl(_PR_SET_PDEATHSIG, int(number), 0, 0, 0) != 0:
+        raise OSError(ctypes.get_errno(), "prctl(PR_SET_PDEATHSIG) failed")
+    if parent is not None and os.getppid() != parent:
+        os.kill(os.getpid(), number)
 
 
 def terminate_with_parent(parent: int) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from distviz.environment import database
 from distviz.house import Refused
-from distviz.parent import die_with_parent
+from distviz.parent import kill_group, start_watchdog
 
 PATTERNS = ("requirements.txt", "distviz/settings.py", "simulator/*/migrations/*.py", "simulator/scenarios/**/*.json")
 
@@ -19,13 +19,17 @@ def prepare(root: Path, var: Path, environment: dict) -> str:
     if stamp.exists() and stamp.read_text() == now and _has_database(root, var, environment.get("DATABASE_URL", "")):
         return ""
     parent = os.getpid()
-    done = subprocess.run(
+    with subprocess.Popen(
         [sys.executable, "-m", "distviz", "prepare"], cwd=root, env=environment, stdout=subprocess.PIPE, text=True,
-        start_new_session=True, preexec_fn=lambda: die_with_parent(parent=parent))
-    if done.returncode != 0:
+        start_new_session=True, preexec_fn=lambda: start_watchdog(parent=parent)) as process:  # noqa: PLW1509  there is no other thread yet
+        try:
+            output, _errors = process.communicate()
+        finally:
+            kill_group(process.pid)
+    if process.returncode != 0:
         raise Refused("the database could not be prepared; see the error above.")
     stamp.write_text(now)
-    return done.stdout.strip()
+    return output.strip()
 
 
 def _has_database(root: Path, var: Path, url: str) -> bool:

@@ -53,10 +53,10 @@ def test_an_unusable_database_is_reported_in_one_sentence(tmp_path, words, var, 
     assert done.returncode == 1 and done.stderr.count("\n") == 1 and done.stderr.startswith(sentence.format(var=var)), done.stderr
 
 
-def test_a_start_prepares_again_if_the_sqlite_file_is_gone(tmp_path, monkeypatch):
+def test_a_start_prepares_again_if_the_sqlite_file_is_gone(tmp_path):
     file = tmp_path / "elsewhere.sqlite3"
     environment = {"DATABASE_URL": f"sqlite:///{file}"}
-    monkeypatch.setattr(subprocess, "run", lambda *_words, **_options: file.touch() or subprocess.CompletedProcess([], 0, "prepared"))
+    (tmp_path / "distviz.py").write_text("open('elsewhere.sqlite3', 'a'); print('prepared')")  # found before the real command
     assert [preparing.prepare(tmp_path, tmp_path, environment) for _ in range(2)] == ["prepared", ""]
     file.unlink()
     assert preparing.prepare(tmp_path, tmp_path, environment) == "prepared"

@@ -15,7 +15,7 @@ from tests.stack import ROOT, STOP_S, Stack, Visitor, alive, children, command_o
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
 NO_PRCTL = "billiard.util"
-"""Where Celery asks for the signal. distviz itself does not."""
+"""Where Celery asks for the signal. distviz does not ask for it for its own processes."""
 MACOS = f"{NO_PRCTL},billiard.context,simulator.,distviz."
 LONG = MEASURED | {"duration_s": 10_000}
 

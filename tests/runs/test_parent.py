@@ -2,19 +2,21 @@
 
 import os
 import select
+import shutil
 import signal
 import subprocess
 import sys
 
 import pytest
 
+from distviz import compiler, preparing
 from tests.stack import ROOT, STOP_S
 
 PARENT = """
 import os, signal, subprocess, sys
 {before}
-from distviz.parent import die_with_parent
-subprocess.Popen(sys.argv[1:], start_new_session=True, preexec_fn={preexec})
+from distviz.parent import die_with_parent, start_watchdog
+subprocess.Popen(sys.argv[1:], start_new_session={session}, preexec_fn={preexec})
 signal.pause()
 """
 POLLING_CHILD = """
@@ -25,11 +27,22 @@ parent.terminate_with_parent(os.getppid())
 print("ready", flush=True)
 time.sleep(600)
 """
+COMPILER = """
+import os, sys, time, types
+from distviz import compiler
+
+def setup():
+    print("ready" if os.getsid(0) == os.getpid() else "no session", flush=True)
+    time.sleep(600)
+
+sys.modules["django"] = types.SimpleNamespace(setup=setup)
+compiler.main(os.getppid())
+"""
 
 
-def last_words(child, preexec="die_with_parent", before="", kill=os.kill):
+def last_words(child, preexec="start_watchdog", before="", kill=os.kill, session=True):
     """Kill the parent of `child` once that is ready. Returns what its descendants print from then until all have ended."""
-    command = [sys.executable, "-S", "-c", PARENT.format(before=before, preexec=preexec), *child]
+    command = [sys.executable, "-S", "-c", PARENT.format(before=before, preexec=preexec, session=session), *child]
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, bufsize=0, start_new_session=True) as parent:
 
         def line():
@@ -51,13 +64,34 @@ def test_stopped_child_and_its_children_are_killed(kill):
 @pytest.mark.parametrize("before", ["", "os.close(0)"])
 def test_child_can_shut_down_cleanly(before):
     child = ["sh", "-c", "trap 'echo saved; exit' TERM; sleep 600 & echo ready; wait"]
-    assert last_words(child, "lambda: die_with_parent(signal.SIGTERM)", before) == b"saved\n"
+    assert last_words(child, "lambda: start_watchdog(signal.SIGTERM)", before) == b"saved\n"
 
 
 @pytest.mark.proof
 def test_child_that_ignores_sigterm_is_killed():
-    assert last_words(["sh", "-c", "trap '' TERM; echo ready; sleep 600"], "lambda: die_with_parent(signal.SIGTERM)") == b""
+    assert last_words(["sh", "-c", "trap '' TERM; echo ready; sleep 600"], "lambda: start_watchdog(signal.SIGTERM)") == b""
 
 
 def test_child_without_a_pipe_notices_that_its_parent_died():
     assert last_words([sys.executable, "-S", "-c", POLLING_CHILD], "None") == b""
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has the parent-death signal")
+def test_die_with_parent_needs_no_session_and_works_in_a_running_process():
+    assert last_words(["sh", "-c", "echo ready; exec sleep 600"], "die_with_parent", session=False) == b""
+    assert last_words([sys.executable, "-S", "-c", COMPILER], "None", session=False) == b""
+
+
+@pytest.mark.parametrize("step", ["prepare", "compile"])
+def test_no_watchdog_is_left_after_a_step(step, tmp_path, monkeypatch):
+    reading, writing = os.pipe()
+    monkeypatch.setattr("distviz.parent._LIFELINE", reading)
+    monkeypatch.setattr(sys, "executable", shutil.which("true"))
+    try:
+        assert (preparing.prepare(tmp_path, tmp_path, {}) == "") if step == "prepare" else (compiler.run() == 0)
+        os.close(reading)
+        poll = select.poll()
+        poll.register(writing, select.POLLHUP)
+        assert poll.poll(STOP_S * 1000), "the watchdog still reads the pipe"
+    finally:
+        os.close(writing)
