@@ -1,43 +1,40 @@
-"""The dictionary of `Scenario.options`, in which every path that is valid as input can be read."""
+"""The dictionary of `Scenario.options`, in which every path into the system's config can be read."""
 
 from collections.abc import Iterator, Mapping, Sequence
+
+from yaml.representer import BaseRepresenter
 
 from simulator.python_api.tables import flattened
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.option_paths import default_of
 from simulator.scenarios.wants import chosen, followed, member, schema_of
-from simulator.standalone.inputs.overrides import WHOLE
 
 Schema = dict[str, object]
 
 
 class OptionsByPath(dict[str, object]):
-    """Lists the system's options, with a list as one value. Items of lists, groups and the scenario's own fields can be read too.
+    """Lists the system's options, with a list as one value. Items of lists and groups can be read too.
 
     Those are not listed because they overlap: given back as options, they would undo a change to a listed one.
     """
 
-    _document: Mapping[str, object] = {}
+    _config: Mapping[str, object] = {}
     _config_schema: Schema = {}
     _listed: frozenset[str] = frozenset()
 
     @classmethod
-    def of(cls, document: ScenarioDocument, seed: int) -> "OptionsByPath":
+    def of(cls, document: ScenarioDocument) -> "OptionsByPath":
         """The options of `document`."""
-        raw = document.document() | {"seed": seed}
-        options = cls(flattened(raw["config"]))
-        options._document, options._config_schema, options._listed = raw, schema_of(document.facts.config), frozenset(options)
+        config = document.document()["config"]
+        options = cls(flattened(config))
+        options._config, options._config_schema, options._listed = config, schema_of(document.facts.config), frozenset(options)
         return options
 
     def __missing__(self, path: object) -> object:
         if not isinstance(path, str) or path == "config" or path in self._listed:  # a listed one has been deleted
             raise KeyError(path)
         try:
-            if path.partition(".")[0] in WHOLE:
-                root = schema_of(ScenarioDocument)
-                return _read(self._document, path.split("."), root, root)
-            steps = path.removeprefix("config.").split(".")
-            return _read(self._document["config"], steps, self._config_schema, self._config_schema)
+            return _read(self._config, path.removeprefix("config.").split("."), self._config_schema, self._config_schema)
         except KeyError:
             raise KeyError(path) from None
 
@@ -74,3 +71,14 @@ def _alternatives(schema: Schema, root: Schema) -> Iterator[Schema]:
     yield resolved
     for other in (*resolved.get("anyOf", ()), *resolved.get("oneOf", ())):
         yield from _alternatives(other, root)
+
+
+def _dump_as_dict(representer: type[BaseRepresenter]) -> None:
+    """PyYAML looks up the exact type of a value, in a table that each subclass either inherits or has copied."""
+    if represent := vars(representer).get("yaml_representers", {}).get(dict):
+        representer.add_representer(OptionsByPath, represent)
+    for subclass in representer.__subclasses__():
+        _dump_as_dict(subclass)
+
+
+_dump_as_dict(BaseRepresenter)

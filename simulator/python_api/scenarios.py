@@ -14,7 +14,6 @@ from simulator.python_api.arguments import ActionLike, Options, action_document,
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import system_key
 from simulator.python_api.readers import Log, ProxyConfig
-from simulator.python_api.scenario_options import OptionsByPath
 from simulator.python_api.tables import Table
 from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.default_scenario import default_scenario
@@ -85,8 +84,10 @@ class Scenario:
 
     @property
     def options(self) -> dict[str, object]:
-        """Every option of the system by its dotted path, defaults included. Any other path that is valid as input can be read too."""
-        return OptionsByPath.of(self.document, self.seed)
+        """Every option of the system by its dotted path, defaults included. Items of lists and groups can be read too."""
+        from simulator.python_api.scenario_options import OptionsByPath  # it imports PyYAML, which a simulation does not need
+
+        return OptionsByPath.of(self.document)
 
     def to_dict(self) -> dict[str, object]:
         """The scenario document, with the seed and all actions. A replayed log is only named in it."""

@@ -1,10 +1,11 @@
-"""`Scenario.options` reads every path that is valid as input, and is still the dictionary of earlier releases."""
+"""`Scenario.options` reads every path into the system's config, and is still the dictionary of earlier releases."""
 
 import copy
 import json
 import pickle
 
 import pytest
+import yaml
 
 import distviz
 from simulator.engine.system import system_keys
@@ -24,9 +25,6 @@ KEY = "one-slow-server"
         ("config.timeout_ms", 900),
         ("strategy", {"name": "random"}),
         ("retries.retry_on.0", "timeout"),
-        ("duration_s", 50),
-        ("seed", 12),
-        ("title.en", "Mine"),
     ],
 )
 def test_a_path_that_was_set_can_be_read(path, value):
@@ -36,14 +34,14 @@ def test_a_path_that_was_set_can_be_read(path, value):
 
 
 def test_an_option_of_a_group_that_is_off_is_none():
-    options = distviz.load_scenario(KEY).options
-    assert options["objective"] is None and options["objective.below_ms"] is None
-    assert distviz.load_scenario(KEY, {"objective.below_ms": 7}).options["objective.below_ms"] == 7
+    options = distviz.load_scenario("replicated_log").options
+    assert options["network.produce"] is None and options["network.produce.mean_ms"] is None
 
 
 def test_other_paths_are_missing():
     options = distviz.load_scenario(KEY).options
-    for path in ("servers.2", "servers.-1", "servers.0.cont", "timeout_ms.x", "objective.x", "seed.0", "config", "system", "", 0):
+    own_fields = ("seed", "duration_s", "warm_up_s", "title", "title.en", "objective", "config", "system")
+    for path in ("servers.2", "servers.-1", "servers.0.cont", "timeout_ms.x", "", 0, *own_fields):
         assert path not in options and options.get(path, "default") == "default"
         with pytest.raises(KeyError):
             options[path]
@@ -56,6 +54,11 @@ def test_it_lists_and_copies_as_before():
     assert copy.deepcopy(options)["servers.0.count"] == pickle.loads(pickle.dumps(options))["servers.0.count"] == 9
     del options["timeout_ms"]
     assert "timeout_ms" not in options
+
+
+def test_yaml_dumps_it_as_a_plain_dictionary():
+    options = distviz.load_scenario(KEY).options
+    assert yaml.safe_dump(options) == yaml.dump(options) == yaml.safe_dump(dict(options))
 
 
 @pytest.mark.proof
