@@ -5,7 +5,9 @@ A lecture hall may be behind that address, so with a rate "<scope>-address" each
 sum. A client gains nothing by dropping its cookie, and at most the address's rate by rotating it.
 """
 
+import re
 import time
+from collections.abc import Mapping
 from ipaddress import IPv6Address, IPv6Network
 from math import ceil
 from threading import Lock
@@ -96,6 +98,12 @@ def throttle(scope: str, who: Who, address: str) -> None:
 def sender(request: HttpRequest, who: Who) -> Sender:
     """The sender of an HTTP request. On a deployment visitors have no session, but every page gives them a CSRF cookie."""
     return Sender(who, asker(request), request.META.get("CSRF_COOKIE", ""))
+
+
+def browser_of(cookies: Mapping[str, str]) -> str:
+    """The `browser` of a socket: the same as for its page's requests. Empty without a well-formed CSRF cookie."""
+    secret = cookies.get(settings.CSRF_COOKIE_NAME, "")
+    return secret if re.fullmatch(r"[a-zA-Z0-9]{32}", secret) else ""
 
 
 def network(address: str) -> str:

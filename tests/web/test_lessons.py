@@ -276,15 +276,17 @@ def test_valid_code_redirects_and_wrong_code_shows_form(visitor, client_of):
 
 def test_only_unknown_codes_count_against_the_limit_on_guesses(visitor, client_of, settings):
     settings.DISTVIZ_THROTTLES = {"code-visitor": (2, 3600), "code-address": (5, 3600)}
-    lessons = []
+    lessons, guesser, follower = [], client_of(), client_of()
+    guesser.cookies["csrftoken"], follower.cookies["csrftoken"] = "g" * 32, "h" * 32
 
-    @class_of(visitor, client_of(), client_of())
-    async def story(leads, guesses, follows):
+    @class_of(visitor, guesser, guesser, follower)
+    async def story(leads, guesses, reconnected, follows):
         lessons.append((await Teacher(leads).show())["lesson"])
         for code in ("222222", "222222", "222222", "333333"):  # a retry is no further guess
             assert (await followed(guesses, code))["field"] == "lesson"
         for code in ("444444", lessons[0]):
             assert "Too many requests" in (await followed(guesses, code))["error"]
+        assert "Too many requests" in (await followed(reconnected, "444444"))["error"]
         assert (await followed(follows, lessons[0]))["is"] == "lesson"
 
     def status(code: str, browser: str) -> int:

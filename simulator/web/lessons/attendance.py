@@ -11,7 +11,6 @@ To followers, on every change: {"is": "lesson", "lesson", "state": "led" | "away
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
-from uuid import uuid4
 
 from django.utils.translation import gettext_noop as N_
 
@@ -29,11 +28,11 @@ Work = Callable[[Coroutine[object, None, None]], Coroutine[object, None, None]]
 class Attendance:
     """The lesson state of one websocket. `work` wraps a task so that its failure is reported."""
 
-    def __init__(self, send: Send, work: Work, who: Who, address: str):
+    def __init__(self, send: Send, work: Work, who: Who, address: str, browser: str = ""):
         self._send = send
         self._work = work
         self._who = who
-        self._sender = Sender(who, address, browser=uuid4().hex)
+        self._sender = Sender(who, address, browser)
         self._tried: str | None = None
         self._seat: Seat | None = None
         self._forwarding: asyncio.Task[None] | None = None

@@ -30,7 +30,7 @@ from simulator.web.socket.send_window import Window
 from simulator.web.socket.shared_state import live
 from simulator.web.socket.snapshots import Snapshot
 from simulator.web.socket.subscription import HELD_BACK_NEWS_S, HELD_BACK_S, Bucket, Watch, held_back_pace
-from simulator.web.throttling import address_of
+from simulator.web.throttling import address_of, browser_of
 from simulator.web.who import who_of_socket
 
 RUNS_AT_MOST = 8
@@ -84,7 +84,7 @@ class Socket:
         self.branched: dict[UUID, float] = {}  # when the Runs of the latest "act" were made
         self.bucket = Bucket()
         self.wake = asyncio.Event()
-        self.attendance = Attendance(self._say, self.work, self.who, self.address)
+        self.attendance = Attendance(self._say, self.work, self.who, self.address, browser_of(scope.get("cookies", {})))
 
     async def emit(self, event: dict) -> None:
         """Hand one event to the server, unless the connection is closed."""
