@@ -32,6 +32,11 @@ def limit(name: str) -> int | None:
     return None if os.environ.get(name, "") in ("", "0") else number(name, 0)
 
 
+def optional_number(name: str) -> int | None:
+    """The variable `name` as a whole number, which may be 0; None if it is not set."""
+    return 0 if os.environ.get(name) == "0" else limit(name)
+
+
 def words(name: str, default: str = "") -> list[str]:
     """The variable `name` as a list: its comma-separated parts without blanks around them."""
     return [part.strip() for part in os.environ.get(name, default).split(",") if part.strip()]

@@ -180,7 +180,7 @@ DISTVIZ_MEMORY_MB = environment.number("DISTVIZ_MEMORY_MB", 2048)
 DISTVIZ_LEASE_S = environment.number("DISTVIZ_LEASE_S", 20)
 DISTVIZ_KEEP_DAYS = environment.limit("DISTVIZ_KEEP_DAYS")
 DISTVIZ_QUOTA_MB = environment.limit("DISTVIZ_QUOTA_MB")
-DISTVIZ_DISK_RESERVE_MB = environment.limit("DISTVIZ_DISK_RESERVE_MB")
+DISTVIZ_DISK_RESERVE_MB = environment.optional_number("DISTVIZ_DISK_RESERVE_MB")
 DISTVIZ_BODY_BYTES = environment.number("DISTVIZ_BODY_BYTES", 256 * 1024 * 1024)
 DISTVIZ_ON_DEMAND = environment.flag("DISTVIZ_ON_DEMAND")
 DISTVIZ_PRIVATE_TRACES = environment.flag("DISTVIZ_PRIVATE_TRACES")
@@ -231,5 +231,5 @@ if DEPLOYED:
         "read-visitor": (6000, 300), "read-member": (2400, 60), "read-address": (30_000, 300),
         "write-visitor": (240, 60), "write-member": (480, 60), "write-address": (3000, 300),
         "heavy-visitor": (60, 60), "heavy-member": (120, 60), "heavy-address": (1500, 600),
-        "code-visitor": (120, 600), "code-member": (120, 600), "code-address": (3600, 3600),
+        "code-visitor": (120, 600), "code-member": (120, 600), "code-address": (3600, 60),
     }

@@ -32,13 +32,13 @@ SENTENCES = {
 log = logging.getLogger(__name__)
 
 
-def outage_status(error: BaseException) -> int | None:
+def outage_status(error: BaseException, logger: logging.Logger = log) -> int | None:
     """507 for a full disk, 503 for a service that is down, and None for any other error. It logs the cause, and may block."""
     if failures.is_disk_full(error):
         failures.report(error)
         return space.STATUS
     if isinstance(error, OUTAGE_ERRORS):
-        log.warning("a service did not respond: %s", error)
+        logger.warning("a service did not respond: %s", error)
         return 503
     return None
 

@@ -12,7 +12,7 @@ from django.db import Error as DatabaseError
 from django.db import connection
 
 from simulator.runs import announce
-from simulator.runs.disk import failures, space
+from simulator.runs.disk import recent, space
 from simulator.runs.scheduling import workers
 
 T = TypeVar("T")
@@ -68,7 +68,7 @@ def _database() -> bool:
 
 def disk_has_space() -> bool:
     """Whether new work is accepted, and no write has just failed for lack of space."""
-    return space.has_space() and not failures.failed_recently()
+    return space.has_space() and not recent.failed_recently()
 
 
 def probes() -> dict[str, Probe[bool]]:

@@ -39,14 +39,18 @@ class Operators:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("http")))
 
     async def _health(self, scope: Scope) -> tuple[int, str, bytes]:
-        """The health of all dependencies, or of those named by ?part=. The status is 503 if any is down."""
-        named = parse_qs(scope["query_string"].decode("latin-1")).get("part") or list(self.parts)
+        """The health of all dependencies, or of those named by ?part=. The status is 503 if any is down.
+
+        The disk is always reported, but counts only if it is named: a site that is taken offline cannot be used to delete anything.
+        """
+        named = parse_qs(scope["query_string"].decode("latin-1")).get("part") or [name for name in self.parts if name != "disk"]
         unknown = [name for name in named if name not in self.parts]
         if unknown:
             return 400, JSON, json.dumps({"error": f"part must be one of {', '.join(self.parts)}."}).encode()
-        answers = await asyncio.gather(*(self.parts[name].result() for name in named))
-        found = dict(zip(named, map(bool, answers), strict=True))
-        return 200 if all(found.values()) else 503, JSON, json.dumps(found).encode()
+        reported = dict.fromkeys([*named, "disk"])
+        answers = await asyncio.gather(*(self.parts[name].result() for name in reported))
+        found = dict(zip(reported, map(bool, answers), strict=True))
+        return 200 if all(found[name] for name in named) else 503, JSON, json.dumps(found).encode()
 
     async def _metrics(self, scope: Scope) -> tuple[int, str, bytes]:
         """The metrics. They require the bearer token, except in open mode."""

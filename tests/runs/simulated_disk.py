@@ -52,7 +52,8 @@ def small_disk(tmp_path, monkeypatch, django_db_blocker) -> Iterator[SimulatedDi
 
 @pytest.fixture
 def leave(monkeypatch):
-    """leave(share) makes the usual test database seem to have that share of the reserve available."""
+    """leave(share) makes the usual test database seem to have that share of the reserve available. Waiting for more takes no time."""
+    monkeypatch.setattr(space, "sleep", lambda _seconds: None)
 
     def leave_available(share: float) -> None:
         monkeypatch.setattr(space, "measure", lambda: Disk("/nowhere/db", int(share * RESERVE), RESERVE))

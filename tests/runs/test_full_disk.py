@@ -4,20 +4,23 @@ import errno
 import os
 import pickle
 import sqlite3
+from pathlib import Path
 
 import psycopg
 import pytest
 from django.core.management import CommandError, call_command
 from django.db import OperationalError, connection, transaction
 
+from distviz import environment
 from distviz.house import write_pids
 from simulator.runs import Mistake, service
-from simulator.runs.disk import failures, reserve, space, upkeep
+from simulator.runs.disk import failures, recent, reserve, space, upkeep
 from simulator.runs.disk.reserve import MB
 from simulator.runs.experiments.worker import conduct
 from simulator.runs.hunts.worker import pursue
-from simulator.runs.models import Run, State
+from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import preparation, worker
+from simulator.runs.scheduling import compiler, leased_work
 from simulator.scenarios.document import parse
 from simulator.standalone.told import told
 from tests.runs.conftest import DOCUMENT, PROTOCOL
@@ -39,6 +42,65 @@ def test_reserve_fits_the_disk(monkeypatch, settings, disk_mb, setting, reserve_
     monkeypatch.setattr(os, "statvfs", lambda _path: os.statvfs_result((MB, MB, disk_mb, 1, 1, 0, 0, 0, 0, 255)))
     disk = reserve.disk_of("db")
     assert (disk.reserve, disk.file_bytes) == (reserve_mb * MB, file_mb * MB)
+
+
+def test_link_is_measured_at_its_target(tmp_path):
+    (tmp_path / "db").symlink_to(tmp_path / "volume" / "data")
+    assert reserve.disk_of(str(tmp_path / "db")) is None
+    (tmp_path / "volume").mkdir()
+    assert reserve.disk_of(str(tmp_path / "db")).file == str(tmp_path.resolve() / "volume" / "data-reserve")
+
+
+def test_reserve_of_zero_turns_the_checks_off(small_disk, settings, monkeypatch):  # noqa: F811
+    upkeep.restore_reserve()
+    monkeypatch.setenv("DISTVIZ_DISK_RESERVE_MB", "0")
+    settings.DISTVIZ_DISK_RESERVE_MB = environment.optional_number("DISTVIZ_DISK_RESERVE_MB")
+    upkeep.restore_reserve()
+    assert (small_disk.folder / "db-reserve").stat().st_size == 0
+    small_disk.fill()
+    assert space.has_space(preparation.SPARE_BYTES)
+    space.check_running_work(pytest.fail)
+    insert(MB)
+
+
+@pytest.mark.parametrize(("word", "usual"), [("ON", 1), ("FAST", 2)])
+def test_secure_delete_is_relaxed_only_below_the_reserve(small_disk, monkeypatch, word, usual):  # noqa: F811
+    def current() -> int:
+        return connection.cursor().execute("PRAGMA secure_delete").fetchone()[0]
+
+    connection.close()
+    monkeypatch.setitem(connection.settings_dict, "OPTIONS", {"init_command": f"PRAGMA secure_delete={word}"})
+    assert current() == usual
+    small_disk.fill()
+    assert current() == 2
+    small_disk.foreign = 0
+    assert current() == usual
+
+
+def test_release_does_not_extend_a_file_that_another_process_has_shrunk(tmp_path, monkeypatch):
+    disk = reserve.Disk(str(tmp_path / "db"), RESERVE, RESERVE)
+    disk.restore()
+    assert reserve.size_of(disk.file) == RESERVE // 2
+
+    def wait_for_the_other_process(_file, operation):
+        if operation == reserve.LOCK_EX:
+            os.truncate(disk.file, 100)
+
+    monkeypatch.setattr(reserve, "flock", wait_for_the_other_process)
+    disk.release(10)
+    assert reserve.size_of(disk.file) == 90
+
+
+def test_compiler_progress_that_does_not_fit_is_skipped(tmp_path, settings, monkeypatch):
+    def full(path, _text):
+        path.touch()
+        raise OSError(errno.ENOSPC, "no room")
+
+    settings.VAR = tmp_path
+    compiler.report_progress(0.5)
+    monkeypatch.setattr(Path, "write_text", full)
+    compiler.report_progress(1.0)
+    assert compiler.done() == 0.5 and os.listdir(tmp_path) == ["compiler.json"]
 
 
 def test_check_needs_no_connection_while_there_is_space(small_disk):  # noqa: F811
@@ -63,12 +125,15 @@ def test_deleting_fits_on_a_full_disk_and_makes_room(small_disk):  # noqa: F811
     assert (small_disk.folder / "db-reserve").stat().st_size == RESERVE // 2
 
 
-def test_write_is_refused_if_its_checkpoint_would_not_fit(small_disk):  # noqa: F811
+def test_write_is_refused_if_its_checkpoint_would_not_fit(small_disk, monkeypatch):  # noqa: F811
     with pytest.raises(OperationalError) as failure:
         insert(9 * MB)
     assert failures.is_disk_full(failure.value) and failures.is_disk_full(pickle.loads(pickle.dumps(failure.value)))
+    remembered = []
+    monkeypatch.setattr(recent, "remember", remembered.append)
+    failures.report(failure.value)
     insert(MB)
-    assert space.has_space()
+    assert space.has_space() and remembered == [recent.ANY]
 
 
 def test_io_error_counts_only_if_the_disk_is_full(small_disk):  # noqa: F811
@@ -98,12 +163,15 @@ def test_postgres_error_is_recognised_in_any_language():
     assert failures.is_disk_full(failure.value)
 
 
-def test_backup_that_cannot_fit_is_refused(small_disk):  # noqa: F811
+def test_backup_leaves_the_reserve_free(small_disk):  # noqa: F811
     insert(MB)
-    small_disk.fill()
+    small_disk.foreign = small_disk.free - RESERVE - MB // 2
     with pytest.raises(CommandError, match="Not enough disk space for the backup"):
         call_command("backup", str(small_disk.folder / "copy"))
     assert not list(small_disk.folder.glob("copy*"))
+    small_disk.foreign -= MB
+    call_command("backup", str(small_disk.folder / "copy"))
+    assert small_disk.free >= RESERVE
 
 
 def test_prepare_names_the_disk(monkeypatch):
@@ -135,6 +203,35 @@ def test_run_ends_with_its_followers_and_keeps_its_segments(db, who, other, leav
 
     worker.execute(leader.pk, "task", alone=False, between=fill_the_disk)
     assert [(run.state, told(run.error), run.segment_count) for run in Run.objects.all()] == [(State.FAILED, space.STOPPED, 1)] * 2
+
+
+def test_run_waits_for_space_with_its_lease_and_stores_nothing_meanwhile(db, who, leave, monkeypatch):  # noqa: F811
+    monkeypatch.setattr(leased_work, "DISK_CHECK_S", 0)
+    monkeypatch.setattr(leased_work, "HEARTBEAT_S", 0)
+    run, seen = service.create_run(PROTOCOL, who), []
+
+    def sleep(_seconds: float) -> None:
+        seen.append((Segment.objects.count(), Run.objects.get().lease_until))
+        leave(0.7 if len(seen) < 3 else 1)
+
+    monkeypatch.setattr(space, "sleep", sleep)
+    worker.execute(run.pk, "task", between=lambda: seen or leave(0.7))
+    counts, leases = zip(*seen, strict=True)
+    assert counts == (1, 1, 1) and leases[0] < leases[1] < leases[2]
+    assert Run.objects.get().state == State.DONE
+
+
+def test_wait_outlasts_a_renewal_that_does_not_fit(leave, monkeypatch):  # noqa: F811
+    def extend(_until) -> bool:
+        raise OperationalError(FULL)
+
+    monkeypatch.setattr(leased_work, "HEARTBEAT_S", 0)
+    waits = []
+    monkeypatch.setattr(space, "sleep", waits.append)
+    leave(0)
+    with pytest.raises(space.DiskFull):
+        leased_work.LeaseHeartbeat(extend)()
+    assert sum(waits) == space.WAIT_S
 
 
 def test_accepted_run_may_use_a_part_of_the_reserve(db, who, leave):  # noqa: F811

@@ -73,7 +73,8 @@ def assert_stopped(visitor: Visitor, run: dict) -> None:
 def assert_refuses_work_but_serves_pages(visitor: Visitor) -> None:
     status, body = failure(visitor.post, "/api/runs/", SMALL)
     assert (status, "out of disk space" in body["error"]) == (507, True)
-    assert failure(visitor.get, "/healthz") == (503, {"database": True, "broker": True, "worker": True, "disk": False})
+    assert visitor.json("/healthz") == {"database": True, "broker": True, "worker": True, "disk": False}
+    assert failure(visitor.get, "/healthz?part=disk") == (503, {"disk": False})
     assert Visitor(visitor.stack).get("/runs/")
 
 

@@ -2,6 +2,7 @@
 
 import errno
 import json
+from types import SimpleNamespace
 
 import pytest
 from asgiref.sync import async_to_sync
@@ -10,8 +11,10 @@ from django.contrib.sessions.models import Session
 from django.db import OperationalError, connection
 from django.test import Client
 
-from simulator.runs.disk import failures, space
+from simulator.runs import Mistake, announce
+from simulator.runs.disk import failures, recent, space
 from simulator.web import health
+from simulator.web.api import errors
 from simulator.web.full_disk import FullDisk
 from tests.runs.conftest import valkey  # noqa: F401
 from tests.runs.simulated_disk import leave  # noqa: F401
@@ -96,4 +99,27 @@ def test_health_tells_refused_work_from_refused_writes(leave, share, database, d
 def test_health_reports_a_failure_that_cannot_be_measured(valkey):  # noqa: F811
     assert health.disk_has_space()
     failures.report(OSError(errno.ENOSPC, "no room"))
-    assert not health.disk_has_space()
+    assert not health.disk_has_space() and health._database()
+    failures.report(OperationalError("database or disk is full"))
+    assert not health._database()
+
+
+def test_postgres_refuses_work_after_a_failed_write(valkey, monkeypatch):  # noqa: F811
+    now = [0.0]
+    monkeypatch.setattr(recent, "time", SimpleNamespace(monotonic=lambda: now[0]))
+    monkeypatch.setattr(space, "connections", {"default": SimpleNamespace(vendor="postgresql")})
+    failures.report(OSError(errno.ENOSPC, "no room for a temporary file"))
+    space.needs_space()
+    failures.report(OperationalError("could not extend file: No space left on device"))
+    with pytest.raises(Mistake) as refusal:
+        space.needs_space()
+    assert refusal.value.status == 507
+    announce.connection().flushall()
+    assert not space.has_space(), "the broker is asked once a second"
+    now[0] += 1
+    assert space.has_space()
+
+
+def test_other_outages_are_logged_by_the_rest_layer(caplog):
+    assert errors.answer(OperationalError("database is locked"), {}).status_code == 503
+    assert [record.name for record in caplog.records] == [errors.logger.name]

@@ -63,8 +63,15 @@ def test_healthz_lists_components_and_returns_503_if_one_is_down(healthy):
 
 def test_healthz_can_exclude_workers(healthy):
     healthy.parts["worker"] = health.Probe(lambda: False)
-    assert health_of("/healthz?part=database&part=broker", healthy) == (200, {"database": True, "broker": True})
+    assert health_of("/healthz?part=database&part=broker", healthy) == (200, {"database": True, "broker": True, "disk": True})
     assert health_of("/healthz?part=memory", healthy)[0] == 400
+
+
+def test_full_disk_is_always_reported_but_counts_only_if_named(healthy):
+    healthy.parts["disk"] = health.Probe(lambda: False)
+    assert health_of("/healthz", healthy) == (200, {"database": True, "broker": True, "worker": True, "disk": False})
+    assert health_of("/healthz?part=database", healthy) == (200, {"database": True, "disk": False})
+    assert health_of("/healthz?part=disk", healthy) == (503, {"disk": False})
 
 
 def test_healthz_probes_real_services(transactional_db, valkey):  # noqa: F811

@@ -68,6 +68,8 @@ def test_a_hall_fits_into_the_rates_of_a_deployment(deployed):
         assert {f"{scope}-{role}" for role in ("visitor", "member", "address")} <= set(deployed)
         assert deployed[f"{scope}-address"][0] >= STUDENTS * each + deployed[f"{scope}-visitor"][0]  # beside one abusive browser
     assert deployed["read-visitor"][0] >= 3 * STUDENTS  # first visits and embedded stages have no cookie
+    guesses, seconds = deployed["code-address"]
+    assert guesses / seconds >= 50  # or a few wrong codes a second would lock the hall out
 
 
 def test_one_client_is_limited_with_one_cookie_with_none_and_with_many(deployed):

@@ -5,6 +5,7 @@ import logging
 import os
 import sqlite3
 import tempfile
+from collections.abc import Iterator
 from contextlib import suppress
 
 import redis
@@ -12,8 +13,7 @@ from django.db import Error as DatabaseError
 from django.db import connection
 from django.db.models import Model
 
-from simulator.runs import announce
-from simulator.runs.disk import space
+from simulator.runs.disk import recent, space
 
 NO_SPACE = (errno.ENOSPC, errno.EDQUOT)
 POSTGRES_DISK_FULL = "53100"
@@ -24,19 +24,12 @@ MESSAGES = ("database or disk is full", *map(os.strerror, NO_SPACE))
 SQLITE_UNCLEAR = ("disk I/O error", "unable to open database file")
 """What SQLite reports for an exceeded quota, or if the WAL's index does not fit, but also for a broken disk or a wrong path."""
 
-KEY = "distviz:disk-full"
-REMEMBERED_S = 30
-
 log = logging.getLogger(__name__)
 
 
 def is_disk_full(error: BaseException | None) -> bool:
-    """Whether a lack of disk space caused `error`. A failed rollback or session update may have replaced the original error."""
-    while error is not None:
-        if _is_disk_full(error):
-            return True
-        error = error.__context__
-    return False
+    """Whether a lack of disk space caused `error`."""
+    return any(map(_is_disk_full, _with_context(error)))
 
 
 def report(error: BaseException) -> None:
@@ -53,8 +46,9 @@ def react(error: BaseException) -> None:
     elif not isinstance(error, space.DiskFull):  # no measurement shows it: a quota, PostgreSQL's disk or that of temporary files
         if disk is not None and _refuses_writes(disk.database):
             disk.release(disk.file_bytes // 2)
-        with suppress(redis.RedisError):
-            announce.connection().set(KEY, 1, ex=REMEMBERED_S)
+        recent.remember(recent.ANY)
+        if _is_from_database(error) and (disk is None or _refuses_writes(disk.database)):  # SQLite may refuse only a large write
+            recent.remember(recent.DATABASE)
 
 
 def vacuum(model: type[Model]) -> None:
@@ -64,15 +58,15 @@ def vacuum(model: type[Model]) -> None:
             cursor.execute(f"VACUUM (SKIP_LOCKED) {connection.ops.quote_name(model._meta.db_table)}")
 
 
-def failed_recently() -> bool:
-    """Whether any process has just reported a lack of space that cannot be measured. False while the broker is down."""
-    if announce.silent():
-        return False
-    try:
-        return bool(announce.connection().exists(KEY))
-    except redis.RedisError:
-        announce.failed()
-        return False
+def _with_context(error: BaseException | None) -> Iterator[BaseException]:
+    """`error` and the errors before it. A failed rollback or session update may have replaced the original one."""
+    while error is not None:
+        yield error
+        error = error.__context__
+
+
+def _is_from_database(error: BaseException) -> bool:
+    return any(isinstance(one, DatabaseError) and _is_disk_full(one) for one in _with_context(error))
 
 
 def _is_disk_full(error: BaseException) -> bool:

@@ -5,8 +5,11 @@ and to open a database that nobody else has open. The file is shrunk to provide 
 """
 
 import os
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from fcntl import LOCK_EX, LOCK_UN, flock
+from io import FileIO
 
 from django.conf import settings
 
@@ -19,7 +22,7 @@ DEFAULT_SHARE = 8
 
 @dataclass(frozen=True, slots=True)
 class Disk:
-    """The file system of the SQLite file `database`. `free` and `reserve` are bytes."""
+    """The file system of the SQLite file `database`. `free` and `reserve` are bytes. A reserve of 0 is turned off."""
 
     database: str
     free: int
@@ -37,9 +40,9 @@ class Disk:
 
     def release(self, wanted: int) -> None:
         """Shrink the reserve file by `wanted` bytes, or by as many as it has."""
-        if wanted > 0 and (size := size_of(self.file)):
-            with suppress(OSError):  # the write that needs the space will report the problem
-                os.truncate(self.file, max(size - wanted, 0))
+        if wanted > 0 and size_of(self.file):
+            with suppress(OSError), _locked(self.file) as file:  # the write that needs the space will report the problem
+                file.truncate(max(size_of(self.file) - wanted, 0))
 
     def provide_working_space(self) -> None:
         """Make sure that as much is free as the file still holds. It keeps the rest: another program may take whatever is released."""
@@ -47,27 +50,27 @@ class Disk:
             self.release((size_of(self.file) - self.free) // 2)
 
     def restore(self) -> None:
-        """Complete the reserve file, if that leaves the working space free."""
-        size = size_of(self.file)
-        missing = self.file_bytes - size
-        if missing <= 0 or self.free - missing < self.file_bytes:
-            return
-        try:
-            _allocate(self.file, size, missing)
-        except OSError:  # a disk quota, which the free space does not show
-            self.release(size_of(self.file) - size)
+        """Complete the reserve file, if that leaves the working space free. Shrink it if the reserve has been lowered."""
+        missing = self.file_bytes - size_of(self.file)
+        if missing <= 0:
+            self.release(-missing)
+        elif self.free - missing >= self.file_bytes:
+            with suppress(OSError), _locked(self.file) as file:  # a disk quota, which the free space does not show
+                _extend(file, self.file_bytes)
 
 
 def disk_of(database: str) -> Disk | None:
-    """The disk of a database file, in one system call. None if its folder is missing or its file system reports no size."""
+    """The disk of a database file, or of its target if it is a link. None if its folder is missing or its file system reports no size."""
+    database = os.path.realpath(database)
     try:
-        status = os.statvfs(os.path.dirname(database) or ".")
+        status = os.statvfs(os.path.dirname(database))
     except OSError:
         return None
     if not status.f_blocks:
         return None
     blocks = status.f_bfree if os.geteuid() == 0 else status.f_bavail  # some file systems keep blocks for root
-    reserve = (settings.DISTVIZ_DISK_RESERVE_MB or 0) * MB or min(DEFAULT_BYTES, status.f_blocks * status.f_frsize // DEFAULT_SHARE)
+    chosen_mb = settings.DISTVIZ_DISK_RESERVE_MB
+    reserve = min(DEFAULT_BYTES, status.f_blocks * status.f_frsize // DEFAULT_SHARE) if chosen_mb is None else chosen_mb * MB
     return Disk(database, blocks * status.f_frsize, reserve)
 
 
@@ -79,9 +82,26 @@ def size_of(path: str) -> int:
         return 0
 
 
-def _allocate(path: str, offset: int, length: int) -> None:
-    with open(path, "ab") as file:
+@contextmanager
+def _locked(path: str) -> Iterator[FileIO]:
+    """Open the reserve file for a change of size. Truncating it to a size read before another process shrank it would leave a hole."""
+    with open(path, "ab", buffering=0) as file:
+        flock(file, LOCK_EX)
+        try:
+            yield file
+        finally:
+            flock(file, LOCK_UN)  # closing is not enough if another thread has forked meanwhile
+
+
+def _extend(file: FileIO, wanted: int) -> None:
+    """Allocate blocks up to the size `wanted`, or none."""
+    size = os.fstat(file.fileno()).st_size
+    try:
         if hasattr(os, "posix_fallocate"):
-            os.posix_fallocate(file.fileno(), offset, length)
+            os.posix_fallocate(file.fileno(), 0, wanted)
         else:  # macOS
-            file.write(os.urandom(length))  # a file system may compress zeros
+            while (missing := wanted - os.fstat(file.fileno()).st_size) > 0:
+                file.write(os.urandom(missing))  # a file system may compress zeros
+    except OSError:
+        file.truncate(size)
+        raise

@@ -1,9 +1,13 @@
 """Decides whether the disk has room for work. Only SQLite's disk can be measured: PostgreSQL's is known to be full when a write fails."""
 
+from collections.abc import Callable
+from time import sleep
+
 from django.db import DEFAULT_DB_ALIAS, connections
 
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
+from simulator.runs.disk import recent
 from simulator.runs.disk.reserve import Disk
 
 STATUS = 507
@@ -11,6 +15,11 @@ FULL = Phrase(N_("The server is out of disk space. Delete runs or recordings tha
 STOPPED = Phrase(N_("Stopped because the server is out of disk space. The results so far are kept. Free some space, then start it again."))
 
 SMALL_WRITE_BYTES = 64 * 1024
+
+WAIT_S = 10
+"""How long running work waits for space. An upload's temporary file or a backup may take it only for a moment."""
+
+RETRY_S = 0.25
 
 
 class DiskFull(Exception):
@@ -32,15 +41,17 @@ def available_bytes(disk: Disk) -> int:
 
 
 def has_space(beyond_reserve: int = 0) -> bool:
-    """Whether there is room for new work. Unless the disk is nearly full, this takes one system call and no query."""
+    """Whether there is room for new work. Unless the disk is nearly full, this takes no query."""
+    if connections[DEFAULT_DB_ALIAS].vendor != "sqlite":
+        return not recent.database_failed_recently()
     disk = measure()
-    return disk is None or _has(disk, disk.reserve + beyond_reserve)
+    return disk is None or not disk.reserve or _has(disk, disk.reserve + beyond_reserve)
 
 
 def is_writable() -> bool:
     """Whether there is room for a small write, such as a deletion."""
     disk = measure()
-    return disk is None or _has(disk, SMALL_WRITE_BYTES)
+    return (disk is None or _has(disk, SMALL_WRITE_BYTES)) and not recent.failed_recently(recent.DATABASE)
 
 
 def needs_space() -> None:
@@ -49,11 +60,18 @@ def needs_space() -> None:
         raise Mistake("", FULL, status=STATUS)
 
 
-def check_running_work() -> None:
-    """Raise DiskFull once a quarter of the reserve is used up. Work that was accepted just above the reserve gets that much to finish."""
-    disk = measure()
-    if disk is not None and not _has(disk, disk.reserve * 3 // 4):
-        raise DiskFull("the disk of the database is nearly full")
+def check_running_work(keep_lease: Callable[[], None]) -> None:
+    """Wait while a quarter of the reserve is used up, and raise DiskFull if that lasts for WAIT_S.
+
+    Work that was accepted just above the reserve gets that quarter to finish.
+    """
+    waited_s = 0.0
+    while (disk := measure()) is not None and not _has(disk, disk.reserve * 3 // 4):
+        if waited_s >= WAIT_S:
+            raise DiskFull("the disk of the database is nearly full")
+        keep_lease()
+        sleep(RETRY_S)
+        waited_s += RETRY_S
 
 
 def _has(disk: Disk, wanted: int) -> bool:

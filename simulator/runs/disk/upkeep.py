@@ -2,7 +2,7 @@
 
 import logging
 
-from simulator.runs.disk import failures, space
+from simulator.runs.disk import recent, space
 
 log = logging.getLogger(__name__)
 
@@ -22,7 +22,7 @@ class DiskWatch:
 
     def check(self) -> None:
         """Look at the disk once."""
-        if not failures.failed_recently():
+        if not recent.failed_recently():
             restore_reserve()
         has_space = space.has_space()
         if has_space and not self._had_space:

@@ -32,7 +32,7 @@ def back_up(path: Path) -> None:
     try:
         if connection.vendor == "sqlite":
             with closing(_live()) as live, closing(sqlite3.connect(draft)) as copy:
-                _needs_free(_size(live), path, "the backup")
+                _needs_room_to_back_up(_size(live), draft)
                 live.backup(copy)
         else:
             _postgres("pg_dump", *DUMP, f"--file={draft}")
@@ -65,9 +65,18 @@ def _size(database: sqlite3.Connection) -> int:
     return int(database.execute("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").fetchone()[0])
 
 
+def _needs_room_to_back_up(size: int, file: Path) -> None:
+    """On the database's disk the reserve must stay free, or running work would fail."""
+    disk = disk_of(str(connection.settings_dict["NAME"]))
+    if disk is not None and disk.reserve and os.stat(disk.database).st_dev == file.stat().st_dev:
+        _needs_free(size + disk.reserve, file, "the backup and the database's reserve")
+    else:
+        _needs_free(size, file, "the backup")
+
+
 def _needs_room_to_restore(size: int) -> None:
     """All pages go to the write-ahead log first, and then into the database file."""
-    name = str(connection.settings_dict["NAME"])
+    name = os.path.realpath(connection.settings_dict["NAME"])
     _needs_free(size - size_of(f"{name}-wal") + max(size - size_of(name), 0), Path(name), "the restored database")
 
 

@@ -54,10 +54,14 @@ def busy() -> bool:
 
 
 def report_progress(share: float) -> None:
-    """Publish the progress, from 0 to 1."""
+    """Publish the progress, from 0 to 1. If that fails, as on a full disk, the earlier value stays."""
     draft = _folder() / f"compiler.{os.getpid()}.new"  # several workers may start at once
-    draft.write_text(json.dumps(round(share, 2)))
-    os.replace(draft, _folder() / "compiler.json")
+    with suppress(OSError):
+        try:
+            draft.write_text(json.dumps(round(share, 2)))
+            os.replace(draft, _folder() / "compiler.json")
+        finally:
+            draft.unlink(missing_ok=True)
 
 
 def done() -> float:

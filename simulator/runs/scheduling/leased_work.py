@@ -149,7 +149,7 @@ def take_step(
             queue(row.pk, row.generation, task_queue.CHAINS)
         return
     with ending_on_error(row, partial(finish_search, row), too_long):
-        space.check_running_work()
+        LeaseHeartbeat(lambda until: still_active(row).update(lease_until=until))()  # waits for disk space
         check_loadable(row.document)
         chains = work(row)
         if chains:
@@ -221,8 +221,8 @@ def chunk_size(seconds_each: float | None, before: int, left: int) -> int:
 class LeaseHeartbeat:
     """Called frequently during a computation to renew the lease. Raises WorkCancelled if `extend` returns a false value.
 
-    It raises DiskFull if the disk is nearly full. Inside `supervised`, the job's supervisor also renews the lease, however long the job
-    goes without calling.
+    If the disk is nearly full, it waits for space, and then raises DiskFull. Inside `supervised`, the job's supervisor also renews the
+    lease, however long the job goes without calling.
     """
 
     def __init__(self, extend: Callable[[datetime], object], defer: Callable[[], None] | None = None) -> None:
@@ -243,9 +243,20 @@ class LeaseHeartbeat:
         now = time.monotonic()
         if now >= self._next_disk_check:
             self._next_disk_check = now + DISK_CHECK_S
-            space.check_running_work()
-        if now < self._next:
-            return
-        self._next = now + self._every_s
+            space.check_running_work(self._renew_while_waiting)
+        if now >= self._next:
+            self._renew()
+
+    def _renew_while_waiting(self) -> None:
+        try:
+            if time.monotonic() >= self._next:
+                self._renew()
+        except DatabaseError as error:
+            if not failures.is_disk_full(error):
+                raise
+            failures.react(error)
+
+    def _renew(self) -> None:
+        self._next = time.monotonic() + self._every_s
         if not self._extend(lease()):
             raise WorkCancelled

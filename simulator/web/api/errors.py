@@ -1,5 +1,7 @@
 """Every error of the REST floor: {"error": one sentence, "field": dotted path or ""} with the right status."""
 
+import logging
+
 from django.core.exceptions import PermissionDenied, RequestDataTooBig, SuspiciousOperation
 from django.http import Http404
 from django.utils.translation import gettext as _
@@ -9,6 +11,8 @@ from rest_framework.views import set_rollback
 
 from simulator.runs import Forbidden, Mistake, NotCompiled
 from simulator.web.errors import SENTENCES, outage_status
+
+logger = logging.getLogger(__name__)
 
 
 def answer(exception: Exception, context: dict) -> Response | None:
@@ -25,7 +29,7 @@ def answer(exception: Exception, context: dict) -> Response | None:
         return said(403, SENTENCES[403])
     if isinstance(exception, Http404):
         return said(404, SENTENCES[404])
-    if status := outage_status(exception):
+    if status := outage_status(exception, logger):
         return said(status, SENTENCES[status])
     if isinstance(exception, NotCompiled):
         return said(503, _("A simulation of this size needs the compiled kernel, which is not ready yet. Compilation happens only once. "

@@ -20,7 +20,10 @@ CHECK_S = 0.05
 SMALL_WRITE_PAGES = 16
 """Growth that is always allowed: enough to sign in, to record how a run ended, or to delete one."""
 
-PRAGMAS = ("max_page_count", "wal_autocheckpoint", "journal_size_limit")
+PRAGMAS = ("max_page_count", "wal_autocheckpoint", "journal_size_limit", "secure_delete")
+
+FAST = 2
+"""How SQLite reports `secure_delete=FAST`. It accepts only the word, and would take the number for ON."""
 
 
 class DatabaseWrapper(base.DatabaseWrapper):
@@ -59,7 +62,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
         return cursor
 
     def _adapt(self, disk: Disk | None) -> None:
-        if disk is None or disk.free > disk.reserve + PLENTY_BYTES:
+        if disk is None or not disk.reserve or disk.free > disk.reserve + PLENTY_BYTES:
             self._set(self._usual)
             self._usual = {}
             return
@@ -73,9 +76,10 @@ class DatabaseWrapper(base.DatabaseWrapper):
                 "max_page_count": max((stored + growth) // page_bytes, self._pragma("page_count") + SMALL_WRITE_PAGES),
                 "wal_autocheckpoint": max(min(wal_bytes // page_bytes, self._usual["wal_autocheckpoint"]), 1),
                 "journal_size_limit": disk.file_bytes // 2,
+                # Debian's default, ON, writes every freed page to the WAL.
+                "secure_delete": FAST if disk.free < disk.reserve else self._usual["secure_delete"],
             }
         )
-        self.connection.execute("PRAGMA secure_delete=FAST")  # Debian's default, ON, writes every freed page to the WAL
 
     def _pragma(self, name: str) -> int:
         self.ensure_connection()
@@ -84,7 +88,8 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def _set(self, pragmas: dict[str, int]) -> None:
         for name, value in pragmas.items():
-            self.connection.execute(f"PRAGMA {name}={value}").fetchall()
+            text = "FAST" if (name, value) == ("secure_delete", FAST) else str(value)
+            self.connection.execute(f"PRAGMA {name}={text}").fetchall()
 
 
 def _capacity(disk: Disk) -> int:
