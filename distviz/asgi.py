@@ -42,3 +42,4 @@ application = Operators(ProtocolTypeRouter({
 gc.freeze()
 gc.set_threshold(20_000)  # by default, a class that loads its runs has the whole heap searched several times a second
 gc.enable()
+sys.setswitchinterval(0.001)  # a page gives up the interpreter lock at every query, and by default waits 5 ms for it if sockets are busy

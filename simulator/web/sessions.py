@@ -15,6 +15,7 @@ from django.utils import timezone
 from simulator.runs.disk import failures
 from simulator.runs.owners.owner_keys import BROWSER, of_session
 from simulator.runs.owners.ownership import has_work
+from simulator.runs.write_turns import write_turn
 
 VISITOR = "visitor"
 """The session field that holds the visitor's owner key. Signing in rotates the session key itself."""
@@ -55,7 +56,8 @@ class SessionStore(db.SessionStore):
     def save(self, must_create: bool = False) -> None:
         """Store the session. Django would report a full disk as a session that was deleted meanwhile."""
         try:
-            super().save(must_create)
+            with write_turn():
+                super().save(must_create)
         except UpdateError as error:
             if error.__context__ is None or not failures.is_disk_full(error):
                 raise

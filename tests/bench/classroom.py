@@ -155,12 +155,18 @@ def main(names: Sequence[str] = (*INSTALLATIONS,), subjects: Sequence[str] = SUB
             print(f"  web server memory: {', '.join(f'{resident_mb(pid):.0f} MB' for pid in installation.web)}", flush=True)
 
 
+def _slowness() -> float:
+    return SIMPY_PER_S * simpy_pattern(16, 45_000)[0] / 45_000
+
+
 def _report(hall: Hall, title: str, subject: str, kind: str) -> None:
     """Without bystanders, all CPU time belongs to the branches. A backlog of 200 takes minutes, so `apart` then has 50 students."""
     runs = hall.publish(subject)
-    hall.slowness = slowness = SIMPY_PER_S * statistics.median(simpy_pattern(16, 15_000)[0] for _ in range(5)) / 15_000
+    hall.slowness = _slowness()
     shared_s, busy = asyncio.run(hall.play(runs, kind, bystanders=True))
+    between = _slowness()
     _shared_s, alone = asyncio.run(hall.play(hall.publish(subject), kind, bystanders=False, count=None if kind == "together" else 50))
+    slowness = statistics.mean([hall.slowness, between, _slowness()])  # the speed of a shared host changes by the minute
 
     def percentile(name: str, share: float) -> str:
         values = sorted(getattr(outcome, name) for outcome in busy.outcomes)

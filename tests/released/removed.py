@@ -24,6 +24,10 @@ REMOVED = {
         "terminal.run_report": "REFUSED_SHOWN write_run write_findings write_context write_ending action_text metric_figures",
         "terminal.run_verdict": "Finding findings invariants violation_detail",
     },
+    "Sockets cache segments by the run that stores them, and refresh runs in batches": {
+        "web.socket.frames": "Frames",
+        "web.socket.shared_state": "Live Snapshot SNAPSHOTS_AT_MOST",
+    },
     "Sentence templates, and constants of layouts and limits, that nothing uses": {
         "runs.management.commands.hunt": "CHUNK",
         "runs.management.commands.judge": "ENDINGS",

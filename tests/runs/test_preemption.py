@@ -1,12 +1,13 @@
 """In a backlog, workers compute every run's first segments, then the other segments, then the effects; the results stay the same."""
 
 import heapq
+from dataclasses import replace
 from itertools import count
 
 import pytest
 
 from simulator.engine.system import system_keys
-from simulator.runs import service
+from simulator.runs import Mistake, access, service
 from simulator.runs.access import Who
 from simulator.runs.models import Run
 from simulator.runs.runs import preemption, requeue, worker
@@ -114,6 +115,17 @@ def test_followers_of_a_run_that_becomes_a_follower_do_not_wait_for_their_lease(
     broker.queue(deferred.pk)
     broker.drain()
     assert [now(run).state for run in (deferred, follower)] == ["done", "done"]
+
+
+def test_a_branch_that_only_awaits_its_results_does_not_count_against_its_owner(broker, parent, monkeypatch):
+    monkeypatch.setitem(access.BUDGETS, "visitor", replace(access.BUDGETS["visitor"], concurrent_runs=1))
+    branch(parent, 0)
+    broker.elsewhere = 1
+    broker.step()
+    with pytest.raises(Mistake, match="limit on concurrent runs"):
+        branch(parent, 0, AT_NS + 1)
+    broker.step()
+    assert branch(parent, 0, AT_NS + 1).state == "queued"
 
 
 def test_a_run_whose_past_is_expensive_does_not_give_way(broker, parent, monkeypatch):

@@ -1,13 +1,14 @@
 """A class on sockets: identical branches share their reads, a viewer gets what it needs first, and access is checked throughout."""
 
 import asyncio
+from dataclasses import replace
 from functools import partial
 
 import pytest
 from channels.db import database_sync_to_async
 from django.test import Client
 
-from simulator.runs import Forbidden, plain_sql, service
+from simulator.runs import Forbidden, access, plain_sql, service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run, Scenario, State
 from simulator.runs.runs import stream_queries, worker
@@ -119,7 +120,7 @@ def test_a_viewer_follows_a_run_whose_segments_turn_out_to_be_stored_by_another(
 
 
 def test_a_backlog_of_actions_holds_back_all_but_the_needed_segments(visitor, run_of, monkeypatch):
-    monkeypatch.setattr(shared_state, "BACKLOG", -1)
+    monkeypatch.setattr(action_batches.ActionBatches, "has_backlog", True)
     monkeypatch.setattr(subscription, "HELD_BACK_S", 10**6)
     monkeypatch.setattr(consumer, "HELD_BACK_S", 0.01)
     run = run_of(who_of(visitor), 20, State.DONE)
@@ -132,7 +133,7 @@ def test_a_backlog_of_actions_holds_back_all_but_the_needed_segments(visitor, ru
         assert await browser.numbers(4) == [10, 11, 12, 13]
         await browser.say(do="ack", run=run.pk, number=13)
         assert await browser.quiet()
-        monkeypatch.setattr(shared_state, "BACKLOG", 8)
+        monkeypatch.setattr(action_batches.ActionBatches, "has_backlog", False)
         assert await browser.numbers(4) == [14, 15, 16, 17]
 
     story(visitor, tell)
@@ -158,21 +159,64 @@ def test_reading_ahead_is_bounded_in_bytes(visitor, run_of, monkeypatch):
         assert sorted(stream_queries.payloads_from(run.pk, 2)) == numbers
 
 
-def test_simultaneous_actions_share_a_transaction_and_fail_separately(visitor, monkeypatch):
-    parent = computed(service.create_run(SHORT, who_of(visitor), visibility="unlisted"))
-    people = [who_of(student()), Who(), who_of(student()), who_of(student())]
-    targets = ["server-1", "server-1", "server-99", "server-1"]
-    sizes, store = [], action_batches._store
-    monkeypatch.setattr(action_batches, "_store", lambda runs, batch: sizes.append(len(batch)) or store(runs, batch))
-    monkeypatch.setattr(action_batches, "MAX_BATCH_S", 10**6)
+def at_once(parents: list[Run], asked: list[tuple[Who, str]]) -> list:
+    """The runs or the error of each (user, server to crash)."""
+    keys = tuple(run.pk for run in parents)
+
+    async def one(who: Who, target: str) -> list[Run]:
+        message = Message("act", keys, at_ns=parents[0].duration_ns // 2, action=CRASH | {"target": target})
+        made = await shared_state.live().actions.submit(keys, actions.key_of(message, who), partial(actions.act, message, who, "", "en"))
+        return [snapshot.run for snapshot in made]
 
     async def whole():
-        batches = shared_state.live().actions
-        messages = [Message("act", (parent.pk,), at_ns=0, action=CRASH | {"target": target}) for target in targets]
-        asked = [partial(actions.act, message, who, "", "en") for message, who in zip(messages, people, strict=True)]
-        return await asyncio.gather(*(batches.submit((parent.pk,), act) for act in asked), return_exceptions=True), batches.waiting
+        return await asyncio.gather(*(one(*request) for request in asked), return_exceptions=True)
 
-    ((first,), forbidden, mistake, (last,)), waiting = asyncio.run(whole())
-    assert (sizes, waiting, type(forbidden), mistake.field) == ([4], 0, Forbidden, "action.target")
-    stored = {run.pk: (run.session_key, run.follows_id) for run in parent.branches.all()}
-    assert stored == {first.run.pk: (people[0].session_key, None), last.run.pk: (people[3].session_key, first.run.pk)}
+    return asyncio.run(whole())
+
+
+@pytest.fixture
+def copied(monkeypatch):
+    """The users whose branches were copies."""
+    users, copy = [], actions.copy_branches
+    monkeypatch.setattr(actions, "copy_branches", lambda runs, who: users.append(who) or copy(runs, who))
+    monkeypatch.setattr(action_batches, "MAX_BATCH_S", 10**6)
+    return users
+
+
+def test_simultaneous_actions_fail_separately(copied, monkeypatch):
+    a, b, busy, last = (Who(None, name, True) for name in ("a", "b", "busy", "last"))
+    parent = computed(service.create_run(SHORT, a, visibility="unlisted"))
+    monkeypatch.setitem(access.BUDGETS, "visitor", replace(access.BUDGETS["visitor"], concurrent_runs=1))
+    service.create_run(SHORT, busy, seed=99)
+    found = at_once(
+        [parent], [(a, "server-1"), (b, "server-1"), (Who(), "server-1"), (last, "server-99"), (busy, "server-1"), (last, "server-1")]
+    )
+    assert (type(found[2]), found[3].field, found[4].status) == (Forbidden, "action.target", 429)
+    leader = found[0][0].pk
+    assert dict(parent.branches.values_list("session_key", "follows")) == {"a": None, "b": leader, "last": leader}
+    assert copied == [Who(), busy, last]
+
+
+def test_a_copied_branch_is_its_owners_and_otherwise_equals_a_checked_one(copied, django_user_model):
+    teacher, *members = (Who(django_user_model.objects.create(username=name)) for name in "tab")
+    lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]
+    parents = [*map(computed, service.create_comparison(SHORT, lanes, teacher, visibility="public").runs.order_by("lane"))]
+    leaders, checked, copies, _visitors = at_once(parents, [(who, "server-1") for who in (*members, teacher, Who(None, "visitor", True))])
+    assert copied == [teacher], "a visitor has another budget"
+    for leader in leaders:
+        computed(leader)
+    pairs = [*zip(checked, copies, strict=True), (checked[0].comparison, copies[0].comparison)]
+    for pair in pairs:
+        one, other = (type(row).objects.values().get(pk=row.pk) for row in pair)
+        assert {name for name in one if one[name] != other[name]} - {"comparison_id"} == {"id", "created", "owner_id", "visibility"}
+        assert (other["owner_id"], one["visibility"], other["visibility"]) == (teacher.user.pk, "private", "public")
+    assert set(Comparison.objects.get(pk=copies[0].comparison_id).runs.filter(state="done")) == set(copies)
+    assert set(copies[0].borrowed.values_list("holder", flat=True)) == {parents[0].pk, leaders[0].pk}
+
+
+def test_private_traces_are_not_shared_through_copies(copied, settings):
+    settings.DISTVIZ_PRIVATE_TRACES = True
+    a, b = Who(None, "a", True), Who(None, "b", True)
+    parent = computed(service.create_run(SHORT, Who(None, "teacher", True), visibility="public"))
+    (first,), (second,), (strangers,) = at_once([parent], [(who, "server-1") for who in (a, a, b)])
+    assert (second.follows_id, strangers.follows_id, copied) == (first.pk, None, [])

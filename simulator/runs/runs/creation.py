@@ -28,7 +28,7 @@ from simulator.runs.recordings.storage import has_large_inputs, inputs_for
 from simulator.standalone.inputs.documents import checked_journal
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.sharing import loans, release, share
-from simulator.runs.write_transaction import write_transaction
+from simulator.runs.write_turns import write_turn
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.checked import checked
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument, ScheduledAction, parse, with_config
@@ -132,7 +132,7 @@ def branch_lanes(comparison: Comparison, lanes: Sequence[Run], at_ns: int, actio
     """`branch_comparison` for a caller that has loaded the `lanes`, in order, and needs the new ones."""
     needs_create(who)
     made = Comparison(title=comparison.title, document=comparison.document, scenario_id=comparison.scenario_id, parent=comparison,
-                      branch_at_ns=at_ns, visibility=_inherited(comparison, who), **who.marks())
+                      branch_at_ns=at_ns, visibility=inherited_visibility(comparison, who), **who.marks())
     branches = [_branch(lane, at_ns, action, who, comparison=made) for lane in lanes]
     _begin_all(branches, who, made)
     return made, branches
@@ -182,7 +182,7 @@ def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Compari
     _check_journal_length(len(parent.journal) + 1, who)
     journal = [*(Action(**action) for action in parent.journal), done]
     run = _new(document, who, parent.seed, journal, scenario=parent.scenario, parent=parent,
-               branch_at_ns=at_ns, visibility=_inherited(parent, who), comparison=comparison,
+               branch_at_ns=at_ns, visibility=inherited_visibility(parent, who), comparison=comparison,
                lane=parent.lane if comparison else 0, lane_title=parent.lane_title)
     # Only what the parent has stored by now is shared: a Branch never waits for its parent. Of another engine's past, nothing is.
     run.older = came_from(parent.engine_version, today=engine_of(parent.document))
@@ -202,8 +202,8 @@ def unasked(document: ScenarioDocument, who: Who) -> Run:
 
 def _begin_all(runs: list[Run], who: Who, comparison: Comparison | None = None) -> None:
     """Store all or none. They were checked before the transaction: an estimate may wait for a job, and SQLite has one writer."""
-    with write_transaction():
-        _check_room(who, len(runs))
+    with write_turn(), transaction.atomic():
+        check_room(who, len(runs))
         if comparison:
             plain_sql.insert(comparison)
         for run in runs:
@@ -271,17 +271,19 @@ def _check_estimate(document: ScenarioDocument, journal: list[Action], who: Who)
         raise Mistake("duration_s", Phrase(sentence, count=round(expected), most=budget.events), status=413)
 
 
-def _check_room(who: Who, wanted: int) -> None:
+def check_room(who: Who, wanted: int) -> None:
     """Mistake (429) where `wanted` more Runs would be more than `who` may have unfinished at a time, or (413) no room to store them."""
     needs_quota(who)
     most = who.budget.concurrent_runs
     column, owner = ("owner_id", who.user.pk) if who.signed_in else ("session_key", who.session_key)
-    unfinished = plain_sql.rows(f"SELECT id FROM {Run._meta.db_table} WHERE {column} = %s AND state IN ('queued', 'running')", owner)
+    # In a backlog a branch with all its segments may wait long for its results, and its viewer has moved on.
+    condition = f"{column} = %s AND (state = 'running' OR state = 'queued' AND progress_ns < duration_ns)"
+    unfinished = plain_sql.rows(f"SELECT id FROM {Run._meta.db_table} WHERE {condition}", owner)
     if len(unfinished) + wanted > most:
         sentence = N_("You have reached the limit on concurrent runs ({most}). Wait for one to finish, or cancel one.")
         raise Mistake("run", Phrase(sentence, most=most), status=429)
 
 
-def _inherited(parent: Run | Comparison, who: Who) -> str:
+def inherited_visibility(parent: Run | Comparison, who: Who) -> str:
     """The visibility of a Branch: the parent's where it is one's own, private otherwise."""
     return parent.visibility if who.made(parent) else Visibility.PRIVATE

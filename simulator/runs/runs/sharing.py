@@ -61,13 +61,13 @@ def share(run: Run) -> bool:
 
 
 def _identical(run: Run, key: str, condition: str, *parameters: object) -> Run | None:
-    """Another run with the trace `key` that meets the SQL `condition` and that `run` may share. It is locked for the transaction."""
+    """Another run with the trace `key` that meets the SQL `condition` and that `run` may share. It cannot change during the transaction."""
     if settings.DISTVIZ_PRIVATE_TRACES:
         precomputed = Q(owner=None, session_key="")
         allowed = Run.objects.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC) | precomputed, trace_key=key)
         subquery, values = allowed.order_by().values("pk").query.sql_with_params()
-        condition, parameters = f"{condition} AND id IN ({subquery})", (*parameters, *values)
-    lock = " FOR NO KEY UPDATE" if connection.features.has_select_for_update else ""
+        condition, parameters = f"id IN ({subquery}) AND {condition}", (*values, *parameters)
+    lock = " FOR SHARE" if connection.features.has_select_for_update else ""
     found = plain_sql.load(Run, f"trace_key = %s AND id <> %s AND {condition} LIMIT 1{lock}", key, run.pk, *parameters)
     return found[0] if found else None
 
@@ -123,7 +123,8 @@ def release(run: Run) -> None:
 
 def _requeue(left: QuerySet) -> None:
     found = list(left.values_list("pk", flat=True))
-    Run.objects.filter(pk__in=found).update(state=State.QUEUED, follows=None, lease_until=lease())
+    # Without its key nobody follows it: its lineage still ends at the former leader.
+    Run.objects.filter(pk__in=found).update(state=State.QUEUED, follows=None, trace_key=None, lease_until=lease())
     _queue(found)
 
 

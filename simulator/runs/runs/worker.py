@@ -59,6 +59,9 @@ MEASURED_AT_MOST = {"traffic": 20_000_000, "actors": 1_000_000}
 """Events of a Branch that is played twice more, to see what its Action changed."""
 
 BATCH_S = 0.05
+BATCH_GROWTH = 8
+"""The time between batches doubles up to this factor: the viewer is ahead by then, and each batch costs every web server a query."""
+
 BATCH_BYTES = 8 * 1024 * 1024
 
 
@@ -258,7 +261,7 @@ class Store:
         self._batch.append(Segment(run_id=self.run.pk, number=segment.number, from_ns=segment.from_ns,
                                    until_ns=segment.until_ns, payload=payload))
         self._batch_bytes += len(payload)
-        if time.monotonic() - self._flushed > BATCH_S or self._batch_bytes > BATCH_BYTES:
+        if time.monotonic() - self._flushed > BATCH_S * min(2 ** max(self.batches - 1, 0), BATCH_GROWTH) or self._batch_bytes > BATCH_BYTES:
             self.flush()
         else:
             bare = Run(pk=self.run.pk, runner=self.run.runner)

@@ -6,66 +6,89 @@ One transaction for each would alternate with the workers' writes and with the s
 import asyncio
 import contextvars
 import time
-from collections import deque
-from collections.abc import Callable, Sequence
-from contextlib import nullcontext
+from collections.abc import Callable, Hashable, Sequence
 from functools import partial
 from typing import NamedTuple
 from uuid import UUID
 
 from django.db import Error as DatabaseError
-from django.db import connection
+from django.db import transaction
 
 from simulator.runs.models import Run
 from simulator.runs.privacy.private_sources import recording_keys
-from simulator.runs.write_transaction import write_transaction
+from simulator.runs.write_turns import write_turn
 from simulator.web.socket.database_threads import DatabaseThreads
 from simulator.web.socket.snapshots import Snapshot, loaded
 
-MAX_BATCH_S = 1.0
-"""Other writers wait this long on SQLite."""
+MAX_BATCH_S = 0.5
+"""Other writers may have to wait this long."""
 
-Branching = Callable[[list[Run]], list[Snapshot]]
+BACKLOG = 8
+"""More unanswered actions than this are a backlog."""
+
+AFTERMATH_S = 2.5
+"""A backlog lasts this long after the start of a batch, while workers compute first segments. Actions that are blocked need no CPU."""
+
+
+class Batch(NamedTuple):
+    """What the actions of one transaction share: the runs that they branch, and branches that can be copied, by what was asked for."""
+
+    parents: list[Run]
+    examples: dict[Hashable, list[Run]]
+
+
+Branching = Callable[[Batch], list[Snapshot]]
 Outcome = list[Snapshot] | Exception
 
 
 class Request(NamedTuple):
-    """One viewer's action: a function of the parents, and the future of its result."""
+    """One viewer's action: a key that is equal for identical actions, a function of its batch, and the future of its result."""
 
+    key: Hashable
     branch: Branching
     future: asyncio.Future[list[Snapshot]]
 
 
 class ActionBatches:
-    """Actions that arrive while others on the same runs are being stored form the next batch. `waiting` counts all unanswered ones."""
+    """Actions that arrive while others on the same runs are being stored form the next batch."""
 
     def __init__(self, threads: DatabaseThreads) -> None:
         self._threads = threads
-        self._queues: dict[tuple[UUID, ...], deque[Request]] = {}
+        self._queues: dict[tuple[UUID, ...], list[Request]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
-        self.waiting = 0
+        self._waiting = 0
+        self._backlog_until = 0.0
 
-    async def submit(self, runs: tuple[UUID, ...], branch: Branching) -> list[Snapshot]:
-        """The result of `branch` for those of `runs` that exist. It sees the caller's context variables."""
+    @property
+    def has_backlog(self) -> bool:
+        """Whether many viewers wait for their first frame. They share a core with the streams of those who have theirs."""
+        return time.monotonic() < self._backlog_until
+
+    async def submit(self, runs: tuple[UUID, ...], key: Hashable, branch: Branching) -> list[Snapshot]:
+        """The result of `branch` for a batch with those of `runs` that exist. It sees the caller's context variables."""
         if runs not in self._queues:
-            self._queues[runs] = deque()
+            self._queues[runs] = []
             self._tasks.add(task := asyncio.create_task(self._serve(runs)))
             task.add_done_callback(self._tasks.discard)
-        request = Request(partial(contextvars.copy_context().run, branch), asyncio.get_running_loop().create_future())
+        request = Request(key, partial(contextvars.copy_context().run, branch), asyncio.get_running_loop().create_future())
         self._queues[runs].append(request)
-        self.waiting += 1
+        self._waiting += 1
         return await asyncio.shield(request.future)
 
     async def _serve(self, runs: tuple[UUID, ...]) -> None:
         queue = self._queues[runs]
-        while batch := [request.branch for request in queue]:
+        while queue:
+            queue[:] = _grouped(queue)
+            batch = [request.branch for request in queue]
+            if self._waiting > BACKLOG:
+                self._backlog_until = time.monotonic() + AFTERMATH_S
             try:
                 outcomes = await self._threads(_store, runs, batch)
             except Exception as error:  # nothing was stored
                 outcomes = [error] * len(batch)
-            self.waiting -= len(outcomes)
+            self._waiting -= len(outcomes)
             for outcome in outcomes:
-                future = queue.popleft().future
+                future = queue.pop(0).future
                 if isinstance(outcome, Exception):
                     future.set_exception(outcome)
                 else:
@@ -73,20 +96,33 @@ class ActionBatches:
         del self._queues[runs]
 
 
-def _store(runs: tuple[UUID, ...], batch: Sequence[Branching]) -> list[Outcome]:
-    """The outcomes of as many of `batch` as there is time for."""
-    parents, until = loaded(runs), time.monotonic() + MAX_BATCH_S
-    # Checking a recording may wait for a job process. On PostgreSQL, two batches could lock the runs that they follow in opposite order.
-    is_together = len(batch) > 1 and connection.vendor == "sqlite" and not any(map(recording_keys, parents))
-    outcomes: list[Outcome] = []
-    with write_transaction() if is_together else nullcontext():
-        for branch in batch:
-            try:
-                outcomes.append(branch(parents))
-            except Exception as error:
-                if is_together and isinstance(error, DatabaseError):
-                    raise
-                outcomes.append(error)
-            if time.monotonic() > until or isinstance(outcomes[-1], DatabaseError):
+def _grouped(requests: Sequence[Request]) -> list[Request]:
+    """Identical actions together, in order of first arrival: each batch must check one of them before it can copy it."""
+    groups: dict[Hashable, list[Request]] = {}
+    for request in requests:
+        groups.setdefault(request.key, []).append(request)
+    return [request for group in groups.values() for request in group]
+
+
+def _store(runs: tuple[UUID, ...], requests: Sequence[Branching]) -> list[Outcome]:
+    """The outcomes of as many of `requests` as there is time for."""
+    batch = Batch(loaded(runs), {})
+    if len(requests) == 1 or any(map(recording_keys, batch.parents)):  # checking a recording may wait for a job process
+        return [_outcome(requests[0], batch)]
+    outcomes = []
+    with write_turn(), transaction.atomic():
+        until = time.monotonic() + MAX_BATCH_S
+        for branch in requests:
+            outcomes.append(_outcome(branch, batch))
+            if time.monotonic() > until:
                 break
     return outcomes
+
+
+def _outcome(branch: Branching, batch: Batch) -> Outcome:
+    try:
+        return branch(batch)
+    except DatabaseError:
+        raise  # the transaction is lost
+    except Exception as error:
+        return error

@@ -10,27 +10,39 @@ from django.utils.translation import gettext_noop as N_
 from simulator.runs import Mistake, plain_sql, service
 from simulator.runs.access import can_see
 from simulator.runs.models import Comparison, Run
+from simulator.runs.runs.branch_copies import can_be_copied, copy_branches
 from simulator.runs.runs.creation import branch_lanes
 from simulator.standalone.custom_systems import folder
 from simulator.web import lookup
+from simulator.web.socket.action_batches import Batch
 from simulator.web.socket.messages import Message
 from simulator.web.socket.snapshots import Snapshot, loaded
 from simulator.web.throttling import throttle
 
 
-def act(message: Message, who, address: str, language: str, runs: list[Run] | None = None) -> list[Snapshot]:
-    """Branch the Runs of an "act" message: one Run, or all lanes of one Comparison. `runs`: these, if they are loaded. The new Runs."""
+def act(message: Message, who, address: str, language: str, batch: Batch | None = None) -> list[Snapshot]:
+    """Branch the Runs of an "act" message: one Run, or all lanes of one Comparison. The new Runs."""
     with translation.override(language):
         throttle("write", who, address)
         folder.refresh(settings.DISTVIZ_SYSTEMS)
-        runs = loaded(message.runs) if runs is None else runs
+        runs, examples = batch or Batch(loaded(message.runs), {})
         if len(runs) < len(message.runs) or not all(can_see(who, run) or can_see(who, service.with_teachers(run)) for run in runs):
             raise Http404
+        key = key_of(message, who)
+        if key in examples:
+            return [Snapshot(run) for run in copy_branches(examples[key], who)]
         if len(runs) == 1:
             made = [service.branch(runs[0], message.at_ns, message.action, who)]
         else:
             made = branch_lanes(_shared(runs), sorted(runs, key=lambda run: run.lane), message.at_ns, message.action, who)[1]
+        if all(map(can_be_copied, made)):
+            examples[key] = made
         return [Snapshot(run) for run in made]
+
+
+def key_of(message: Message, who) -> tuple[int, str, str]:
+    """Equal for two "act" messages about the same Runs if their branches differ only in their owners."""
+    return message.at_ns, repr(message.action), who.role
 
 
 def cancel(run: UUID, who, address: str) -> None:

@@ -82,6 +82,7 @@ class Socket:
         self.address = address_of((scope.get("client") or [""])[0], forwarded)
         self.watches: dict[UUID, Watch] = {}
         self.branched: dict[UUID, float] = {}  # when the Runs of the latest "act" were made
+        self.early: dict[UUID, Pointer | None] = {}  # announcements that came while "watch" was being answered
         self.bucket = Bucket()
         self.wake = asyncio.Event()
         self.attendance = Attendance(self._say, self.work, self.who, self.address, browser_of(scope.get("cookies", {})))
@@ -132,10 +133,13 @@ class Socket:
         if snapshot is None:
             self._drop(message.run)
             raise Http404
+        await self.live.turn()
         run = snapshot.run
         window = Window(message.number, run.segment_count, message.also, message.need)
         self.watches[run.pk] = Watch(run.pk, window, service.status_key(run), run.unfinished, run.segment_count, time.monotonic(), message.newest)
         await self._say({"is": "run", "run": snapshot.json(self.who, self.language)})
+        if run.pk in self.early:
+            self.queue.put(run.pk, self.early.pop(run.pk))
         self.wake.set()
 
     async def do_unwatch(self, message: Message):
@@ -159,10 +163,12 @@ class Socket:
 
     async def do_act(self, message: Message):
         """Branch."""
-        made = await self.live.actions.submit(message.runs, partial(actions.act, message, self.who, self.address, self.language))
+        branch = partial(actions.act, message, self.who, self.address, self.language)
+        made = await self.live.actions.submit(message.runs, actions.key_of(message, self.who), branch)
         for snapshot in made:
             self.live.snapshots.add(snapshot)
         self.branched = {snapshot.run.pk: snapshot.checked for snapshot in made}
+        await self.live.turn()
         runs = [snapshot.json(self.who, self.language) for snapshot in made]
         await self._say({"is": "branch", "tag": message.tag, "runs": runs, "comparison": made[0].run.comparison_id})
 
@@ -206,6 +212,7 @@ class Socket:
     def _drop(self, run: UUID) -> None:
         self.queue.unwatch(run)
         self.watches.pop(run, None)
+        self.early.pop(run, None)
 
     async def work(self, task) -> None:
         """A task that must not fail unseen: the browser comes back by itself to a closed socket."""
@@ -236,7 +243,9 @@ class Socket:
 
     def _heard(self, run: UUID, pointer: Pointer | None) -> None:
         watch = self.watches.get(run)
-        if watch is not None and pointer is not None and pointer.segments > watch.window.stored:
+        if watch is None:
+            self.early[run] = pointer
+        elif pointer is not None and pointer.segments > watch.window.stored:
             watch.window.stored = pointer.segments
             self.wake.set()
 
@@ -245,7 +254,7 @@ class Socket:
         watch = self.watches.get(run)
         if watch is None or (pointer and not watch.due(pointer.segments, pointer.state, time.monotonic())):
             return
-        if self.live.has_backlog and time.monotonic() - watch.told_at < HELD_BACK_NEWS_S:
+        if self.live.actions.has_backlog and time.monotonic() - watch.told_at < HELD_BACK_NEWS_S:
             return  # `look_after` tries again
         try:
             await self._tell_one(watch, await self.live.snapshots.get(run, self.who, pointer, LOOK_S / 2))
@@ -253,6 +262,7 @@ class Socket:
             log.warning("the database did not respond: %s", trouble)
 
     async def _tell_one(self, watch: Watch, snapshot: Snapshot | None) -> None:
+        await self.live.turn()
         if self.watches.get(watch.run) is not watch:
             return
         if snapshot is None:
@@ -288,10 +298,11 @@ class Socket:
                 with contextlib.suppress(TimeoutError):
                     async with asyncio.timeout(HELD_BACK_S if is_held_back else None):
                         await self.wake.wait()
+                await self.live.turn()
 
     async def _send_one(self, watch: Watch) -> bool:
         number = watch.window.next()
-        if number is None or (self.live.has_backlog and not watch.pace.take(time.monotonic())):
+        if number is None or (self.live.actions.has_backlog and not watch.pace.take(time.monotonic())):
             return False
         trouble = frame = None
         try:

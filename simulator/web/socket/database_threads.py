@@ -9,6 +9,7 @@ import contextvars
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future
+from contextlib import suppress
 from functools import partial
 from queue import Empty, SimpleQueue
 from typing import TypeVar
@@ -47,7 +48,7 @@ class DatabaseThreads:
             try:
                 self._calls.get(timeout=IDLE_S)()
             except Empty:
-                connections.close_all()
+                _disconnect()
                 with self._lock:
                     if self._calls.empty():
                         self._threads -= 1
@@ -59,8 +60,13 @@ class DatabaseThreads:
                 future.set_result(function())
         except Exception as error:
             if isinstance(error, DatabaseError):
-                connections.close_all()
+                _disconnect()
             future.set_exception(error)
         finally:
             with self._lock:
                 self._unfinished -= 1
+
+
+def _disconnect() -> None:
+    with suppress(DatabaseError):
+        connections.close_all()

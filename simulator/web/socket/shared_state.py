@@ -7,17 +7,17 @@ from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs import stream_queries
 from simulator.standalone.codec import EDITS, WHOLE
+from simulator.web.socket import snapshots
 from simulator.web.socket.action_batches import ActionBatches
 from simulator.web.socket.active_accounts import ActiveAccounts
 from simulator.web.socket.database_threads import DatabaseThreads
 from simulator.web.socket.frames import Payloads, Source, frame
-from simulator.web.socket.snapshots import Snapshot, Snapshots
 
 READS_AT_MOST, DEEDS_AT_MOST = 2, 2
 """Database calls under way at a time for all sockets of a process: looking, and acting, which may take longer."""
 
-BACKLOG = 8
-"""With more actions than this waiting, what is not urgent is held back."""
+SENDERS = 8
+"""Sockets that send in one iteration of the event loop."""
 
 WRITTEN_OUT_AT_MOST = 16 * 1024 * 1024
 """Bytes of the frames that are kept for clients that read version 1 alone."""
@@ -26,7 +26,7 @@ SMALL_SEGMENT = 16 * 1024
 """Compressed bytes of a segment that the web server converts to version 1 itself."""
 
 
-class Live:
+class SharedState:
     """The shared things of one event loop. `read` and `do` call a function in a thread that may use the database."""
 
     def __init__(self):
@@ -36,15 +36,16 @@ class Live:
         self.payloads = Payloads(self._stored)
         self.written_out = Payloads(self._written_out, WRITTEN_OUT_AT_MOST)
         self.writing = asyncio.Semaphore(1)
+        self.senders = asyncio.Semaphore(SENDERS)
         self.accounts = ActiveAccounts(self.read)
-        self.snapshots = Snapshots(self.read)
+        self.snapshots = snapshots.Snapshots(self.read)
 
-    @property
-    def has_backlog(self) -> bool:
-        """Whether many viewers wait for their branch. They share one core with the streams of those who already have theirs."""
-        return self.actions.waiting > BACKLOG
+    async def turn(self) -> None:
+        """Wait for a turn to send. If a whole class sent in each iteration of the event loop, a page would take seconds."""
+        async with self.senders:
+            await asyncio.sleep(0)
 
-    async def frame(self, snapshot: Snapshot, number: int, newest: int) -> bytes | None:
+    async def frame(self, snapshot: snapshots.Snapshot, number: int, newest: int) -> bytes | None:
         """The frame of a Segment for a client that reads versions up to `newest`; None if it is not where `snapshot` says."""
         payload = await (self.payloads if newest >= EDITS else self.written_out).get(snapshot.source(number), number)
         return None if payload is None else frame(snapshot.run.pk, number, payload)
@@ -67,9 +68,10 @@ def _in_version_1(payload: bytes) -> bytes:
         return web_jobs.call(service.written_out, payload, small=len(payload) <= SMALL_SEGMENT)
 
 
-_lives: WeakKeyDictionary[asyncio.AbstractEventLoop, Live] = WeakKeyDictionary()
+_lives: WeakKeyDictionary[asyncio.AbstractEventLoop, SharedState] = WeakKeyDictionary()
 
 
-def live() -> Live:
-    """The Live of the running event loop."""
-    return _lives.setdefault(asyncio.get_running_loop(), Live())
+def live() -> SharedState:
+    """The state of the running event loop."""
+    loop = asyncio.get_running_loop()
+    return _lives.get(loop) or _lives.setdefault(loop, SharedState())

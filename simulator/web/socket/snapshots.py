@@ -23,6 +23,7 @@ from simulator.web.socket.frames import Source
 MAX_SNAPSHOTS = 2500
 """Enough for 1,000 viewers of two lanes each."""
 
+KEEP_S = 10.0
 MAX_BATCH = 200
 
 
@@ -73,10 +74,10 @@ class Snapshots:
         self._refreshing: asyncio.Task[None] | None = None
 
     def add(self, snapshot: Snapshot) -> None:
-        """Keep `snapshot`, and drop the one that was checked longest ago if there are too many."""
+        """Keep `snapshot`, and drop those that were checked longest ago if they are too many or too old."""
         self._kept.pop(snapshot.run.pk, None)
         self._kept[snapshot.run.pk] = snapshot
-        if len(self._kept) > MAX_SNAPSHOTS:
+        while len(self._kept) > MAX_SNAPSHOTS or snapshot.checked - next(iter(self._kept.values())).checked > KEEP_S:
             del self._kept[next(iter(self._kept))]
 
     async def get(

@@ -102,6 +102,7 @@ export class Acting {
     if (lane) lane.run = run;
     for (const { lanes } of this.sets.values()) for (const known of lanes) if (known.run.id === run.id) known.run = run;
     if (!lane) return;
+    this.coming.heardAt = Date.now();
     if (isGoing(run) || run.segments > this.coming.first) return this.#noteQueue();
     this.cancel();
     this.desk.toast(run.error ?? t("The branch was cancelled."), { bad: true });
@@ -207,7 +208,7 @@ export class Acting {
   /** Give up, unless the Branch is known to be in a queue that workers are serving. */
   #late(tag) {
     if (this.desk.acting.peek()?.tag !== tag) return;
-    const isConnected = ["live", "polling"].includes(this.feeder.connection.peek().state);
+    const isConnected = this.feeder.connection.peek().state === "live" || Date.now() - this.coming?.heardAt < TIMEOUT_MS;
     if (isConnected && this.coming?.lanes.every(({ run }) => !run.unattended)) return void setTimeout(() => this.#late(tag), TIMEOUT_MS);
     this.coming = null;
     this.desk.acting.value = null;
