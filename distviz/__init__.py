@@ -15,7 +15,12 @@ def __getattr__(name: str) -> object:
         return _import_module("distviz.celery")
     if name == "celery_app":
         return _import_module("distviz.celery").app
-    api = _import_module(_API)
+    try:
+        api = _import_module(_API)
+    except ModuleNotFoundError as error:
+        if error.name != "simulator":
+            raise
+        raise AttributeError(name) from error  # in a checkout, `celery --app distviz` looks here before it has extended the path
     if name == "__all__":
         return list(api.__all__)
     if name in api.__all__:

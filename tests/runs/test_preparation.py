@@ -16,8 +16,7 @@ DOCUMENTS = [DOCUMENT, DOCUMENT | {"seed": 8}]
 def waiting(monkeypatch):
     """waiting[0] is the number of queued user tasks."""
     count = [0]
-    broker = type("Broker", (), {"llen": lambda self, queue: count[0] if queue == "distviz" else 0})()
-    monkeypatch.setattr(preparation.task_queue, "connection", lambda: broker)
+    monkeypatch.setattr(preparation.task_queue, "waiting_runs", lambda: count[0])
     monkeypatch.setattr(preparation, "_documents", lambda: [parse(document) for document in DOCUMENTS])
     return count
 
