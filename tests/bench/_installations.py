@@ -123,7 +123,13 @@ def _postgres(started: ExitStack) -> str:
 
 
 def _ready(installation: Installation) -> Installation:
-    wait_until(lambda: installation.request("/healthz")[0] == 200, what="a worker", every_s=0.5)
+    try:
+        wait_until(lambda: installation.request("/healthz")[0] == 200, what="a healthy installation", every_s=0.5)
+    except AssertionError as error:
+        error.add_note(installation.log())
+        raise
+    for server in range(len(installation.ports)):
+        installation.request("/", server=server)  # the first page of a process loads the catalogue
     return installation
 
 

@@ -54,7 +54,8 @@ def cancel(run: UUID, who, address: str) -> None:
 def _shared(runs: list):
     """The Comparison whose lanes these Runs are, all of them."""
     key = runs[0].comparison_id
-    found = plain_sql.load(Comparison, f"id = %s AND (SELECT COUNT(*) FROM {Run._meta.db_table} WHERE comparison_id = %s) = %s", key, key, len(runs))
+    lanes = f"SELECT COUNT(*) FROM {Run._meta.db_table} WHERE comparison_id = %s"
+    found = plain_sql.load(Comparison, f"id = %s AND ({lanes}) = %s", key, key, len(runs))
     if not found or any(run.comparison_id != key for run in runs):
         raise Mistake("runs", N_("runs must be a single run, or all runs of one comparison."))
     return found[0]

@@ -24,10 +24,20 @@ class ActiveAccounts:
         self._read = read
         self._waiting: set[int] = set()
         self._query: asyncio.Future[set[int]] | None = None
+        self._checking: set[int] = set()
+        self._check: asyncio.Future[set[int]] | None = None
+        self._one_check = asyncio.Lock()
 
     async def is_active(self, account: int) -> bool:
-        """Query the database immediately."""
-        return account in await self._read(active_among, {account})
+        """Query the database at once, or as soon as the query that is under way has returned."""
+        self._checking.add(account)
+        self._check = self._check or asyncio.ensure_future(self._next_check())
+        return account in await asyncio.shield(self._check)
+
+    async def _next_check(self) -> set[int]:
+        async with self._one_check:
+            ids, self._checking, self._check = self._checking, set(), None
+            return await self._read(active_among, ids)
 
     async def deactivation(self, account: int) -> None:
         """Returns once the account is no longer active."""
