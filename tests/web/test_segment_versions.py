@@ -9,9 +9,9 @@ import pytest
 from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, Segment, State
+from simulator.runs.runs import stream_queries
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.runs.runs import stream_queries
 from simulator.standalone import codec
 from simulator.web.socket import shared_state
 from tests.web.browser import PATIENCE_S, Browser, opened, story
