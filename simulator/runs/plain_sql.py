@@ -12,6 +12,7 @@ from uuid import UUID
 import orjson
 from django.db import DEFAULT_DB_ALIAS, connections
 from django.db.models import Field, JSONField, Model
+from django.db.models.options import Options
 
 Row = TypeVar("Row", bound=Model)
 Converter = Callable[[object], object]
@@ -31,7 +32,7 @@ def rows(sql: str, *parameters: object) -> list[tuple[object, ...]]:
 
 def load(model: type[Row], condition: str, *parameters: object) -> list[Row]:
     """The instances for `SELECT ... WHERE condition`."""
-    select, converters = _reader(model)
+    select, converters = _reader(model._meta)
     found = []
     for row in rows(f"{select} WHERE {condition}", *parameters):
         values = list(row)
@@ -67,9 +68,9 @@ def among(keys: Collection[object]) -> str:
 
 
 @cache
-def _reader(model: type[Model]) -> tuple[str, Sequence[tuple[int, Converter]]]:
-    quote, fields = connections[DEFAULT_DB_ALIAS].ops.quote_name, model._meta.concrete_fields
-    select = f"SELECT {', '.join(quote(field.column) for field in fields)} FROM {quote(model._meta.db_table)}"
+def _reader(meta: Options) -> tuple[str, Sequence[tuple[int, Converter]]]:
+    quote, fields = connections[DEFAULT_DB_ALIAS].ops.quote_name, meta.concrete_fields
+    select = f"SELECT {', '.join(quote(field.column) for field in fields)} FROM {quote(meta.db_table)}"
     return select, [(place, convert) for place, field in enumerate(fields) for convert in _converters(field)]
 
 

@@ -7,7 +7,6 @@ import asyncio
 import contextvars
 import time
 from collections.abc import Callable, Hashable, Sequence
-from functools import partial
 from typing import NamedTuple
 from uuid import UUID
 
@@ -70,7 +69,8 @@ class ActionBatches:
             self._queues[runs] = []
             self._tasks.add(task := asyncio.create_task(self._serve(runs)))
             task.add_done_callback(self._tasks.discard)
-        request = Request(key, partial(contextvars.copy_context().run, branch), asyncio.get_running_loop().create_future())
+        context = contextvars.copy_context()
+        request = Request(key, lambda batch: context.run(branch, batch), asyncio.get_running_loop().create_future())
         self._queues[runs].append(request)
         self._waiting += 1
         return await asyncio.shield(request.future)

@@ -69,4 +69,4 @@ class QuickProtocol(WebSocketProtocol):
         if not transport.disconnected:
             transport.reactor._readOrWrite(transport, False)
         if not transport.disconnected and (transport.dataBuffer or transport._tempDataLen):
-            transport.reactor.addWriter(transport)
+            tcp.Server.startWriting(transport)
