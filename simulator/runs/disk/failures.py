@@ -66,7 +66,7 @@ def _with_context(error: BaseException | None) -> Iterator[BaseException]:
 
 
 def _is_from_database(error: BaseException) -> bool:
-    return any(isinstance(one, DatabaseError) and _is_disk_full(one) for one in _with_context(error))
+    return any(isinstance(cause, DatabaseError) and _is_disk_full(cause) for cause in _with_context(error))
 
 
 def _is_disk_full(error: BaseException) -> bool:
