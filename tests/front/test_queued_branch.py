@@ -47,6 +47,13 @@ def test_a_queued_branch_is_awaited_and_says_when_it_is_queued_again(page, queue
     expect(page.locator(".transport-waiting")).to_have_text(QUEUED)
 
 
+def test_the_wait_is_readable_on_a_phone(page, queued):
+    page.set_viewport_size({"width": 390, "height": 844})
+    note = page.locator(".transport-waiting")
+    expect(note).to_be_in_viewport(ratio=1)
+    assert note.evaluate("(note) => note.clientWidth >= note.scrollWidth && note.clientWidth > 100")
+
+
 def test_a_branch_without_workers_is_given_up(page, queued):
     tell(*queued, unattended=True)
     expect(page.locator(".transport-waiting")).to_have_text("branching…")
