@@ -8,6 +8,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.gallery import versions
 from simulator.runs.access import Who, needs_change, needs_create
+from simulator.runs.disk.failures import with_reserve
 from simulator.runs.disk.space import needs_space
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, sharing_warning, disclosure_warning
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
@@ -123,7 +124,7 @@ def delete(thing: Scenario | Recording | Run | Comparison | Hunt | Experiment, w
     if isinstance(thing, Experiment) and thing.unfinished:
         raise Mistake("experiment", N_("This is still being computed: cancel it first."), status=409)
     needs_consent(deletion_warning(thing, who), confirmed)
-    thing.delete()
+    with_reserve(thing.delete)
 
 
 def _lanes(thing: Run | Comparison):

@@ -5,7 +5,7 @@ import logging
 import os
 import sqlite3
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 
 import redis
@@ -49,6 +49,18 @@ def react(error: BaseException) -> None:
         recent.remember(recent.ANY)
         if _is_from_database(error) and (disk is None or _refuses_writes(disk.database)):  # SQLite may refuse only a large write
             recent.remember(recent.DATABASE)
+
+
+def with_reserve(deletion: Callable[[], object]) -> None:
+    """Run a deletion, and if the disk is too full for it, once more with all of the reserve file released."""
+    try:
+        deletion()
+    except DatabaseError as error:
+        disk = space.measure()
+        if disk is None or connection.in_atomic_block or not is_disk_full(error):
+            raise
+        disk.release(disk.file_bytes)
+        deletion()
 
 
 def vacuum(model: type[Model]) -> None:
