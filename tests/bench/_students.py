@@ -38,7 +38,6 @@ class Outcome:
     """The longest time without a frame during which no lane was reported as queued."""
     repeated: int = 0
     """Frames of segments that the student already held."""
-    digests: tuple[str, ...] = ()
 
 
 class Student(Client):
@@ -88,7 +87,6 @@ class Student(Client):
         await self._until(lambda: all(lane.run["state"] not in UNFINISHED for lane in lanes))
         assert all(lane.run["state"] == "done" and lane.run["change"] for lane in lanes), [lane.run["error"] for lane in lanes]
         self.outcome.done_s = time.monotonic() - began
-        self.outcome.digests = tuple(lane.run["digest"] for lane in lanes)
         return self.outcome
 
     def _watch(self, runs: list[dict], shared: int) -> None:

@@ -53,8 +53,8 @@ class Round:
 class Hall:
     """The students of one installation. `slowness` is how many seconds this machine needs for one of the reference machine."""
 
-    def __init__(self, installation: Installation, students: int, slowness: float = 1.0):
-        self.installation, self.slowness = installation, slowness
+    def __init__(self, installation: Installation, students: int):
+        self.installation, self.slowness = installation, 1.0
         self.teacher, *self.cookies = installation.sessions(1 + students)
         self.random = random.Random(1)
         self.seed = 1000

@@ -307,8 +307,8 @@ class Socket:
         trouble = frame = None
         try:
             frame = await self._frame(watch, number)
-        except (Mistake, Http404) as slip:
-            trouble = slip
+        except (Mistake, Http404) as error:
+            trouble = error
         if self.watches.get(watch.run) is not watch:
             return False
         if trouble is not None:
