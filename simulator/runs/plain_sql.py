@@ -1,6 +1,6 @@
 """Loads and inserts model instances without the ORM's compiler, for the queries that are repeated for every viewer and every branch.
 
-The ORM takes ten times as long to compile such a query as the database takes to run it.
+The ORM takes longer to compile such a query than the database takes to run it.
 """
 
 import json

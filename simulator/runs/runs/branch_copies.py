@@ -1,4 +1,4 @@
-"""Copies a new branch for the other users who asked for the same one. That is three times as fast as checking it and finding its trace.
+"""Copies a new branch for the other users who asked for the same one. That saves checking it and finding its trace again.
 
 Copy in the transaction that stored the original, in which the run whose trace it shares cannot change.
 """

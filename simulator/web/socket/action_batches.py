@@ -1,6 +1,6 @@
 """Stores the branches of many viewers of the same runs together.
 
-One transaction for each would alternate with the workers' writes and with the streams of earlier viewers, and take five times as long.
+One transaction for each would alternate with the workers' writes and with the streams of earlier viewers.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""Two shortcuts in Daphne's WebSocket protocol. Without them, a segment and its acknowledgement cost twice as much.
+"""Two shortcuts in Daphne's WebSocket protocol. They reduce the cost of a segment and its acknowledgement.
 
 Everything unusual is left to Daphne. tests/web/test_daphne_protocol.py pins the internals that this relies on.
 """
