@@ -15,7 +15,7 @@ from tests.stack import ROOT, wait_for_server
 
 ECHO = """
 import sys
-from simulator.web.backpressure import StreamingServer, install
+from simulator.web.backpressure import QuickProtocol, StreamingServer, install
 
 async def echo(scope, receive, send):
     await receive()
@@ -28,6 +28,8 @@ async def echo(scope, receive, send):
             await send({"type": "websocket.close", "code": 4000})
 
 install()
+# Autobahn resets the connection a second after the close, and a client on a busy machine may still be reading.
+QuickProtocol.closeHandshakeTimeout = 0
 StreamingServer(echo, endpoints=[f"tcp:port={sys.argv[1]}:interface=127.0.0.1"], verbosity=0).run()
 """
 TEXTS = ["a", '{"do":"ping"}', "x" * 125, "y" * 126, "z" * 70_000, "节点", "abcd", "\x01\x7f"]
