@@ -17,7 +17,7 @@ from tests.front.test_stage_branches import PLAIN
     ],
 )
 def test_queued_run_shows_why_it_is_waiting(page, site, waits, words, value):
-    FakeStage([("", PLAIN)], state="queued", **waits).open(page, site)
+    FakeStage([("", PLAIN)], state="queued", progress_ns=0, **waits).open(page, site)
     bar = page.get_by_role("progressbar", name=words)
     expect(bar).to_be_visible()
     assert bar.get_attribute("value") == value
