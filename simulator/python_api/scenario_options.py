@@ -43,11 +43,14 @@ class OptionsByPath(dict[str, object]):
         return self.get(path, absent) is not absent
 
     def get(self, path: object, default: object = None, /) -> object:
-        """The value at `path`, or `default` if there is no such option."""
+        """The value at `path`, or `default` if there is no such option or its group is turned off, as in earlier releases."""
+        if not isinstance(path, str):
+            return default
         try:
-            return self[path] if isinstance(path, str) else default
+            value = self[path]
         except KeyError:
             return default
+        return default if value is None and not super().__contains__(path) else value
 
 
 def _read(value: object, steps: Sequence[str], schema: Schema, root: Schema) -> object:

@@ -28,14 +28,15 @@ KEY = "one-slow-server"
     ],
 )
 def test_a_path_that_was_set_can_be_read(path, value):
-    assert path in distviz.load_scenario(KEY).options
     options = distviz.load_scenario(KEY, {path: value}).options
-    assert options[path] == options.get(path) == value
+    assert path in options and options[path] == options.get(path) == value
 
 
 def test_an_option_of_a_group_that_is_off_is_none():
     options = distviz.load_scenario("replicated_log").options
     assert options["network.produce"] is None and options["network.produce.mean_ms"] is None
+    assert "network.produce" in options and options.get("network.produce", 5) is None
+    assert "network.produce.mean_ms" not in options and options.get("network.produce.mean_ms", 5) == 5
 
 
 def test_other_paths_are_missing():
