@@ -42,9 +42,10 @@ class SignIn(LoginView):
 
     def post(self, request, *args, **kwargs):
         """Try; passwords are not to be guessed by trying many."""
-        self.attempt = failures.attempt(request, called(request.POST.get("username", "")))
-        wait_s = self.attempt.wait_s
-        return self.refused(wait_s) if wait_s else super().post(request, *args, **kwargs)
+        with failures.IN_PROGRESS:
+            self.attempt = failures.attempt(request, called(request.POST.get("username", "")))
+            wait_s = self.attempt.wait_s
+            return self.refused(wait_s) if wait_s else super().post(request, *args, **kwargs)
 
     def form_valid(self, form):
         """Signed in."""

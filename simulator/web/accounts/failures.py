@@ -15,6 +15,7 @@ import time
 from collections.abc import Iterable
 from dataclasses import dataclass
 from hashlib import sha256
+from threading import BoundedSemaphore
 from typing import NamedTuple
 
 from django.conf import settings
@@ -28,6 +29,9 @@ from simulator.web.throttling import asker, network
 
 KNOWN = "known-browser"
 KNOWN_S = 365 * 24 * 3600
+
+IN_PROGRESS = BoundedSemaphore(8)
+"""Held during an attempt. One in progress counts as a failure, so a class that signs in at once would otherwise lock out its address."""
 
 log = logging.getLogger(__name__)
 
@@ -64,7 +68,7 @@ def attempt(request: HttpRequest, username: str) -> Attempt:
     account, address = _short(username.casefold()), network(asker(request))
     known = str(request.get_signed_cookie(KNOWN, "", salt=KNOWN, max_age=KNOWN_S))
     if known.startswith(f"{account}:"):
-        counted = {"login-account": known, "login-address": address}
+        counted = {"login-account": known}
     else:
         counted = {"login-account": f"{account}:{address}", "login-anywhere": account, "login-address": address}
     return Attempt(username, tuple(_count(scope, key) for scope, key in counted.items() if scope in settings.DISTVIZ_THROTTLES))

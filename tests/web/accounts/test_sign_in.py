@@ -1,8 +1,15 @@
 """Sign-in throttling limits password guessing without locking out the account's owner."""
 
-import pytest
-from django.core.cache import cache
+from concurrent.futures import ThreadPoolExecutor
+from hashlib import pbkdf2_hmac
+from threading import Barrier
 
+import pytest
+from django.contrib.auth.views import LoginView
+from django.core.cache import cache
+from django.http import HttpResponse
+
+from simulator.web import signing
 from simulator.web.accounts import failures
 from simulator.web.accounts.links import link_for
 from tests.runs.conftest import valkey  # noqa: F401  a fixture
@@ -35,6 +42,25 @@ def sign_in(client, name, password="secret", address="10.0.0.1"):
 def test_a_class_behind_one_address_signs_in(redis, person, client_of):
     for _ in range(CLASS):
         assert sign_in(client_of(), person().username) == 302
+
+
+def test_a_class_signs_in_at_the_same_moment(rf, monkeypatch):
+    def accept(view, _request):
+        pbkdf2_hmac("sha256", b"secret", b"salt", 20_000)
+        view.attempt.succeed(response := HttpResponse(status=302))
+        return response
+
+    def student(number):
+        view, request = signing.SignIn(), rf.post("/accounts/login/", {"username": f"student{number}"})
+        together.wait()
+        return view.post(request).status_code
+
+    monkeypatch.setattr(signing, "called", str)  # threads do not see the test's database
+    monkeypatch.setattr(LoginView, "post", accept)
+    monkeypatch.setattr(signing.SignIn, "refused", lambda _view, _wait_s: HttpResponse(status=429))
+    together = Barrier(3 * CLASS)
+    with ThreadPoolExecutor(together.parties) as threads:
+        assert set(threads.map(student, range(together.parties))) == {302}
 
 
 @pytest.mark.parametrize("typed", ["ada", "ADA", "ada@example.org", " ada "])
@@ -76,6 +102,15 @@ def test_known_browser_signs_in_during_distributed_brute_force(redis, person, cl
     tried = [sign_in(client_of(), "ada", "wrong", f"10.1.0.{number}") for number in range(12)]
     assert tried == [200] * 10 + [429] * 2
     assert sign_in(client_of(), "ada", address="10.2.0.1") == 429
+    assert sign_in(own, "ada") == 302
+
+
+def test_known_browser_signs_in_while_its_address_is_locked_out(settings, person, client_of):
+    settings.DISTVIZ_THROTTLES = settings.DISTVIZ_THROTTLES | {"login-address": (2, 600)}
+    person("ada")
+    own = client_of()
+    assert sign_in(own, "ada") == 302
+    assert [sign_in(client_of(), name, "wrong") for name in ("bob", "eve", "joe")] == [200, 200, 429]
     assert sign_in(own, "ada") == 302
 
 
