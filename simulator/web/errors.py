@@ -26,7 +26,7 @@ SENTENCES = {
     429: __("Too many requests. Wait a moment and try again."),
     500: __("An internal error occurred. It has been logged."),
     503: __("A required service is not responding. Try again in a moment."),
-    507: __(space.FULL.template),
+    507: __(space.UNWRITABLE.template),
 }
 
 log = logging.getLogger(__name__)

@@ -39,7 +39,7 @@ class FullDisk:
                 raise
             await sync_to_async(failures.report, thread_sensitive=False)(error)
             with translation.override(translation.get_language_from_request(ASGIRequest(scope, BytesIO()))):
-                sentence = space.FULL.say(translation.gettext)
+                sentence = space.UNWRITABLE.say(translation.gettext)
             await refuse(receive if more_body else _nothing_left, send, {"error": sentence, "field": ""}, space.STATUS)
 
 

@@ -13,6 +13,8 @@ from django.test import Client
 
 from simulator.runs import Mistake, announce
 from simulator.runs.disk import failures, recent, space
+from simulator.runs.disk.reserve import Disk
+from simulator.runs.models import Run
 from simulator.web import health
 from simulator.web.api import errors
 from simulator.web.full_disk import FullDisk
@@ -23,6 +25,7 @@ from tests.web.conftest import DOCUMENT
 pytestmark = pytest.mark.django_db
 
 REFUSAL = {"error": space.FULL, "field": ""}
+FAILURE = {"error": space.UNWRITABLE, "field": ""}
 
 
 def failing_writes(table: str = ""):
@@ -48,7 +51,25 @@ def test_new_work_is_refused_below_the_reserve(visitor, leave, path):  # noqa: F
 def test_failed_write_gives_507(visitor):
     with failing_writes():
         response = visitor.post("/api/runs/", {"document": DOCUMENT}, "application/json")
-    assert (response.status_code, response.json()) == (507, REFUSAL)
+    assert (response.status_code, response.json()) == (507, FAILURE)
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("in_admin", [False, True])
+def test_deletion_is_retried_with_the_whole_reserve(boss, leave, monkeypatch, in_admin):  # noqa: F811
+    def execute(run, sql, *rest):
+        if sql.startswith("DELETE") and not released:
+            raise OperationalError("database or disk is full")
+        return run(sql, *rest)
+
+    released = []
+    run = boss.post("/api/runs/", {"document": DOCUMENT}, "application/json").json()["id"]
+    Run.objects.update(state="cancelled")
+    leave(0)
+    monkeypatch.setattr(Disk, "release", lambda disk, size: released.append(size / disk.file_bytes))
+    with connection.execute_wrapper(execute):
+        response = boss.post(f"/admin/runs/run/{run}/delete/", {"post": "yes"}) if in_admin else boss.delete(f"/api/runs/{run}/")
+    assert (response.status_code, released, Run.objects.count()) == (302 if in_admin else 204, [1], 0)
 
 
 def test_form_names_the_disk(boss):
@@ -87,7 +108,7 @@ def test_body_that_does_not_fit_gives_507(number):
         return [await request.receive_output(60) for _part in range(3)]
 
     start, body, end = async_to_sync(post)()
-    assert (start["status"], json.loads(body["body"]), end.get("more_body")) == (507, REFUSAL, None)
+    assert (start["status"], json.loads(body["body"]), end.get("more_body")) == (507, FAILURE, None)
 
 
 @pytest.mark.parametrize(("share", "database", "disk"), [(1, True, True), (0.5, True, False), (0, False, False)])

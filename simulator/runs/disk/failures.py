@@ -7,6 +7,7 @@ import sqlite3
 import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from typing import TypeVar
 
 import redis
 from django.db import Error as DatabaseError
@@ -14,6 +15,8 @@ from django.db import connection
 from django.db.models import Model
 
 from simulator.runs.disk import recent, space
+
+Result = TypeVar("Result")
 
 NO_SPACE = (errno.ENOSPC, errno.EDQUOT)
 POSTGRES_DISK_FULL = "53100"
@@ -51,16 +54,16 @@ def react(error: BaseException) -> None:
             recent.remember(recent.DATABASE)
 
 
-def with_reserve(deletion: Callable[[], object]) -> None:
+def with_reserve(deletion: Callable[[], Result]) -> Result:
     """Run a deletion, and if the disk is too full for it, once more with all of the reserve file released."""
     try:
-        deletion()
+        return deletion()
     except DatabaseError as error:
         disk = space.measure()
         if disk is None or connection.in_atomic_block or not is_disk_full(error):
             raise
         disk.release(disk.file_bytes)
-        deletion()
+        return deletion()
 
 
 def vacuum(model: type[Model]) -> None:

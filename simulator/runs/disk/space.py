@@ -12,6 +12,9 @@ from simulator.runs.disk.reserve import Disk
 
 STATUS = 507
 FULL = Phrase(N_("The server is out of disk space. Delete runs or recordings that you no longer need, or ask the administrator."))
+UNWRITABLE = Phrase(N_("The server is out of disk space. Ask the administrator to free some."))
+"""After a failed write, which may have been a deletion."""
+
 STOPPED = Phrase(N_("Stopped because the server is out of disk space. The results so far are kept. Free some space, then start it again."))
 
 SMALL_WRITE_BYTES = 64 * 1024

@@ -221,7 +221,7 @@ class ScenarioAdmin(admin.ModelAdmin):
         return render(request, "admin_import.html", context)
 
 
-class LookedAt(admin.ModelAdmin):
+class LookedAt(work_actions.DeletesWithReserve):
     """Read-only, with a link to its page; its own page here says what its list does, and `more`."""
 
     address = ""

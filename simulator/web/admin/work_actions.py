@@ -1,18 +1,29 @@
 """Admin actions that cancel and delete runs, comparisons, hunts and experiments."""
 
 from collections.abc import Iterable
+from functools import partial
 
 from django.contrib import admin
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
+from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Comparison, Experiment, Hunt, Owned, Recording, Run, Scenario
 from simulator.web.admin.lists import titled
 
 Work = Run | Comparison | Hunt | Experiment
+
+
+class DeletesWithReserve(admin.ModelAdmin):
+    """Retries the whole request on a full disk. Django runs it in a transaction, inside which a deletion cannot be retried."""
+
+    def delete_view(self, request: HttpRequest, object_id: str, extra_context: dict[str, object] | None = None) -> HttpResponse:
+        """Confirm or perform the deletion of one object."""
+        return with_reserve(partial(super().delete_view, request, object_id, extra_context))
 
 
 def stop(item: Work, who: Who) -> bool:
