@@ -35,7 +35,7 @@ def tell(fake: FakeStage, run: dict, **changes) -> None:
 
 def test_a_queued_branch_is_awaited_and_says_when_it_is_queued_again(page, queued):
     fake, run = queued
-    page.clock.fast_forward(45_000)
+    page.clock.fast_forward(21_000)
     expect(page.locator(".transport-waiting")).to_have_text(QUEUED)
     tell(fake, run, state="running")
     expect(page.locator(".transport-waiting")).to_have_text("branching…")

@@ -64,6 +64,15 @@ def delete(visitor: Visitor, run: dict) -> None:
     visitor.send(f"/api/runs/{run['id']}/", b"", "application/json", "DELETE")
 
 
+def health(visitor: Visitor) -> dict | None:
+    """None for an error status, which a probe's timeout also causes on a busy machine."""
+    try:
+        return visitor.json("/healthz")
+    except HTTPError as error:
+        error.close()
+        return None
+
+
 def assert_stopped(visitor: Visitor, run: dict) -> None:
     found = ended(visitor, run)
     assert (found["state"], "out of disk space" in found["error"]) == ("failed", True), found["error"]
@@ -73,7 +82,7 @@ def assert_stopped(visitor: Visitor, run: dict) -> None:
 def assert_refuses_work_but_serves_pages(visitor: Visitor) -> None:
     status, body = failure(visitor.post, "/api/runs/", SMALL)
     assert (status, "out of disk space" in body["error"]) == (507, True)
-    assert visitor.json("/healthz") == {"database": True, "broker": True, "worker": True, "disk": False}
+    assert wait_until(lambda: health(visitor), every_s=0.5) == {"database": True, "broker": True, "worker": True, "disk": False}
     assert failure(visitor.get, "/healthz?part=disk") == (503, {"disk": False})
     assert Visitor(visitor.stack).get("/runs/")
 

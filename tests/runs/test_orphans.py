@@ -2,9 +2,10 @@
 
 import os
 import signal
+import sqlite3
 import subprocess
 import sys
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 
 import pytest
@@ -100,6 +101,14 @@ def responds(stack):
         return Visitor(stack)
 
 
+def stop_outside_a_write(stack, pid):
+    """If it kept SQLite's write lock, its parent would wait for that before it noticed anything."""
+    with closing(sqlite3.connect(stack.var / "db.sqlite3", timeout=STOP_S, isolation_level=None)) as database:
+        database.execute("BEGIN IMMEDIATE")
+        os.kill(pid, signal.SIGSTOP)
+        wait_until(lambda: "\nState:\tT" in (procfs() / f"{pid}/status").read_text(), what="the job to stop")
+
+
 @pytest.mark.parametrize("modules", [NO_PRCTL, MACOS], ids=["forked", "spawned"])
 def test_sigkill_of_a_deployed_worker(own, modules):
     own.start()
@@ -112,7 +121,7 @@ def test_sigkill_of_a_deployed_worker(own, modules):
             os.kill(running(worker.pid, "distviz.compiler")[0], signal.SIGSTOP)
             start_long_run(own)
             (job,) = (pid for parent in children(worker.pid) for pid in children(parent))
-            os.kill(job, signal.SIGSTOP)  # like compiled code, it now runs no Python signal handler
+            stop_outside_a_write(own, job)  # like compiled code, it now runs no Python signal handler
             everybody = descendants(worker.pid, f"DEPLOYED={own.var}")
         finally:
             worker.kill()

@@ -14,7 +14,7 @@ from simulator.runs import kernel_cache, warm
 from tests.runs.test_experiments import DOCUMENT, WANTED
 from tests.runs.test_kills import FINAL, MEASURED
 from tests.runs.test_orphans import running
-from tests.stack import Stack, Visitor, alive, wait_until
+from tests.stack import COMPILE_S, Stack, Visitor, alive, wait_until
 
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
@@ -58,5 +58,5 @@ def visitor(tmp_path_factory):
 )
 def test_work_finishes(visitor, path, body):
     address = f"{path}{visitor.post(path, body)['id']}/"
-    wait_until(lambda: visitor.json(address)["state"] in FINAL, what=address, every_s=0.5)
+    wait_until(lambda: visitor.json(address)["state"] in FINAL, COMPILE_S, what=address, every_s=0.5)
     assert visitor.json(address)["state"] == "done"

@@ -3,12 +3,15 @@
 import json
 import os
 import signal
+import sqlite3
+from contextlib import closing
 from itertools import count
 from pathlib import Path
 
 import pytest
 from django.core.management import call_command
 
+from simulator.runs.runs import long_runs
 from tests.runs.jobs.watching import WEB_MB, Peaks, ended, impatient, response, small_run_finishes
 from tests.stack import Stack, Visitor, alive, children, wait_until
 
@@ -68,6 +71,12 @@ def name_of(pid):
         return ""
 
 
+def waiting_for_a_slot(stack):
+    """How many runs do. REST does not tell them from those that gave way to a new run."""
+    with closing(sqlite3.connect(f"file:{stack.var}/db.sqlite3?mode=ro", uri=True)) as database:
+        return database.execute("SELECT COUNT(*) FROM runs_run WHERE state = 'queued' AND runner = ?", [long_runs.MARK]).fetchone()[0]
+
+
 def segments_before_the_fault(run, clients):
     """The 100th number is issued one network delay after this time."""
     return (100 // clients - 1) * 50_000_000 // run["window_ns"]
@@ -105,7 +114,8 @@ def test_long_runs_queue_without_blocking_short_run(own):
     paths = [start(greedy, HANGS) for _ in range(2)]
     assert small_run_finishes(other)
     assert greedy.json(first)["state"] == "running" and alive(holder)
-    wait_until(lambda: all((run := greedy.json(path))["state"] == "queued" and run["segments"] for path in paths))
+    wait_until(lambda: waiting_for_a_slot(own) == len(paths) or not small_run_finishes(other))  # a queued task ends a long turn sooner
+    assert all((run := greedy.json(path))["state"] == "queued" and run["segments"] for path in paths)
     greedy.post(f"{first}cancel/", {})
     wait_until(lambda: not alive(holder))
     wait_until(lambda: greedy.json(paths[0])["state"] == "running", what="the oldest waiting run to get the slot")
