@@ -2,13 +2,14 @@
 
 import json
 import shutil
+import sqlite3
 import subprocess
-from contextlib import suppress
+from contextlib import closing, suppress
 from urllib.error import HTTPError
 
 import pytest
 
-from simulator.runs.disk.reserve import MB
+from simulator.runs.disk.reserve import MB, disk_of, size_of
 from tests.stack import Stack, Visitor, wait_until
 
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
@@ -89,7 +90,7 @@ def assert_refuses_work_but_serves_pages(visitor: Visitor) -> None:
 
 def test_a_full_disk_is_named_and_deleting_makes_room(own, small_disk):
     visitor = Visitor(own)
-    worker = own.pids()["worker"]
+    worker, database = own.pids()["worker"], str(own.var / "db.sqlite3")
     (small_disk / "filler").write_bytes(bytes(shutil.disk_usage(small_disk).free - 3 * MB))
 
     leader, follower = visitor.post("/api/runs/", ENDLESS), visitor.post("/api/runs/", ENDLESS)  # they fill the rest
@@ -107,7 +108,11 @@ def test_a_full_disk_is_named_and_deleting_makes_room(own, small_disk):
     assert own.pids()["worker"] == worker
     assert not own.said("Traceback")
 
+    (small_disk / "filler").unlink()  # each filling took half of what was left of the reserve file
+    wait_until(lambda: size_of(f"{database}-reserve") == disk_of(database).file_bytes, what="the restored reserve", every_s=0.2)
     own.stop()
+    with closing(sqlite3.connect(database)) as last:  # closing deletes the WAL, whose space a stop may or may not keep
+        last.execute("PRAGMA wal_checkpoint")
     fill(small_disk)
     own.start()
     delete(visitor, small)
