@@ -17,7 +17,8 @@ UNWRITABLE = Phrase(N_("The server is out of disk space. Ask the administrator t
 
 STOPPED = Phrase(N_("Stopped because the server is out of disk space. The results so far are kept. Free some space, then start it again."))
 
-SMALL_WRITE_BYTES = 64 * 1024
+SMALL_WRITE_BYTES = 128 * 1024
+"""Deleting a small run wrote 88 kB to the WAL, whose index takes another 32 kB."""
 
 WAIT_S = 10
 """How long running work waits for space. An upload's temporary file or a backup may take it only for a moment."""
