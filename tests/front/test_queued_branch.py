@@ -54,6 +54,17 @@ def test_the_wait_is_readable_on_a_phone(page, queued):
     assert note.evaluate("(note) => note.clientWidth >= note.scrollWidth && note.clientWidth > 100")
 
 
+@pytest.mark.parametrize("width", [1280, 1440])
+def test_the_progress_leaves_room_for_the_title_and_the_branch(page, queued, width):
+    fake, run = queued
+    page.set_viewport_size({"width": width, "height": 900})
+    fake.send(fake.sockets[-1], run["id"], 2)
+    tell(fake, run, segments=3, progress_ns=3 * S)
+    expect(page.locator(".branch-chip")).to_contain_text("Crash server-3")
+    head, title, back, tabs = (page.locator(part).bounding_box() for part in (".stage-head", "h1", ".branch-chip .button", ".tabs"))
+    assert head["height"] < 60 and title["width"] > 150 and back["x"] + back["width"] < tabs["x"]
+
+
 def test_a_branch_without_workers_is_given_up(page, queued):
     tell(*queued, unattended=True)
     expect(page.locator(".transport-waiting")).to_have_text("branching…")
