@@ -150,6 +150,14 @@ def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
 
 
 @pytest.mark.proof
+def test_a_refusal_without_a_field_comes_into_view_on_a_phone(shown):
+    page, _asked = form(shown, {"/api/runs/": (429, {"error": "Too many requests.", "field": ""})})
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.locator("form.setup-sheet").evaluate("(form) => form.requestSubmit()")  # as the button above the form does
+    expect(page.get_by_role("alert")).to_be_in_viewport()
+
+
+@pytest.mark.proof
 def test_a_refusal_of_the_server_stands_at_its_field_until_that_is_changed(shown):
     sentence = "The total number of servers is limited to 1,000."
     page, _asked = form(shown, {"/api/runs/": (400, {"error": sentence, "field": "config.servers"})})
@@ -249,6 +257,16 @@ def test_a_log_is_looked_at_mapped_and_imported(shown):
     page.wait_for_url("**/recordings/abc/")
     assert [path for _method, path, _body in asked][-1] == "/api/recordings/"
     assert b'"demand":"size","demand_factor":0.02' in asked[-1][2] and b"My log" in asked[-1][2]
+
+
+@pytest.mark.proof
+def test_a_refused_import_is_seen_on_a_phone(shown):
+    answers = {"/api/recordings/preview/": (200, PREVIEW), "/api/recordings/": (429, {"error": "Too many requests.", "field": ""})}
+    page, _asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[]), answers)
+    page.set_viewport_size({"width": 390, "height": 600})
+    page.get_by_label("Choose a file").set_input_files({"name": "log.csv", "mimeType": "text/csv", "buffer": b"when,size\n1,44\n"})
+    page.get_by_role("button", name="Import", exact=True).click()
+    expect(page.get_by_role("alert")).to_be_in_viewport()
 
 
 @pytest.mark.proof

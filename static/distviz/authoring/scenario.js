@@ -4,7 +4,7 @@ import { effect, html, render, useEffect } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
 import { same } from "../lib/schema.js";
 import { t } from "../lib/text.js";
-import { Busy } from "../controls/progress_button.js";
+import { Busy, Refusal } from "../controls/progress_button.js";
 import { useAttempt } from "../controls/submit.js";
 import { drawSketches } from "../gallery/thumbnail.js";
 import { formOf } from "../setup/adapters.js";
@@ -59,7 +59,7 @@ function Editor({ data, form, formElement }) {
     <${BeatsEditor} form=${form} system=${system} schedule=${schedule} lanes=${data.lanes} />
     <${ScenarioFields} form=${form} system=${system} scenario=${card} />
     ${editable && html`<div class="setup-bar">
-      ${tools.refusal && html`<p class="note error" role="alert">${tools.refusal}</p>`}
+      <${Refusal} text=${tools.refusal} />
       <${StoryWarning} form=${form} />
       <${Busy} task=${tools.task} />
       <div class="setup-do"><div class="row">

@@ -42,3 +42,10 @@ export function Busy({ task }) {
     <button type="button" class="button small" onClick=${task.cancel}>${t("Cancel")}</button>
   </div>`;
 }
+
+/** Why the work failed. It scrolls into view, because the button that started the work may be far from it. */
+export function Refusal({ text }) {
+  const note = useRef(null);
+  useEffect(() => void note.current?.scrollIntoView({ block: "nearest" }), [text]);
+  return text && html`<p class="note error" role="alert" ref=${note}>${text}</p>`;
+}

@@ -7,7 +7,7 @@ import { ask, keyOf } from "../lib/rest.js";
 import { problems, same } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
-import { Busy } from "../controls/progress_button.js";
+import { Busy, Refusal } from "../controls/progress_button.js";
 import { FRAME, frameProblems, whole } from "../setup/scenario_document.js";
 import { Axis } from "./axis_editor.js";
 import { AXES_AT_MOST, axisProblems, fieldTitle, fieldsOf, isLoad, loadField, mainChoice, newAxis, valuesOf, withOwnLoad } from "./axes.js";
@@ -60,7 +60,7 @@ function NewExperiment({ data, form }) {
       </section>
     </div>
     <div class="setup-bar">
-      ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
+      <${Refusal} text=${refusal} />
       <${Busy} task=${task} />
       <div class="setup-do">
         <button type="submit" class="button primary" disabled=${!who.may_create || Boolean(task)}>${icon("play")}${kind === "sizing" ? FIND[soughtBy(form.document.value.sizing)]() : t("Start the experiment")}</button>

@@ -4,7 +4,7 @@ import { html, render, useMemo, useState } from "../lib/html.js";
 import { number } from "../lib/format.js";
 import { upload } from "../lib/rest.js";
 import { t } from "../lib/text.js";
-import { Busy, useTask } from "../controls/progress_button.js";
+import { Busy, Refusal, useTask } from "../controls/progress_button.js";
 import { useDrop } from "../controls/file_drop.js";
 import { VerdictCard } from "../results/report.js";
 import { History } from "./history.js";
@@ -42,7 +42,7 @@ function Judge({ data }) {
   };
   return html`<div class="stack">
     <${Drop} choose=${choose} file=${file} may=${data.who.may_create} small=${judged !== null} />
-    ${wrong && html`<p class="note error" role="alert">${wrong}</p>`}
+    <${Refusal} text=${wrong} />
     <${Busy} task=${task} />
     ${judged && html`<${Judged} key=${file.name + file.lastModified + JSON.stringify(said)} ...${judged} said=${said} say=${(told) => choose(file, told)} />`}
   </div>`;

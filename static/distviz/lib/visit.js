@@ -43,6 +43,7 @@ export async function show(answer) {
   document.title = page.title;
   document.body.replaceWith(document.adoptNode(page.body));
   for (const [href, link] of before) if (!wanted.has(href)) link.remove();
+  window.scrollTo({ top: 0, behavior: "instant" }); // if a run was refused, the reason is at the top
   document.dispatchEvent(new CustomEvent("distviz:shown"));
   start();
   document.querySelector("main").focus({ preventScroll: true });

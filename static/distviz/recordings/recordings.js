@@ -4,7 +4,7 @@ import { html, render, useMemo, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, span, three } from "../lib/format.js";
 import { ago } from "../controls/relative_time.js";
-import { Busy, useTask } from "../controls/progress_button.js";
+import { Busy, Refusal, useTask } from "../controls/progress_button.js";
 import { useDrop } from "../controls/file_drop.js";
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
@@ -54,7 +54,7 @@ function Import({ data }) {
   return html`<div class="stack">
     <${Drop} choose=${choose} files=${files} busy=${busy} may=${data.who.may_create} most=${data.upload_bytes_at_most}
       next=${log && config ? t("Choose another file") : log ? t("Add a proxy configuration") : t("Add a log")} />
-    ${wrong && !atField && html`<p class="note error" role="alert">${wrong.message}</p>`}
+    ${wrong && !atField && html`<${Refusal} text=${wrong.message} />`}
     <${Busy} task=${task} />
     ${data.who.may_create && !files.length && html`<${TraceFields} facts=${state.facts} wrong=${wrong} />`}
     ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{

@@ -5,7 +5,7 @@ import { t } from "../lib/text.js";
 import { ask } from "../lib/rest.js";
 import { changes, choiceTitle, chosen, complete, effective, problems, said, same, union, unwrap } from "../lib/schema.js";
 import { useAttempt } from "../controls/submit.js";
-import { Busy } from "../controls/progress_button.js";
+import { Busy, Refusal } from "../controls/progress_button.js";
 import { Field } from "../controls/fields.js";
 import { Options } from "./schema_form.js";
 import { FormState } from "./form_state.js";
@@ -86,7 +86,7 @@ function NewComparison({ data, form }) {
       ${lanes.length < data.lanes_at_most && html`<div class="add-lane"><button type="button" class="button" onClick=${add}>${icon("plus")}${t("Add a lane")}</button></div>`}
     </div>
     <div class="form-foot">
-      ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
+      <${Refusal} text=${refusal} />
       <${Busy} task=${task} />
       <div class="row"><button type="submit" class="button primary" disabled=${!who.may_create || Boolean(task)}>${icon("play")}${t("Start the comparison")}</button>
         ${!who.may_create && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname + window.location.search)}">${t("Sign in to start a comparison")}</a>`}

@@ -6,7 +6,7 @@ import { ask, askSure } from "../lib/rest.js";
 import { same } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
-import { Busy } from "../controls/progress_button.js";
+import { Busy, Refusal } from "../controls/progress_button.js";
 import { Changes } from "./changes.js";
 import { documentProblems, inOrder, ownStory, whole } from "./scenario_document.js";
 import { download, readJson } from "../controls/file_transfer.js";
@@ -70,7 +70,7 @@ function Setup({ data, form }) {
     <${ScenarioFields} form=${form} system=${system} scenario=${data.scenario} />
     <div class="setup-bar">
       ${system.kernel === "traffic" && html`<${SetupWarnings} form=${form} initial=${data.scenario.warnings} url=${data.urls.check} />`}
-      ${tools.refusal && html`<p class="note error" role="alert">${tools.refusal}</p>`}
+      <${Refusal} text=${tools.refusal} />
       <${Busy} task=${tools.task} />
       <div class="setup-do"><${Buttons} ...${{ data, form, does, tools }} save=${() => setSaving(true)} />
         <${formOf(system).Load} config=${form.get("config")} recordings=${form.recordings} /></div>
