@@ -38,8 +38,10 @@ function Promises({ desk, lane, index }) {
   const all = standing(lane, desk.system);
   const count = (state) => all.filter((one) => one.state === state).length;
   const words = [[count("held"), "held"], [count("reached"), "reached"], [count("open"), "open"]].filter(([number_]) => number_ > 0).map(([number_, state]) => tally(number_, state));
+  const counts = words.join(t(", "));
+  const summary = lane.run.state === "done" ? t("Over the whole run: {counts}", { counts }) : t("In the part simulated so far: {counts}", { counts });
   return html`${count("broken") > 0 && html`<${Properties} ...${shared} only=${["broken"]} />`}
-    ${words.length > 0 && html`<details class="promises-rest"><summary>${t("Over the whole run: {counts}", { counts: words.join(t(", ")) })}</summary><${Properties} ...${shared} only=${["held", "reached", "open"]} /></details>`}`;
+    ${words.length > 0 && html`<details class="promises-rest"><summary>${summary}</summary><${Properties} ...${shared} only=${["held", "reached", "open"]} /></details>`}`;
 }
 
 function tally(count, state) {

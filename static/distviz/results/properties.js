@@ -3,7 +3,6 @@
 import { moment } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { isGoing } from "../stage/run_progress.js";
 import { say } from "../inspector/values.js";
 
 /** [{key, always, sentence, state: "held" | "broken" | "reached" | "open", at_ns, breach}] for a lane's run, from its
@@ -32,11 +31,11 @@ function applies(when, config) {
  *  `only`: the states that are shown. */
 export function Properties({ lane, system, open, seek, only = ["broken", "held", "reached", "open"] }) {
   lane.store.revision.value; // a promise may be broken in the next Segment
-  const going = isGoing(lane.run);
+  const partial = lane.run.state !== "done";
   const shown = violationsFirst(standing(lane, system).filter(({ state }) => only.includes(state)));
   return html`<ul class="promises">${shown.map((one) => html`<li key=${one.key} class=${`promise ${one.state}`}>
     <span class="promise-sign" aria-hidden="true"></span>
-    <div><p><b>${stateWords(one, going, lane.run.duration_ns)}</b> ${one.sentence}</p>
+    <div><p><b>${stateWords(one, partial, lane.run.duration_ns)}</b> ${one.sentence}</p>
       ${one.breach && html`<p class="promise-how">${say(one.breach.template, one.breach.values)}
         ${open && html` <button type="button" class="link-button" onClick=${() => open(one.breach)}>${t("Jump there and explain")}</button>`}</p>`}
       ${one.state === "reached" && seek && html`<p class="promise-how"><button type="button" class="link-button" onClick=${() => seek(one.at_ns)}>${t("Jump to this time")}</button></p>`}</div></li>`)}</ul>`;
@@ -48,9 +47,9 @@ function violationsFirst(properties) {
   return [...violated, ...properties.filter(({ state }) => state !== "broken")];
 }
 
-function stateWords({ state, at_ns, always }, going, duration_ns) {
+function stateWords({ state, at_ns, always }, partial, duration_ns) {
   if (state === "broken") return t("Violated at {time}:", { time: moment(at_ns, duration_ns) });
   if (state === "reached") return t("Reached at {time}:", { time: moment(at_ns, duration_ns) });
-  if (always) return going ? t("Holds so far:") : t("Holds:");
-  return going ? t("Not reached yet:") : t("Not reached:");
+  if (always) return partial ? t("Holds so far:") : t("Holds:");
+  return partial ? t("Not reached yet:") : t("Not reached:");
 }
