@@ -80,6 +80,15 @@ def test_first_segments_come_first_and_effects_last(broker, parent):
     assert all(run.state == "done" and run.summary["change"] for run in parent.branches.all())
 
 
+def test_a_branch_of_an_unfinished_run_does_not_give_way_before_its_action(broker, who):
+    unfinished = service.create_run(SHORT, who, visibility="public")
+    broker.tasks.clear()
+    run = branch(unfinished, 0, at_ns := 3 * unfinished.window_ns)
+    broker.elsewhere = 1
+    broker.step()
+    assert (run.first_segment, now(run).state, now(run).progress_ns) == (0, "queued", at_ns + 2 * run.window_ns)
+
+
 def test_followers_are_queued_with_their_leader_and_finish_with_it(broker, parent):
     leader = branch(parent, 0)
     broker.elsewhere = 1

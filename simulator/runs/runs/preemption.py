@@ -14,19 +14,23 @@ from simulator.runs.models import Run
 from simulator.runs.scheduling import task_queue
 
 FIRST_BATCHES = 2
-"""The first segment is stored alone. The next batch lets the viewer see what the action did."""
+"""The first has the segment that the viewer waits for. The next lets the viewer see what the action did."""
 
 
 class Turn:
     """One task's turn at a run. Only a worker's job gives way: elsewhere nothing would take the run up again."""
 
     def __init__(self, run: Run, may_give_way: bool) -> None:
-        self._in_first_phase = run.segment_count == run.first_segment
+        self._awaited = max(run.first_segment, (run.branch_at_ns or 0) // run.window_ns)  # an unfinished parent lacks some of the past
+        self._in_first_phase = run.segment_count <= self._awaited
+        self._batches_of_past = 0
         self._until = time.monotonic() + SHORT_S if may_give_way and child.inside() else 0.0
 
-    def ends_after(self, batches: int) -> bool:
-        """Whether to give way before the other segments, now that this task has stored so many batches."""
-        if not self._in_first_phase or batches < FIRST_BATCHES:
+    def ends_after(self, batches: int, segments: int) -> bool:
+        """Whether to give way before the other segments, now that this task has stored `batches` and the run has `segments`."""
+        if segments <= self._awaited:
+            self._batches_of_past = batches
+        if not self._in_first_phase or batches - self._batches_of_past < FIRST_BATCHES:
             return False
         self._in_first_phase = False
         return self._others_lack_segments()

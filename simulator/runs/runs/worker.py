@@ -146,7 +146,7 @@ def _computed(run: Run, store: "Store") -> Callable[[], None]:
         for segment in playing.segments(store.count, store.lived):
             store.add(segment)
             _check_limits(run, store, playing, until)
-            if playing.now_ns < run.duration_ns and turn.ends_after(store.batches):
+            if playing.now_ns < run.duration_ns and turn.ends_after(store.batches, store.count):
                 store.flush()
                 return partial(preempt, run, OTHER_SEGMENTS)
         store.flush()
