@@ -43,7 +43,7 @@ class OptionsByPath(dict[str, object]):
         return self.get(path, absent) is not absent
 
     def get(self, path: object, default: object = None, /) -> object:
-        """The value at `path`, or `default` if there is no such option or its group is turned off, as in earlier releases."""
+        """The value at `path`, or `default` if there is no such option or its whole group is None, as in earlier releases."""
         if not isinstance(path, str):
             return default
         try:

@@ -15,7 +15,7 @@ FULL = Phrase(N_("The server is out of disk space. Delete runs or recordings tha
 UNWRITABLE = Phrase(N_("The server is out of disk space. Ask the administrator to free some."))
 """After a failed write, which may have been a deletion."""
 
-STOPPED = Phrase(N_("Stopped because the server is out of disk space. The results so far are kept. Free some space, then start it again."))
+STOPPED = Phrase(N_("Stopped because the server is out of disk space. What was computed is kept. Free some space, then start it again."))
 
 SMALL_WRITE_BYTES = 128 * 1024
 """Deleting a small run wrote 88 kB to the WAL, whose index takes another 32 kB."""
