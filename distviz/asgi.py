@@ -15,7 +15,8 @@ pages = get_asgi_application()  # before anything that needs models
 
 from django.conf import settings  # noqa: E402
 
-from simulator.engine import compiled, system  # noqa: E402
+from simulator.engine import system
+from simulator.engine.runtime import compiled  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
 from simulator.web.full_disk import FullDisk  # noqa: E402

@@ -52,7 +52,7 @@ def _warm(**_):
     import django
 
     django.setup()
-    from simulator.engine import compiled
+    from simulator.engine.runtime import compiled
     from simulator.runs import warm
     from simulator.scenarios.play import GARBAGE_AFTER
 

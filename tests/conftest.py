@@ -7,7 +7,7 @@ import pytest
 from django.utils import translation
 from playwright.sync_api import expect
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from tests import computed_runs
 from tests.stack import Stack
 from tests.tools import chromium

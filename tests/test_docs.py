@@ -38,8 +38,8 @@ from simulator.scenarios.challenges.grading import validate_solution
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
-from simulator.systems.architecture.diagram import Drawn
-from simulator.systems.architecture.steps import Step
+from simulator.systems.architecture.options.diagram import Drawn
+from simulator.systems.architecture.options.steps import Step
 from simulator.web.accounts.models import Scope, Token
 from simulator.web.api.docs import document as openapi
 from tests.builtin_rows import load_builtin

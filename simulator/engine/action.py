@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, field
 
-from simulator.engine.recorded_words import sentence
+from simulator.engine.tracing.recorded_words import sentence
 from simulator.engine.words import N_
 
 

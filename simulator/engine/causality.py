@@ -13,7 +13,7 @@ from typing import NamedTuple
 from simulator.engine.chronicle import Chronicle, Event
 from simulator.engine.clock import S
 from simulator.engine.news import told_news, told_request, words
-from simulator.engine.narration import narrate
+from simulator.engine.tracing.narration import narrate
 from simulator.engine.why import Why
 from simulator.engine.words import N_
 

@@ -9,7 +9,7 @@ from array import array
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from simulator.engine.field_diff import edited
+from simulator.engine.tracing.field_diff import edited
 from simulator.engine.rows import ACTION, CANCELLED, DELIVERED, ENGINE, IN_FLIGHT, MESSAGE, OUTSIDE, START, TIMER
 
 UNKNOWN = 255

@@ -21,7 +21,7 @@ drop, duplicate, delay, deliver   One message in flight is lost, sent twice, tak
 from simulator.engine.action import Action, ActionRefused, ActionSpec, Param, check_params
 from simulator.engine.clock import MS
 from simulator.engine.network import Link
-from simulator.engine.recorded_words import sentence
+from simulator.engine.tracing.recorded_words import sentence
 from simulator.engine.rows import DROPPED, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE
 from simulator.engine.timers import change_clock
 from simulator.engine.words import N_

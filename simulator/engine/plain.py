@@ -4,7 +4,7 @@ from dataclasses import fields, is_dataclass
 from enum import Enum
 
 from simulator.engine.log import Log
-from simulator.engine.recordable import recordable
+from simulator.engine.custom.recordable import recordable
 
 ATOMS = (str, int, float, bool, type(None))
 SCALARS = frozenset(ATOMS)

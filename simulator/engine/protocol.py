@@ -3,17 +3,18 @@
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.agenda import Interrupted
 from simulator.engine.faults import perform, specs
-from simulator.engine.actor_probe import ActorProbe
-from simulator.engine.checked_cluster import CheckedCluster
-from simulator.engine.checked_declarations import check_messages, check_unchecked_nodes, check_watches, name_fields, with_distinct_keys
-from simulator.engine.checked_telling import tolerant_lines
+from simulator.engine.metrics.actor_probe import ActorProbe
+from simulator.engine.custom.checked_cluster import CheckedCluster
+from simulator.engine.custom.checked_declarations import check_messages, check_unchecked_nodes, check_watches, name_fields, with_distinct_keys
+from simulator.engine.custom.checked_telling import tolerant_lines
 from simulator.engine.cluster import Cluster
-from simulator.engine.failure import located
-from simulator.engine.fast_json import fast_lines
-from simulator.engine.garbage import break_cycles
-from simulator.engine.guided_nemesis import nemesis_for
+from simulator.engine.runtime.failure import located
+from simulator.engine.tracing.fast_json import fast_lines
+from simulator.engine.runtime.garbage import break_cycles
+from simulator.engine.fault_search.guided_nemesis import nemesis_for
 from simulator.engine.recording import Recording
-from simulator.engine import script_systems, span
+from simulator.engine.custom import script_systems
+from simulator.engine.metrics import span
 from simulator.engine.system import System, system_named
 from simulator.engine.telling import picture, wiring
 from simulator.engine.trace import Trace, lines

@@ -7,8 +7,8 @@ from operator import add, itemgetter
 
 from simulator.engine.clock import MS, NEVER
 from simulator.engine.cluster import BURST
-from simulator.engine.field_diff import WHOLE, to_json, tolerant_edit
-from simulator.engine.gauge_log import GaugeLog
+from simulator.engine.tracing.field_diff import WHOLE, to_json, tolerant_edit
+from simulator.engine.tracing.gauge_log import GaugeLog
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, FATE, FATES, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE, TIMER, WAITING
 from simulator.engine.totals import percentile_ms

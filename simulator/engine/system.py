@@ -9,7 +9,7 @@ from simulator.engine.action import ActionSpec
 from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.keyword_aliases import with_aliases
 from simulator.engine.measure import Measure
-from simulator.engine.hot_reload import target_registry
+from simulator.engine.custom.hot_reload import target_registry
 from simulator.engine.preset import Preset
 
 _systems: dict[str, "System"] = {}
@@ -63,7 +63,7 @@ class System:
     messages:   the classes of its messages; timers: the names of its timers.
     properties: what must always and must sometimes be so (engine/properties.py).
     twins:      what Config.faulty can be beside "none": its key and a sentence that says which rule is missing.
-    story:      in which words "Why?" tells of its messages, timers and Actions (engine/narration.py); {}: which fields changed.
+    story:      in which words "Why?" tells of its messages, timers and Actions (engine/tracing/narration.py); {}: which fields changed.
     times:      the fields, of messages, nodes and what they hold, that hold times in ns though no _ns ends their names.
     hue:        the fields, of messages and nodes, that hold a ballot or a term.
     status:     the fields of nodes that say in a word what a node is doing ("leader"); its card shows the first that holds a text.
@@ -91,10 +91,10 @@ class System:
     disturbed:  disturbed(cluster), called before an Action is done: what the system reckons instead of sending is brought up to date.
     timed:      the operations whose latency counts, where clients do others that take as long as they want; (): all.
     sample:     how many messages and timers a Segment holds at most, where fewer than usual will do (engine/recording.py); 0: as usual.
-    check_nodes: whether the fields of a node are checked after every event (engine/checked_cluster.py). Built-in systems turn it
+    check_nodes: whether the fields of a node are checked after every event (engine/custom/checked_cluster.py). Built-in systems turn it
                 off for speed and leave that to their tests; their nodes cannot have a field called `state`.
     plain_values: whether no field or note ever holds an Enum, NaN or infinity, and no handler deletes a field. The trace is then
-                recorded and hashed faster (engine/fast_json.py).
+                recorded and hashed faster (engine/tracing/fast_json.py).
     named_nodes: whether the ids of its nodes are free names instead of <role>-<n>. It cannot have `joins` then.
     replays_program: whether a run replays the recording of a user's program, which fixes its options, seed and actions.
     cache:      what the kernel works out once for all runs.

@@ -10,15 +10,15 @@ from collections import Counter
 from itertools import compress
 from operator import is_not
 
-from simulator.engine.checked_calls import NOT_A_BREACH, NodeError
-from simulator.engine.display_log import DisplayLog
-from simulator.engine.field_diff import EDITORS, WHOLE, edit
-from simulator.engine.failure import note_property
+from simulator.engine.custom.checked_calls import NOT_A_BREACH, NodeError
+from simulator.engine.tracing.display_log import DisplayLog
+from simulator.engine.tracing.field_diff import EDITORS, WHOLE, edit
+from simulator.engine.runtime.failure import note_property
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.properties import Property
-from simulator.engine.recordable import recordable
+from simulator.engine.custom.recordable import recordable
 from simulator.engine.rows import FATE, IN_FLIGHT, KIND, MESSAGE, SIZE, WAITING, WHAT
-from simulator.engine.usual_changes import UsualChanges, usual_changes
+from simulator.engine.tracing.usual_changes import UsualChanges, usual_changes
 
 IS_MESSAGE = bytes(what == MESSAGE for what in range(256))
 """For each `what` of a row, whether it is a message."""

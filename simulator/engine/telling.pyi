@@ -6,9 +6,9 @@ from typing import Any, Literal, NotRequired, TypedDict
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
-from simulator.engine.display_log import DisplayLog
 from simulator.engine.properties import Property
 from simulator.engine.trace import Trace
+from simulator.engine.tracing.display_log import DisplayLog
 
 IS_MESSAGE: bytes
 OPERATIONS: tuple[str]

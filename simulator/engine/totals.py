@@ -3,7 +3,7 @@
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, S
 from simulator.engine.measure import Measure
-from simulator.engine.percentiles import PERCENTILES
+from simulator.engine.metrics.percentiles import PERCENTILES
 from simulator.engine.words import N_
 
 MEASURES = (

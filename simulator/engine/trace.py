@@ -10,7 +10,7 @@ from collections import defaultdict
 from hashlib import sha256
 
 from simulator.engine.plain import plain
-from simulator.engine.recorded_words import TABLES_WITH_SENTENCES, as_recorded
+from simulator.engine.tracing.recorded_words import TABLES_WITH_SENTENCES, as_recorded
 
 _spelled = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False, check_circular=False, default=plain).encode
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from simulator.engine.timeline import Backlog
+from simulator.engine.metrics.timeline import Backlog
 
 LONG_PER_SLOT = 10
 """Queued requests for each slot of a server. Over all servers, half as many are a long queue."""

@@ -4,7 +4,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import cast
 
-from simulator.engine.garbage import rare_collections
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.programs.recorded_run import RecordedRun
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.scenarios import play

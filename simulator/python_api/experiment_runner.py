@@ -14,7 +14,7 @@ from uuid import UUID, uuid4
 
 from pydantic import JsonValue
 
-from simulator.engine.deferred_compilation import deferring
+from simulator.engine.runtime.deferred_compilation import deferring
 from simulator.python_api.pool import Pool, Progress
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing

@@ -15,7 +15,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext, supp
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, NamedTuple, TypeVarTuple
 
-from simulator.engine.deferred_compilation import current_budget
+from simulator.engine.runtime.deferred_compilation import current_budget
 from simulator.standalone.custom_systems import folder
 
 if TYPE_CHECKING:

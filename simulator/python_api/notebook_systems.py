@@ -9,7 +9,7 @@ from hashlib import sha256
 from types import CodeType, FunctionType
 
 from simulator.engine import ENGINE_VERSION
-from simulator.engine.script_systems import BUILT_IN, Definition, definitions
+from simulator.engine.custom.script_systems import BUILT_IN, Definition, definitions
 from simulator.engine.system import System, find_system
 from simulator.parts.plugins import SYSTEMS, plugins
 from simulator.python_api.errors import DistvizError

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Self, cast
 
 from simulator.engine.measure import compared
-from simulator.engine.timeline import Timeline
+from simulator.engine.metrics.timeline import Timeline
 from simulator.python_api import display, run_tables
 from simulator.python_api.arguments import ActionLike, Options, check_progress, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors

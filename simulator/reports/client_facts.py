@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from math import ceil, floor, log10
 
 from simulator.engine.clock import MS, S
-from simulator.engine.timeline import BURST_GAP_WINDOWS, Burst, Stall
+from simulator.engine.metrics.timeline import BURST_GAP_WINDOWS, Burst, Stall
 from simulator.engine.words import N_
 from simulator.judges.service import HANG_FACTOR
 from simulator.reports import quantities

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from math import isfinite
 
-from simulator.engine.percentiles import PERCENTILES
+from simulator.engine.metrics.percentiles import PERCENTILES
 from simulator.engine.words import N_
 from simulator.reports.model import Cell, Column, Value
 from simulator.reports.units import quantity

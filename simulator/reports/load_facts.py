@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from simulator.engine.clock import S
-from simulator.engine.timeline import Backlog, Queue
+from simulator.engine.metrics.timeline import Backlog, Queue
 from simulator.engine.words import N_
 from simulator.reports import quantities
 from simulator.reports.client_facts import SERIOUS

@@ -6,7 +6,7 @@ from itertools import pairwise
 from typing import Literal
 
 from simulator.engine.clock import S
-from simulator.engine.timeline import MAX_FAILURE_TIMES
+from simulator.engine.metrics.timeline import MAX_FAILURE_TIMES
 from simulator.engine.words import N_
 from simulator.reports.model import Chart, Column, Series
 from simulator.reports.result import Result

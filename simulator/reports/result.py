@@ -7,7 +7,7 @@ from typing import NamedTuple, TypedDict, cast
 
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
-from simulator.engine.timeline import Queue, Timeline
+from simulator.engine.metrics.timeline import Queue, Timeline
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase, restored
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from simulator.engine.timeline import Timeline
+from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.reports import assumptions, quantities
 from simulator.reports.client_facts import client_facts, has_client_fault, units

@@ -1,6 +1,6 @@
 """Runs in the database and in worker processes. `service` is the only door for the floor above."""
 
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.scenarios.mistake import Mistake, Phrase
 
 

@@ -3,7 +3,7 @@
 The keys of the cache cover the source code, Numba's version and the processor, so a stale entry does not count.
 """
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 
 LOAD_BALANCERS: tuple[dict[str, object], ...] = ({}, {"classes": [{"name": "a"}]}, {"fan_out": 2})
 """A config for each variant of the traffic kernel: lean, lean with request classes, and full."""
@@ -27,9 +27,9 @@ def _has_traffic_loops() -> bool:
 def _has_architecture_loop() -> bool:
     from simulator.systems.architecture.config import Config
     from simulator.systems.architecture.kernel.compilation import has_event_loop
-    from simulator.systems.architecture.program import Program
-    from simulator.systems.architecture.recorded import recorded
-    from simulator.systems.architecture.state import new_state
+    from simulator.systems.architecture.translation.program import Program
+    from simulator.systems.architecture.translation.recorded import recorded
+    from simulator.systems.architecture.translation.state import new_state
 
     config = Config.model_validate({})
     return has_event_loop(new_state(Program(config, 1), 1, 0, True, recorded(config, {})))

@@ -7,8 +7,8 @@ from contextlib import suppress
 
 import numpy as np
 
-from simulator.engine import compiled
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime import compiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
 from simulator.runs import kernel_cache

@@ -2,13 +2,14 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from simulator.engine import ENGINE_VERSION, standstill
+from simulator.engine import ENGINE_VERSION
+from simulator.engine.runtime import standstill
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.chronicle import Chronicle
-from simulator.engine.garbage import GARBAGE_AFTER as GARBAGE_AFTER, rare_collections
+from simulator.engine.runtime.garbage import GARBAGE_AFTER as GARBAGE_AFTER, rare_collections
 from simulator.engine.rows import FATES, IN_FLIGHT, OUTSIDE, WAITING
 from simulator.engine.simulation import Measuring, Plan, Segment, Simulation, plan, record
-from simulator.engine.timeline import Timeline
+from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.document import FORMAT, MAX_SEED, ScenarioDocument

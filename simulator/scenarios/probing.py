@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from functools import cached_property
 
+from simulator.engine.metrics.timeline import MAX_FAILURE_TIMES, Anomaly, Probe, Timeline
 from simulator.engine.simulation import Simulation
-from simulator.engine.timeline import MAX_FAILURE_TIMES, Anomaly, Probe, Timeline
 
 Row = dict[str, object]
 LOG_OPERATIONS = ("send", "poll")

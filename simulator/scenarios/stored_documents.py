@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 from functools import lru_cache
 
-from simulator.engine.hot_reload import derived
+from simulator.engine.custom.hot_reload import derived
 from simulator.scenarios.document import ScenarioDocument, parse
 
 MAX_CACHED_CHARACTERS = 64_000

@@ -3,7 +3,7 @@
 {"v": 1 or 2, "number", "from_ns", "until_ns", "keyframe": {...}, "meta": {...},
  "tables": {table: {column: {"t": "f8|f4|u8|u4|u2|u1|i8", "b": bytes}} or [row, ...]}}
 
-In version 2 rows of `changes` and `disk` may tell an edit instead of a value (engine/field_diff.py).
+In version 2 rows of `changes` and `disk` may tell an edit instead of a value (engine/tracing/field_diff.py).
 """
 
 import sys
@@ -15,7 +15,7 @@ from typing import Any
 import msgpack
 import numpy as np
 
-from simulator.engine.field_diff import Row, whole_changes, whole_disk
+from simulator.engine.tracing.field_diff import Row, whole_changes, whole_disk
 from simulator.engine.simulation import Segment
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake

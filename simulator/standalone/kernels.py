@@ -4,7 +4,7 @@ import sys
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 
-from simulator.engine.deferred_compilation import deferring
+from simulator.engine.runtime.deferred_compilation import deferring
 
 NOTICE = "Compiling the simulation kernel, which takes between 15 seconds and a few minutes. It is cached for later runs."
 

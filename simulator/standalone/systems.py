@@ -7,7 +7,7 @@ from functools import cache, lru_cache
 
 from simulator.engine.actor import snake
 from simulator.engine.cost import NODES_AT_MOST
-from simulator.engine.hot_reload import derived
+from simulator.engine.custom.hot_reload import derived
 from simulator.engine.system import System, find_system, registered, system_named
 from simulator.engine.words import N_
 from simulator.standalone.told import said

@@ -52,7 +52,7 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
     except (InputError, BrokenPipeError):
         raise
     except Exception as error:
-        from simulator.engine.failure import place_of  # these are imported late, for a quicker start
+        from simulator.engine.runtime.failure import place_of  # these are imported late, for a quicker start
         from simulator.standalone.custom_systems import folder
 
         if message := _sentence(error):
@@ -64,7 +64,7 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
 
 def _sentence(error: Exception) -> str | None:
     """The message for an error that invalid input caused."""
-    from simulator.engine.checked_node import NodeError
+    from simulator.engine.custom.checked_node import NodeError
     from simulator.python_api.errors import DistvizError
     from simulator.standalone.custom_systems import folder
 

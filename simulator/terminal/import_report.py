@@ -9,8 +9,8 @@ from simulator.importers.diagram.common import ImportedScenario, rounded
 from simulator.scenarios.document import parse
 from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import Drawn
-from simulator.systems.architecture.wiring import calls, programs, routes_of
+from simulator.systems.architecture.options.diagram import Drawn
+from simulator.systems.architecture.options.wiring import calls, programs, routes_of
 
 _KINDS = {"store": "database", "balancer": "load balancer"}
 _GUESSES = {

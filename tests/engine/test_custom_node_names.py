@@ -8,12 +8,12 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.actor import Node
-from simulator.engine.checked_declarations import with_distinct_keys
-from simulator.engine.checked_node import NodeError
 from simulator.engine.clock import MS
+from simulator.engine.custom.checked_declarations import with_distinct_keys
+from simulator.engine.custom.checked_node import NodeError
+from simulator.engine.custom.reserved_names import RESERVED
 from simulator.engine.properties import Breach, always
 from simulator.engine.protocol import Protocol
-from simulator.engine.reserved_names import RESERVED
 from tests.engine.custom_nodes import METHODS, again, both_modes, refusal, start, survive
 from tests.tools import toys
 

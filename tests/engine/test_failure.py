@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from simulator.engine.clock import MS
-from simulator.engine.failure import place_of
 from simulator.engine.properties import always, sometimes
 from simulator.engine.protocol import Protocol
+from simulator.engine.runtime.failure import place_of
 from tests.tools import toys
 
 LATE = {"stagger_ms": 100}

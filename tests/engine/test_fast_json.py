@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 import pytest
 
-from simulator.engine.fast_json import fast_lines
 from simulator.engine.log import Log
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import plan
 from simulator.engine.trace import lines
+from simulator.engine.tracing.fast_json import fast_lines
 from simulator.scenarios.library import builtin
 
 

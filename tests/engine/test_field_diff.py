@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from simulator.engine.field_diff import edit, edited, to_json
 from simulator.engine.log import Log
 from simulator.engine.plain import plain
+from simulator.engine.tracing.field_diff import edit, edited, to_json
 
 STEPS = 6000
 

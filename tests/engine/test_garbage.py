@@ -5,7 +5,7 @@ import weakref
 
 import pytest
 
-from simulator.engine.garbage import GARBAGE_AFTER, rare_collections
+from simulator.engine.runtime.garbage import GARBAGE_AFTER, rare_collections
 from simulator.scenarios import play
 from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin

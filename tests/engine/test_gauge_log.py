@@ -6,10 +6,11 @@ from math import nan
 
 import pytest
 
-from simulator.engine import cluster, gauge_log
+from simulator.engine import cluster
 from simulator.engine.clock import MS, S
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, record
+from simulator.engine.tracing import gauge_log
 from simulator.scenarios import library, play
 from simulator.standalone.codec import pack
 from tests.engine.test_actors import ROUGH

@@ -2,8 +2,8 @@
 
 import pytest
 
-from simulator.engine.moments import Observer
-from simulator.engine.swarm import draw_mix
+from simulator.engine.fault_search.moments import Observer
+from simulator.engine.fault_search.swarm import draw_mix
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.hunts.search import hunted

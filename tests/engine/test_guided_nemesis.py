@@ -7,9 +7,9 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
+from simulator.engine.fault_search.swarm import draw_mix
 from simulator.engine.nemesis import PALETTE
 from simulator.engine.simulation import Plan
-from simulator.engine.swarm import draw_mix
 from tests.tools.toys import start
 
 PLAN = Plan(5 * S, 5 * S, 5 * S)

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from simulator.engine.clock import MS
-from simulator.engine.field_values import detached, is_filled_in, unsupported
+from simulator.engine.tracing.field_values import detached, is_filled_in, unsupported
 from tests.engine.custom_nodes import Data, Lease, Phase, SlottedLease, Table, start
 
 

@@ -5,7 +5,7 @@ import threading
 
 import pytest
 
-from simulator.engine.recordable import recordable
+from simulator.engine.custom.recordable import recordable
 
 
 @pytest.mark.parametrize("make", [object, threading.Lock, hashlib.sha256])

@@ -7,11 +7,11 @@ import pytest
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
-from simulator.engine.field_diff import edit
 from simulator.engine.network import Network, constant
 from simulator.engine.properties import always
 from simulator.engine.setup import Setup
 from simulator.engine.trace import Trace
+from simulator.engine.tracing.field_diff import edit
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin
 

@@ -8,7 +8,7 @@ import pytest
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
 from simulator.standalone.systems import systems
-from simulator.systems.architecture.threats import Threats
+from simulator.systems.architecture.options.threats import Threats
 
 SMALL = {
     "parts": [

@@ -6,8 +6,8 @@ from types import ModuleType
 
 import pytest
 
-from simulator.engine import script_systems
-from simulator.engine.hot_reload import clear_derived
+from simulator.engine.custom import script_systems
+from simulator.engine.custom.hot_reload import clear_derived
 from simulator.engine.system import exchange
 from tests.own_folder import example
 

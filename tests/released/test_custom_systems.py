@@ -6,11 +6,12 @@ import warnings
 
 import pytest
 
-from simulator.engine import ENGINE_VERSION, script_systems, system
-from simulator.engine.checked_node import NodeError
-from simulator.engine.field_diff import whole_changes, whole_disk
-from simulator.engine.node_warnings import NodeWarning, strict
+from simulator.engine import ENGINE_VERSION, system
+from simulator.engine.custom import script_systems
+from simulator.engine.custom.checked_node import NodeError
+from simulator.engine.custom.node_warnings import NodeWarning, strict
 from simulator.engine.simulation import Plan, record
+from simulator.engine.tracing.field_diff import whole_changes, whole_disk
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from tests.released.custom_systems.corpus import CASES, MUTATED, Case
@@ -62,7 +63,7 @@ def test_results_are_those_of_the_releases(loaded, name):
     assert json.loads(json.dumps(rows))[0]["totals"]["sent"] > 0
 
 
-@pytest.mark.filterwarnings("ignore::simulator.engine.node_warnings.NodeWarning")
+@pytest.mark.filterwarnings("ignore::simulator.engine.custom.node_warnings.NodeWarning")
 @pytest.mark.parametrize("name", [*(name for name in MUTATED if not name.startswith("class_")), "long_list_stored", "set_stored"])
 def test_trace_has_every_change_however_the_run_is_cut(loaded, name):
     key = loaded(name)
@@ -78,7 +79,7 @@ def test_trace_has_every_change_however_the_run_is_cut(loaded, name):
             assert {field: value for row in earlier for field, value in row.get("fields", {}).items()} == node["durable"]
 
 
-@pytest.mark.filterwarnings("ignore::simulator.engine.node_warnings.NodeWarning")
+@pytest.mark.filterwarnings("ignore::simulator.engine.custom.node_warnings.NodeWarning")
 @pytest.mark.parametrize("name", ["append", "add", "nested", "queue"])
 def test_growing_collection_is_recorded_as_edits(loaded, name):
     (whole,), _last, _digest = segments(loaded(name), 110 * MS)

@@ -8,8 +8,8 @@ from math import ceil, inf, nan
 import numpy as np
 
 from simulator.engine.clock import S
-from simulator.engine.field_diff import whole_changes
 from simulator.engine.simulation import plan
+from simulator.engine.tracing.field_diff import whole_changes
 from tests.reports.claims_text import Shown
 from tests.reports.recorded_branch import Branch
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from simulator.engine.action import Action
-from simulator.engine.garbage import rare_collections
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.simulation import Segment
 from simulator.reports.result import Result
 from simulator.scenarios import play

@@ -139,7 +139,7 @@ def test_estimates_have_no_exponents_or_rounding_noise(mean, half, unit, text):
 
 
 NEW_PERCENTILE = """
-from simulator.engine.percentiles import PERCENTILES
+from simulator.engine.metrics.percentiles import PERCENTILES
 PERCENTILES["p95"] = 0.95
 import distviz
 for key in ("load_balancer", "architecture", "replicated_store"):

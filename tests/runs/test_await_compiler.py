@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.runs import service
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.runs import worker as run_worker

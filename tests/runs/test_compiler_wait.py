@@ -6,8 +6,8 @@ import signal
 import pytest
 
 from distviz import compiler as process
-from simulator.engine import compiled
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime import compiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.runs import kernel_cache, service, warm
 from simulator.runs.experiments import speed, worker
 from simulator.runs.scheduling import compiler, task_queue

@@ -5,7 +5,7 @@ import re
 import pytest
 from django.core.management import CommandError, call_command
 
-from simulator.engine.node_warnings import NodeWarning
+from simulator.engine.custom.node_warnings import NodeWarning
 from simulator.runs import service
 from simulator.runs.models import State
 from simulator.runs.runs.worker import execute

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.parts.jit import compilation
 from simulator.runs import kernel_cache, warm
 

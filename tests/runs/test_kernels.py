@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.scenarios import play
 from simulator.scenarios.document import bare, parse
 from simulator.scenarios.experiments.replication import record

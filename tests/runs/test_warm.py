@@ -5,7 +5,7 @@ from fcntl import LOCK_EX, LOCK_NB, flock
 import pytest
 
 from distviz import compiler as process
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.runs import kernel_cache, warm
 from simulator.runs.experiments import speed
 from simulator.runs.scheduling import compiler

@@ -23,7 +23,7 @@ from simulator.parts.load.workload import zipf
 from simulator.parts.rendezvous import rendezvous
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.systems.architecture.empirical import Empirical
+from simulator.systems.architecture.options.empirical import Empirical
 from simulator.systems.federated_learning import arithmetic
 from simulator.systems.load_balancer.config import balancers, servers
 from simulator.systems.map_reduce import config as map_reduce

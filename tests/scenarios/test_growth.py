@@ -6,7 +6,7 @@ from itertools import pairwise
 
 import pytest
 
-from simulator.engine.field_diff import edited
+from simulator.engine.tracing.field_diff import edited
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 

@@ -6,8 +6,8 @@ import json
 import pytest
 from django.core.management import call_command
 
-from simulator.engine import script_systems
-from simulator.engine.hot_reload import clear_derived
+from simulator.engine.custom import script_systems
+from simulator.engine.custom.hot_reload import clear_derived
 from simulator.engine.system import exchange
 from simulator.scenarios import play
 from simulator.scenarios.document import parse, with_config

@@ -3,8 +3,8 @@
 import pytest
 
 from simulator.engine.causality import MOST, SENTENCES, Causality
-from simulator.engine.narration import DEFAULT_LINES, STARTS, STORED
 from simulator.engine.system import registered
+from simulator.engine.tracing.narration import DEFAULT_LINES, STARTS, STORED
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.systems.planted_bugs import setups

@@ -2,7 +2,7 @@
 
 simulator/runs/locale/former_texts.json lists them. "reworded" maps a former English text to the current one, so that a stored result
 is shown in today's wording in both languages. "retired" has the Chinese of former texts without a successor. The sentences of traces
-are in simulator/engine/recorded_words.json.
+are in simulator/engine/tracing/recorded_words.json.
 """
 
 import json
@@ -10,7 +10,7 @@ from pathlib import Path
 
 import polib
 
-from simulator.engine.recorded_words import BY_SYSTEM
+from simulator.engine.tracing.recorded_words import BY_SYSTEM
 
 LOCALE = Path(__file__).parents[2] / "simulator/runs/locale"
 

@@ -79,7 +79,7 @@ def told_files() -> list[Path]:
     nested = (file for file in ROOT.glob("simulator/systems/*/*/**/*.py")
               if "load_balancer" not in file.relative_to(ROOT).parts and file.name != "options.py")
     parts = (file for file in ROOT.glob("simulator/parts/*.py") if file.name != "options.py")
-    return translated(sorted([*systems, *nested, *parts, *ROOT.glob("simulator/systems/*.py"), *ROOT.glob("simulator/engine/*.py")]))
+    return translated(sorted([*systems, *nested, *parts, *ROOT.glob("simulator/systems/*.py"), *ROOT.glob("simulator/engine/**/*.py")]))
 
 
 def browser_texts() -> Texts:

@@ -7,7 +7,7 @@ from html import unescape
 
 import pytest
 
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.runs.course import live
 from simulator.runs.models import Comparison, Run
 from simulator.scenarios.concepts import concepts

@@ -14,7 +14,7 @@ from simulator.importers.compose.load import Load
 from simulator.importers.compose.topology import Topology, is_http_cache
 from simulator.importers.diagram.common import MAX_REQUEST_TYPES, Json, Names, clients, rounded
 from simulator.importers.diagram.steps import sequential
-from simulator.systems.architecture.route_options import MAX_ROUTES
+from simulator.systems.architecture.options.route_options import MAX_ROUTES
 
 __all__ = ["CORES", "HIT_SHARE", "RATE_PER_S", "WORK_MS", "Diagram"]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TypedDict
 
 from simulator.engine.clock import MS, S
-from simulator.systems.architecture.names import valid_name
+from simulator.systems.architecture.options.names import valid_name
 
 Json = dict[str, object]
 Sentence = tuple[str, Mapping[str, object]]

@@ -9,7 +9,7 @@ from simulator.importers.compose.composition import Component
 from simulator.importers.diagram.common import Json
 from simulator.importers.kubernetes.manifests import Manifest, entries, field, mapping, pod_template, string
 from simulator.importers.kubernetes.quantities import count, cpus, quantity
-from simulator.systems.architecture.diagram import MAX_INSTANCES
+from simulator.systems.architecture.options.diagram import MAX_INSTANCES
 
 Options = dict[str, float]
 

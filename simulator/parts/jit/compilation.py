@@ -22,7 +22,7 @@ from numba.core.funcdesc import FunctionDescriptor
 from numba.core.registry import cpu_target
 from numba.core.typing import Signature
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.parts.jit import enum_folding, inner, marks, random_numbers  # noqa: F401  (two register extensions with Numba)
 
 

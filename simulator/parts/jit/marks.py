@@ -4,7 +4,7 @@ from collections.abc import Callable
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Generic, ParamSpec, Protocol, TypeVar
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 
 P = ParamSpec("P")
 R = TypeVar("R")

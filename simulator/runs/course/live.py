@@ -6,7 +6,7 @@ They need no database, worker or session, so anyone can watch them.
 from dataclasses import dataclass
 from itertools import islice
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs

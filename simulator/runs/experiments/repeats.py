@@ -10,7 +10,7 @@ from typing import TypedDict, cast
 from pydantic import JsonValue
 
 from simulator.engine.action import Action
-from simulator.engine.timeline import Timeline
+from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.reports.comparison import Lanes
 from simulator.reports.language import LANGUAGES, override

@@ -15,7 +15,7 @@ from django.conf import settings
 from django.db import transaction
 from django.utils import timezone
 
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.engine.words import N_
 from simulator.judges.tail import NOTHING, Tail
 from simulator.runs import Phrase

@@ -15,7 +15,8 @@ def main() -> NoReturn:
     gc.disable()  # nothing that is imported here is garbage
     django.setup()
     import simulator.runs.service  # noqa: F401
-    from simulator.engine import compiled, system
+    from simulator.engine import system
+    from simulator.engine.runtime import compiled
     from simulator.runs.jobs import child
     from simulator.scenarios.play import GARBAGE_AFTER
 

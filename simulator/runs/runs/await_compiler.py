@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.runs.models import Run, State
 from simulator.runs.runs.requeue import requeue
 from simulator.runs.scheduling import compiler

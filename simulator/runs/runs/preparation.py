@@ -8,7 +8,7 @@ from functools import cache
 import redis
 from django.db import transaction
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.runs.access import MB, Who
 from simulator.runs.disk.space import has_space
 from simulator.runs.models import Run, State

@@ -3,9 +3,9 @@
 from contextlib import suppress
 from uuid import UUID
 
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.metrics.timeline import Timeline
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.engine.system import find_system
-from simulator.engine.timeline import Timeline
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State

@@ -8,9 +8,9 @@ from typing import get_args
 
 from pydantic import BaseModel
 
-from simulator.engine import checked_calls
 from simulator.engine.actor import Node
-from simulator.engine.checked_calls import NodeError
+from simulator.engine.custom import checked_calls
+from simulator.engine.custom.checked_calls import NodeError
 from simulator.scenarios.conformance.explanations import from_node_error
 from simulator.scenarios.conformance.report import Finding, failure, warning
 from simulator.scenarios.conformance.sources import SourceFile

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from typing import get_args
 
 from simulator.engine.actor import Node, snake
-from simulator.engine.checked_calls import wrong_signature
-from simulator.engine.checked_declarations import EVENTS, accepts, reserved_assignments
-from simulator.engine.reserved_names import RESERVED
+from simulator.engine.custom.checked_calls import wrong_signature
+from simulator.engine.custom.checked_declarations import EVENTS, accepts, reserved_assignments
+from simulator.engine.custom.reserved_names import RESERVED
 from simulator.scenarios.conformance.calls import call_arguments, misspelt_attributes
 from simulator.scenarios.conformance.explanations import from_node_error
 from simulator.scenarios.conformance.report import Finding, failure, warning

@@ -12,7 +12,7 @@ from functools import partial
 from itertools import zip_longest
 
 from simulator.engine.clock import text_s
-from simulator.engine.script_systems import definitions
+from simulator.engine.custom.script_systems import definitions
 from simulator.scenarios.conformance.fingerprints import Fingerprint, Step, fingerprint
 from simulator.scenarios.conformance.report import Finding, Location, failure, warning
 from simulator.scenarios.conformance.runner import bounded, in_run

@@ -3,10 +3,10 @@
 from dataclasses import replace
 from traceback import walk_tb
 
-from simulator.engine import checked_fields, checked_node
 from simulator.engine.actor import Node
-from simulator.engine.checked_calls import NodeError
 from simulator.engine.cluster import Cluster
+from simulator.engine.custom import checked_fields, checked_node
+from simulator.engine.custom.checked_calls import NodeError
 from simulator.scenarios.conformance import watchdog
 from simulator.scenarios.conformance.report import Finding, Location, failure
 from simulator.scenarios.conformance.sources import Source

@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import cast
 
 from simulator.engine.action import Action, ActionRefused
-from simulator.engine.checked_node import TYPE_ERRORS, NodeError
 from simulator.engine.clock import MS, text_s
-from simulator.engine.node_warnings import strict
+from simulator.engine.custom.checked_node import TYPE_ERRORS, NodeError
+from simulator.engine.custom.node_warnings import strict
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, plan
 from simulator.scenarios.conformance.explanations import explain, explain_stuck

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from types import FunctionType
 
-from simulator.engine.snapshots import Snapshot
+from simulator.engine.custom.snapshots import Snapshot
 from simulator.scenarios.conformance.sources import Source, functions_of, names_in
 
 MISSING = object()

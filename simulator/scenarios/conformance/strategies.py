@@ -6,8 +6,9 @@ from dataclasses import replace
 
 import numpy as np
 
-from simulator.engine import chance, compiled
+from simulator.engine import chance
 from simulator.engine.clock import MS
+from simulator.engine.runtime import compiled
 from simulator.parts.balancing.outcomes import OK, TIMED_OUT
 from simulator.parts.balancing.strategies import LOAD, MEMORY_COLUMNS, SHARED_CELLS, SLOTS, TRUTH_COLUMNS, Strategy
 from simulator.parts.jit.object_view import only_indexes

@@ -7,8 +7,8 @@ from typing import cast
 
 from pydantic import BaseModel
 
-from simulator.engine import script_systems
 from simulator.engine.actor import Node
+from simulator.engine.custom import script_systems
 from simulator.engine.faults import joined
 from simulator.engine.properties import Property
 from simulator.engine.system import System

@@ -18,7 +18,7 @@ alone say that the work cannot be done, one seed is enough.
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
-from simulator.engine.percentiles import PERCENTILES
+from simulator.engine.metrics.percentiles import PERCENTILES
 from simulator.judges import capacity, messages
 from simulator.judges.statistics import mean_intervals
 from simulator.judges.tail import Tail

@@ -10,7 +10,7 @@ knows whether they kept it, and "within": the share of these that did, 0 of an u
 from collections.abc import Callable, Mapping
 from math import ceil
 
-from simulator.engine import percentiles
+from simulator.engine.metrics import percentiles
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import MS
 from simulator.engine.replication import Order, Replication

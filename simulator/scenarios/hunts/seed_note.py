@@ -1,6 +1,6 @@
 """Records on an exception which seed of a hunt raised it."""
 
-from simulator.engine.failure import place_of
+from simulator.engine.runtime.failure import place_of
 
 
 def note_seed(error: Exception, seed: int, shrinking: bool = False) -> None:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from simulator.scenarios.questions import edits
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import Link
+from simulator.systems.architecture.options.diagram import Link
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.probe import Measurement

@@ -13,7 +13,7 @@ from simulator.scenarios.questions.search import smallest
 from simulator.scenarios.questions.trials import Lab, Trial
 from simulator.scenarios.questions.wording import percent, significant
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import Drawn
+from simulator.systems.architecture.options.diagram import Drawn
 
 MAX_UTILISATION = 0.85
 """The headroom that a recommendation leaves. A loose SLO alone would accept a component that is almost always saturated."""

@@ -4,7 +4,7 @@ from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
 from simulator.standalone.told import told
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.guess_note import guesses
+from simulator.systems.architecture.results.guess_note import guesses
 
 
 def guess_warnings(document: ScenarioDocument) -> list[str]:

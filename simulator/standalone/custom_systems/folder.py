@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from simulator.engine import ENGINE_VERSION
 from simulator.engine import system as systems
-from simulator.engine.checked_node import NodeError
-from simulator.engine.hot_reload import clear_derived
+from simulator.engine.custom.checked_node import NodeError
+from simulator.engine.custom.hot_reload import clear_derived
 from simulator.scenarios.mistake import Phrase
 from simulator.standalone.custom_systems import files
 

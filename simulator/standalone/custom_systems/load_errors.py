@@ -8,8 +8,8 @@ from types import FrameType
 from typing import NamedTuple
 
 from simulator.engine.actor import Node
-from simulator.engine.checked_node import NodeError
 from simulator.engine.clock import text_s
+from simulator.engine.custom.checked_node import NodeError
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.standalone.custom_systems.files import is_inside, name_of

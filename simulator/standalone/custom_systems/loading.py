@@ -14,7 +14,7 @@ from typing import TypeVar
 from pydantic import BaseModel
 
 from simulator.engine.actor import Node
-from simulator.engine.hot_reload import staging
+from simulator.engine.custom.hot_reload import staging
 from simulator.engine.system import System, system_keys
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import Strategy

@@ -18,10 +18,10 @@ from traceback import walk_stack, walk_tb
 from types import FrameType
 from typing import NamedTuple
 
-from simulator.engine import node_warnings
 from simulator.engine.actor import Node
 from simulator.engine.clock import text_s
 from simulator.engine.cluster import Cluster
+from simulator.engine.custom import node_warnings
 from simulator.standalone.custom_systems import folder
 from simulator.standalone.custom_systems.files import is_inside
 

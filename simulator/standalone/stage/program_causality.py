@@ -6,10 +6,10 @@ from typing import cast
 
 from simulator.engine.causality import MOST, Causality, Reason
 from simulator.engine.chronicle import Chronicle, Event, Message
-from simulator.engine.narration import narrate
 from simulator.engine.news import told_news
 from simulator.engine.rows import DELIVERED, IN_FLIGHT, WAITING
 from simulator.engine.system import System
+from simulator.engine.tracing.narration import narrate
 from simulator.engine.words import N_
 from simulator.maelstrom.config import SERVER
 from simulator.maelstrom.values import Json, excerpt

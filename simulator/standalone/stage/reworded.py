@@ -1,6 +1,6 @@
 """Shows the sentences in traces of earlier versions in today's wording."""
 
-from simulator.engine.recorded_words import reworded
+from simulator.engine.tracing.recorded_words import reworded
 from simulator.reports.language import gettext
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import cache
 
-from simulator.engine.hot_reload import derived
+from simulator.engine.custom.hot_reload import derived
 from simulator.engine.measure import OF_SYSTEM, compared
 from simulator.engine.system import find_system
 from simulator.reports.language import get_language, gettext

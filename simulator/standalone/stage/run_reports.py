@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import cast
 
 from simulator.engine.action import Action
-from simulator.engine.timeline import Timeline
+from simulator.engine.metrics.timeline import Timeline
 from simulator.reports.comparison import Lanes, comparison_report
 from simulator.reports.model import Report
 from simulator.reports.result import Result

@@ -5,18 +5,20 @@ response does not; if threads are limited, a call holds one until it responds. E
 Sources: gRPC, proposals A6 (retries) and A9 (deadlines); H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987; L. Kleinrock, Queueing Systems,
 volume 1, 1975.
 
-    registration     facts.py, actions.py, presets.py, messages.py, story.py, measures.py
-    options          config.py, diagram.py, steps.py, empirical.py, policies.py, threats.py, and the files named *_options.py
-    validation       validation.py, names.py, wiring.py
-    size estimate    costs.py, call_graph.py, flow.py
-    translation      program.py, with forwarding.py, caching.py, gateways.py, outbox.py, sample_tables.py and attacks.py
-    initial state    state.py, with breakers.py, functions.py, recorded.py and zones.py
-    execution        simulation.py, run.py, world.py, replicate.py, and kernel/, whose docstring explains the model
-    control loops    replicas.py, pods.py, autoscaling.py: autoscaling and rolling deploys
-    traces           segment_writer.py, call_messages.py, recent.py, invariants.py
-    verdicts         verdicts.py, guess_note.py, evidence.py, backlog.py, queues.py
-    bottleneck       diagnosis.py, usage.py, bottleneck.py, bottleneck_text.py, failures.py, failure_origins.py, link_use.py, deadlock.py
-    results          summary.py, span.py, result_types.py
+A diagram passes through the subpackages in this order:
+
+    options/       what the user wrote, and its validation. config.py is the root model
+    estimates/     whether the run fits the limits, before anything is built
+    translation/   a program for each endpoint, and the arrays for time 0
+    kernel/        the compiled event loop, whose docstring explains the model
+    control/       autoscaling and rolling deploys, which act between the kernel's events
+    tracing/       segments for the viewer
+    bottlenecks/   what limits throughput, or why calls fail
+    results/       verdicts and the summary
+
+simulation.py drives these steps behind the interface of run.py, and world.py presents the instances as nodes to the engine's faults.
+replicate.py and probe.py run it without a trace, for experiments and questions. facts.py registers the system, with the actions,
+invariants, measures, messages, presets and story beside it.
 
 Options, JSON keys and stored traces keep their released names: a *part* is a component, a *store* a database, a *deed* a side effect,
 *asks* are request types, *things* keys, *people* users, *patience* the client timeout, and *promises* invariants.

@@ -10,7 +10,7 @@ from simulator.engine.faults import FAULTS
 from simulator.engine.words import N_
 from simulator.parts.load.options import CLOSED_RATE
 from simulator.systems.architecture.kernel.enums import Command
-from simulator.systems.architecture.zones import zones
+from simulator.systems.architecture.translation.zones import zones
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.world import Instance, World

@@ -8,7 +8,7 @@ from simulator.engine.words import N_
 from simulator.parts.balancing.choice import has_strategy
 from simulator.parts.load.options import Exponential
 from simulator.parts.options import CHOSEN, NemesisOptions, Option, quantity
-from simulator.systems.architecture.diagram import (
+from simulator.systems.architecture.options.diagram import (
     LAMBDA,
     MAX_COMPONENTS,
     MAX_INSTANCES,
@@ -23,9 +23,9 @@ from simulator.systems.architecture.diagram import (
     StorePart,
     instance_count,
 )
-from simulator.systems.architecture.steps import Call, Work
-from simulator.systems.architecture.threats import Threats, check_threats, is_default
-from simulator.systems.architecture.validation import check_calls, check_links, check_names, check_total
+from simulator.systems.architecture.options.steps import Call, Work
+from simulator.systems.architecture.options.threats import Threats, check_threats, is_default
+from simulator.systems.architecture.options.validation import check_calls, check_links, check_names, check_total
 
 BUGS = {
     "fresh_timeouts": N_(

@@ -14,13 +14,13 @@ from simulator.engine.totals import MEASURES
 from simulator.engine.words import N_
 from simulator.systems.architecture import measures
 from simulator.systems.architecture.actions import ACTIONS, PERFORMS
-from simulator.systems.architecture.attacks import THREAT_METRICS
 from simulator.systems.architecture.config import BUGS, Config
-from simulator.systems.architecture.costs import costs, expected_events
+from simulator.systems.architecture.estimates.costs import costs, expected_events
 from simulator.systems.architecture.invariants import INVARIANTS
 from simulator.systems.architecture.messages import Answer, Call
 from simulator.systems.architecture.presets import PRESETS
 from simulator.systems.architecture.story import STORY
+from simulator.systems.architecture.translation.attacks import THREAT_METRICS
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.simulation import Architecture, Header

@@ -5,10 +5,10 @@ from typing import cast
 from simulator.engine.properties import Property
 from simulator.engine.words import N_
 from simulator.systems.architecture.kernel.enums import Invariant, Opcode, ThreatKind
-from simulator.systems.architecture.outbox import ROW
-from simulator.systems.architecture.result_types import ViolationReport
+from simulator.systems.architecture.options.threats import is_active
+from simulator.systems.architecture.results.result_types import ViolationReport
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.threats import is_active
+from simulator.systems.architecture.translation.outbox import ROW
 
 
 def _checked_by_the_kernel(_world: object) -> None:

@@ -12,9 +12,9 @@ from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.parts.load.options import Arrivals
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.queues import pending
-from simulator.systems.architecture.recorded import recorded
-from simulator.systems.architecture.wiring import calls
+from simulator.systems.architecture.options.wiring import calls
+from simulator.systems.architecture.results.queues import pending
+from simulator.systems.architecture.translation.recorded import recorded
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.world import World

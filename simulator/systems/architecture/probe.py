@@ -7,20 +7,20 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.engine import compiled
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
+from simulator.engine.runtime import compiled
 from simulator.engine.simulation import Plan
-from simulator.systems.architecture.backlog import current_backlog
-from simulator.systems.architecture.bottleneck import Bottleneck
+from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck
+from simulator.systems.architecture.bottlenecks.diagnosis import describe, diagnose
+from simulator.systems.architecture.bottlenecks.usage import Usage, snapshot
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagnosis import describe, diagnose
 from simulator.systems.architecture.facts import ARCHITECTURE
+from simulator.systems.architecture.results.backlog import current_backlog
+from simulator.systems.architecture.results.summary import cost_per_h
+from simulator.systems.architecture.results.verdicts import Requests, verdicts
 from simulator.systems.architecture.simulation import Architecture
-from simulator.systems.architecture.summary import cost_per_h
-from simulator.systems.architecture.usage import Usage, snapshot
-from simulator.systems.architecture.verdicts import Requests, verdicts
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,23 +6,23 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from simulator.engine import compiled
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order, Replication
+from simulator.engine.runtime import compiled
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.judges.load import account
 from simulator.judges.tail import NOTHING
 from simulator.parts.jit.tables import Floats, Ints
+from simulator.systems.architecture.bottlenecks.usage import busy_ns, function_shares, functions_ns, presence, unready_ns
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.invariants import violations
 from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, Outcome
 from simulator.systems.architecture.kernel.layout import State, nodes_of
+from simulator.systems.architecture.results.summary import cost_per_h, mean_instances
+from simulator.systems.architecture.results.verdicts import Requests, assess, hanging_users, message_results, results_by_type, unanswered
 from simulator.systems.architecture.simulation import Architecture
-from simulator.systems.architecture.summary import cost_per_h, mean_instances
-from simulator.systems.architecture.usage import busy_ns, function_shares, functions_ns, presence, unready_ns
-from simulator.systems.architecture.verdicts import Requests, assess, hanging_users, message_results, results_by_type, unanswered
 
 HOUR_NS = 3600 * S
 

@@ -9,15 +9,15 @@ from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.evidence import Evidence
 from simulator.systems.architecture.kernel.enums import Command
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Cells
-from simulator.systems.architecture.program import Program
+from simulator.systems.architecture.results.evidence import Evidence
+from simulator.systems.architecture.translation.program import Program
 
 if TYPE_CHECKING:
-    from simulator.systems.architecture.replicas import ReplicaSet
-    from simulator.systems.architecture.segment_writer import SegmentWriter
+    from simulator.systems.architecture.control.replicas import ReplicaSet
+    from simulator.systems.architecture.tracing.segment_writer import SegmentWriter
     from simulator.systems.architecture.world import Instance, World
 
 

@@ -6,38 +6,39 @@ from heapq import heappop, heappush
 from itertools import count
 from typing import SupportsInt, TypedDict
 
-from simulator.engine import compiled
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, NEVER, S
-from simulator.engine.deferred_compilation import current_budget
+from simulator.engine.fault_search.guided_nemesis import nemesis_for
 from simulator.engine.faults import perform
-from simulator.engine.guided_nemesis import nemesis_for
+from simulator.engine.runtime import compiled
+from simulator.engine.runtime.deferred_compilation import current_budget
+from simulator.engine.runtime.standstill import StandstillDetector
 from simulator.engine.simulation import Plan
-from simulator.engine.standstill import StandstillDetector
 from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.parts.jit.tables import Ints
 from simulator.parts.load import laws
-from simulator.systems.architecture import invariants, span
-from simulator.systems.architecture.backlog import Backlog, current_backlog
+from simulator.systems.architecture import invariants
+from simulator.systems.architecture.bottlenecks.link_use import optional_components
+from simulator.systems.architecture.bottlenecks.usage import billed, lifetime_ns
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.evidence import Evidence
+from simulator.systems.architecture.control.replicas import ReplicaSet
 from simulator.systems.architecture.kernel.enums import Command, Outcome, Status
 from simulator.systems.architecture.kernel.interpretation import interpreted
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Cells
-from simulator.systems.architecture.link_use import optional_components
-from simulator.systems.architecture.program import Program
-from simulator.systems.architecture.recorded import recorded
-from simulator.systems.architecture.replicas import ReplicaSet
-from simulator.systems.architecture.result_types import SpanSummary, Summary
-from simulator.systems.architecture.segment_writer import SegmentWriter
-from simulator.systems.architecture.state import new_state, with_eligible, with_larger_heap, with_more_tasks
-from simulator.systems.architecture.summary import summary
-from simulator.systems.architecture.timeline_probe import TimelineProbe
-from simulator.systems.architecture.usage import billed, lifetime_ns
-from simulator.systems.architecture.verdicts import take_account
+from simulator.systems.architecture.results import span
+from simulator.systems.architecture.results.backlog import Backlog, current_backlog
+from simulator.systems.architecture.results.evidence import Evidence
+from simulator.systems.architecture.results.result_types import SpanSummary, Summary
+from simulator.systems.architecture.results.summary import summary
+from simulator.systems.architecture.results.timeline_probe import TimelineProbe
+from simulator.systems.architecture.results.verdicts import take_account
+from simulator.systems.architecture.tracing.segment_writer import SegmentWriter
+from simulator.systems.architecture.translation.program import Program
+from simulator.systems.architecture.translation.recorded import recorded
+from simulator.systems.architecture.translation.state import new_state, with_eligible, with_larger_heap, with_more_tasks
 from simulator.systems.architecture.world import Instance, World
 
 if compiled.POSSIBLE:

@@ -1,6 +1,6 @@
 """The sentences that narrate the messages and actions of an architecture."""
 
-from simulator.engine.narration import Line
+from simulator.engine.tracing.narration import Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

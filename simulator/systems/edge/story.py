@@ -1,6 +1,6 @@
 """Narration of the edge system's events."""
 
-from simulator.engine.narration import Line
+from simulator.engine.tracing.narration import Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

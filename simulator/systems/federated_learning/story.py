@@ -1,6 +1,6 @@
 """Narration of federated learning's events."""
 
-from simulator.engine.narration import ANY, STARTS, Line
+from simulator.engine.tracing.narration import ANY, STARTS, Line
 from simulator.engine.words import N_
 
 _DROPS_OUT: Line = ({"doing": "dropped"}, N_("{node} drops out of round {round}."))

@@ -1,4 +1,4 @@
-"""Decides whether a run is interpreted although this process may compile its kernel (engine/deferred_compilation.py)."""
+"""Decides whether a run is interpreted although this process may compile its kernel (engine/runtime/deferred_compilation.py)."""
 
 from typing import TYPE_CHECKING
 

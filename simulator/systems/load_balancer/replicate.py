@@ -6,7 +6,7 @@ from functools import lru_cache
 
 import numpy as np
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
 from simulator.judges.tail import NOTHING

@@ -5,11 +5,11 @@ from heapq import heappop, heappush
 
 import numpy as np
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, NEVER, S
-from simulator.engine.deferred_compilation import current_budget
-from simulator.engine.standstill import StandstillDetector
+from simulator.engine.runtime.deferred_compilation import current_budget
+from simulator.engine.runtime.standstill import StandstillDetector
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.parts.balancing.strategies import Strategy, named

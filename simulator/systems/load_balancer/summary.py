@@ -6,7 +6,7 @@ import numpy as np
 
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, S
-from simulator.engine.percentiles import PERCENTILES
+from simulator.engine.metrics.percentiles import PERCENTILES
 from simulator.judges.stability import Stability
 from simulator.parts.load.histogram import Histogram
 from simulator.systems.load_balancer.config.workload import names

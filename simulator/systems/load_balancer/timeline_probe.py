@@ -5,8 +5,8 @@ from bisect import bisect_left
 import numpy as np
 from numpy.typing import NDArray
 
+from simulator.engine.metrics.timeline import START, Counts, Queue, Timeline, from_counts
 from simulator.engine.simulation import Plan
-from simulator.engine.timeline import START, Counts, Queue, Timeline, from_counts
 from simulator.judges.backlog import LONG_PER_SLOT, OVERLOADED, OVERLOADED_TOGETHER, backlogs
 from simulator.systems.load_balancer.actions import STATES
 from simulator.systems.load_balancer.judgement import Judged, departure_ns

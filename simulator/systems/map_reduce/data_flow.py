@@ -24,7 +24,7 @@ from math import inf
 from typing import TYPE_CHECKING
 
 from simulator.engine.cluster import Cluster
-from simulator.engine.display_log import Source, Value
+from simulator.engine.tracing.display_log import Source, Value
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.jobs import Pair
 from simulator.systems.map_reduce.messages import Fetch

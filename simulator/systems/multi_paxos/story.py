@@ -1,6 +1,6 @@
 """Narration templates for Multi-Paxos events."""
 
-from simulator.engine.narration import ANY, Line
+from simulator.engine.tracing.narration import ANY, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

@@ -1,6 +1,6 @@
 """Narration templates for the replicated log's events."""
 
-from simulator.engine.narration import ANY, STARTS, STORED, Line
+from simulator.engine.tracing.narration import ANY, STARTS, STORED, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

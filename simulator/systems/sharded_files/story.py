@@ -1,6 +1,6 @@
 """Narration templates for HDFS, GFS and hashed shards, in that order."""
 
-from simulator.engine.narration import ANY, Line
+from simulator.engine.tracing.narration import ANY, Line
 from simulator.engine.words import N_
 
 HEARD = N_("{node} receives a heartbeat from {src}.")

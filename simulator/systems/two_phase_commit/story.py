@@ -1,6 +1,6 @@
 """Narration templates for atomic commit events."""
 
-from simulator.engine.narration import ANY, STARTS, STORED, Line
+from simulator.engine.tracing.narration import ANY, STARTS, STORED, Line
 from simulator.engine.words import N_
 
 AGAIN = N_("{node} resends a message.")

@@ -1,4 +1,4 @@
-// The values that a system logs only for its picture. See simulator/engine/display_log.py.
+// The values that a system logs only for its picture. See simulator/engine/tracing/display_log.py.
 
 import { lowerRow } from "./sorted.js";
 

@@ -1,4 +1,4 @@
-// Applies the diffs that a trace stores for list and object fields. simulator/engine/field_diff.py creates them.
+// Applies the diffs that a trace stores for list and object fields. simulator/engine/tracing/field_diff.py creates them.
 
 /** Expands the diffs in an actor system's field changes and disk writes to whole values, in place. The values share structure. */
 export function writeOut(keyframe, { changes = [], disk = [], joined = [] }) {

@@ -15,7 +15,7 @@ export function hasGauge(trace, name) {
 }
 
 /** {values: {name: value, NaN where unknown}, read_ns: when they were read; t_ns where they are exact}. Never values of a later time.
- *  From the table `gauges` (simulator/engine/gauge_log.py); a Run without it has the last sample. */
+ *  From the table `gauges` (simulator/engine/tracing/gauge_log.py); a Run without it has the last sample. */
 export function gaugesAt(trace, segment, t_ns) {
   const names = (trace.system?.gauges ?? []).map(({ name }) => name);
   const { gauges: log } = segment.tables;

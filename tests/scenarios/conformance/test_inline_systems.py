@@ -4,7 +4,7 @@ import linecache
 
 import pytest
 
-from simulator.engine import script_systems
+from simulator.engine.custom import script_systems
 from simulator.engine.system import exchange
 from simulator.scenarios.conformance import check_system
 from simulator.scenarios.mistake import Mistake

@@ -8,9 +8,9 @@ from zipfile import ZipFile
 import pytest
 from django.core.management import CommandError
 
-from simulator.engine.checked_declarations import SETTINGS
-from simulator.engine.node_warnings import NodeWarning
-from simulator.engine.reserved_names import RESERVED
+from simulator.engine.custom.checked_declarations import SETTINGS
+from simulator.engine.custom.node_warnings import NodeWarning
+from simulator.engine.custom.reserved_names import RESERVED
 from simulator.engine.system import system_named
 from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.json_lines import line_of_field

@@ -17,7 +17,7 @@ from types import SimpleNamespace
 import numpy as np
 import simpy
 
-from simulator.systems.architecture.diagram import Ask, Link
+from simulator.systems.architecture.options.diagram import Ask, Link
 
 MS, S = 10**6, 10**9
 QUEUE_CORES = 4

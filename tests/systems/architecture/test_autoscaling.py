@@ -9,10 +9,10 @@ from pydantic import ValidationError
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.replication import Order
-from simulator.systems.architecture.autoscaling import ScalingLimits, recommendation
+from simulator.systems.architecture.control.autoscaling import ScalingLimits, recommendation
 from simulator.systems.architecture.facts import ARCHITECTURE
 from simulator.systems.architecture.kernel.enums import Phase
-from simulator.systems.architecture.policies import Autoscaling
+from simulator.systems.architecture.options.policies import Autoscaling
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.observed import observed
 

@@ -7,7 +7,7 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare, simulate
 from simulator.scenarios.size import expected_work
-from simulator.systems.architecture.costs import EVENTS_PER_CALL
+from simulator.systems.architecture.estimates.costs import EVENTS_PER_CALL
 from tests.extremes.diagrams import call, chain, clients, every_kind, fan_out, loop, service, together
 
 REQUESTS = 10

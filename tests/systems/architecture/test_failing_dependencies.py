@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from simulator.systems.architecture.bottleneck import RESOURCES
+from simulator.systems.architecture.bottlenecks.bottleneck import RESOURCES
 from tests.proof import seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service, shop
 from tests.systems.architecture.test_advice import diagram

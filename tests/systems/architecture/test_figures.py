@@ -6,7 +6,7 @@ import pytest
 from simulator.engine.clock import S
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.systems.architecture.sliding_window import SlidingWindow
+from simulator.systems.architecture.tracing.sliding_window import SlidingWindow
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, service
 from tests.systems.architecture.figure_recount import Recount, builtin, p99_ms
 

@@ -2,8 +2,8 @@
 
 import pytest
 
+from simulator.systems.architecture.bottlenecks.usage import billed
 from simulator.systems.architecture.kernel import compilation
-from simulator.systems.architecture.usage import billed
 from tests.systems.architecture.diagrams import built, chain, clients, constant, go
 
 pytestmark = pytest.mark.xdist_group("architecture")

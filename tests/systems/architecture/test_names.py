@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.systems.architecture.names import valid_name
+from simulator.systems.architecture.options.names import valid_name
 from tests.systems.architecture.diagrams import ROUGH, built, clients, constant, go, service
 
 pytestmark = pytest.mark.xdist_group("architecture")

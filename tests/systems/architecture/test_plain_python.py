@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.engine.compiled import NotCompiled
+from simulator.engine.runtime.compiled import NotCompiled
 from simulator.scenarios import play
 from simulator.scenarios.experiments.replication import record
 from simulator.systems.architecture.kernel import compilation

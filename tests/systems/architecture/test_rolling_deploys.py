@@ -8,7 +8,7 @@ from pydantic import ValidationError
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import S
 from simulator.systems.architecture.kernel.enums import Phase
-from simulator.systems.architecture.policies import Rollout
+from simulator.systems.architecture.options.policies import Rollout
 from tests.systems.architecture.diagrams import built, clients, constant, go, link, service, shop
 from tests.systems.architecture.observed import observed
 

@@ -6,8 +6,8 @@ from itertools import groupby
 
 import pytest
 
-from simulator.engine.field_diff import whole_changes
 from simulator.engine.rows import FATES
+from simulator.engine.tracing.field_diff import whole_changes
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 

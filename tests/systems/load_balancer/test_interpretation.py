@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 from numba import config
 
-from simulator.engine import compiled
 from simulator.engine.clock import S
+from simulator.engine.runtime import compiled
 from simulator.parts.balancing.strategies import named
 from simulator.scenarios import play
 from simulator.scenarios.document import with_config

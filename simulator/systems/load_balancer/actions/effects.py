@@ -11,7 +11,7 @@ import numpy as np
 
 from simulator.engine.action import Action, ActionRefused, ActionSpec, check_params
 from simulator.engine.clock import MS, NEVER, S
-from simulator.engine.recorded_words import sentence
+from simulator.engine.tracing.recorded_words import sentence
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import NOTES
 from simulator.parts.load import laws

@@ -8,7 +8,7 @@ from functools import cache
 
 from numba import types
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 from simulator.parts.balancing import slots
 from simulator.parts.balancing import compiled_strategies as strategy_code
 from simulator.parts.load import ahead, buckets, laws, rate_curve, workload

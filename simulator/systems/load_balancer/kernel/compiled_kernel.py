@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from simulator.engine import compiled
+from simulator.engine.runtime import compiled
 
 CompiledKernel = tuple[Callable[..., Any], tuple[int, ...], Callable[..., Any] | None]
 """The event loop, the addresses of the strategy's functions, and `compiled_note_condition` if the strategy needs it."""

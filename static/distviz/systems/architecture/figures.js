@@ -1,4 +1,4 @@
-// Reads one row of a segment's live figures (simulator/systems/architecture/figures.py).
+// Reads one row of a segment's live figures (simulator/systems/architecture/tracing/figures.py).
 
 import { lastSample } from "../../trace/gauges.js";
 

@@ -1,0 +1,108 @@
+"""The life of an instance that an autoscaler or a deploy creates and removes. It follows that of a Kubernetes pod.
+
+starting   billed, but not called
+ready      callers know of it at once
+draining   callers stop calling it after the propagation delay. After the preStop sleep it refuses new calls, and exits once it has
+           finished the others. At the end of the grace period it is killed.
+off        its row of the kernel's nodes is free for another pod
+"""
+
+from collections.abc import Callable
+
+from simulator.engine.clock import MS, NEVER, S
+from simulator.systems.architecture.kernel.enums import Command, Outcome, Phase
+from simulator.systems.architecture.options.policies import Rollout
+from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.world import Instance
+
+DRAIN_CHECK_NS = 100 * MS
+"""How often a draining instance checks whether it is idle."""
+
+
+class Pod:
+    """One use of an instance's row. on_change: called when it becomes ready, exits, or is forgotten by its callers."""
+
+    def __init__(self, run: Run, node: Instance, version: int, on_change: Callable[[], None]) -> None:
+        self._run, self.node, self.version, self._on_change = run, node, version, on_change
+        self.phase = Phase(run.state.nodes["phase"][node.index])
+        self.ready_ns = 0 if self.phase == Phase.READY else NEVER
+
+    @property
+    def is_available(self) -> bool:
+        """Whether it is ready and has not crashed. Callers cannot tell that an instance is paused."""
+        return self.phase == Phase.READY and self.node.state != "down"
+
+    @property
+    def is_gone(self) -> bool:
+        """Whether its row can be reused."""
+        return self.phase == Phase.OFF and not self.node.is_registered
+
+    def start(self, startup_s: float, slowdown: float) -> None:
+        """Create the instance. slowdown: that of its version."""
+        if self.node.version_factor != slowdown:
+            self.node.version_factor = slowdown
+            self._run.cluster.apply_slowdown(self.node)
+        self._enter(Phase.STARTING, "starting")
+        self._after(startup_s, self._become_ready)
+
+    def _become_ready(self) -> None:
+        if self.phase != Phase.STARTING:
+            return
+        self.ready_ns = self._run.now_ns
+        self._enter(Phase.READY, "up")
+        self._run.command(Command.RECOVER, self.node.index)
+        self._run.register(self.node, True)
+        self._on_change()
+
+    def terminate(self, options: Rollout) -> None:
+        """Begin to shut down. An instance that is starting or has crashed has nothing to drain."""
+        if not self.is_available:
+            self._run.register(self.node, False)
+            self._exit()
+            return
+        self._enter(Phase.DRAINING, self.node.state)
+        self._after(options.deregistration_s, self._deregister)
+        self._after(options.pre_stop_s, self._stop_accepting)
+        self._after(options.grace_s, self._kill)
+
+    def _deregister(self) -> None:
+        self._run.register(self.node, False)
+        self._on_change()
+
+    def _stop_accepting(self) -> None:
+        if self.phase != Phase.DRAINING:
+            return
+        state = self._run.state
+        state.nodes["closed"][self.node.index] = True
+        tasks = state.tasks[: state.cells["used_rows"][0]]
+        is_open = (tasks["id"] >= 0) & (tasks["frame_id"] == tasks["id"]) & (tasks["outcome"] == Outcome.OPEN.value)
+        if self.node.state == "paused" or (is_open & (tasks["node"] == self.node.index) & (tasks["arrived"] >= 0)).any():
+            self._run.call_later(DRAIN_CHECK_NS, self._stop_accepting)
+        else:
+            self._kill()
+
+    def _kill(self) -> None:
+        if self.phase == Phase.DRAINING:
+            self._exit()
+            self._on_change()
+
+    def _exit(self) -> None:
+        run, had_fault = self._run, self.node.state in ("down", "paused")
+        if self.node.state in ("up", "paused"):
+            run.command(Command.CRASH, self.node.index)
+        self._enter(Phase.OFF, "off")
+        run.state.nodes["closed"][self.node.index] = False
+        if had_fault:
+            run.cells.degraded, run.cells.last_action = run.cluster.is_degraded(), run.now_ns
+
+    def _enter(self, phase: Phase, state: str) -> None:
+        record, now_ns = self._run.state.nodes[self.node.index], self._run.now_ns
+        record.unready_area += ((self.phase != Phase.READY) - (phase != Phase.READY)) * now_ns
+        record.off_area += ((self.phase == Phase.OFF) - (phase == Phase.OFF)) * now_ns
+        record.phase = self.phase = phase
+        if state != self.node.state:
+            self.node.state = state
+            self._run.cluster.report_health(self.node)
+
+    def _after(self, seconds: float, callback: Callable[[], None]) -> None:
+        self._run.call_later(round(seconds * S), callback)

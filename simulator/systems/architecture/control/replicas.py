@@ -1,0 +1,110 @@
+"""Keeps the desired number of instances of a service running, and replaces them in a deploy as a Kubernetes Deployment does."""
+
+from collections import Counter
+
+from simulator.engine.clock import S
+from simulator.engine.words import N_
+from simulator.systems.architecture.control.autoscaling import Autoscaler
+from simulator.systems.architecture.control.pods import Pod
+from simulator.systems.architecture.kernel.enums import Command, Phase
+from simulator.systems.architecture.options.diagram import ServicePart
+from simulator.systems.architecture.options.policies import Rollout
+from simulator.systems.architecture.results.result_types import Metric, metric
+from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.translation.zones import zones
+
+GRACEFUL = Rollout(pre_stop_s=5.0)
+"""How the autoscaler removes the instances of a service without `rollout`: no call is refused."""
+
+
+class ReplicaSet:
+    """The instances of a service with autoscaling or rolling deploys. nodes: all its rows, in use or not."""
+
+    def __init__(self, run: Run, service: ServicePart) -> None:
+        self.run, self.service, self.nodes = run, service, run.cluster.of(service.name)
+        self.desired = self.peak = service.instances
+        self._rollout = service.rollout or GRACEFUL
+        self._zones = zones(run.config, [run.program.names.index(service.name)] * len(self.nodes))
+        self._version, self._slowdown = 0, 1.0
+        self._pods = [Pod(run, node, 0, self.reconcile) for node in self.nodes[: service.instances]]  # oldest first
+        self._deploy_began_ns: int | None = None  # None: no deploy is in progress
+        self._deploy_took_s: float | None = None
+        self._scalings = 0
+        if service.autoscaling:
+            Autoscaler(self, service.autoscaling)
+
+    def active(self) -> list[Pod]:
+        """The instances that are starting or ready, oldest first."""
+        return [pod for pod in self._pods if pod.phase in (Phase.STARTING, Phase.READY)]
+
+    def scale(self, desired: int) -> None:
+        """Set the desired number of instances."""
+        if desired != self.desired:
+            self.desired, self.peak, self._scalings = desired, max(self.peak, desired), self._scalings + 1
+            self.reconcile()
+
+    def deploy(self, slowdown: float) -> None:
+        """Begin to replace all instances, including those of an unfinished deploy, by ones whose work takes `slowdown` times as long."""
+        self._version, self._slowdown = self._version + 1, slowdown
+        self._deploy_began_ns, self._deploy_took_s = self.run.now_ns, None
+        self.reconcile()
+
+    def reconcile(self) -> None:
+        """Start and remove as many instances as the limits allow now."""
+        while self._remove_one() or self._start_one():
+            pass
+        self._hand_over_sagas()
+        pods = self.active()
+        is_replaced = len(pods) >= self.desired and all(pod.version == self._version and pod.phase == Phase.READY for pod in pods)
+        if self._deploy_began_ns is not None and is_replaced:
+            self._deploy_took_s = (self.run.now_ns - self._deploy_began_ns) / S
+            self._deploy_began_ns = None
+
+    def _remove_one(self) -> bool:
+        """Instances that are not available go first, and then the newest."""
+        pods = sorted(reversed(self.active()), key=lambda pod: pod.is_available)
+        old, new = [pod for pod in pods if pod.version < self._version], [pod for pod in pods if pod.version == self._version]
+        required = self.desired - self._rollout.limits(self.desired)[1]
+        if len(new) > self.desired:
+            new[0].terminate(self._rollout)
+        elif old and len(old) + sum(pod.is_available for pod in new) > required:
+            old[0].terminate(self._rollout)
+        else:
+            return False
+        return True
+
+    def _start_one(self) -> bool:
+        pods = self.active()
+        new = sum(pod.version == self._version for pod in pods)
+        if new >= self.desired or len(pods) >= self.desired + self._rollout.limits(self.desired)[0]:
+            return False
+        self._pods = [pod for pod in self._pods if not pod.is_gone]
+        used, failed = {pod.node.index for pod in self._pods}, self.run.cluster.failed_zones
+        free = [(node, zone) for node, zone in zip(self.nodes, self._zones, strict=True) if node.index not in used and zone not in failed]
+        if not free:
+            return False
+        occupied = Counter(self._zones[pod.node.index - self.nodes[0].index] for pod in pods if pod.version == self._version)
+        node, _zone = min(free, key=lambda candidate: occupied[candidate[1]])
+        options = self.service.autoscaling if self.service.autoscaling and self._deploy_began_ns is None else self._rollout
+        self._pods.append(Pod(self.run, node, self._version, self.reconcile))
+        self._pods[-1].start(options.startup_s, self._slowdown)
+        return True
+
+    def _hand_over_sagas(self) -> None:
+        """A saga is durable, and a removed instance never restarts, so another one continues it."""
+        heir = next((pod.node for pod in reversed(self.active()) if pod.node.state == "up"), None)
+        if heir and any(step.do == "saga" for endpoint in self.service.endpoints for step in endpoint.steps):
+            self.run.command(Command.ADOPT, heir.index)
+
+    def metrics(self, mean_instances: float) -> list[Metric]:
+        """The figures for the summary. A deploy is finished when all desired instances are new and ready."""
+        name = self.service.name
+        metrics = [metric(f"{name}_mean_instances", N_("Mean instances"), mean_instances)]
+        if self.service.autoscaling:
+            metrics += [
+                metric(f"{name}_peak_instances", N_("Peak desired instances"), self.peak),
+                metric(f"{name}_scalings", N_("Scaling events"), self._scalings),
+            ]
+        if self._version:
+            metrics.append(metric(f"{name}_deploy_s", N_("Duration of the last deploy"), self._deploy_took_s, "s"))
+        return metrics

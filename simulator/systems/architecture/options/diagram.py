@@ -1,0 +1,326 @@
+"""The options of a diagram's components and links. Field and class names are released: the JSON Schema contains them."""
+
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from simulator.engine.words import N_
+from simulator.parts.balancing.choice import Balancing
+from simulator.parts.balancing.strategies import strategies
+from simulator.parts.load.options import Arrivals, Delay, DeterministicService, Exponential, NoDelay, Poisson, Service
+from simulator.parts.options import Option, quantity
+from simulator.systems.architecture.options.common_options import MAX_INSTANCES as MAX_INSTANCES
+from simulator.systems.architecture.options.common_options import cores_option, guessed_option, instances_option, name_option, price_option
+from simulator.systems.architecture.options.empirical import MAX_REQUEST_SAMPLES, Time, first_sample
+from simulator.systems.architecture.options.function_options import LAMBDA as LAMBDA
+from simulator.systems.architecture.options.function_options import FunctionPart
+from simulator.systems.architecture.options.gateway_options import GatewayPart
+from simulator.systems.architecture.options.policies import Autoscaling, CircuitBreaker, Rollout
+from simulator.systems.architecture.options.queue_options import ASYNCHRONOUS as ASYNCHRONOUS
+from simulator.systems.architecture.options.queue_options import QueuePart
+from simulator.systems.architecture.options.route_options import Route, routes_option
+from simulator.systems.architecture.options.steps import MAX_STEPS, Steps
+
+GRPC = "gRPC, proposal A6"
+NAME = "^[a-z][a-z0-9_]{0,30}$"  # released; names.py has today's rule
+MAX_COMPONENTS, MAX_USERS = 100, 2_000_000
+
+
+class Ask(Option, title=N_("Request")):
+    __doc__ = N_("A type of request that the clients send.")
+
+    part: str = quantity("", N_("Component"), max_length=40)
+    endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
+    share: float = quantity(1.0, N_("Weight"), ge=0, le=1_000_000, about=N_("Weight of this request type relative to the others."))
+    samples: int = quantity(
+        0,
+        N_("Samples"),
+        ge=0,
+        le=MAX_REQUEST_SAMPLES,
+        only_set=True,
+        about=N_("How many of the endpoint's empirical samples these requests use, each equally often. 0: a random one of all."),
+    )
+    first_sample: int = first_sample()
+
+
+class Clients(Option, title=N_("Clients")):
+    __doc__ = N_("Users or programs that send requests.")
+
+    kind: Literal["clients"] = "clients"
+    name: str = name_option("clients")
+    arrivals: Arrivals = quantity(Poisson(rate_per_s=100.0), N_("Arrivals"))
+    asks: list[Ask] = quantity(
+        [], N_("Requests"), max_length=20, about=N_("If empty, clients call the first endpoint of the first non-client component.")
+    )
+    patience_ms: float | None = quantity(
+        None,
+        N_("Client timeout"),
+        "ms",
+        ge=0.001,
+        le=86_400_000,
+        about=N_("A request fails if it takes longer than this. The deadline is propagated to all downstream calls. Empty: no timeout."),
+    )
+    stalls: bool = quantity(
+        False, N_("Stall connections"), about=N_("The clients open connections but never complete a request, as in a Slowloris attack.")
+    )
+    resets: bool = quantity(
+        False,
+        N_("Cancel immediately"),
+        only_set=True,
+        source="CVE-2023-44487",
+        about=N_(
+            "The clients cancel each request right after sending it, but the server keeps processing it, as in an HTTP/2 Rapid Reset "
+            "attack."
+        ),
+    )
+    anonymous: bool = quantity(
+        False,
+        N_("Unauthenticated"),
+        only_set=True,
+        about=N_("The clients send no credentials, so a gateway with authentication rejects them."),
+    )
+    hostile: bool = quantity(
+        False,
+        N_("Malicious"),
+        about=N_("Requests from these clients are not counted when checking whether the system can sustain the load."),
+    )
+    people: int = quantity(0, N_("Users"), ge=0, le=1_000_000, about=N_("0: every request comes from a different user."))
+    things: int = quantity(1000, N_("Distinct keys"), ge=1, le=100_000, about=N_("Each request accesses one key, such as a product ID."))
+    skew: float = quantity(
+        0.8,
+        N_("Skew"),
+        ge=0,
+        le=5,
+        about=N_(
+            "Zipf exponent of key popularity. 0: uniform; 1: the second most popular key is requested half as "
+            "often as the most popular, and so on."
+        ),
+    )
+    guessed: list[str] = guessed_option()
+
+
+class Endpoint(Option, title=N_("Endpoint")):
+    __doc__ = N_("An operation that a service exposes.")
+
+    name: str = quantity("get", N_("Name"), min_length=1, max_length=80)
+    steps: Steps = quantity([], N_("Steps"), max_length=MAX_STEPS, about=N_("An endpoint with no steps responds immediately."))
+    errors: float = quantity(0.0, N_("Error rate"), ge=0, le=1, about=N_("Fraction of calls that fail after running their steps."))
+    deed: str = quantity(
+        "",
+        N_("Side effect"),
+        max_length=40,
+        about=N_("An external effect, such as a payment, that must not happen more than once per request. Empty: none."),
+    )
+    undoes: str = quantity("", N_("Compensates"), max_length=40, about=N_("The side effect that this endpoint reverses."))
+
+
+class ServicePart(Option, title=N_("Service")):
+    __doc__ = N_("Handles requests and may call other components.")
+
+    kind: Literal["service"] = "service"
+    name: str = name_option("service")
+    instances: int = instances_option()
+    cores: int = cores_option()
+    threads: int | None = quantity(
+        None,
+        N_("Threads"),
+        ge=1,
+        le=100_000,
+        about=N_("Thread pool size per instance. Each call holds a thread until it completes. Empty: unlimited."),
+    )
+    backlog: int | None = quantity(
+        None,
+        N_("Backlog"),
+        ge=0,
+        le=1_000_000,
+        about=N_("Maximum number of calls that can wait for a free thread; further calls are rejected. Empty: unlimited."),
+    )
+    memory_mb: float | None = quantity(
+        None,
+        N_("Memory"),
+        "MB",
+        ge=1,
+        le=10_000_000,
+        only_set=True,
+        about=N_(
+            "Memory per instance, shared by running and queued calls. A call is rejected if there is not enough free memory for it. Empty: "
+            "unlimited."
+        ),
+    )
+    call_mb: float | None = quantity(None, N_("Memory per call"), "MB", ge=0.001, le=1_000_000, only_set=True, about=N_("Empty: 1 MB."))
+    speed: float = quantity(1.0, N_("Speed"), ge=0.001, le=1000)
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    remembers: bool = quantity(
+        True, N_("Idempotency keys"), about=N_("Deduplicates requests, so a retried request applies its side effect only once.")
+    )
+    memory_s: float | None = quantity(
+        None,
+        N_("Idempotency key TTL"),
+        "s",
+        ge=0.001,
+        le=86_400 * 90,
+        only_set=True,
+        about=N_("A duplicate that arrives after the key expires is executed again. Empty: keys never expire."),
+    )
+    endpoints: list[Endpoint] = quantity([Endpoint()], N_("Endpoints"), min_length=1, max_length=120)
+    autoscaling: Autoscaling | None = quantity(None, N_("Autoscaling"), only_set=True, about=N_("Empty: a fixed number of instances."))
+    rollout: Rollout | None = quantity(None, N_("Rolling deploys"), only_set=True, about=N_("Empty: the service cannot be deployed."))
+    price: float = price_option()
+    guessed: list[str] = guessed_option()
+
+    @property
+    def calls_in_memory(self) -> int | None:
+        """The number of calls that fit into an instance's memory; None if there is no limit."""
+        return None if self.memory_mb is None else round(self.memory_mb * 1000) // round((self.call_mb or 1.0) * 1000)
+
+
+class BalancerPart(Option, title=N_("Load balancer")):
+    __doc__ = N_("Distributes calls across the instances of another component.")
+
+    kind: Literal["balancer"] = "balancer"
+    name: str = name_option("balancer")
+    target: str = quantity("", N_("Backend"), max_length=40)
+    routes: list[Route] = routes_option()
+    strategy: Balancing = quantity(strategies()["round_robin"].config(), N_("Strategy"))
+    connection_s: float | None = quantity(
+        None,
+        N_("Layer 4 connection lifetime"),
+        "s",
+        ge=0.001,
+        le=86_400,
+        only_set=True,
+        about=N_("How long a user's calls stay pinned to one instance. Empty: layer 7 load balancing, which routes each call separately."),
+    )
+    instances: int = instances_option()
+    cores: int = cores_option(4)
+    work: Service = quantity(DeterministicService(mean_ms=0.05), N_("CPU time per call"))
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    price: float = price_option()
+    guessed: list[str] = guessed_option()
+
+
+class CachePart(Option, title=N_("Cache")):
+    __doc__ = N_(
+        "Returns cached values. With a backend it is read-through and fetches missing values itself; without one, its callers "
+        "fill it (cache-aside)."
+    )
+
+    kind: Literal["cache"] = "cache"
+    name: str = name_option("cache")
+    target: str = quantity("", N_("Backend"), max_length=40)
+    instances: int = instances_option()
+    cores: int = cores_option(4)
+    work: Time = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per lookup"))
+    hit_share: float | None = quantity(
+        None,
+        N_("Hit rate"),
+        ge=0,
+        le=1,
+        about=N_("A fixed fraction of lookups are cache hits. Empty: a lookup is a hit only if its key is in the cache."),
+    )
+    capacity: int | None = quantity(
+        None,
+        N_("Capacity"),
+        ge=1,
+        le=100_000,
+        about=N_("Maximum number of entries, with least recently used (LRU) eviction. Empty: unlimited."),
+    )
+    ttl_s: float | None = quantity(60.0, N_("Time to live"), "s", ge=0.001, le=86_400, about=N_("Empty: entries never expire."))
+    shared: bool = quantity(
+        False,
+        N_("Request coalescing (single-flight)"),
+        about=N_("Concurrent cache misses for the same key share a single fetch from the backend."),
+    )
+    forgets: bool = quantity(True, N_("Invalidate on write"), about=N_("A write that passes through the cache removes the cached entry."))
+    passed_over: bool = quantity(
+        True, N_("Bypass on failure"), about=N_("While the cache is down, services and functions call its backend directly.")
+    )
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    price: float = price_option()
+    guessed: list[str] = guessed_option()
+
+
+class StorePart(Option, title=N_("Database")):
+    __doc__ = N_(
+        "A database whose primary accepts all writes and replicates them asynchronously. It has two endpoints: “read” and “write”."
+    )
+
+    kind: Literal["store"] = "store"
+    name: str = name_option("store")
+    instances: int = instances_option()
+    cores: int = cores_option(4)
+    read: Time = quantity(Exponential(mean_ms=1.0), N_("CPU time per read"))
+    write: Time = quantity(Exponential(mean_ms=2.0), N_("CPU time per write"))
+    flush_ms: float | None = quantity(
+        None,
+        N_("Disk flush time"),
+        "ms",
+        ge=0.001,
+        le=60_000,
+        only_set=True,
+        about=N_(
+            "Every write waits for a flush. Writes that arrive during a flush share the next one (group commit). Empty: no disk latency."
+        ),
+    )
+    lag: Service = quantity(Exponential(mean_ms=20.0), N_("Replication lag"))
+    reads: Literal["leader", "any"] = quantity("leader", N_("Read from"), labels={"leader": N_("Primary only"), "any": N_("Any instance")})
+    connections: int | None = quantity(
+        None, N_("Connections"), ge=1, le=100_000, about=N_("Connection limit per instance; further calls are rejected. Empty: unlimited.")
+    )
+    failover_s: float = quantity(10.0, N_("Failover time"), "s", ge=0, le=86_400)
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    price: float = price_option()
+    guessed: list[str] = guessed_option()
+
+
+Drawn = Annotated[
+    Clients | ServicePart | BalancerPart | GatewayPart | CachePart | StorePart | QueuePart | FunctionPart, Field(discriminator="kind")
+]
+"""A component of a diagram."""
+
+
+def instance_count(component: Drawn) -> int:
+    """The number of a component's instances. Clients, queues and functions have one. A service has room for all that can exist at once."""
+    if component.kind == "service":  # in a deploy, every old instance may still be draining when the last new one starts
+        return max(component.instances, component.autoscaling.max_instances if component.autoscaling else 0) * (1 + bool(component.rollout))
+    return 1 if component.kind == "clients" or component.kind == "queue" or component.kind == "function" else component.instances
+
+
+class Link(Option, title=N_("Link")):
+    __doc__ = N_("Settings for calls from one component to another. Calls without an explicit link use the defaults.")
+
+    source: str = quantity("", N_("From"), max_length=40)
+    target: str = quantity("", N_("To"), max_length=40)
+    delay: Delay = quantity(NoDelay(), N_("Delay"), about=N_("Applies in each direction."))
+    timeout_ms: float | None = quantity(1000.0, N_("Timeout"), "ms", ge=0.001, le=86_400_000, about=N_("Per attempt. Empty: no timeout."))
+    tries: int = quantity(1, N_("Max attempts"), ge=1, le=100, about=N_("Includes the first attempt. gRPC allows at most 5."))
+    backoff_ms: float = quantity(
+        100.0,
+        N_("Backoff"),
+        "ms",
+        ge=0,
+        le=3_600_000,
+        source=f"{GRPC}, initialBackoff",
+        about=N_("The delay before the first retry is uniformly distributed between 0 and this value (full jitter)."),
+    )
+    grpc_jitter: bool = quantity(
+        False,
+        N_("gRPC-style jitter"),
+        only_set=True,
+        source=GRPC,
+        about=N_("Each delay is 0.8 to 1.2 times the backoff. Off: full jitter, between 0 and the backoff."),
+    )
+    backoff_most_ms: float = quantity(1000.0, N_("Max backoff"), "ms", ge=0, le=3_600_000, source=GRPC)
+    multiplier: float = quantity(
+        2.0, N_("Multiplier"), ge=1, le=100, source=GRPC, about=N_("Factor by which the backoff grows with each retry.")
+    )
+    budget: int = quantity(
+        0,
+        N_("Retry budget (tokens)"),
+        ge=0,
+        le=1000,
+        source=f"{GRPC}, maxTokens",
+        about=N_("Each failure costs one token. Retries are allowed only while more than half of the tokens remain. 0: no retry budget."),
+    )
+    ratio: float = quantity(0.1, N_("Tokens per success"), ge=0, le=1000, source=f"{GRPC}, tokenRatio")
+    circuit_breaker: CircuitBreaker | None = quantity(None, N_("Circuit breaker"), only_set=True, about=N_("Empty: none."))

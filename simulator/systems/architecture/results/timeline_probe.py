@@ -1,0 +1,72 @@
+"""The probe of an architecture: the requests of its legitimate clients, and its queues and bottleneck at every sample."""
+
+from bisect import bisect_left
+
+import numpy as np
+
+from simulator.engine.metrics.actor_probe import outages
+from simulator.engine.metrics.timeline import START, Counts, Queue, Timeline, from_counts
+from simulator.engine.simulation import Plan
+from simulator.judges.backlog import LONG_AT_COMPONENT, LONG_PER_CORE, backlogs
+from simulator.parts.jit.tables import Ints
+from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck
+from simulator.systems.architecture.kernel.enums import Outcome
+from simulator.systems.architecture.kernel.layout import nodes_of
+from simulator.systems.architecture.results.backlog import open_requests
+from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.world import ABSENT
+
+MAX_COMPONENTS = 4
+
+
+class TimelineProbe:
+    """A timeline.Probe. Failures of requests that were sent during the warm-up do not count."""
+
+    def __init__(self, run: Run, cut: Plan) -> None:
+        self._run, self._cut, self.step_ns = run, cut, cut.sample_ns
+        self._is_user = run.state.clients["hostile"] == 0
+        self._is_users_type = self._is_user[run.state.request_types["client"]]
+        self._counts = [START]
+        self._lengths: list[Ints] = []
+        self._bottlenecks: list[Bottleneck] = []
+
+    def read(self) -> None:
+        """Count the requests, and keep what the sample has just found."""
+        state, recent = self._run.state, self._run.recording.recent
+        ok, pending = (sum(state.clients[name][self._is_user].tolist()) for name in ("succeeded", "outstanding"))
+        failed = int(state.outcomes[self._is_users_type, Outcome.OK + 1 :].sum())
+        self._counts.append(Counts(self._run.now_ns, self._counts[-1].at_ns, ok, failed, pending))
+        self._lengths.append(recent.backlog.length)
+        self._bottlenecks.append(recent.bottleneck)
+
+    def timeline(self) -> Timeline:
+        """The timeline so far, with the components whose queues were longest."""
+        timeline = from_counts(self._counts, self._cut.window_ns)
+        timeline["outages"] = outages(self._run.trace.health())
+        saturated = timeline["saturated"] = {}
+        for counts, bottleneck in zip(self._counts[1:], self._bottlenecks, strict=True):
+            if bottleneck.saturated:
+                saturated.setdefault(self._run.program.names[bottleneck.component], [counts.at_ns, 0])[1] = counts.at_ns
+        if len(rows := open_requests(self._run.state)):
+            timeline["oldest_pending_ns"] = int(self._run.state.tasks["sent"][rows].min())
+        if self._lengths:
+            lengths = np.array(self._lengths)
+            components = [number for number, part in enumerate(self._run.config.parts) if part.kind != "clients"]
+            queues = [self._queue(number, lengths, timeline["t_ns"]) for number in components]
+            queues.sort(key=lambda queue: -(max(queue["lengths"]) + queue["lengths"][-1]) / queue["long"] - len(queue["backlogs"]))
+            timeline["queues"] = queues[:MAX_COMPONENTS]
+        return timeline
+
+    def _queue(self, number: int, by_instance: Ints, windows_ns: list[int]) -> Queue:
+        run, part, times = self._run, self._run.config.parts[number], [counts.at_ns for counts in self._counts[1:]]
+        lengths = by_instance[:, nodes_of(run.state, number)].sum(axis=1).tolist()
+        present = [node.index for node in run.cluster.instances(number) if node.state not in ABSENT]
+        cores = 0 if part.kind in ("function", "queue") else int(run.state.nodes["cores"][present].sum())
+        long = max(LONG_AT_COMPONENT, LONG_PER_CORE * cores)
+        found = backlogs(times, lengths, long)
+        for backlog in found:
+            bottleneck = self._bottlenecks[bisect_left(times, backlog["peak_ns"])]
+            if bottleneck.saturated and number in (bottleneck.component, bottleneck.queued_at):
+                backlog["cause"] = [run.program.names[bottleneck.component], bottleneck.resource]
+        at_windows = [lengths[bisect_left(times, at_ns)] for at_ns in windows_ns]
+        return Queue(name=part.name, long=long, lengths=at_windows, backlogs=found, holds_messages=part.kind == "queue")
