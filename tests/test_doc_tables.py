@@ -1,4 +1,4 @@
-"""The manual has a page for each system, and its generated tables match the code."""
+"""The manual has a page and a reference page for each system, and its generated tables match the code."""
 
 import re
 
@@ -9,17 +9,32 @@ from tests import builtin
 from tests.tools import doc_tables
 
 
+def pages_of(key: str) -> tuple[str, str]:
+    """A system's page, and its reference page followed by the tables that it shares."""
+    name = f"{key.replace('_', '-')}.md"
+    shared = "reference/diagram-format.md" if key == "architecture" else "reference/systems/README.md"
+    page, own, shared = (
+        (doc_tables.ROOT / "docs" / path).read_text(encoding="utf-8") for path in (f"systems/{name}", f"reference/systems/{name}", shared)
+    )
+    return page, own + shared
+
+
 @pytest.mark.proof
 def test_generated_tables_are_up_to_date():
-    pages = {path.name: path.read_text(encoding="utf-8") for path in doc_tables.pages()}
-    assert [name for name, page in pages.items() if doc_tables.generated(page) != page] == [], "run make docs"
+    pages = {path: path.read_text(encoding="utf-8") for path in doc_tables.pages()}
+    assert [path for path, page in pages.items() if doc_tables.generated(page) != page] == [], "run make docs"
+
+
+@pytest.mark.parametrize("key", builtin.systems())
+def test_a_system_page_links_to_its_tables_instead_of_holding_them(key):
+    page, _reference = pages_of(key)
+    assert f"](../reference/systems/{key.replace('_', '-')}.md)" in page
+    assert [block[2] for block in doc_tables.BLOCK.finditer(page)] == ["left-out"]
 
 
 @pytest.mark.parametrize("key", builtin.systems())
 def test_a_system_has_a_page_with_its_tables(key):
-    page = (doc_tables.ROOT / f"docs/systems/{key.replace('_', '-')}.md").read_text(encoding="utf-8")
-    if key == "architecture":
-        page += (doc_tables.ROOT / "docs/reference/diagram-format.md").read_text(encoding="utf-8")
+    _page, reference = pages_of(key)
     system = registered()[key]
     names = [
         *(set(system.config.model_fields) - {"network", "disk", "clocks", "stagger_ms", "nemesis", "faulty"}),
@@ -27,15 +42,14 @@ def test_a_system_has_a_page_with_its_tables(key):
         *(prop.key for prop in system.properties),
         *(name for name, document in builtin.builtin().items() if document.system == key),
     ]
-    assert [name for name in names if f"| `{name}` |" not in page] == []
+    assert [name for name in names if f"| `{name}` |" not in reference] == []
 
 
 @pytest.mark.parametrize("key", builtin.systems())
 def test_a_page_suggests_only_options_and_actions_that_exist(key):
     """An option may be named by the end of its path, and without its variant."""
-    paths = [f"systems/{key.replace('_', '-')}.md", "reference/diagram-format.md" if key == "architecture" else "systems/README.md"]
-    page, shared = ((doc_tables.ROOT / "docs" / path).read_text(encoding="utf-8") for path in paths)
-    tables = re.sub(r"\(\w+=\w+\)", "", "".join(block[4] for block in doc_tables.BLOCK.finditer(page + shared)))
+    page, reference = pages_of(key)
+    tables = re.sub(r"\(\w+=\w+\)", "", "".join(block[4] for block in doc_tables.BLOCK.finditer(reference)))
     known = {*re.findall(r"`([^`]+)`", tables), *(spec.kind for spec in registered()[key].actions), "faulty"}
     known |= {f"{path}.name" for path in re.findall(r"^\| `([^`]+)` .*\| `name`: ", tables, re.MULTILINE)}
     suggested = re.findall(r"`([^`]+)`", page.partition("| Question | Options | Actions |")[2].partition("\n\n")[0])
