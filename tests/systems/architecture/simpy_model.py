@@ -1,4 +1,4 @@
-"""A reference implementation of architectures in SimPy, written from docs/systems/architecture.md and the option descriptions.
+"""A reference implementation of architectures in SimPy, written from docs/reference/systems/architecture.md and the option texts.
 
 It shares only the option classes with the product, for their defaults. Times are integer nanoseconds. It has no faults, sagas, gateways,
 zones or threats, and its balancers use round robin.
