@@ -1,4 +1,4 @@
-"""The content of the home page, from home.json: a comparison that plays automatically, and the featured scenarios."""
+"""The content of the home page, from home.json: a comparison that plays automatically, and the scenarios that come first."""
 
 from functools import cache
 from pathlib import Path
@@ -53,10 +53,11 @@ class Demonstration(Part):
 
 
 class Home(Part):
-    """The structure of home.json."""
+    """The structure of home.json. `first`: the systems in the order of the page, each with the scenarios that head its list."""
 
     demonstration: Demonstration
     featured: Annotated[list[Featured], Field(min_length=1)]
+    first: dict[str, list[str]]
 
 
 @cache

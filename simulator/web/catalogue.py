@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.gallery.catalogue import Line, lines
-from simulator.runs.gallery.home_choice import Choice, choice
+from simulator.runs.gallery.home_choice import Choice, choice, in_default_order, system_rank
 
 System = dict[str, Any]
 
@@ -37,8 +37,8 @@ def listed(who: Who, systems: Sequence[System], chosen: Choice) -> list[Line]:
     """The scenarios of `systems`, in the order that staff have chosen."""
     keys = {system["key"] for system in systems}
     places = {key: place for place, key in enumerate(chosen.order)}
-    found = [line for line in lines(who) if line.system in keys]
-    return sorted(found, key=lambda line: (places.get(line.key, len(places)), line.place if line.builtin else 0))
+    found = in_default_order(line for line in lines(who) if line.system in keys)
+    return sorted(found, key=lambda line: places.get(line.key, len(places)))
 
 
 def by_system(found: list[Line], systems: Sequence[System]) -> list[Group]:
@@ -51,7 +51,7 @@ def by_system(found: list[Line], systems: Sequence[System]) -> list[Group]:
             "url": reverse("system", args=[system["key"]]),
             "lines": some,
         }
-        for system in systems
+        for system in sorted(systems, key=lambda system: system_rank(system["key"]))
         if (some := [line for line in found if line.builtin and line.system == system["key"]])
     ]
 

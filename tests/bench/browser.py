@@ -6,7 +6,7 @@ import statistics
 from playwright.sync_api import Locator, Page, expect
 
 from tests.bench._browser import frame_rate, product_page
-from tests.browser.conftest import find_server, run_id, run_scenario, seek, wait_until_done
+from tests.browser.conftest import find_server, run_button, run_id, run_scenario, seek, wait_until_done
 from tests.browser.page_api import entry, mark, post
 from tests.front.hands import point_on
 
@@ -61,9 +61,7 @@ def with_seed(button: Locator, seed: int) -> None:
 
 def run_and_watch(page: Page, seed: int) -> tuple[float, float]:
     """Milliseconds from pressing Run to the first frame and to the last segment, for 60 s at 5,000 requests/s with a new seed."""
-    page.goto("/")
-    expect(page.locator(".player")).to_be_visible()
-    button = page.get_by_role("button", name="Run: Power of two choices across 200 servers", exact=True)
+    button = run_button(page, "Power of two choices across 200 servers")
     with_seed(button, seed)
     button.evaluate("button => button.form.addEventListener('submit', () => sessionStorage.setItem('pressed', Date.now()))")
     button.click()
@@ -87,9 +85,7 @@ def opening(page: Page, scenario: str, cached: bool) -> None:
 
 def time_opening(page: Page, scenario: str, seed: int | None) -> dict[str, float]:
     """When each step finished, in ms since Run was pressed. A seed forces an uncached run."""
-    page.goto("/")
-    expect(page.locator(".player")).to_be_visible()
-    button = page.get_by_role("button", name=f"Run: {scenario}", exact=True)
+    button = run_button(page, scenario)
     if seed is not None:
         with_seed(button, seed)
     button.evaluate("""button => {

@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Error, Page, expect
+from playwright.sync_api import Error, Locator, Page, expect
 
 from tests.conftest import PATIENCE_MS
 from tests.kept_page import KeptPage, lent
@@ -44,11 +44,19 @@ def staff(page):
     return page
 
 
-def run_scenario(page: Page, title: str) -> str:
-    """Press Run on the home page; the id of the Run whose stage opens."""
+def run_button(page: Page, title: str) -> Locator:
+    """Open the home page and return the Run button of a scenario, after pressing "All" of its system if that is needed."""
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()  # from then on the stage comes in place of the home page
-    page.get_by_role("button", name=f"Run: {title}", exact=True).click()
+    button = page.get_by_label(f"Run: {title}", exact=True)
+    if not button.is_visible():
+        page.locator("details").filter(has=button).locator("summary").click()
+    return button
+
+
+def run_scenario(page: Page, title: str) -> str:
+    """Press Run on the home page; the id of the Run whose stage opens."""
+    run_button(page, title).click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
     return run_id(page)
 

@@ -21,6 +21,41 @@ def test_crashing_a_server_on_home_page_opens_a_branch(page):
 
 
 @pytest.mark.proof
+def test_folded_scenarios_are_reached_by_search_filters_and_all(page):
+    page.goto("/")
+    raft, bridge = page.locator("#system-raft li:visible"), page.get_by_label("Run: Raft: partial partition with a bridge node")
+    expect(page.locator(".player")).to_be_visible()
+    expect(raft).to_have_count(3)
+    assert page.evaluate("document.documentElement.scrollHeight") < 4000
+    page.get_by_role("searchbox").fill("bridge")
+    expect(bridge).to_be_visible()
+    page.get_by_role("searchbox").fill("")
+    expect(raft).to_have_count(3)
+    for control, count in ((page.locator("[data-system=raft]"), 13), (page.get_by_label("planted bug", exact=True), 3)):
+        control.click()
+        expect(raft).to_have_count(count)
+        expect(page.get_by_label("Run: Raft: find the split-brain bug")).to_be_visible()
+        control.click()
+        expect(bridge).to_be_hidden()
+    page.get_by_label("All 13: Raft").press("Enter")
+    expect(raft).to_have_count(13)
+    bridge.click()
+    page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
+    page.go_back()
+    expect(raft).to_have_count(13)
+
+
+@pytest.mark.proof
+def test_all_works_without_javascript(browser, stack):
+    with browser.new_context(base_url=stack.url, java_script_enabled=False) as context:
+        page = context.new_page()
+        page.goto("/#system-raft")
+        page.locator("#system-raft").get_by_text("All 13").click()
+        page.get_by_role("button", name="Raft: partial partition with a bridge node").click()
+        page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
+
+
+@pytest.mark.proof
 def test_a_question_runs_its_scenario(page):
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()

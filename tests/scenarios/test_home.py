@@ -26,6 +26,13 @@ def test_question_mark_in_both_languages(item):
     assert item.question.zh_hans.endswith("？") and CHINESE.search(item.question.zh_hans)
 
 
+def test_each_system_starts_with_three_of_its_own_scenarios_that_are_not_featured():
+    assert set(home().first) == {document.system for document in builtin().values()}
+    for system, keys in home().first.items():
+        assert [builtin()[key].system for key in set(keys)] == [system] * 3
+        assert not set(keys) & {item.scenario for item in home().featured}
+
+
 def test_illustrations_exist():
     drawn = set(re.findall(r'<symbol id="([\w-]+)"', MOMENTS.read_text(encoding="utf-8")))
     assert drawn == set(get_args(Picture))

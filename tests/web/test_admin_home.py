@@ -72,6 +72,11 @@ def test_other_scenarios_follow_configured_order(boss, visitor):
     assert groups["raft"][:2] == ["raft-stale-read", "raft-bridge"] and len(groups["raft"]) == 13
 
 
+def test_editor_starts_from_the_order_of_the_home_page(boss, visitor):
+    listed = [[line.key for line in group["lines"]] for group in visitor.get("/").context["home"]["groups"]]
+    assert [[line["key"] for line in group["lines"]] for group in boss.get(URL).context["page_data"]["groups"]] == listed
+
+
 def test_each_version_records_author_and_can_be_reverted(boss, visitor):
     choose(boss, choice("calm"))
     first = Version.objects.get()

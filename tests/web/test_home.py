@@ -1,6 +1,7 @@
 """The home page is small, complete in both languages, and at most two clicks from anything that can be done with a scenario."""
 
 import re
+from collections import Counter
 
 import pytest
 from django.db import connection
@@ -23,6 +24,26 @@ def test_the_page_with_every_built_in_scenario_is_small(visitor, language):
     assert len(page.encode()) < BYTES_AT_MOST
     assert [key for key in builtin() if f'formaction="/scenarios/{key}/"' not in page] == []
     assert [entry.scenario for entry in home().featured if page.count(f'formaction="/scenarios/{entry.scenario}/"') != 2] == []
+
+
+def unfolded(page: str) -> dict[str, list[str]]:
+    """The keys of the scenarios that show before "All" is pressed, by the id of their section."""
+    sections = re.findall(r'<section id="([\w-]+)" data-kernel(.*?)(?:<details>|</section>)', page, re.DOTALL)
+    return {name: re.findall('formaction="/scenarios/(.*?)/"', html) for name, html in sections}
+
+
+def test_each_system_shows_three_scenarios_and_load_balancing_is_first(visitor):
+    load_builtin()
+    page = visitor.get("/").content.decode()
+    assert list(unfolded(page).items()) == [(f"system-{system}", keys) for system, keys in home().first.items()]
+    assert next(iter(unfolded(page))) == "system-load_balancer"
+    totals = Counter(document.system for document in builtin().values())
+    assert re.findall(r"<summary>All (\d+)<", page) == [str(totals[system]) for system in home().first]
+
+
+def test_own_scenarios_are_never_folded(visitor, scenario_of):
+    keys = [scenario_of(who_of(visitor)).key for _ in range(5)]
+    assert sorted(unfolded(visitor.get("/").content.decode())["mine"]) == sorted(keys)
 
 
 def test_more_scenarios_need_no_more_queries(visitor, scenario_of):

@@ -1,18 +1,19 @@
 """The featured scenarios on the home page and their order: the default, or a choice by staff."""
 
 import logging
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from typing import cast
 
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake
 from simulator.runs.access import Who
 from simulator.runs.gallery import versions
+from simulator.runs.gallery.catalogue import Line
 from simulator.runs.models import Version
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.home import PLACES, Choice, Featured, Picture, home
 
-__all__ = ["Choice", "Picture", "choice", "choose", "default_choice", "featured", "parse_choice"]
+__all__ = ["Choice", "Picture", "choice", "choose", "default_choice", "featured", "in_default_order", "parse_choice", "system_rank"]
 log = logging.getLogger(__name__)
 
 
@@ -51,6 +52,17 @@ def featured(chosen: Choice, available: Container[str]) -> list[Featured]:
     spare = (entry for entry in home().featured if entry.scenario in available and entry.scenario not in taken)
     entries = [entry if entry.scenario in available else next(spare, None) for entry in chosen.featured]
     return [entry for entry in (*entries, *spare) if entry is not None][:PLACES]
+
+
+def in_default_order(lines: Iterable[Line]) -> list[Line]:
+    """Built-in scenarios, headed by those that home.json names, and then saved scenarios in their given order."""
+    first = {key: place for keys in home().first.values() for place, key in enumerate(keys)}
+    return sorted(lines, key=lambda line: (not line.builtin, first.get(line.key, len(first)), line.place if line.builtin else 0))
+
+
+def system_rank(key: str) -> int:
+    """The position of a system in a list of scenarios. Custom systems come last."""
+    return [*home().first, key].index(key)
 
 
 def _parsed(document: dict[str, object]) -> Choice:

@@ -78,9 +78,10 @@ def version_of(rows: QuerySet[Version], version_id: str) -> Version:
 
 
 def _groups(lines: list[catalogue.Line]) -> list[dict[str, object]]:
-    """All eligible scenarios, grouped by system, in file order."""
-    lines = sorted(lines, key=lambda line: (not line.builtin, line.place))
-    groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
+    """All eligible scenarios, grouped by system, in the default order of the home page."""
+    lines = home_choice.in_default_order(lines)
+    systems = sorted(shown.systems(), key=lambda system: home_choice.system_rank(system["key"]))
+    groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in systems]
     return [
         {"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in group]}
         for title, group in groups

@@ -1,4 +1,4 @@
-// Searches and filters the list of scenarios. The address holds the state: /?q=lease, /?system=raft, /?bug=1.
+// Searches and filters the list of scenarios. The address holds the state: /?q=lease, /?system=raft, /?bug=1, /?all=raft,paxos.
 
 /** `place`: the part of the page with the form, the section for matches, and a section of lines for each system. */
 export function keepFiltering(place) {
@@ -6,6 +6,8 @@ export function keepFiltering(place) {
   const systems = [...form.querySelectorAll("[data-system]")];
   const params = new URLSearchParams(location.search);
   const lines = linesOf(place);
+  const folds = new Map([...place.querySelectorAll("details")].map((fold) => [fold.parentElement.id.replace("system-", ""), fold]));
+  const unfolded = new Set(params.get("all")?.split(",")); // in the address, so that Back from a run returns to the same list
   let system = params.get("system") ?? "";
   let search = null; // loaded with the first query
   form.elements.q.value = params.get("q") ?? "";
@@ -14,33 +16,37 @@ export function keepFiltering(place) {
     const query = form.elements.q.value.trim();
     const passes = (line) => (!system || line.section.id === `system-${system}`) && (!form.elements.bug.checked || line.bug);
     show(place, lines, passes, query && search ? search(query) : null);
+    const filtered = system !== "" || form.elements.bug.checked;
+    for (const [key, fold] of folds) {
+      fold.open = filtered || unfolded.has(key);
+      fold.firstElementChild.hidden = filtered;
+    }
     for (const link of systems) link.setAttribute("aria-current", String(link.dataset.system === system));
   };
   const changed = () => {
     const address = new URL(location.href);
-    const values = { q: form.elements.q.value.trim(), system, bug: form.elements.bug.checked ? "1" : "" };
+    const values = { q: form.elements.q.value.trim(), system, bug: form.elements.bug.checked ? "1" : "", all: [...unfolded].join() };
     for (const [name, value] of Object.entries(values)) value ? address.searchParams.set(name, value) : address.searchParams.delete(name);
     history.replaceState({}, "", address);
     filter();
   };
-  const loadIndex = async () => {
-    const response = fetch(form.dataset.index);
-    const { searcher } = await import("./search.js");
-    search = searcher({}, lines); // titles and summaries only, until the index has arrived
+  loadSearch(form, lines, (loaded) => {
+    search = loaded;
     filter();
-    if (!(await response).ok) return form.elements.q.addEventListener("focus", loadIndex, { once: true }); // rate limited, for example
-    const index = await (await response).json();
-    search = searcher(index.concepts, lines.map((line) => ({ ...line, ...index.scenarios[line.address] })));
-    filter();
-  };
-  if (form.elements.q.value) loadIndex();
-  else form.elements.q.addEventListener("focus", loadIndex, { once: true });
+  });
   form.addEventListener("input", changed);
   form.addEventListener("submit", (event) => event.preventDefault());
   for (const link of systems) {
     link.addEventListener("click", (event) => {
       event.preventDefault();
       system = system === link.dataset.system ? "" : link.dataset.system;
+      changed();
+    });
+  }
+  for (const [key, fold] of folds) {
+    fold.firstElementChild.addEventListener("click", (event) => {
+      event.preventDefault();
+      fold.open ? unfolded.delete(key) : unfolded.add(key);
       changed();
     });
   }
@@ -55,6 +61,20 @@ export function keepFiltering(place) {
   filter();
 }
 
+/** Loads the search when it is first needed. `use(search)` is called without the index, and again with it. */
+function loadSearch(form, lines, use) {
+  const load = async () => {
+    const response = fetch(form.dataset.index);
+    const { searcher } = await import("./search.js");
+    use(searcher({}, lines)); // titles and summaries only, until the index has arrived
+    if (!(await response).ok) return form.elements.q.addEventListener("focus", load, { once: true }); // rate limited, for example
+    const index = await (await response).json();
+    use(searcher(index.concepts, lines.map((line) => ({ ...line, ...index.scenarios[line.address] }))));
+  };
+  if (form.elements.q.value) load();
+  else form.elements.q.addEventListener("focus", load, { once: true });
+}
+
 /** The lines as the server wrote them, in the form that search.js takes. */
 function linesOf(place) {
   return [...place.querySelectorAll("section li")].map((element) => {
@@ -62,7 +82,8 @@ function linesOf(place) {
     element.dataset.kernel = section.dataset.kernel ?? ""; // a match is moved out of its section and its form
     element.querySelector("button")?.setAttribute("form", "run");
     return {
-      element, section, address: element.lastElementChild.getAttribute("href"), bug: element.querySelector("em") !== null,
+      element, section, list: element.parentElement,
+      address: element.lastElementChild.getAttribute("href"), bug: element.querySelector("em") !== null,
       title: element.firstChild.textContent, summary: element.querySelector("p").textContent,
       heading: section.querySelector("h3").firstChild.textContent.trim(), tags: [], text: "",
     };
@@ -73,7 +94,7 @@ function linesOf(place) {
 function show(place, lines, passes, found) {
   const matches = place.querySelector(".catalogue-matches");
   const shown = (found?.scenarios ?? lines).filter(passes);
-  if (!matches.hidden) for (const { element, section } of lines) section.querySelector("ul").append(element);
+  if (!matches.hidden) for (const { element, list } of lines) list.append(element);
   for (const { element } of lines) element.hidden = true;
   for (const { element } of shown) element.hidden = false;
   for (const section of new Set(lines.map((line) => line.section))) {

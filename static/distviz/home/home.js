@@ -25,8 +25,11 @@ export function start(root) {
   demonstrate(root.querySelector("[data-playback]"), root.querySelector("#demonstration"));
 }
 
-/** Gives the controls of each scenario their accessible names. In the HTML these would repeat every title twice. */
+/** Gives the controls of each system and scenario their accessible names. In the HTML these would repeat every title twice. */
 function labelControls(catalogue) {
+  for (const summary of catalogue.querySelectorAll("summary")) {
+    summary.setAttribute("aria-label", `${summary.textContent}: ${summary.closest("section").querySelector("h3").firstChild.textContent.trim()}`);
+  }
   for (const link of catalogue.querySelectorAll("li > p + a")) {
     const control = link.parentElement.firstElementChild;
     if (!control.matches("button")) continue;
