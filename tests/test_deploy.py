@@ -35,7 +35,7 @@ def test_units_and_containers_run_documented_commands():
     for process in ("web", "worker", "reconciler"):
         unit = units()[f"distviz-{process}"]["ExecStart"].removeprefix("/opt/distviz/bin/")
         assert unit.replace("127.0.0.1", "0.0.0.0") == services[process]["command"]
-        assert unit.replace("distviz reconcile", "manage.py reconcile") in MANUAL
+        assert unit in MANUAL
 
 
 def test_services_restart_on_exit():

@@ -57,6 +57,16 @@ SITE, DEPLOYED = "http://127.0.0.1:8000", "https://distviz.example"
 OWN = re.compile(r"\bmy[-_]")
 """Anything a reader creates by following an example is named my_something; tests/systems/test_extensions.py creates it too."""
 WRITTEN_BY_COMMANDS = ("run.json", "results.json", "store/latest/run.json")
+RUN = ("list", "simulate", "compare", "import", "hunt", "judge")
+CONFIGURATIONS = {
+    "compose.yaml": "services: {web: {image: shop}}",
+    "nginx.conf": "http { upstream shop { server 10.0.0.1; server 10.0.0.2; } server { location / { proxy_pass http://shop; } } }",
+    "haproxy.cfg": "backend shop\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n",
+    "envoy.yaml": """static_resources: {clusters: [{name: shop, load_assignment: {endpoints: [{lb_endpoints: [
+        {endpoint: {address: {socket_address: {address: 10.0.0.1, port_value: 80}}}}]}]}}]}""",
+    "k8s/orders.yaml": """{apiVersion: apps/v1, kind: Deployment, metadata: {name: orders},
+        spec: {template: {spec: {containers: [{name: orders, image: shop}]}}}}""",
+}
 
 PRELUDE = """set -eu
 curl() { command curl --fail-with-body "$@"; }
@@ -154,30 +164,40 @@ def lines(start: str) -> list[str]:
 
 @pytest.fixture
 def files(tmp_path, monkeypatch):
-    """A directory with the files that the examples use: the history shown in the manual, a log, traces and a compose file."""
+    """A directory with the files that the examples use: the history shown in the manual, a log, traces and configurations."""
     (tmp_path / "history.edn").write_text(blocks(page("guides/check-a-history.md"), "clojure")[0], encoding="utf-8")
     log = "".join(
         f'10.0.0.1 - - [17/May/2015:10:05:{second:02} +0000] "GET /{"a" * (second % 2)} HTTP/1.1" 200 10 "-" "-"\n' for second in range(60)
     )
     (tmp_path / "access.log.gz").write_bytes(gzip.compress(log.encode()))
+    (tmp_path / "access.log").write_text(log, encoding="utf-8")
+    (tmp_path / "k8s").mkdir()
+    for path, text in CONFIGURATIONS.items():
+        (tmp_path / path).write_text(text, encoding="utf-8")
     (tmp_path / "traces.json").write_text(otlp(numbered(Piece("shop", "GET /", 0, 900, "server"))), encoding="utf-8")
-    (tmp_path / "compose.yaml").write_text("services: {web: {image: shop}}", encoding="utf-8")
     monkeypatch.chdir(tmp_path)
     return tmp_path
 
 
+def documented_commands() -> list[list[str]]:
+    """The arguments of every `distviz` command in the manual, except `run`, which is not a Django command."""
+    return [words for line in lines("distviz ") if (words := shlex.split(line.partition(" | ")[0]))[0] != "run"]
+
+
+def test_documented_commands_have_valid_arguments():
+    for command, *rest in documented_commands():
+        assert load_command_class(get_commands()[command], command).create_parser("distviz", command).parse_args(rest)
+
+
 @pytest.mark.proof
 def test_documented_commands_run(files):
-    """Runs the commands that need no service. For the others, and those that use the reader's own code, only the arguments are parsed."""
-    asked = [shlex.split(line) for line in lines(".venv/bin/python manage.py ")]
-    run = [words for words in asked if words[0] in ("simulate", "import", "hunt", "judge") and not OWN.search(" ".join(words))]
-    assert {words[0] for words in run} == {"simulate", "import", "hunt", "judge"}
+    """Runs the commands that need neither a service nor the reader's own code, without opening a browser."""
+    run = [words for words in documented_commands() if words[0] in RUN and not OWN.search(" ".join(words))]
+    assert {words[0] for words in run} == set(RUN)
     for words in run:
         answer = StringIO()
-        call_command(*words, stdout=answer)
+        call_command(*(word for word in words if word != "--open"), stdout=answer)
         assert answer.getvalue().strip(), words
-    for command, *rest in asked:
-        assert load_command_class(get_commands()[command], command).create_parser("manage.py", command).parse_args(rest)
 
 
 def test_documented_programs_exist():
@@ -285,18 +305,20 @@ def test_every_command_and_option_is_in_the_manual():
 def test_every_route_and_budget_is_in_the_manual():
     text = page("reference/rest.md")
     assert [path for path in openapi()["paths"] if f"`{path}`" not in text] == []
-    rows = page("reference/limits.md").partition("| Visitor |")[2].splitlines()[2:11]
+    rows = page("reference/limits.md").partition("| Visitor |")[2].splitlines()[2:13]
     for role, budget in BUDGETS.items():
         numbers = [
             budget.events,
             budget.simulated_s // 86_400,
             budget.trace_bytes // MB,
+            budget.upload_bytes // MB,
             budget.concurrent_runs,
             budget.hunt_seeds,
             budget.hunt_events,
+            budget.concurrent_hunts,
             budget.experiment_replications,
             budget.experiment_requests,
-            budget.concurrent_hunts,
+            budget.concurrent_experiments,
         ]
         column = [row.split("|")[2 + list(BUDGETS).index(role)].strip() for row in rows]
         assert column == [f"{number:,}" for number in numbers], role
