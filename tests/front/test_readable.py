@@ -49,7 +49,7 @@ def test_canvas_text_meets_minimum_font_size(page, site, stage, size):
         (OPEN, "open", 24, "b11 working and 1 more"),
         ({"k0.2": {"write": True, "holders": ["a7"]}, "k0.0": {"write": True, "holders": []}}, "locks", 12, "k0.2, k0.0"),
         ({"data_node-4": "dead", "data_node-5": "dead", "data_node-6": "dead"}, "liveness", 12, "data_node-4 dead and 2 more"),
-        ({"number": 3, "node": "proposer-1"}, "ballot", 2, "3 (proposer-1)"),
+        ({"number": 3, "node": "proposer-1"}, "ballot", 2, "3.1 (proposer-1)"),
         (None, "current", 1, "–"),
     ],
 )

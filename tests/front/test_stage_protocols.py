@@ -34,7 +34,7 @@ def test_a_node_is_told_with_memory_disk_and_since_when(stage):
     inspector = page.get_by_role("complementary", name="Inspector")
     field = inspector.locator(".node-fields > div", has_text="promised")
     expect(field).to_contain_text("on disk")
-    expect(field).to_contain_text("1 from proposer-0")
+    expect(field).to_contain_text("1.0 (round 1 of proposer-0)")
     field.get_by_role("button", name=re.compile("^since 0.1")).click()
     expect(page.locator(".transport-now")).to_have_text("0.100 s")
 

@@ -102,6 +102,6 @@ def _fill(template: str, variables: dict[str, object], times: tuple[str, ...]) -
 
 def _format(value: object, name: str, times: tuple[str, ...]) -> str:
     if isinstance(value, dict) and list(value) == ["number", "node"]:  # a ballot, in the notation of the node's card
-        return f"{value['number']}.{value['node']}"
+        return f"{value['number']}.{str(value['node']).rpartition('-')[2]}".rstrip(".")
     text = told(value, name, times)
     return text if len(text) <= SHOWN else text[: SHOWN - 1] + "…"

@@ -244,7 +244,7 @@ class Server(Replica, Acceptor):
     def lead(self):
         """Propose anew what may have been chosen, and no-ops in the gaps between; ask for what others have executed."""
         self.phase, self.leader = "leading", self.id
-        self.note(N_("{node} becomes leader with ballot {number}."), node=self.id, number=self.number)
+        self.note(N_("{node} becomes leader in round {number}."), node=self.id, number=self.number)
         first = max(self.applied, *self.promises.values()) + 1
         self.lacking = first - 1
         if self.applied == self.lacking:

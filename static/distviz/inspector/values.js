@@ -4,7 +4,7 @@ import { number } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { fill, t } from "../lib/text.js";
 import { fieldNumber, partOf } from "../marks/times.js";
-import { fieldWords } from "../marks/value.js";
+import { ballotText, fieldWords } from "../marks/value.js";
 import { isBallot } from "../trace/hue.js";
 
 const ROWS_AT_MOST = 24;
@@ -21,7 +21,7 @@ export function fullText(value, name = "") {
   if (typeof value === "number") return fieldNumber(value, name);
   if (typeof value === "string") return ENCODED.test(value) ? `${value.slice(0, 24)}…` : value;
   if (Array.isArray(value)) return value.length ? value.map((one) => fullText(one, name)).join(t(", ")) : t("none");
-  if (isBallot(value)) return t("{number} from {node}", { number: number(value.number), node: value.node });
+  if (isBallot(value)) return value.node ? t("{ballot} (round {round} of {node})", { ballot: ballotText(value), round: value.number, node: value.node }) : ballotText(value);
   const entries = Object.entries(value);
   if (entries.length && entries.every(([, one]) => one === true)) return entries.map(([name]) => name).join(t(", ")); // a set
   return entries.length ? entries.map(([key, one]) => `${fieldWords(key)}: ${fullText(one, partOf(name, key))}`).join(t(", ")) : t("none");

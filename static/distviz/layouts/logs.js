@@ -8,6 +8,7 @@ const FOOT = 2;
 const MIN_FITTING = 10;
 const GAP_CELLS = 2;
 const STEP = 4;
+const SHORT = { least: 3, widening: 2 }; // the columns of a run with few entries, and how much wider they may get
 
 /** The area for `count` logs in a picture of width x height, or null if it would leave no space for the nodes.
  *  {x, y, width, height, row, head: heights of a row and the index header, label, cell: widths of a name and an
@@ -24,6 +25,15 @@ export function logArea(count, width, height) {
   const inner = width - 2 * margin;
   const cell = Math.min(Math.max(26, Math.round(row * 1.5)), Math.floor((inner - label) / MIN_FITTING));
   return { x: margin, y: height - needed, width: inner, height: needed, row, head, label, cell, fitting: Math.floor((inner - label) / cell) };
+}
+
+/** `area` for logs that never grow beyond `longest` entries: no spare columns, wider cells, and centred. */
+export function narrowed(area, longest) {
+  const fitting = Math.max(SHORT.least, longest);
+  if (fitting >= area.fitting) return area;
+  const cell = Math.min(SHORT.widening * area.cell, Math.floor((area.width - area.label) / fitting));
+  const width = area.label + fitting * cell;
+  return { ...area, x: area.x + Math.floor((area.width - width) / 2), width, cell, fitting };
 }
 
 /** Columns for the entries `first` to `last` when `fitting` of them fit. A column is {index}, or {from, until} for an elided range,

@@ -5,12 +5,12 @@ import { fitText, roundRect, textWidth } from "../lib/canvas.js";
 import { number } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { differAt, entryAt, isGap, isStored } from "../trace/logs.js";
-import { hueOf } from "../trace/hue.js";
+import { hueOf, isBallot } from "../trace/hue.js";
 import { cross, hatch } from "./badge.js";
 import { statusOf } from "./fields.js";
 import { hueColour } from "./hue.js";
 import { isGone } from "./node.js";
-import { shortId, valueText } from "./value.js";
+import { ballotText, shortId, valueText } from "./value.js";
 import { plainWord } from "./field_labels.js";
 import { hueEntry, shortNameEntry, swatch } from "./legend_entries.js";
 
@@ -205,7 +205,7 @@ function drawCell(context, place, found, { full, stored, differs, gap }, { hues,
     return write(context, box, 0.72, 500, small, [valueWords(command.value), "…"], theme);
   }
   if (!term) return write(context, box, 0.52, 500, small, what, theme);
-  write(context, box, two ? 0.34 : 0.52, 700, Math.min(20, box.height * (two ? 0.46 : 0.6)), [term], theme);
+  write(context, box, two ? 0.34 : 0.52, 700, Math.min(20, box.height * (two ? 0.46 : 0.6)), [term, term.split(".")[0]], theme);
   return two ? write(context, box, 0.74, 500, small, what, theme) : "";
 }
 
@@ -227,10 +227,10 @@ function write(context, { x, y, width, height }, at, weight, size, texts, theme)
   return text;
 }
 
-/** The number of an entry's term or ballot, or "" if it has none. */
+/** An entry's term or ballot, or "" if it has none. */
 function termText(entry, { names }) {
   const value = entry[names.find((name) => name in entry)];
-  return value === undefined || value === null ? "" : String(value.number ?? value);
+  return value === undefined || value === null ? "" : isBallot(value) ? ballotText(value) : String(value.number ?? value);
 }
 
 /** Labels for a command, longest first: "x=3", "x". A command without a key is labelled with its name. */

@@ -1,4 +1,4 @@
-// Values of fields in one line: "3 (proposer-1)" for a ballot, "x 5" for a register.
+// Values of fields in one line: "3.1 (proposer-1)" for a ballot, "x 5" for a register.
 
 import { t } from "../lib/text.js";
 import { isBallot } from "../trace/hue.js";
@@ -12,6 +12,11 @@ const PARTS_AT_MOST = 12;
 export function shortId(id) {
   const parts = /^([a-z_]+)-(\d+)$/.exec(id);
   return parts ? parts[1].split("_").map((word) => word[0]).join("") + parts[2] : id;
+}
+
+/** "3.1" for round 3 of proposer-1, so that ballots are ordered as they read. */
+export function ballotText({ number, node }) {
+  return node ? `${number}.${String(node).replace(/^[a-z_]+-(?=\d+$)/, "")}` : String(number);
 }
 
 function isId(name) {
@@ -50,7 +55,7 @@ function listText(list, name) {
 function recordText(record, of) {
   const entries = Object.entries(record);
   if (!entries.length) return "–";
-  if (isBallot(record)) return `${record.number} (${record.node})`;
+  if (isBallot(record)) return record.node ? `${ballotText(record)} (${record.node})` : ballotText(record);
   return parts(entries.filter(([name, value]) => value !== null || isId(name)), ([name, value]) => (value === true || value === null ? name : `${keyWords(name)}${/^\d/.test(name) ? ":" : ""} ${valueText(value, partOf(of, name))}`), ", ");
 }
 

@@ -1,9 +1,9 @@
 // The picture of an actor system with logs: the usual cards, with the logs side by side below them.
 
-import { columnsOf, logArea, placed } from "../layouts/logs.js";
+import { columnsOf, logArea, narrowed, placed } from "../layouts/logs.js";
 import { drawLogs, entryWords } from "../marks/logs.js";
 import { stringText } from "../marks/value.js";
-import { extentOf, logsOf } from "../trace/logs.js";
+import { extentOf, logsOf, longestLog } from "../trace/logs.js";
 import { Picture as Cards } from "./cards.js";
 
 /** Shows only the cards if the system declares no `logs` or there is no space for them. */
@@ -33,8 +33,8 @@ export class Picture extends Cards {
   /** Omits the logs from the cards when they are shown below. */
   cardsOf(nodes) {
     const { logs = {}, cards = {} } = this.system;
-    this.area = logArea(nodes.filter(({ role }) => logs[role]).length, this.width, this.height);
-    this.cacheKey = this.extent = null;
+    this.area = this.fullArea = logArea(nodes.filter(({ role }) => logs[role]).length, this.width, this.height);
+    this.cacheKey = this.extent = this.measured = null;
     this.cells = new Map();
     if (!this.area) return cards;
     return Object.fromEntries(Object.entries(cards).map(([role, names]) => [role, names.filter((name) => name !== logs[role]?.entries)]));
@@ -44,19 +44,31 @@ export class Picture extends Cards {
     return [this.width, this.height - (this.area?.height ?? 0)];
   }
 
-  #drawLogs(shown, { selection, nodes = [], hovered }) {
+  #drawLogs(shown, { store, selection, nodes = [], hovered }) {
     const marked = [selection, hovered, ...nodes].filter(Boolean);
     const faulty = this.faultyLeaders();
     const logs = logsOf(shown.nodes, this.system);
+    this.#fitArea(store, logs);
     const held = logs.flatMap(({ list, votes, compacted }) => [list, votes, compacted]);
     const cacheKey = [...held, marked.join(), faulty.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
     if (same(this.cacheKey, cacheKey)) return;
-    if (!this.extent || !same(this.cacheKey.slice(0, held.length), held)) this.extent = extentOf(logs);
+    if (!this.extent || !same(this.cacheKey?.slice(0, held.length), held)) this.extent = extentOf(logs);
     this.cacheKey = cacheKey;
     this.logs = logs;
     this.columns = placed(columnsOf(this.extent, this.area.fitting), this.area);
     const options = { hues: this.huesOf(shown), marked, faulty, painted: this.cells, valueWords: (value) => this.valueWords(value) };
     this.logEntries = drawLogs(this.contexts[1], this.area, logs, this.columns, options, this.theme);
+  }
+
+  /** Sizes the grid for the whole run, once that is loaded. Until then it keeps its size, unless the logs outgrow it. */
+  #fitArea(store, logs) {
+    if (this.measured !== store && store.has(store.count - 1) && store.contiguous + 1 === store.count) {
+      Object.assign(this, { measured: store, longest: longestLog(store, this.fullArea.fitting) });
+    }
+    const area = narrowed(this.fullArea, Math.max(this.longest ?? Infinity, ...logs.map(({ last }) => last)));
+    if (area.fitting === this.area.fitting) return;
+    this.contexts[1].clearRect(0, area.y, this.width, area.height);
+    Object.assign(this, { area, cacheKey: null, cells: new Map() });
   }
 
   #statusOf({ fields }) {

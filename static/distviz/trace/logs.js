@@ -1,5 +1,7 @@
 // Reads replicated logs from a frame: the entry at each index, and where the logs diverge.
 
+import { stateAt } from "./fold.js";
+
 const COMMIT_FIELDS = ["commit_index", "committed", "commit"];
 const GONE = ["down", "removed"];
 
@@ -18,6 +20,17 @@ export function logsOf(nodes, { logs = {}, committed }) {
     const stored = { list: node.durable[names.entries] ?? [], votes: node.durable[names.accepted] ?? {}, compacted: valueAt(node.durable, names.compacted) ?? 0 };
     return { node, list, votes, compacted, last: Math.max(lastOf(list, compacted), lastOf(votes, 0)), committed: upto, stored };
   });
+}
+
+/** The highest log index at the ends of the segments of a fully loaded `trace`. The search stops at `enough`. */
+export function longestLog(trace, enough) {
+  let longest = 0;
+  for (const segment of trace.segments()) {
+    const { nodes } = stateAt(segment, segment.until_ns, trace.system.hue ?? []);
+    longest = Math.max(longest, ...logsOf(nodes, trace.system).map(({ last }) => last));
+    if (longest >= enough) break;
+  }
+  return longest;
 }
 
 /** The value at a dotted path, or undefined. */

@@ -16,6 +16,8 @@ import { TierWires, cutOff } from "./links.js";
 
 const HALO = 4;
 const TONE_WORDS = 3;
+/** The box of a node that is left out: it keeps its place in the lists, off the canvas. */
+const OMITTED = { x: -100, y: -100, width: 0, height: 0 };
 /** A value that a simulated client wrote: the client's number, a dot, and the number of the write, perhaps after a word. */
 const GENERATED = /^(.* )?(\d+)\.(\d+)$/;
 
@@ -38,15 +40,37 @@ export class ProtocolPicture extends Logs {
     return () => ({ lines: [] });
   }
 
+  /** The roles that have no work in a run with this (config, actions). The whole run counts, so that the layout holds during playback. */
+  unusedRoles() {
+    return [];
+  }
+
+  draw(view) {
+    this.view = view;
+    const shown = super.draw(view);
+    if (!shown || this.#idle(shown.nodes).join() === this.omitted.join()) return shown;
+    this.nodes = null;
+    return super.draw(view);
+  }
+
+  /** The nodes of unused roles, unless the run involves them after all or the user selects them. */
+  #idle(nodes) {
+    const { store, run, selection } = this.view;
+    const actions = actionsOf(run);
+    const unused = this.unusedRoles(store.config ?? {}, actions).filter((role) => !nodes.some((other) => this.talk.has(role, other.role)));
+    return nodes.filter(({ id, role }) => unused.includes(role) && id !== selection && !actions.some(({ target }) => target === id)).map(({ id }) => id);
+  }
+
   place(nodes) {
+    this.omitted = this.#idle(nodes);
     const tiers = this.tiers();
     const tierOf = ({ role }) => Math.max(0, tiers.findIndex(({ roles }) => roles.includes(role)));
-    const placed = tiers.map((tier, nth) => ({ ...tier, places: nodes.flatMap((node, place) => (tierOf(node) === nth ? [place] : [])) }));
+    const placed = tiers.map((tier, nth) => ({ ...tier, places: nodes.flatMap((node, place) => (tierOf(node) === nth && !this.omitted.includes(node.id) ? [place] : [])) }));
     this.minor = nodes.map((node) => ["client", "administrator"].includes(node.role));
     this.shortNames = shortNames(nodes);
     this.fitted = [];
     this.plan = arrangeTiers(placed, ...this.room, this.prefer);
-    return this.plan?.boxes ?? super.place(nodes);
+    return this.plan ? nodes.map((_, place) => (this.plan.boxes[place] ??= OMITTED)) : super.place(nodes);
   }
 
   wire(nodes) {
@@ -55,8 +79,8 @@ export class ProtocolPicture extends Logs {
 
   know(shown, view) {
     const { nodes, cut, t_ns } = shown;
-    this.actions = [...(view.run?.actions ?? []), ...(view.run?.journal ?? [])].filter(({ at_ns }) => at_ns <= t_ns);
-    this.isolated = cutOff(nodes, nodes.filter((node, place) => !this.minor[place] && node.state !== "removed"), cut);
+    this.actions = actionsOf(view.run).filter(({ at_ns }) => at_ns <= t_ns);
+    this.isolated = cutOff(nodes.filter(({ id }) => !this.omitted.includes(id)), nodes.filter((node, place) => !this.minor[place] && node.state !== "removed"), cut);
     const describe = this.describe(shown, view);
     this.described = nodes.map((node, place) => this.#withFaults(node, place, describe(node), view.store));
   }
@@ -91,11 +115,12 @@ export class ProtocolPicture extends Logs {
   }
 
   drawOne(context, box, view, place) {
+    if (box === OMITTED) return void (this.fitted[place] = { worded: true });
     const card = this.described[place];
     const { short, worded } = (this.fitted[place] = drawCard(context, box, card, { ...view, shortName: this.shortNames[place] }, this.theme));
     this.nodeEntries[place] = [
       short && shortNameEntry(view.node, this.shortNames[place]), ...(worded ? [] : view.ills.map(markEntry)),
-      (!worded || this.area) && card.leads && !isFaultyLeader(card) && { key: "leader", words: t("leader"), draw: swatch((theme) => theme.accent) },
+      (!worded || (this.area && this.faultyLeaders().length > 0)) && card.leads && !isFaultyLeader(card) && { key: "leader", words: t("leader"), draw: swatch((theme) => theme.accent) },
     ];
   }
 
@@ -126,7 +151,8 @@ export class ProtocolPicture extends Logs {
   drawUnder(context, shown, marked) {
     const { theme, isolated, minor } = this;
     const explained = (a, b) => (minor[a] || minor[b]) && isolated.has(shown.nodes[a].id) !== isolated.has(shown.nodes[b].id);
-    this.wires.draw(context, shown, marked, theme, { mutesCut: explained, colour: theme.line2 });
+    const links = shown.links.filter(({ src, dst }) => !this.omitted.includes(src) && !this.omitted.includes(dst));
+    this.wires.draw(context, { index: shown.index, cut: shown.cut, links }, marked, theme, { mutesCut: explained, colour: theme.line2 });
     for (const id of isolated) {
       const { x, y, width, height } = this.boxes[shown.index.get(id)];
       const out = width < 26 ? 1 : HALO;
@@ -160,6 +186,10 @@ export class ProtocolPicture extends Logs {
     if (this.fitted[place].complete && !this.fitted[place].short) return "";
     return words.length ? t("{what}: {value}", { what: hit.node, value: words.join(t("; ")) }) : hit.node;
   }
+}
+
+function actionsOf(run) {
+  return [...(run?.actions ?? []), ...(run?.journal ?? [])];
 }
 
 function isFaultyLeader({ leads, tone }) {

@@ -16,7 +16,7 @@ export function leadersOf(servers, protocol) {
 
 /** `findings` for stage/adapters.js. `protocol`: {leads(fields), round(fields): its term or ballot number, compare(fields, fields):
  *  the order of two leaders' terms or ballots, voters(servers, leader): the
- *  members of the configuration, used(fields): whether its log shows that there has been a leader, numbered(id, round): a leader in
+ *  members of the configuration, used(fields): whether its log shows that there has been a leader, numbered(id, fields): a leader in
  *  words, contested(round): the finding that elections keep failing}. */
 export function leaderFindings(protocol) {
   return ({ frame: { nodes, cut }, service, faults }) => {
@@ -35,7 +35,7 @@ export function leaderFindings(protocol) {
 function led(leaders, able, protocol) {
   const leader = leaders[0].id;
   if (leaders.length > 1) {
-    const names = listed(leaders.map(({ id, fields }) => protocol.numbered(id, number(protocol.round(fields)))));
+    const names = listed(leaders.map(({ id, fields }) => protocol.numbered(id, fields)));
     const fact = able.length === 1 ? t("{names} each claim to be leader, but only {leader} can reach a quorum", { names, leader: able[0].id }) : t("{names} each claim to be leader", { names });
     return finding(able.length ? DEGRADED : OUTAGE, fact, able.length ? { label: leaders.length === 2 ? t("Two leaders") : t("Multiple leaders") } : {});
   }

@@ -2,21 +2,23 @@
 
 import { OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
+import { ballotText } from "../../marks/value.js";
+import { ballotEntry, compareBallots } from "../consensus/ballots.js";
 import { leaderPicture } from "../consensus/leader_picture.js";
 import { leaderFindings } from "../consensus/status.js";
 
 const PROTOCOL = {
   leads: ({ phase }) => phase === "leading",
   round: ({ ballot }) => ballot?.number ?? 0,
-  compare: ({ ballot: a }, { ballot: b }) => a.number - b.number || (a.node > b.node) - (a.node < b.node),
+  compare: (a, b) => compareBallots(a.ballot, b.ballot),
   voters: (servers) => servers,
   used: ({ log = {}, accepted = {}, floor }) => floor > 0 || Object.keys(log).length + Object.keys(accepted).length > 0,
-  numbered: (node, ballot) => t("{node} (ballot {ballot})", { node, ballot }),
-  contested: (ballot) => finding(OUTAGE, t("no server completes phase 1, and the ballot number has reached {ballot}", { ballot }), { label: t("Livelock") }),
+  numbered: (node, { ballot }) => t("{node} (ballot {ballot})", { node, ballot: ballotText(ballot) }),
+  contested: (round) => finding(OUTAGE, t("no server completes phase 1, and the ballots have reached round {round}", { round }), { label: t("Livelock") }),
   status: ({ phase }) => (phase === "preparing" ? t("candidate") : t("follower")),
   roundLine({ phase, ballot, promised }, hue) {
     const followed = phase === "following" ? promised : ballot;
-    const text = followed ? t("ballot {ballot}", { ballot: followed.number }) : t("no promise yet");
+    const text = followed ? t("ballot {ballot}", { ballot: ballotText(followed) }) : t("no promise yet");
     return phase === "following" && ballot ? { text } : { text, hue }; // the hue is that of the server's own ballot, if it ever had one
   },
   votes: ({ phase, promises }) => (phase === "preparing" ? Object.keys(promises).length : null),
@@ -24,7 +26,11 @@ const PROTOCOL = {
   lagsInApplying: true,
 };
 
-export const Picture = leaderPicture(PROTOCOL);
+export class Picture extends leaderPicture(PROTOCOL) {
+  legend(shown, view) {
+    return [ballotEntry(shown.nodes), ...super.legend(shown, view)];
+  }
+}
 
 /** See stage/adapters.js. */
 export function adapt() {

@@ -32,8 +32,8 @@ function blocked(active, nodes, cut, config) {
 
 function duel(active) {
   const rivals = active.filter(({ fields }) => isDuelling(fields));
-  const values = { nodes: named(rivals), ballot: number(Math.max(...rivals.map(({ fields }) => fields.number))) };
-  return rivals.length > 1 && finding(OUTAGE, t("{nodes} keep preempting each other; the ballot number has reached {ballot} and no value has been learned", values), { label: t("Livelock") });
+  const values = { nodes: named(rivals), round: number(Math.max(...rivals.map(({ fields }) => fields.number))) };
+  return rivals.length > 1 && finding(OUTAGE, t("{nodes} keep preempting each other; the ballots have reached round {round} and no value has been learned", values), { label: t("Livelock") });
 }
 
 /** See stage/adapters.js. */

@@ -2,9 +2,10 @@
 
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { hueEntry } from "../../marks/legend_entries.js";
 import { isGone } from "../../marks/node.js";
+import { ballotText } from "../../marks/value.js";
 import { hueOf } from "../../trace/hue.js";
+import { ballotEntry } from "../consensus/ballots.js";
 import { ProtocolPicture } from "../consensus/picture.js";
 import { reachable } from "../consensus/quorum.js";
 import { ACTIVE, isDuelling, quorumsOf } from "./progress.js";
@@ -19,9 +20,8 @@ export class Picture extends ProtocolPicture {
     ];
   }
 
-  /** Two proposers may use the same ballot number. */
   legend(shown, view) {
-    return [...super.legend(shown, view), this.hasHues() && { ...hueEntry("ballot"), words: t("colour: the ballot's proposer") }];
+    return [ballotEntry(shown.nodes), ...super.legend(shown, view)];
   }
 
   describe(shown, { store }) {
@@ -49,7 +49,7 @@ function cardOf(node, facts) {
 }
 
 function acceptorLines({ promised, accepted }, { hues }) {
-  const ballot = ({ number: round, node }) => ({ ballot: number(round), node });
+  const ballot = (held) => ({ ballot: ballotText(held), node: held.node });
   const vote = accepted && { value: accepted.value, ...ballot(accepted.ballot) };
   return [
     accepted ? { text: [t("accepted {value} in ballot {ballot}", vote), t("accepted {value}", vote)], strong: true, hue: hueOf(accepted.ballot, hues) } : { text: t("nothing accepted") },
@@ -81,7 +81,7 @@ function proposerCard(node, { acceptors, cut, hues, quorums, rivals }) {
   const counts = { count: number(reached), all: number(acceptors.length), needed: number(needed) };
   const rival = rivals.includes(node) && rivals.find((other) => other !== node);
   const status = { preparing: t("phase 1"), accepting: t("phase 2"), preempted: t("preempted") }[phase];
-  const proposal = { ballot: number(ballot.number), value: value ?? wanted };
+  const proposal = { ballot: ballotText(ballot), value: value ?? wanted };
   const gathered = { count: number(Object.keys(promises).length), needed: number(quorums[0]) };
   return { status, timed: true, tone: rival || reached < needed ? "bad" : phase === "preempted" ? "warn" : undefined, lines: [
     { text: hasValue(proposal.value) ? t("ballot {ballot}: value {value}", proposal) : t("ballot {ballot}", proposal), strong: true, hue: hueOf(ballot, hues) },

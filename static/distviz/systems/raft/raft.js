@@ -1,10 +1,13 @@
 // The stage of Raft: its picture, and a status line about leaders and quorums.
 
+import { number } from "../../lib/format.js";
 import { OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 import { plainWord } from "../../marks/field_labels.js";
 import { leaderPicture } from "../consensus/leader_picture.js";
 import { leaderFindings } from "../consensus/status.js";
+
+const MEMBERSHIP_ACTIONS = ["add_server", "include", "exclude"];
 
 /** The members of the leader's configuration, or without a leader, of the newest configuration. */
 function voters(servers, leader) {
@@ -19,7 +22,7 @@ const PROTOCOL = {
   compare: (a, b) => a.term - b.term,
   voters,
   used: ({ log, snapshot }) => log?.length > 0 || snapshot?.last_index > 0,
-  numbered: (node, term) => t("{node} (term {term})", { node, term }),
+  numbered: (node, { term }) => t("{node} (term {term})", { node, term: number(term) }),
   contested: (term) => finding(OUTAGE, t("elections keep failing, and there is still no leader in term {term}", { term }), { label: t("No leader") }),
   status: ({ standing }) => plainWord(standing),
   roundLine: ({ term }) => ({ text: t("term {term}", { term }), hue: term }),
@@ -27,7 +30,11 @@ const PROTOCOL = {
   applied: ({ last_applied }) => last_applied,
 };
 
-export const Picture = leaderPicture(PROTOCOL);
+export class Picture extends leaderPicture(PROTOCOL) {
+  unusedRoles(config, actions) {
+    return config.change_every_s || actions.some(({ kind }) => MEMBERSHIP_ACTIONS.includes(kind)) ? [] : ["administrator"];
+  }
+}
 
 /** See stage/adapters.js. */
 export function adapt() {

@@ -68,6 +68,7 @@ export function participantCard(node, facts) {
   if (conflict.length) return card(t("inconsistent"), "bad");
   if (doubt?.blocked) return card([t("blocked in doubt"), t("blocked")], "bad");
   if (deadlock) return card(t("deadlock"), "bad");
+  if (!lines.length && !doubt) return { status: t("idle"), obvious: true, lines };
   return card(doubt ? t("in doubt") : "", doubt?.overdue ? "warn" : undefined);
 }
 
