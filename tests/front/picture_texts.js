@@ -5,11 +5,12 @@ import { appendedChunks } from "/static/distviz/systems/sharded_files/chunk_reco
 import { clusterFrame } from "/static/distviz/trace/cluster.js";
 import { TraceStore } from "/static/distviz/trace/store.js";
 
-let [store, Picture] = [];
+let [store, Picture, actions] = [];
 
 /** `payloads`: the segments of `run` in base64. `without`: a table to remove, as in a run stored by an earlier version. */
 export async function load(run, system, payloads, without) {
   ({ Picture } = await import(`/static/distviz/systems/${system.key}/${system.key}.js`));
+  actions = run.actions;
   store = Object.assign(new TraceStore(run), { system });
   for (const [number, payload] of payloads.entries()) await store.put(number, Uint8Array.from(atob(payload), (byte) => byte.charCodeAt(0)));
   for (const { tables } of store.segments()) delete tables[without];
@@ -22,7 +23,7 @@ export function busyAt(t_ns, at_ns) {
   const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
   picture.setTheme(readTheme());
   picture.resize(1406, 500);
-  const shown = picture.draw({ store, t_ns, linger_ns: 0, dots_at_most: 500 });
+  const shown = picture.draw({ store, run: { actions }, t_ns, linger_ns: 0, dots_at_most: 500 });
   const { x, width, from_ns } = picture.plan.chart;
   const hits = Array.from({ length: 500 }, (_, y) => picture.hit(x + (width * (at_ns - from_ns)) / picture.span, y, shown));
   return [...new Set(hits.filter((hit) => hit?.attempt).map(({ node }) => node))];
@@ -35,7 +36,7 @@ export function barLabels(width, height, t_ns) {
   picture.resize(width, height);
   const texts = [];
   for (const context of picture.contexts) context.fillText = (text, x, y) => texts.push({ text, x, y, right: x + context.measureText(text).width });
-  const shown = picture.draw({ store, t_ns, linger_ns: 0, dots_at_most: 500 });
+  const shown = picture.draw({ store, run: { actions }, t_ns, linger_ns: 0, dots_at_most: 500 });
   const { chart } = picture.plan;
   return texts.filter(({ x, y }) => x >= chart.x && y >= chart.y && y <= chart.y + chart.height).map(({ text, x, y, right }) => {
     const [first, last] = [x - 2, right + 2].map((edge) => picture.hit(edge, y, shown)?.attempt);
@@ -63,7 +64,7 @@ export function look(width, height, t_ns) {
       if (text.trim()) boxes.push({ text, x: at.x - left, y: at.y - up, width: left + right, height: up + down, size: parseFloat(/([\d.]+)px/.exec(context.font)[1]) });
     };
   }
-  const shown = picture.draw({ store, t_ns, linger_ns: store.duration_ns / 200, dots_at_most: 500 });
+  const shown = picture.draw({ store, run: { actions }, t_ns, linger_ns: store.duration_ns / 200, dots_at_most: 500 });
   const { x, y, visible, buffer } = picture.couriers;
   const dots = Array.from({ length: buffer.count }, (_, at) => visible[at] && { x: x[at] - 2.5, y: y[at] - 2.5, width: 5, height: 5 }).filter(Boolean);
   const texts = boxes.map(({ text }) => text);

@@ -16,7 +16,7 @@ PROBE = "async ([name, ...given]) => (await import('/tests/front/picture_texts.j
 DESK, LESSON, EMBED, PHONE = SIZES = (1406, 500), (660, 330), (782, 308), (372, 490)
 COUNTS = Counter(GETTYSBURG.lower().translate(str.maketrans(",.-", "   ")).split())
 MOMENTS = {
-    "mapreduce-slow-disk": (33, "straggler on worker-3", "slow disk"),
+    "mapreduce-slow-disk": (33, "r3: straggler", "m11: straggler, killed", "slow disk"),
     "mapreduce-skewed-key": (35, "straggler: hot key “1”"),
     "mapreduce-lost-output": (20, "output lost with worker-2", "lost with worker-2", "crashed"),
     "mapreduce-crashing-record": (20, "crashed 4× on record 13", "job failed"),
@@ -115,9 +115,14 @@ def test_next_job_shows_nothing_of_the_previous_one(picture):
 
 
 @pytest.mark.proof
+def test_scenario_about_a_slow_node_shows_only_the_timeline(picture):
+    assert "Shuffle" not in picture("mapreduce-slow-disk")(DESK, 33)["texts"]
+
+
+@pytest.mark.proof
 def test_run_without_samples_shows_the_gantt_chart(picture):
-    found = picture("mapreduce-slow-disk", without="display")(DESK, 33)
-    assert {"m11", "r3", "worker-3"} <= set(found["texts"]) and "Shuffle" not in found["texts"] and not found["problems"]
+    found = picture("mapreduce-lost-output", without="display")(DESK, 33)
+    assert {"m11", "r1", "worker-3"} <= set(found["texts"]) and "Shuffle" not in found["texts"] and not found["problems"]
 
 
 @pytest.mark.proof
@@ -126,6 +131,8 @@ def test_results_list_the_counts_of_the_input(page, site):
     page.get_by_role("tab", name="Results").click()
     output = page.get_by_role("region", name="Job output: Word count")
     expect(output).to_contain_text("The output matches a sequential run.")
+    expect(output.locator("thead th")).to_have_text(["Word", "Count", "Output file"])
+    expect(page.get_by_role("rowheader", name="Rows", exact=True)).to_have_count(0)
     output.get_by_role("button", name=f"Show all {len(COUNTS)}").click()
     expect(output.locator("tbody tr")).to_have_count(len(COUNTS))
     assert {row.split()[0]: int(row.split()[1]) for row in output.locator("tbody tr").all_inner_texts()} == COUNTS

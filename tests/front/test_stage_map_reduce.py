@@ -12,6 +12,11 @@ PLACED = """async ([workers, width, height]) => {
   const plan = arrangeGantt(nodes, width, height);
   return plan && { boxes: plan.boxes, chart: plan.chart, way: ganttRoute(plan, 4, 4 + workers - 1).flat() };
 }"""
+CHART_SHARE = """async ([config, kinds]) => {
+  const { arrangeGantt, subjectOf } = await import("/static/distviz/systems/map_reduce/layout.js");
+  const { flow } = arrangeGantt([{ role: "master" }, { role: "worker" }], 1040, 600, subjectOf(config, kinds.map((kind) => ({ kind }))));
+  return 1 - (flow?.width ?? 0) / 1040;
+}"""
 TOLD = """async ([attempts, t_ns]) => {
   const { linesOf, parseAttempt, spanAt } = await import("/static/distviz/systems/map_reduce/tasks.js");
   const { lines, most } = linesOf(attempts);
@@ -58,6 +63,15 @@ def test_every_worker_has_a_row_without_overlaps(blank, workers, size):
     assert all(box["x"] >= 0 and box["x"] + box["width"] <= size[0] for box in boxes)
     assert all(box["y"] >= 0 and box["y"] + box["height"] <= size[1] for box in boxes)
     assert min(plan["way"][::2]) >= 0, "what travels between workers stays within the picture"
+
+
+def test_timeline_dominates_where_the_scenario_injects_faults(blank):
+    def share(*kinds, **config):
+        return blank.evaluate(CHART_SHARE, [config, kinds])
+
+    assert share("slow_disk") == share("pace", "submit") == 1
+    assert 0.6 < share("crash") == share("slow_disk", "crash") < 1
+    assert share() == share("submit", "cut") == share("crash", faulty="output_is_not_renamed") < 0.4
 
 
 def test_a_thousand_workers_have_no_rows(blank):

@@ -37,7 +37,7 @@ export function Results({ desk }) {
     ${[...new Set(lanes.map(({ run }) => stoppedText(run)))].map((text) => text && html`<p key=${text} class="note warning">${text}</p>`)}
     ${lanes.some(({ run }) => isGoing(run) || !(run.summary || stoppedText(run))) && html`<p class="note" role="status">${t("Results appear when the run has finished.")}</p>`}
     <${Missing} ...${state} />
-    ${state.report && html`<${Report} report=${state.report} colours=${colours} show=${(finding) => show(desk, finding)} linkOf=${linkOf} beside=${repeats} />`}
+    ${state.report && html`<${Report} report=${withoutOwnTables(state.report, desk)} colours=${colours} show=${(finding) => show(desk, finding)} linkOf=${linkOf} beside=${repeats} />`}
     ${!state.loading && lanes.every(({ run }) => run.summary) && html`<${AllLanes} desk=${desk} lane=${lane} />`}
     ${!state.loading && lanes.length > 1 && html`<div class="results-lanes" role="group" aria-label=${t("Lane details")}><h2>${t("Lane details")}</h2>
       ${lanes.map((one, index) => html`<button type="button" class="button" key=${one.run.id} aria-pressed=${one === lane} onClick=${() => choose(index)}>
@@ -45,6 +45,11 @@ export function Results({ desk }) {
     ${lane.run.summary && html`<div class="results-one" key=${lane.run.id}>${!state.loading && html`<${OneLane} desk=${desk} lane=${lane} />`}
       <${Engines} run=${lane.run} /><${Exports} desk=${desk} run=${lane.run} /></div>`}
   </section>`;
+}
+
+/** Leaves out the tables that the system's `Outcome` shows in its own way: the keys in the adapter's `ownTables`. */
+function withoutOwnTables(report, { kernel: { ownTables } }) {
+  return ownTables ? { ...report, tables: report.tables.filter(({ key }) => !ownTables.includes(key)) } : report;
 }
 
 /** Why a run ended early, or "". */
@@ -98,7 +103,7 @@ function OneLane({ desk, lane }) {
   const alone = desk.lanes.value.length === 1;
   const own = alone ? {} : desk.report([lane]);
   return html`${own.error && html`<${Missing} ...${own} />`}
-    ${own.report && html`<div class="report"><${Tables} tables=${own.report.tables.filter(({ transposed }) => !transposed)} /></div>`}
+    ${own.report && html`<div class="report"><${Tables} tables=${withoutOwnTables(own.report, desk).tables.filter(({ transposed }) => !transposed)} /></div>`}
     <${desk.kernel.Outcome} desk=${desk} lane=${lane} system=${desk.system} alone=${alone} />
     <${Changed} lanes=${[lane]} />
     <${Calibration} calibration=${run.calibration} />

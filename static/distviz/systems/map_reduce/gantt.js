@@ -56,8 +56,9 @@ function colourOf(attempt, theme) {
   return kind === "map" ? theme.hues[0] : reducerColour(theme, Number(task.slice(1)));
 }
 
-/** A finished attempt. `gone`: its output was lost with its worker. */
-export function drawEnded(context, box, { attempt, how, gone }, theme) {
+/** A finished attempt. `gone`: its output was lost with its worker. `late`: it was killed as a straggler. */
+export function drawEnded(context, box, { attempt, how, gone, late }, theme) {
+  if (late) return drawStraggler(context, box, attempt, t("straggler, killed"), theme);
   const colour = how === "done" ? colourOf(attempt, theme) : theme.stopped;
   const { x, y, width, height } = box;
   roundRect(context, x, y, width, height, 2.5);
@@ -68,7 +69,7 @@ export function drawEnded(context, box, { attempt, how, gone }, theme) {
   if (gone) outline(context, box, theme.failed, [3, 2]);
   if (how === "failed" && width > 8) cross(context, x + width - 5, y + height / 2, Math.min(4, height / 3), theme.failed, 2);
   markRepeated(context, box, attempt, theme);
-  label(context, how === "failed" ? { ...box, width: width - 9 } : box, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
+  return label(context, how === "failed" ? { ...box, width: width - 9 } : box, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
 }
 
 /** A running attempt: solid up to now, outlined up to its expected end if that is known. `late`: it is a straggler. */
@@ -83,6 +84,7 @@ export function drawRunning(context, box, until, { attempt, phase, state }, late
     context.globalAlpha = 1;
     outline(context, { x, y, width: until - x, height }, colour, [4, 3]);
   }
+  if (late) return drawStraggler(context, box, attempt, t("straggler"), theme);
   roundRect(context, x, y, width, height, 2.5);
   context.globalAlpha = phase === "copy" || phase === "read" ? 0.38 : 0.72;
   context.fillStyle = colour;
@@ -90,7 +92,18 @@ export function drawRunning(context, box, until, { attempt, phase, state }, late
   context.globalAlpha = 1;
   if (phase === "copy" || phase === "read") hatch(context, box, colour, 6);
   markRepeated(context, box, attempt, theme);
-  label(context, box, attempt, phase === "copy" || phase === "read" ? theme.ink : theme.ground, theme);
+  return label(context, box, attempt, phase === "copy" || phase === "read" ? theme.ink : theme.ground, theme);
+}
+
+/** A solid bar that says in `words` what it is. */
+function drawStraggler(context, box, attempt, words, theme) {
+  const pen = new CanvasPen(context, theme);
+  pen.rect(box.x, box.y, box.width, box.height, theme.unknown, 1, 2.5);
+  markRepeated(context, box, attempt, theme);
+  const text = t("{what}: {value}", { what: parseAttempt(attempt).task, value: words });
+  const size = [18, 14, 11].find((px) => px < box.height && pen.width(text, px, 700) <= box.width - 22);
+  if (size) pen.text(box.x + 8, box.y + box.height / 2 + 0.5, text, { size, weight: 700, colour: theme.ground });
+  else label(context, box, attempt, theme.ground, theme);
 }
 
 /** The attempt number in the label often has no room, so a repeated attempt also has a dark corner. */

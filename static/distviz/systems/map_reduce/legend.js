@@ -29,35 +29,27 @@ function repeated(context, x, y, theme) {
   drawCorner(context, { x: x - 6, y: y - 5, width: 12, height: 10 }, theme);
 }
 
-function curve(context, x, y, theme) {
-  Object.assign(context, { strokeStyle: reducerColour(theme, 0), lineWidth: 1.5 });
-  context.beginPath();
-  context.moveTo(x - 6, y + 4);
-  context.bezierCurveTo(x, y + 4, x, y - 4, x + 6, y - 4);
-  context.stroke();
-}
-
 /** The marks of the data flow; see flow_state.js. */
-export function flowEntries({ maps, reducers, transfers, failures }, layout) {
+export function flowEntries({ maps, reducers, failures }, layout) {
   const fetched = reducers.some(({ input }) => input?.records);
   const perDot = recordsPerDot(layout, reducers);
   return [
     failures.length > 0 && { ...markEntry("cut"), key: "unfetched", words: t("failed fetch") },
     maps.some(({ hasOutput }) => hasOutput) && entry(t("key: value (+n more keys)"), swatch((theme) => `${reducerColour(theme, 0)}44`)),
     [...layout.maps, ...layout.reducers].some(({ height }) => height < TEXT_FROM) && entry(t("thin bar: one task")),
-    (fetched || transfers.length > 0) && entry(t("shuffled partition"), curve),
     fetched && layout.reducers.some(({ height }) => height >= TEXT_FROM)
       && entry(tn("dot: {count} record", "dot: {count} records", perDot, { count: number(perDot) }), dots),
   ];
 }
 
-/** The marks of the Gantt chart. `ended` attempts have `gone` if their output is lost; `ills`: the faults of all nodes. */
+/** The marks of the Gantt chart. `ended` attempts have `gone` if their output is lost; `ills`: the faults whose badges need explaining. */
 export function ganttEntries({ ended, running, late }, ills) {
-  const some = (how) => ended.some((attempt) => attempt.how === how);
+  const some = (how) => ended.some((attempt) => attempt.how === how && !attempt.late);
+  const kinds = new Set([...ended, ...running].map(({ attempt }) => parseAttempt(attempt).kind));
   return [
-    entry(t("m: map task"), swatch((theme) => theme.hues[0])),
-    entry(t("r: reduce task, a colour each"), reducerColours),
-    late.size > 0 && entry(t("straggler"), swatch((theme) => theme.unknown)),
+    kinds.has("map") && entry(t("m: map task"), swatch((theme) => theme.hues[0])),
+    kinds.has("reduce") && entry(t("r: reduce task"), reducerColours),
+    (late.size > 0 || ended.some((attempt) => attempt.late)) && entry(t("straggler"), swatch((theme) => theme.unknown)),
     ...ills.map(markEntry),
     some("failed") && entry(t("failed attempt"), (context, x, y, theme) => cross(context, x, y, 4, theme.failed)),
     ended.some(({ gone }) => gone) && entry(t("output lost"), swatch(null, (theme) => theme.failed, [3, 2])),

@@ -35,7 +35,7 @@ export function headline({ nodes, t_ns, gauges }) {
 
 /** See stage/adapters.js. */
 export function adapt() {
-  return { findings, figures, Outcome };
+  return { findings, figures, Outcome, ownTables: ["output"] };
 }
 
 export const fieldLabels = () => ({

@@ -13,12 +13,12 @@ import { arrangeFlow } from "./flow_layout.js";
 import { flowState } from "./flow_state.js";
 import { barOf, drawEnded, drawHead, drawRunning, drawScale, drawSquare, headTexts, xOf } from "./gantt.js";
 import { firstFitting } from "./labels.js";
-import { arrangeGantt, ganttRoute } from "./layout.js";
+import { arrangeGantt, ganttRoute, subjectOf } from "./layout.js";
 import { flowEntries, ganttEntries, squareEntries } from "./legend.js";
 import { jobTitle } from "./records.js";
 import { drawShuffle, drawTransfers } from "./shuffle.js";
 import { drawLabel, drawTrunk, roleTexts } from "./strip.js";
-import { beginOf, crashesOf, endedOf, estimatedEnd, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf, unreachableFrom } from "./tasks.js";
+import { beginOf, crashesOf, endedOf, endedStragglersOf, estimatedEnd, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf, unreachableFrom } from "./tasks.js";
 
 /** Falls back to the default picture if there are too many workers for rows. Without sampled records, as in a job of sizes only or
  *  a run stored by an earlier version, the Gantt chart takes all the room. */
@@ -27,8 +27,9 @@ export class Picture extends Cards {
 
   draw(view) {
     const samples = displayAt(view.store, view.state_ns ?? view.t_ns);
-    if (samples.has("job") !== this.samples?.has("job")) this.nodes = null;
-    this.samples = samples;
+    const subject = samples.has("job") ? subjectOf(view.store.config ?? {}, view.run?.actions ?? []) : "time";
+    if (subject !== this.subject) this.nodes = null;
+    Object.assign(this, { samples, subject });
     return super.draw(view);
   }
 
@@ -38,7 +39,7 @@ export class Picture extends Cards {
   }
 
   place(nodes) {
-    this.plan = nodes.some(({ fields }) => Array.isArray(fields.ended)) ? arrangeGantt(nodes, this.width, this.height, this.samples.has("job")) : null;
+    this.plan = nodes.some(({ fields }) => Array.isArray(fields.ended)) ? arrangeGantt(nodes, this.width, this.height, this.subject) : null;
     this.couriers.tiny = this.plan !== null;
     return this.plan ? this.plan.boxes : super.place(nodes);
   }
@@ -66,7 +67,8 @@ export class Picture extends Cards {
     this.lost = masterOf(nodes)?.fields.lost ?? [];
     if (!this.plan) return;
     const gone = new Set([...this.lost, ...nodes.filter(({ state }) => state === "down").map(({ id }) => id)]);
-    this.ended = endedOf(nodes).map((bar) => ({ ...bar, gone: bar.how === "done" && parseAttempt(bar.attempt).kind === "map" && gone.has(bar.worker) }));
+    const straggled = endedStragglersOf(endedOf(nodes), gone);
+    this.ended = endedOf(nodes).map((bar) => ({ ...bar, late: straggled.has(bar.attempt), gone: bar.how === "done" && parseAttempt(bar.attempt).kind === "map" && gone.has(bar.worker) }));
     const over = new Set(this.ended.map(({ attempt }) => attempt));
     this.running = runningOf(nodes).filter(({ attempt }) => !over.has(attempt));
     this.plan.chart.from_ns = beginOf([...this.ended, ...this.running]);
@@ -75,7 +77,7 @@ export class Picture extends Cards {
   }
 
   legend({ nodes }) {
-    if (this.plan) return [...ganttEntries(this, this.ills), ...(this.flow ? flowEntries(this.flow, this.flowLayout) : [])];
+    if (this.plan) return [...ganttEntries(this, this.plan.worded ? [] : this.ills), ...(this.flow ? flowEntries(this.flow, this.flowLayout) : [])];
     return levelOf(this.boxes[nodes.length - 1]) === "cell" ? squareEntries() : [];
   }
 

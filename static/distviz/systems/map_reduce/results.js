@@ -28,11 +28,17 @@ function JobOutput({ output }) {
   </section>`;
 }
 
+/** What a job's keys and values are. */
+function headings(job) {
+  return { word_count: [t("Word"), t("Count")], inverted_index: [t("Word"), t("Found in")], mean: [t("Key"), t("Mean")] }[job] ?? [t("Key"), t("Found in")];
+}
+
 function Records({ job, rows, title }) {
   const largest = Math.max(1, ...rows.map(({ value }) => (job === "word_count" ? value : 0)));
+  const [keys, values] = headings(job);
   return html`<div class="table-wrap" tabindex="0" role="region" aria-label=${t("Output records")}><table class="table">
     <caption class="visually-hidden">${title}</caption>
-    <thead><tr><th scope="col">${t("key")}</th><th scope="col">${t("value")}</th><th scope="col" class="number">${t("output file")}</th></tr></thead>
+    <thead><tr><th scope="col">${keys}</th><th scope="col">${values}</th><th scope="col" class="number">${t("Output file")}</th></tr></thead>
     <tbody>${rows.map((row, index) => html`<tr key=${index} class=${row.error ? "job-error" : ""}><th scope="row">${row.key}</th>
       <td>${job === "word_count" && html`<span class="job-bar" aria-hidden="true"><span style=${{ width: `${(100 * row.value) / largest}%` }}></span></span>`}
         ${row.value === null ? "–" : valueText(job, row.value)}${row.error && ` (${errorText(job, row)})`}</td>

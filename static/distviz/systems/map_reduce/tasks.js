@@ -98,6 +98,11 @@ export function linesOf(attempts) {
 
 const STRAGGLER_FACTOR = 1.5;
 
+/** The attempts that were killed after they had run much longer than the completed ones. `gone`: the workers that crashed or were lost. */
+export function endedStragglersOf(ended, gone) {
+  return stragglersOf(ended, ended.filter(({ how, worker }) => how === "killed" && !gone.has(worker)), 0);
+}
+
 /** The attempts that take, or will take, much longer than the completed ones of their kind. */
 export function stragglersOf(ended, running, t_ns) {
   const late = new Set();
