@@ -175,7 +175,7 @@ def test_unread_records_deleted_by_retention_match_the_metric(page, site):
         ("log-silent-follower", 4, 30, "Writes stalled: broker-2 cannot reach the leader", "link down"),
         ("log-last-replica", 1, 9, "Offline: no running replica may become leader", "eligible leader replica"),
         ("log-zombie", 3, 4.9, "A transaction left open at offset", "open transaction"),
-        ("log-group-two-owners", 11, 14.15, "Two owners: consumer-0 and consumer-2", "committed offset"),
+        ("log-group-two-owners", 11, 14.15, "Two owners: consumer-0 and consumer-2", "in-sync replica"),
     ],
 )
 def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healthy_s, at_s, problem, legend):
@@ -200,11 +200,16 @@ def test_partitions_and_consumers_agree_on_the_owner(page, site):
 
 
 @pytest.mark.proof
-def test_legend_explains_the_axis_break_acks_and_red_lag(page, site):
+def test_legend_is_one_line_of_the_marks_that_are_drawn(page, site):
     log = Log(page, site, FakeCluster(partitions(3)))
-    healthy, lagging = (words(log.drawn(at_s)) for at_s in (0.9, 1.9))
-    assert {"older records, on a smaller scale", "acks=all: acknowledged once every in-sync replica has it"} <= set(healthy)
-    assert ["lag that is high or has no running consumer" in texts for texts in (healthy, lagging)] == [False, True]
+    legends = []
+    for picture in (log.drawn(at_s) for at_s in (0, 0.9, 1.9)):
+        bottom = max(box["bottom"] for box in [*picture["panels"], *picture["nodes"].values()])
+        entries = [text for text in picture["texts"] if text["top"] >= bottom]
+        assert max(text["top"] for text in entries) < min(text["bottom"] for text in entries)
+        legends.append({text["text"] for text in entries})
+    assert ["record" in legend for legend in legends] == [False, True, True]
+    assert ["high lag" in legend for legend in legends] == [False, False, True]
 
 
 @pytest.mark.proof

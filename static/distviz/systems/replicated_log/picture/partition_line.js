@@ -1,4 +1,4 @@
-// Draws a partition that is not expanded: a line with a thin log for each replica, or a tile in the colour of its health.
+// Draws a partition that is not expanded: a line with its leader's log, or a tile in the colour of its health.
 
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
@@ -29,14 +29,14 @@ export function drawLine(brush, { partition, box }, largest) {
   const stateLeft = right - lagWidth - bar - 104;
   brush.label(stateLeft, y, problem?.brief ?? t("{count} of {all} in sync", { count: number(isr.length), all: number(replicas.length) }), { ...state, room: 102 });
   if (bar && lag > 0) brush.rect(right - lagWidth - bar, y - 2, Math.max(1, ((bar - 8) * lag) / largest), 4, lagging ? theme.failed : theme.accent, lagging ? 1 : 0.5);
-  drawLogs(brush, partition, { x: left + named + 4, y: box.y + 2, width: stateLeft - left - named - 14, height: box.height - 4 });
+  const height = Math.min(10, box.height - 4);
+  drawLeaderLog(brush, partition, { x: left + named + 4, y: y - height / 2, width: stateLeft - left - named - 14, height }, !tone);
 }
 
-function drawLogs(brush, partition, { x, y, width, height }) {
-  const axis = axisOf(partition, x, width, 8);
-  const copies = height / partition.copies.length >= 2.5 ? partition.copies : [partition.head ?? partition.copies[0]];
-  const step = height / copies.length;
-  copies.forEach((copy, nth) => drawLog(brush, axis, { y: y + nth * step, height: step - 1 }, copy.spans, partition.mark, false));
+/** A `healthy` log is mostly pale history, so that those in trouble stand out. */
+function drawLeaderLog(brush, partition, { x, y, width, height }, healthy) {
+  const axis = axisOf(partition, x, width, 12, healthy ? 0.9 : undefined);
+  drawLog(brush, axis, { y, height }, (partition.head ?? partition.copies[0])?.spans ?? [], partition.mark, false);
   brush.rect(axis.at(partition.mark) - 0.5, y - 1, 2, height + 1, brush.theme.ink);
 }
 

@@ -96,7 +96,7 @@ export class Picture {
   #arrange(brush, run, chosen) {
     const { scene } = this;
     const [width, height] = [this.width / this.zoom, (this.height - (this.#thinned ? THINNED_NOTE : 0)) / this.zoom];
-    const options = { roomy: width >= 860 && height >= 370, cramped: !isWide(width) && height < 330, unnamed: width / (scene.controllers.length + scene.brokers.length) < 145 };
+    const options = { roomy: width >= 860 && height >= 370, unnamed: width / (scene.controllers.length + scene.brokers.length) < 145 };
     const arranged = (tiled, lines) => {
       const legend = legendOf(brush, scene, width - (isWide(width) ? 20 : 12), { ...options, tiled, lines });
       return { legend, layout: layoutOf(scene, width, height - legend.height, { quorum: targetsControllers(run), chosen, measure: (role) => brush.width(roleTitle(role)) }) };

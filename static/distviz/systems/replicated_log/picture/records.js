@@ -9,11 +9,11 @@ const HISTORY = 0.4; // of the width
 export const HISTORY_ALPHA = 0.35;
 
 /** {start, split: the offset of the first cell, end, cell: its width, left, cells: the x of the first cell, right, broken, at(offset): x}. */
-export function axisOf({ copies, mark }, left, width, cell) {
+export function axisOf({ copies, mark }, left, width, cell, history = HISTORY) {
   const start = Math.min(mark, ...copies.map((copy) => copy.start));
   const end = Math.max(mark, ...copies.map((copy) => copy.end));
   const broken = end - start > Math.floor(width / cell);
-  const count = broken ? Math.max(1, Math.floor((width * (1 - HISTORY) - BREAK) / cell)) : end - start;
+  const count = broken ? Math.max(1, Math.floor((width * (1 - history) - BREAK) / cell)) : end - start;
   const split = end - count;
   const cells = broken ? left + width - count * cell : left;
   const at = (offset) => (offset >= split ? cells + (Math.min(offset, end) - split) * cell

@@ -5,7 +5,7 @@ import { drawWire } from "../../../marks/wire.js";
 import { LOOK, flying, messageBuffer } from "../../../trace/messages.js";
 
 const DOTS_AT_MOST = 1500;
-const APART = 9; // px; a message that would overlap another is not drawn
+const APART = 20; // px; a message that would crowd another is not drawn
 
 export class Traffic {
   #buffer = messageBuffer();
