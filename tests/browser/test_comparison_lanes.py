@@ -85,7 +85,9 @@ def test_a_strategy_is_switched_by_keyboard_and_the_menu_loads_on_demand(page):
     title.focus()
     assert not [url for url in requested if "lane_menu" in url]
     page.keyboard.press("Enter")
-    expect(page.get_by_role("menuitem", disabled=True)).to_contain_text(["already in this comparison", "current strategy"])
+    expect(page.get_by_role("menuitem").locator("span")).to_have_text(
+        ["Power of two choices", "Least connections", "Peak EWMA", "All strategies…"]
+    )
     expect(page.get_by_role("menuitem", name="Remove this lane")).to_have_count(0)
     page.keyboard.press("Escape")
     expect(title).to_be_focused()

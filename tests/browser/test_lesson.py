@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import run_id, run_scenario, seek
 from tests.conftest import PATIENCE_MS
+from tests.front.hands import choose_from
 
 
 @pytest.fixture
@@ -49,7 +50,7 @@ def test_students_follow_branch_off_and_reconnect(page, others):
     curious, unlucky = others
     run = run_scenario(page, "Raft: figure 8 without the commit rule")
     page.get_by_role("button", name="Pause").click()
-    page.get_by_role("button", name="Follow me").click()
+    choose_from(page, "Share this", "Present to a class")
     code = page.locator(".lesson-large").inner_text()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
     for student in others:

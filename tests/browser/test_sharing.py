@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.conftest import PATIENCE_MS
+from tests.front.hands import choose_from
 
 SCENARIO, BROKEN_S = "Raft: figure 8 without the commit rule", 4.12
 ACTING = re.compile(
@@ -64,7 +65,7 @@ def leads_through_the_run(stage) -> None:
 def test_exported_html_plays_offline(page, quiet, tmp_path):
     run_scenario(page, SCENARIO)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
-    page.get_by_role("button", name="Share this", exact=True).click()
+    choose_from(page, "Share this", "Save as a file")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save as a single HTML file").click()
     file = tmp_path / download.value.suggested_filename

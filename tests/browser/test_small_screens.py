@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import wait_until_done
 from tests.browser.test_architecture_answers import posted
 from tests.conftest import PATIENCE_MS
+from tests.front.hands import choose_from
 
 PHONE, EMBED = {"width": 390, "height": 844}, {"width": 800, "height": 500}
 SUBJECTS = {
@@ -84,7 +85,7 @@ def test_a_phone_shows_the_other_controls_on_request(page):
     others = [page.get_by_role("button", name="Help"), page.get_by_role("slider", name="Network"), page.get_by_role("link", name="Learn")]
     for control in others:
         expect(control).to_be_hidden()
-    page.get_by_role("button", name="More controls").click()
+    choose_from(page, "More", "More controls")
     for control in others:
         expect(control).to_be_in_viewport(ratio=1)
 

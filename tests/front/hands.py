@@ -45,6 +45,12 @@ def point_on(page, node):
     return area["x"] + x, area["y"] + y
 
 
+def choose_from(page, button, entry):
+    """Click an entry in the menu of a button in the head of the stage."""
+    page.locator(".stage-tools").get_by_role("button", name=button, exact=True).click()
+    page.get_by_role("menuitem", name=entry).click()
+
+
 def _found(page, node, whole):
     found = page.evaluate(FIND, [node, whole])
     assert found, f"{node} answered to no click"

@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.test_accessibility import barriers
 from tests.front.fake_lesson import CODE, FakeLesson
+from tests.front.hands import choose_from
 from tests.front.synthetic import S
 from tests.stack import wait_until
 
@@ -20,7 +21,7 @@ def lead(page, site):
         fake.open(page, site, t_ns=2 * S)
         expect(page.locator(".transport")).to_be_visible()
         fake.asked_for(do="watch")
-        page.get_by_role("button", name="Follow me").click()
+        choose_from(page, "Share this", "Present to a class")
         return fake
 
     return press
@@ -54,7 +55,7 @@ def test_starting_a_lesson_shows_code_and_shares_the_run(page, lead):
 @pytest.mark.proof
 def test_teacher_is_warned_about_loopback_address(page, site):
     FakeLesson().open(page, site, t_ns=2 * S, loopback=True)
-    page.get_by_role("button", name="Follow me").click()
+    choose_from(page, "Share this", "Present to a class")
     expect(page.get_by_role("dialog", name="Follow me")).to_contain_text("This address only works on this machine.")
 
 
@@ -73,7 +74,7 @@ def test_sharing_private_recording_needs_confirmation(page, lead, yes):
     if yes:
         expect(page.get_by_role("dialog", name="Follow me")).to_be_visible()
     else:
-        expect(page.get_by_role("button", name="Follow me")).not_to_have_attribute("aria-pressed", "true")
+        expect(page.locator(".lesson-strip, dialog")).to_have_count(0)
         assert [message for message in fake.heard if message["do"] == "lead"] == []
     page.troubles.clear()  # the expected 409 before confirmation
 

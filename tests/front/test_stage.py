@@ -201,13 +201,12 @@ def test_a_branch_keeps_the_segments_of_its_past(stage):
 
 
 @pytest.mark.proof
-def test_the_menu_greys_with_the_reason_and_takes_numbers(stage):
+def test_the_menu_lists_only_what_can_be_done_and_takes_numbers(stage):
     page, fake = stage()
     page.mouse.click(*box_of(page, "server-4"), button="right")
     menu = page.get_by_role("menu")
-    restart = menu.get_by_role("menuitem", name=re.compile("^Restart"))
-    expect(restart).to_have_attribute("aria-disabled", "true")
-    expect(restart).to_contain_text("only a crashed node can be restarted")
+    expect(menu.get_by_role("menuitem", name=re.compile("^Crash"))).to_be_visible()
+    expect(menu.get_by_role("menuitem", name=re.compile("^Restart"))).to_have_count(0)
     menu.get_by_role("menuitem", name=re.compile("^Slow down")).click()
     page.get_by_label("Slowdown factor").fill("7")
     page.get_by_role("button", name="Apply").click()
@@ -276,9 +275,9 @@ def test_whoever_may_not_act_is_told_why(stage):
     fake = FakeStage([("", PLAIN)], can_act=False)
     page, fake = stage(fake)
     page.mouse.click(*box_of(page, "server-4"), button="right")
-    entries = page.get_by_role("menuitem")
-    expect(entries.first).to_contain_text("you cannot apply actions")
-    assert {one.get_attribute("aria-disabled") for one in entries.all()} == {"true"}
+    expect(page.get_by_role("menu")).to_contain_text("you cannot apply actions")
+    expect(page.get_by_role("menuitem")).to_have_count(0)
+    expect(page.locator(".fault-button, .fault-hint")).to_have_count(0)
     page.keyboard.press("Escape")
     page.mouse.dblclick(*box_of(page, "server-4"))
     expect(page.locator(".toast.bad")).to_contain_text("you cannot apply actions")

@@ -52,9 +52,10 @@ def test_a_link_to_a_private_run_can_be_opened_to_others_where_it_is_copied(page
 
 
 @pytest.mark.proof
-def test_the_hunt_is_a_click_away(page, site):
+def test_the_hunt_is_in_the_more_menu(page, site):
     FakeCluster("paxos-duel").open(page, site, t_ns=50_000_000, scenario={"watch_for": [], "text": "", "hunt_url": "/hunts/new/?scenario=paxos-duel"})
-    expect(page.get_by_role("link", name="Hunt: search other seeds for violations")).to_have_attribute("href", "/hunts/new/?scenario=paxos-duel")
+    page.get_by_role("button", name="More", exact=True).click()
+    expect(page.get_by_role("menuitem", name="Hunt")).to_have_attribute("href", "/hunts/new/?scenario=paxos-duel")
 
 
 @pytest.mark.proof

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
+from tests.front.hands import choose_from
 from tests.front.synthetic import S
 
 SLOW = {"servers": 6, "rate": 60, "service_s": 0.06, "seconds": 6, "slow": [(2, 0, 5, 5.0)]}
@@ -173,7 +174,7 @@ def test_legend_names_the_marks_that_are_on_the_timeline(page, site, size):
     entries = page.locator(".timeline-legend span")
     if size != (1440, 900):
         expect(entries.first).to_be_hidden()
-        page.get_by_role("button", name="More controls").click()
+        choose_from(page, "More", "More controls")
     expect(entries).to_have_text(["action", "crashed", "failures"])
     expect(entries.last).to_be_in_viewport(ratio=0.95)
     for _ in range(3):

@@ -5,7 +5,10 @@ import { computed, html, useMemo } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { Changed } from "../results/changed.js";
+import { barred } from "../stage/actions.js";
 import { ScenarioConcepts } from "../stage/concepts.js";
+import { FaultButtons, FaultHint, faultCommands } from "../stage/first_fault.js";
+import { ActionsButton } from "./buttons.js";
 
 const CALM_MS = 160;
 
@@ -15,7 +18,7 @@ function isHit(desk, { node }) {
 }
 
 /** `open`: signal whether it is shown. */
-export function Inspector({ desk, open }) {
+export function Inspector({ desk, acting, open }) {
   const selection = desk.selection.value;
   const t_ns = desk.readout.value;
   const arrived = useMemo(() => computed(() => desk.lanes.value.map(({ store }) => store.revision.value).join()), []);
@@ -32,10 +35,20 @@ export function Inspector({ desk, open }) {
       ${selection && html`<button type="button" class="button quiet small" onClick=${() => desk.select(null)}>${t("Overview")}</button>`}
       <button type="button" class="button quiet icon small" aria-label=${t("Hide the inspector")} onClick=${() => (open.value = false)}>${icon("close")}</button>
     </header>
+    ${selection?.node !== undefined && !desk.readOnly && !desk.system.recorded && html`<${NodeActions} desk=${desk} acting=${acting} />`}
     <div class="inspector-body" tabindex="0" role="group" aria-label=${title}>
       ${!changeLast && changed}
       ${!many && concepts}
       <${desk.kernel.Body} desk=${desk} selection=${selection} t_ns=${t_ns} version=${version} />
       ${changeLast && changed}${many && concepts}</div>
+    ${!selection && html`<${FaultHint} desk=${desk} />`}
   </aside>`;
+}
+
+/** Stays in view while the body scrolls. */
+function NodeActions({ desk, acting }) {
+  const commands = faultCommands(desk, acting);
+  const reason = barred(desk);
+  return html`<div class="inspector-actions">${reason ? html`<p class="quiet-text small">${reason}</p>`
+    : html`<${FaultButtons} commands=${commands} /><${ActionsButton} desk=${desk} />`}</div>`;
 }

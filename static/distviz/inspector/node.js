@@ -12,7 +12,7 @@ import { illsOf, usualHealth } from "../trace/usual.js";
 import { LaneTable } from "./lane_table.js";
 import { log } from "../stage/event_log_actors.js";
 import { MessageList } from "./message_list.js";
-import { ActionsButton, WhyButton } from "./buttons.js";
+import { WhyButton } from "./buttons.js";
 import { sinceWhen } from "./field_changes.js";
 import { Flow, fullText, isEmpty, isLog, partsOf, Records, Value } from "./values.js";
 
@@ -32,8 +32,7 @@ export function Node({ desk, id, t_ns }) {
     each(t("status"), (node, index) => condition(node, illsOf(node, usualHealth(lanes[index].store).get(id)))),
     ...(desk.kernel.nodeRows?.(known) ?? []).map(({ name, value }) => each(name, (_, index) => value(frames[index]))),
   ];
-  return html`<${ActionsButton} desk=${desk} target=${{ node: id }} row />
-    <${LaneTable} lanes=${lanes} rows=${rows} caption=${id} />
+  return html`<${LaneTable} lanes=${lanes} rows=${rows} caption=${id} />
     ${nodes.map((node, index) => node && html`<${InLane} key=${index} ...${{ desk, id, t_ns, node, index }} frame=${frames[index]} lane=${lanes[index]} many=${lanes.length > 1} />`)}`;
 }
 

@@ -32,21 +32,18 @@ export function Overview({ desk }) {
     ${frames.map((frame, index) => frame && html`<${Nodes} key=${index} desk=${desk} frame=${frame} store=${lanes[index].store} title=${titled(t("Nodes"), lanes[index])} />`)}`;
 }
 
-/** What is broken stands open; all else in a line that opens. */
+/** Violations stand open. The invariants that hold are folded, and so are the coverage checks, which are of use to a protocol's author. */
 function Promises({ desk, lane, index }) {
   const shared = { lane, system: desk.system, open: (row) => desk.explain({ ...row, lane: index }), seek: (t_ns) => desk.seek(t_ns) };
   const all = standing(lane, desk.system);
-  const count = (state) => all.filter((one) => one.state === state).length;
-  const words = [[count("held"), "held"], [count("reached"), "reached"], [count("open"), "open"]].filter(([number_]) => number_ > 0).map(([number_, state]) => tally(number_, state));
-  const counts = words.join(t(", "));
+  const count = (wanted) => all.filter(({ state }) => state === wanted).length;
+  const counts = tn("{count} invariant holds", "{count} invariants hold", count("held"));
   const summary = lane.run.state === "done" ? t("Over the whole run: {counts}", { counts }) : t("In the part simulated so far: {counts}", { counts });
+  const coverage = all.some(({ always }) => !always) && html`<details class="coverage-checks"><summary>${t("Coverage checks")}</summary>
+    <p>${t("Situations that put the protocol to the test. No run is expected to reach them all.")}</p>
+    <${Properties} ...${shared} only=${["reached", "open"]} /></details>`;
   return html`${count("broken") > 0 && html`<${Properties} ...${shared} only=${["broken"]} />`}
-    ${words.length > 0 && html`<details class="promises-rest"><summary>${summary}</summary><${Properties} ...${shared} only=${["held", "reached", "open"]} /></details>`}`;
-}
-
-function tally(count, state) {
-  if (state === "held") return tn("{count} invariant holds", "{count} invariants hold", count);
-  return state === "reached" ? tn("{count} coverage check reached", "{count} coverage checks reached", count) : tn("{count} coverage check not reached", "{count} coverage checks not reached", count);
+    ${count("held") > 0 ? html`<details class="promises-rest"><summary>${summary}</summary><${Properties} ...${shared} only=${["held"]} />${coverage}</details>` : coverage}`;
 }
 
 function lostOf({ lost, cut, down, dropped }) {

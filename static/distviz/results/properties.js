@@ -51,5 +51,5 @@ function stateWords({ state, at_ns, always }, partial, duration_ns) {
   if (state === "broken") return t("Violated at {time}:", { time: moment(at_ns, duration_ns) });
   if (state === "reached") return t("Reached at {time}:", { time: moment(at_ns, duration_ns) });
   if (always) return partial ? t("Holds so far:") : t("Holds:");
-  return partial ? t("Not reached yet:") : t("Not reached:");
+  return partial ? t("Has not occurred so far:") : t("Did not occur in this run:");
 }

@@ -1,4 +1,4 @@
-// The stage's Share button and its dialog: link, embed code and files.
+// The stage's Share menu and its dialog: link, embed code and files.
 
 import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -24,11 +24,14 @@ async function picture(desk, wanted) {
   return "";
 }
 
-export function ShareTools({ desk }) {
-  return html`<span class="share-tools" role="group" aria-label=${t("Share this")}>
-    <button type="button" class="button small" aria-label=${t("Share this")} title=${`${t("Share this moment")} (Shift+Y)`} onClick=${() => share(desk)}>${icon("link")}<span>${t("Share this")}</span></button>
-    <button type="button" class="button small icon" aria-label=${t("More ways to share")} title=${t("More ways to share")} aria-haspopup="dialog" onClick=${() => (desk.dialog.value = "share")}>${icon("down")}</button>
-  </span>`;
+/** The entries of the Share menu. A link to a loopback server is of no use to anyone else. */
+export function shareCommands(desk) {
+  const canLead = desk.who?.may_create && desk.lesson.state.value?.role !== "follows";
+  return [
+    !desk.loopback && { title: t("Share a link to this moment"), shortcut: "Shift+Y", run: () => share(desk) },
+    { title: desk.loopback ? t("Save as a file…") : t("Embed or save as a file…"), hint: t("HTML, SVG or GIF"), run: () => (desk.dialog.value = "share") },
+    canLead && { title: t("Present to a class (Follow me)"), hint: t("Students see your view live"), run: () => desk.lesson.lead() },
+  ].filter(Boolean);
 }
 
 export function ShareDialog({ desk }) {

@@ -1,4 +1,4 @@
-// The menu of everything that can be done to a thing on the picture. What would change nothing is greyed, with the reason.
+// The menu of what can be done now: to a thing on the picture, or from a button.
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { keyLabel } from "../lib/keys.js";
@@ -6,18 +6,20 @@ import { t } from "../lib/text.js";
 import { choiceText, fitsPattern, isText, possible } from "./actions.js";
 
 /** Shown while desk.menu holds {target, x, y, kind}; with `kind` it begins with what that Action takes. A workbench adds a `title` and
- *  `commands`, [{title, about, hint, reason, shortcut, run}], which come first; its `target` may be null. */
+ *  `commands`, [{title, about, hint, reason, shortcut, run or href}], which come first; its `target` may be null. `button`: the one that
+ *  opens and closes the menu. An entry with a `reason` is left out; if none remains, the menu gives the first reason. */
 export function Menu({ desk, acting }) {
   const open = desk.menu.value;
-  return open ? html`<${OpenMenu} key=${`${JSON.stringify(open.target)}/${open.kind}`} desk=${desk} acting=${acting} ...${open} />` : null;
+  return open ? html`<${OpenMenu} key=${`${JSON.stringify(open.target)}/${open.kind}/${open.title}`} desk=${desk} acting=${acting} ...${open} />` : null;
 }
 
-function OpenMenu({ desk, acting, target, x, y, kind, title, commands = [] }) {
+function OpenMenu({ desk, acting, target, x, y, kind, title, button, commands = [] }) {
   const box = useRef(null);
   const own = commands.map((command) => ({ ...command, spec: { kind: command.title, shortcut: command.shortcut, params: [] } }));
-  const entries = [...own, ...(target ? possible(desk, target) : []).map((offer) => (title ? { about: desk.kernel.titleOf(desk, target), ...offer } : offer))];
-  const [chosen, setChosen] = useState(entries.find(({ spec, reason }) => spec.kind === kind && !reason) ?? null);
-  const close = useClosing(desk, box);
+  const offers = [...own, ...(target ? possible(desk, target) : []).map((offer) => (title ? { about: desk.kernel.titleOf(desk, target), ...offer } : offer))];
+  const entries = offers.filter(({ reason }) => !reason);
+  const [chosen, setChosen] = useState(entries.find(({ spec }) => spec.kind === kind) ?? null);
+  const close = useClosing(desk, box, button);
   usePlace(box, x, y, chosen);
   const run = (offer, params = offer.params ?? {}) => {
     close();
@@ -32,7 +34,7 @@ function OpenMenu({ desk, acting, target, x, y, kind, title, commands = [] }) {
       : html`<div role="menu" aria-labelledby="menu-title" onKeyDown=${walk}>
           ${entries.map((offer, at) => html`<${About} key=${`about ${offer.target} ${offer.spec.kind}`} offer=${offer} before=${entries[at - 1]} />
             <${Entry} key=${`${offer.target} ${offer.spec.kind}`} ...${offer} choose=${() => choose(offer)} />`)}
-          ${entries.length === 0 && html`<p class="menu-none">${t("No actions are available right now.")}</p>`}
+          ${entries.length === 0 && html`<p class="menu-none">${offers[0]?.reason ?? t("No actions are available right now.")}</p>`}
         </div>`}
   </div>`;
 }
@@ -42,12 +44,12 @@ function About({ offer, before }) {
   return offer.about && offer.about !== before?.about ? html`<p class="menu-about" role="presentation">${offer.about}</p>` : null;
 }
 
-function Entry({ spec, title = spec.title, params, reason, hint = reason, choose }) {
-  return html`<button type="button" class="menu-entry" role="menuitem" aria-disabled=${reason ? "true" : "false"} onClick=${() => reason || choose()}>
-    <span>${title}${spec.params.length && !params ? "…" : ""}</span>
+function Entry({ spec, title = spec.title, params, hint, href, choose }) {
+  const content = html`<span>${title}${spec.params.length && !params ? "…" : ""}</span>
     ${spec.shortcut && html`<kbd>${keyLabel(spec.shortcut)}</kbd>`}
-    ${hint && html`<small>${reason || hint}</small>`}
-  </button>`;
+    ${hint && html`<small>${hint}</small>`}`;
+  return href ? html`<a class="menu-entry" role="menuitem" href=${href}>${content}</a>`
+    : html`<button type="button" class="menu-entry" role="menuitem" onClick=${choose}>${content}</button>`;
 }
 
 /** The numbers and texts that an Action takes. */
@@ -90,7 +92,7 @@ function ParamInput({ system, param }) {
 }
 
 /** Close on Escape and on a press elsewhere; the focus goes back to where it came from. */
-function useClosing(desk, box) {
+function useClosing(desk, box, button) {
   const opener = useRef(document.activeElement);
   const close = () => {
     desk.menu.value = null;
@@ -98,7 +100,7 @@ function useClosing(desk, box) {
   };
   // With the first picture of the menu: an Escape may follow its opening at once.
   useLayoutEffect(() => {
-    const elsewhere = (event) => box.current?.contains(event.target) || (desk.menu.value = null);
+    const elsewhere = (event) => box.current?.contains(event.target) || button?.contains(event.target) || (desk.menu.value = null);
     const escape = (event) => {
       if (event.key !== "Escape") return;
       event.stopPropagation();
@@ -120,7 +122,7 @@ function usePlace(box, x, y, chosen) {
     const { style, offsetWidth, offsetHeight } = box.current;
     style.left = `${Math.max(8, Math.min(x, innerWidth - offsetWidth - 8))}px`;
     style.top = `${Math.max(8, Math.min(y, innerHeight - offsetHeight - 8))}px`;
-    if (!chosen) (box.current.querySelector("[aria-disabled=false]") ?? box.current.querySelector("[role=menuitem]"))?.focus();
+    if (!chosen) box.current.querySelector("[role=menuitem]")?.focus();
   }, [x, y, chosen]);
 }
 

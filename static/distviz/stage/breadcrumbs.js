@@ -1,23 +1,24 @@
-// Where the stage stands: title, and for a Branch the Actions that made it, each with its way back.
+// Where the stage stands: title, and for a Branch the Action that made it, with its way back.
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { actionAt } from "./actions.js";
 import { lanesBefore } from "./branching.js";
+import { FaultHint } from "./first_fault.js";
 import { enginesOf } from "../results/engine_versions.js";
 
-/** A workbench gives its own `title`, controls beside it as `children`, and a `note` after the seed. */
+/** A workbench gives its own `title`, controls beside it as `children`, and a `note`. */
 export function Trail({ desk, acting, title, note, children }) {
   const { run } = desk.lanes.value[0];
-  const comparison = desk.comparison.value;
+  const heading = title || desk.comparison.value?.title || run.title;
   return html`<div class="trail">
-    <h1>${title || comparison?.title || run.title}</h1>${children}
-    ${Number.isInteger(run.branch_at_ns) && html`<${Branch} desk=${desk} acting=${acting} run=${run} />`}
-    ${lanesBefore(desk) && html`<span class="branch-chip lanes-changed"><button type="button" class="button quiet small" onClick=${() => acting.toParent()}>
-      ${icon("undo")} <span class="branch-back">${t("Undo the lane change")}</span></button></span>`}
+    <h1 title=${heading}>${heading}</h1>${children}
+    ${Number.isInteger(run.branch_at_ns) ? html`<${Branch} desk=${desk} acting=${acting} run=${run} />` : lanesBefore(desk) && html`<span class="branch-chip lanes-changed">
+      <button type="button" class="button quiet small" onClick=${() => acting.toParent()}>${icon("undo")} ${t("Undo the lane change")}</button></span>`}
     <${Engine} desk=${desk} run=${run} />
-    <span class="quiet-text small trail-seed">${t("seed {seed}", { seed: run.seed })}${note && ` · ${note}`}</span>
+    ${note !== undefined && html`<span class="quiet-text small trail-note">${note}</span>`}
+    <${FaultHint} desk=${desk} />
   </div>`;
 }
 
@@ -35,11 +36,12 @@ function Engine({ desk, run }) {
 function Branch({ desk, acting, run }) {
   const last = run.journal.at(-1);
   const words = last ? actionAt(desk.system, last, desk.duration_ns) : t("Branch");
-  const more = run.journal.length > 1 ? t("and {count} earlier", { count: run.journal.length - 1 }) : "";
+  const earlier = run.journal.length - 1;
+  const back = lanesBefore(desk) ? t("Undo the lane change") : run.parent && t("Go to the parent run");
   return html`<span class="branch-chip">
     ${icon("branch")}
-    <button type="button" class="link-button" title=${t("Go to the branch point")} onClick=${() => desk.seek(run.branch_at_ns ?? 0)}>${words}</button>
-    ${more && html`<span class="quiet-text">${more}</span>`}
-    ${run.parent && html`<button type="button" class="button quiet small" onClick=${() => acting.toParent()}>${icon("undo")} <span class="branch-back">${t("Go to the parent run")}</span></button>`}
+    <button type="button" class="link-button" title=${`${words}\n${t("Go to the branch point")}`} onClick=${() => desk.seek(run.branch_at_ns ?? 0)}>${words}</button>
+    ${earlier > 0 && html`<span class="quiet-text" title=${t("and {count} earlier", { count: earlier })}>+${earlier}</span>`}
+    ${back && html`<button type="button" class="button quiet icon" aria-label=${back} title=${`${back} (U)`} onClick=${() => acting.toParent()}>${icon("undo")}</button>`}
   </span>`;
 }

@@ -46,16 +46,27 @@ export function commands(desk, acting) {
     ["copy", ["Y"], t("Copy a link to this moment"), () => copyLink(desk)],
     ["share", ["Shift+Y"], t("Share this moment"), () => share(desk)],
     ...views(desk).map(({ key, title }, at) => [`show-${key}`, [String(at + 1)], t("Show: {view}", { view: title }), () => (desk.tab.value = key)]),
-    ...(desk.scenario?.hunt_url ? [["hunt", [], t("Hunt: search other seeds for violations"), () => location.assign(desk.scenario.hunt_url)]] : []),
+    ...Object.entries(pagesOf(desk)).filter(([, page]) => page).map(([key, { title, hint, href }]) => [key, [], t("{what}: {value}", { what: title, value: hint }), () => location.assign(href)]),
     ...alternatives(desk).map((other) => [`compare-${other.title}`, [], t("Compare with: {choice} (same traffic)", { choice: other.title }), () => compareWith(desk, other)]),
     ...(desk.scenario?.compare_url ? [["compare", [], t("Compare with another configuration…"), () => location.assign(desk.scenario.compare_url)]] : []),
-    ...(desk.who?.may_create ? [["follow-me", [], t("Follow me: share your view live with a class"), () => desk.lesson.lead()]] : []),
+    ...(desk.who?.may_create ? [["follow-me", [], t("Present to a class (Follow me)"), () => desk.lesson.lead()]] : []),
+    ["inspector", [], t("Show or hide the inspector"), () => (desk.inspecting.value = !desk.inspecting.peek())],
     ["palette", ["Ctrl+K", "/"], t("Find a command"), () => (desk.dialog.value = "palette")],
     ["help", ["?"], t("Help"), () => (desk.dialog.value = "help")],
     ["unselect", ["Escape"], t("Clear selection"), () => giveUp(desk)],
   ];
   const offered = list.filter(([key]) => !(desk.readOnly && ACTS.has(key)) && !(desk.reader && SERVED.has(key)));
   return (desk.local?.commands(offered) ?? offered).map(([key, keys, title, run, reason = ""]) => ({ key, keys, title, run, reason }));
+}
+
+/** The pages that start from what is shown: {configure, experiment, hunt}, each {title, hint, href} if it applies. */
+export function pagesOf({ system, scenario, lanes, reader, challenge, workbench }) {
+  const page = (href, title, hint) => (href && !reader ? { title, hint, href } : null);
+  return {
+    configure: page(!challenge && !workbench && scenario?.url, t("Configure"), t("Change the scenario's options and run it again")),
+    experiment: page(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
+    hunt: page(scenario?.hunt_url, t("Hunt"), t("Search other seeds for violations")),
+  };
 }
 
 /** The views of the stage, in the order of their tabs: [{key, title}]. */

@@ -1,7 +1,8 @@
 // How far the simulation of some Runs is, and the way to stop it.
 
-import { percent, span } from "../lib/format.js";
+import { span } from "../lib/format.js";
 import { html, useState } from "../lib/html.js";
+import { icon } from "../lib/icons.js";
 import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 
@@ -28,8 +29,7 @@ export function Progress({ runs }) {
   return html`<div class="busy results-progress">
     <span>${label}</span>
     <progress class="progress" aria-label=${label} max="1" value=${share}></progress>
-    <span class="number">${percent(share ?? 0)}</span>
-    ${going.every((run) => run.mine) && html`<button type="button" class="button small" onClick=${cancel}>${t("Cancel")}</button>`}
+    ${going.every((run) => run.mine) && html`<button type="button" class="button quiet icon" aria-label=${t("Cancel")} title=${t("Cancel")} onClick=${cancel}>${icon("stop")}</button>`}
     ${refused && html`<span class="field-error" role="alert">${refused}</span>`}
   </div>`;
 }

@@ -1,7 +1,6 @@
 // The stage: one lane for a Run, two to four for a Comparison, under one cursor and one selection.
 
 import { effect, html, render, signal, useEffect } from "../lib/html.js";
-import { icon } from "../lib/icons.js";
 import { listen } from "../lib/keys.js";
 import { urlSeconds } from "../lib/format.js";
 import { t } from "../lib/text.js";
@@ -10,7 +9,6 @@ import { setFieldLabels } from "../marks/field_labels.js";
 import { speedOf } from "../trace/clock.js";
 import { Acting, addressOf, onlooker } from "./branching.js";
 import { keyTable, views } from "./commands.js";
-import { cutAllowed, partition } from "./partition_drawing.js";
 import { Desk } from "./stage_state.js";
 import { Feeder } from "./segment_loader.js";
 import { Guard } from "../controls/error_boundary.js";
@@ -23,14 +21,13 @@ import { startLoop } from "./animation_loop.js";
 import { Menu } from "./action_menu.js";
 import { Palette } from "./command_palette.js";
 import { Progress } from "./run_progress.js";
-import { ReaderTools } from "../sharing/reader_tools.js";
-import { ShareDialog, ShareTools } from "../sharing/share_tools.js";
+import { ShareDialog } from "../sharing/share_tools.js";
 import { Story } from "../story/story.js";
 import { StoryPanel } from "../story/panel.js";
 import { Toasts } from "./toast.js";
+import { Tools } from "./header_tools.js";
 import { Trail } from "./breadcrumbs.js";
 import { Transport } from "./transport.js";
-import { alternatives, compareWith } from "./alternatives.js";
 import { VerdictStrip } from "./verdict_strip.js";
 
 const ADDRESS_MS = 700;
@@ -154,7 +151,7 @@ function Stage({ desk, acting, pictures }) {
       <${panels.Trail} desk=${desk} acting=${acting} />
       <${Tabs} desk=${desk} />
       <${Progress} runs=${lanes.map(({ run }) => run)} />
-      <${Tools} desk=${desk} acting=${acting} inspecting=${inspecting} />
+      <${Tools} desk=${desk} acting=${acting} />
     </header>
     ${desk.lesson && html`<${LessonStrip} desk=${desk} />`}
     ${desk.local && html`<${desk.local.Strip} desk=${desk} />`}
@@ -165,7 +162,7 @@ function Stage({ desk, acting, pictures }) {
       </div>
       ${hasCursor && html`<${StoryPanel} desk=${desk} acting=${acting} />`}
       ${desk.challenge && html`<${Guard} View=${ChallengePanel} given=${{ desk }} title=${desk.challenge.title} />`}
-      ${hasCursor && html`<${panels.Inspector} desk=${desk} open=${inspecting} />`}
+      ${hasCursor && html`<${panels.Inspector} desk=${desk} acting=${acting} open=${inspecting} />`}
     </div>
     ${hasCursor && html`<${Transport} desk=${desk} acting=${acting} />`}
     <${Menu} desk=${desk} acting=${acting} />
@@ -174,36 +171,6 @@ function Stage({ desk, acting, pictures }) {
     ${desk.lesson?.state.value?.role === "leads" && html`<${Guard} View=${LessonDialog} given=${{ desk }} title=${t("Follow me")} />`}
     <${ShareDialog} desk=${desk} />
     <${Toasts} desk=${desk} />
-  </div>`;
-}
-
-/** Where an experiment of what is shown begins, changes to its scenario and its objective included; null where there are no numbers to compare. */
-function experimentOf({ system, lanes, reader }) {
-  const [first] = lanes.value;
-  return first && !reader && system.experiments ? `/experiments/new/?run=${first.run.id}` : null;
-}
-
-function Tools({ desk, acting, inspecting }) {
-  const hunt = desk.scenario?.hunt_url;
-  const experiment = experimentOf(desk);
-  const tool = (name, label, hint, press, pressed) => html`<button type="button" class="button quiet icon" data-tool=${name} aria-label=${label} title=${hint ? `${label} (${hint})` : label}
-    aria-pressed=${pressed} onClick=${press}>${icon(name)}</button>`;
-  const [other] = alternatives(desk);
-  const lone = desk.lanes.value.length === 1;
-  return html`<div class="stage-tools" inert=${desk.blank} role="group" aria-label=${t("Tools")}>
-    ${other && html`<button type="button" class="button small stage-compare" title=${t("Compare side by side with: {choice}", { choice: other.title })} onClick=${() => compareWith(desk, other)}>${t("Compare")}</button>`}
-    ${!other && lone && desk.scenario?.compare_url && html`<a class="button small stage-compare" href=${desk.scenario.compare_url}>${t("Compare")}</a>`}
-    ${desk.kernel.Tool && html`<${desk.kernel.Tool} desk=${desk} />`}
-    ${hunt && html`<a class="button quiet icon" href=${hunt} aria-label=${t("Hunt: search other seeds for violations")} title=${t("Hunt: search other seeds for violations")}>${icon("target")}</a>`}
-    ${experiment && html`<a class="button quiet icon" href=${experiment} aria-label=${t("Experiment: compare configurations over many seeds")} title=${t("Experiment: compare configurations over many seeds")}>${icon("grid")}</a>`}
-    ${cutAllowed(desk) && tool("scissors", t("Draw a network partition"), "P", () => partition(desk, acting, []), desk.cutting.value ? "true" : "false")}
-    ${desk.reader ? html`<${ReaderTools} desk=${desk} />` : html`<${ShareTools} desk=${desk} />`}
-    ${desk.lesson && desk.who?.may_create && desk.lesson.state.value?.role !== "follows" && tool("class", t("Follow me"), t("share your view live with a class"), () => desk.lesson.lead(), desk.lesson.state.value?.role === "leads" ? "true" : null)}
-    ${tool("search", t("Find a command"), "Ctrl+K", () => (desk.dialog.value = "palette"))}
-    ${tool("help", t("Help"), "?", () => (desk.dialog.value = "help"))}
-    ${desk.tab.value !== "results" && tool("panel", t("Inspector"), "", () => (inspecting.value = !inspecting.value), inspecting.value ? "true" : "false")}
-    <button type="button" class="button quiet icon stage-more" aria-label=${t("More controls")} title=${t("More controls")} aria-pressed=${String(desk.moreControls.value)}
-      onClick=${() => (desk.moreControls.value = !desk.moreControls.value)}>${icon("more")}</button>
   </div>`;
 }
 

@@ -5,6 +5,7 @@ import { sentences } from "../lib/status.js";
 import { t, tn } from "../lib/text.js";
 import { barred } from "./actions.js";
 import { openMenu } from "./commands.js";
+import { FaultButtons, faultCommands } from "./first_fault.js";
 import { statusAt } from "./status_line.js";
 import { alternatives, compareWith } from "./alternatives.js";
 
@@ -16,12 +17,14 @@ export function VerdictStrip({ desk, acting, first = null }) {
     for (const { store } of lanes) store.revision.value;
     return now_ns.value === null ? null : statusAt(lanes, now_ns.value, desk);
   }), []).value;
-  const next = current && !current.loading && nextStep(desk, acting, current);
+  const faults = desk.inspecting.value ? [] : faultCommands(desk, acting); // an open inspector has them
+  const next = current && !current.loading && !faults.length && nextStep(desk, acting, current);
   const warnings = new Set(desk.lanes.value.flatMap(({ run }) => run.summary?.warnings ?? [])).size;
   return html`<div class=${`verdict-strip ${current?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
     <p title=${current && sentences(current.words, current.more)}>${emphasised(current)}${current?.more && html` <span>${current.more}</span>`}</p>
     ${warnings > 0 && html`<button type="button" class="tag unknown"
       onClick=${() => (desk.tab.value = "results")}>${tn("{count} warning", "{count} warnings", warnings, { count: warnings })}</button>`}
+    <${FaultButtons} commands=${faults} />
     ${first && html`<button type="button" class="button small primary" onClick=${first.run}>${first.title}</button>`}
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
   </div>`;

@@ -22,8 +22,8 @@ export function openLaneMenu(desk, box, index) {
   const entry = (choice, more) => {
     const strategy = { name: choice.name };
     const changed = { lane: index ?? 0, title: laneTitle(lanes, source, choices, choice), config: { strategy } };
-    const holder = [source, ...lanes].find((lane) => lane.run.config.strategy.name === choice.name && sameSetup(lane, source));
-    const reason = holder && (holder === lanes[index] ? t("current strategy") : t("already in this comparison"));
+    const isTaken = lanes.some((lane) => lane.run.config.strategy.name === choice.name && sameSetup(lane, source));
+    const reason = isTaken && t("already in this comparison");
     return { title: choiceTitle(choice), reason, run: () => start(desk, kept.toSpliced(index ?? kept.length, 1, changed)), ...more };
   };
   const show = (kind, commands) => {

@@ -75,8 +75,7 @@ function Node({ desk, lane, frame, node }) {
   const isServer = node.role === SERVER;
   const clients = frame.nodes.filter(({ role, fields }) => role === CLIENT && fields.node === id).map((client) => client.id);
   const incoming = frame.messages.filter(({ dst }) => dst === id);
-  return html`${isServer && !desk.system.recorded && html`<${ActionsButton} desk=${desk} target=${{ node: id }} row />`}
-    <${Facts} caption=${id} rows=${[[t("status"), failedNode(lane, frame.t_ns) === id ? t("failed") : condition(node, illsOf(node))]]} />
+  return html`<${Facts} caption=${id} rows=${[[t("status"), failedNode(lane, frame.t_ns) === id ? t("failed") : condition(node, illsOf(node))]]} />
     <${State} desk=${desk} store=${lane.store} node=${node} t_ns=${frame.t_ns} />
     ${isServer && html`<${Stderr} desk=${desk} lines=${stderrLines(lane.store, id, frame.t_ns, STDERR_LINES)} />`}
     <${Pending} desk=${desk} frame=${frame} operations=${frame.open.filter(({ client }) => clients.includes(client))} />

@@ -7,8 +7,8 @@ import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";
 import { Inspector } from "../../../inspector/inspector.js";
 import { Changed } from "../../../results/changed.js";
+import { FaultButtons, FaultHint, faultCommands } from "../../../stage/first_fault.js";
 import { PanelHead, Settings, subjectOf } from "../editor/panel.js";
-import { faultCommands } from "./menus.js";
 import { Questions } from "./questions.js";
 import { readingsOf } from "./readings_of.js";
 
@@ -16,10 +16,10 @@ const Breakdown = new LazyModule(() => import("../breakdown.js")).component("Bre
 const SystemPanel = new LazyModule(() => import("./system_panel.js")).component("SystemPanel");
 
 /** The props are those of inspector/inspector.js, which still shows instances, messages and requests. */
-export function WorkbenchInspector({ desk, open }) {
+export function WorkbenchInspector({ desk, acting, open }) {
   const { workbench } = desk;
   const { editor } = workbench;
-  if (desk.selection.value) return html`<${Inspector} desk=${desk} open=${open} />`;
+  if (desk.selection.value) return html`<${Inspector} desk=${desk} acting=${acting} open=${open} />`;
   if (!open.value) return null;
   const subject = subjectOf(editor);
   const dismiss = (label, press) => html`<button type="button" class="button quiet icon small" aria-label=${label} title=${label} onClick=${press}>${icon("close")}</button>`;
@@ -27,15 +27,16 @@ export function WorkbenchInspector({ desk, open }) {
   const close = subject && !isSheet ? dismiss(t("Clear selection"), () => editor.choose(null)) : dismiss(t("Hide the inspector"), () => (open.value = false));
   return html`<aside class="inspector workbench-inspector" aria-label=${t("Inspector")}>
     ${subject ? html`<${PanelHead} editor=${editor} subject=${subject}>${close}</${PanelHead}>` : html`<header class="diagram-panel-head"><div><h2>${t("The whole system")}</h2></div>${close}</header>`}
+    ${!desk.blank && subject?.name && html`<${Faults} desk=${desk} acting=${acting} name=${subject.name} />`}
     <div class="workbench-panel" key=${subject?.subtitle} tabindex="0" role="group" aria-label=${subject?.title ?? t("The whole system")}>
       ${!subject && !desk.blank && html`<div class="workbench-foot"><${Questions} workbench=${workbench} component=${null} /></div>`}
       ${subject ? html`<${Settings} editor=${editor} subject=${subject} />` : html`<${Guard} View=${SystemPanel} given=${{ workbench }} title=${t("The whole system")} />`}
       ${subject?.name && html`<${Live} desk=${desk} name=${subject.name} />`}
       ${!desk.blank && subject?.name && html`<footer class="workbench-foot">
         <${Questions} workbench=${workbench} component=${subject.name} />
-        <${Faults} desk=${desk} name=${subject.name} />
       </footer>`}
     </div>
+    ${!subject && html`<${FaultHint} desk=${desk} />`}
   </aside>`;
 }
 
@@ -47,8 +48,14 @@ function Live({ desk, name }) {
   return html`${readings?.components.has(name) && html`<${Guard} View=${Breakdown} given=${given} title=${name} />`}${wasHit && html`<${Changed} lanes=${lanes} most=${3} />`}`;
 }
 
-function Faults({ desk, name }) {
-  readingsOf(desk); // the instances that are up change with the cursor
-  return faultCommands(desk.workbench, name).map(({ title, run }) => html`<button type="button" class="button question" key=${title}
-    disabled=${desk.workbench.stale.value || Boolean(desk.acting.value)} onClick=${run}>${icon("power")}${title}</button>`);
+/** The row keeps its height while an edit is being run, so that the fields below it do not move. */
+function Faults({ desk, acting, name }) {
+  const { workbench } = desk;
+  const { kind, rollout } = workbench.editor.component(name) ?? {};
+  const commands = faultCommands(desk, acting);
+  const instances = workbench.instancesOf(name);
+  if (kind === "clients" || !instances.length) return null;
+  const up = rollout && !workbench.stale.value && instances.find(({ state }) => state === "up");
+  return html`<div class="inspector-actions"><${FaultButtons} commands=${commands} />
+    ${up && html`<button type="button" class="button small" onClick=${() => workbench.inject({ kind: "deploy", target: up.id })}>${t("Deploy a new version")}</button>`}</div>`;
 }

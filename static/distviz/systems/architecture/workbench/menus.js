@@ -1,22 +1,10 @@
-// The context menus of the canvas, and the fault that a component offers first.
+// The context menus of the canvas.
 
 import { t } from "../../../lib/text.js";
 import { paletteKinds } from "../editor/defaults.js";
 import { editCommands } from "../editor/keys.js";
 import { subjectOf } from "../editor/panel.js";
 import { questionCommands } from "./questions.js";
-
-/** {title, run} for crashing an instance of the component `name`, restarting one that is down, and deploying it, as far as each is possible. */
-export function faultCommands(workbench, name) {
-  const instances = workbench.editor.component(name)?.kind === "clients" ? [] : workbench.instancesOf(name);
-  const [up, down] = ["up", "down"].map((wanted) => instances.find(({ state }) => state === wanted));
-  const single = instances.length === 1;
-  return [
-    up && { title: single ? t("Crash it") : t("Crash an instance"), run: () => workbench.inject({ kind: "crash", target: up.id }) },
-    down && { title: single ? t("Restart it") : t("Restart an instance"), run: () => workbench.inject({ kind: "restart", target: down.id }) },
-    up && workbench.editor.component(name)?.rollout && { title: t("Deploy a new version"), run: () => workbench.inject({ kind: "deploy", target: up.id }) },
-  ].filter(Boolean);
-}
 
 /** Opens the menu of the selection. `hit`: what the pointer is on. It ends with the faults of an instance or of the whole system. */
 export async function openMenu(workbench, hit, { clientX: x, clientY: y }) {

@@ -6,6 +6,7 @@ import { t } from "../../../lib/text.js";
 import { FormState } from "../../../setup/form_state.js";
 import { sloProblems } from "../../../setup/objective.js";
 import { frameProblems, whole } from "../../../setup/scenario_document.js";
+import { faultTitle } from "../../../stage/first_fault.js";
 import { withExplicitRequests } from "../editor/calls.js";
 import { editCommands, pressKey, transfer } from "../editor/keys.js";
 import { Editor } from "../editor/model.js";
@@ -173,6 +174,17 @@ export class Workbench {
     const instances = this.editor.selected.length === 1 ? this.instancesOf(this.editor.selected[0]) : [];
     const instance = instances.find(({ state }) => state === "up") ?? instances[0];
     return instance ? { node: instance.id } : null;
+  }
+
+  /** [{title, run}] for crashing an instance of the selected component and restarting one that is down, as far as each is possible. */
+  faults() {
+    const [name, other] = this.editor.selected;
+    if (!name || other || this.stale.value || this.editor.component(name)?.kind === "clients") return [];
+    const instances = this.instancesOf(name);
+    return [["crash", "up"], ["restart", "down"]].flatMap(([kind, wanted]) => {
+      const target = instances.find(({ state }) => state === wanted)?.id;
+      return target ? [{ title: faultTitle(kind, instances.length === 1 ? name : target), run: () => this.inject({ kind, target }) }] : [];
+    });
   }
 
   commands() {

@@ -6,7 +6,6 @@ import { t } from "../../../lib/text.js";
 import { carriedText, frontCondition } from "../marks/balancer.js";
 import { frontsOf } from "../pictures/front_tier.js";
 import { hitsAround } from "../../../trace/balancers.js";
-import { ActionsButton } from "../../../inspector/buttons.js";
 import { LaneTable } from "../../../inspector/lane_table.js";
 import { Overview } from "./overview_traffic.js";
 
@@ -14,8 +13,7 @@ export function Balancer({ desk, id, t_ns }) {
   const lanes = desk.lanes.value;
   const views = lanes.map((lane, index) => viewOf(lane, desk.frame(index), id));
   const told = views.find(Boolean);
-  return html`<${ActionsButton} desk=${desk} target=${{ node: id }} row />
-    <${LaneTable} lanes=${lanes} rows=${now(views, desk.duration_ns)} caption=${id} />
+  return html`<${LaneTable} lanes=${lanes} rows=${now(views, desk.duration_ns)} caption=${id} />
     ${told?.balancer.in_flight !== undefined && html`<section><h3>${t("State at {time}", { time: moment(told.from_ns, desk.duration_ns) })}</h3>
       <${LaneTable} lanes=${lanes} rows=${before(views)} caption=${t("{node} at the start of this window", { node: id })} /></section>`}
     ${told?.alone && html`<section><h3>${t("Total")}</h3><${Overview} desk=${desk} node="balancer" t_ns=${t_ns} /></section>`}`;

@@ -6,7 +6,6 @@ import { t } from "../../../lib/text.js";
 import { condition } from "../marks/server.js";
 import { lastRequests } from "../trace/request.js";
 import { lately } from "../trace/lately.js";
-import { ActionsButton } from "../../../inspector/buttons.js";
 import { LaneTable } from "../../../inspector/lane_table.js";
 
 const REQUESTS_SHOWN = 8;
@@ -26,8 +25,7 @@ export function Server({ desk, id, t_ns }) {
     each(recently(t("mean queue length")), ({ recent }) => number(recent.mean, 1)),
     each(t("speed"), ({ server }) => number(server.speed / (server.slow || 1), 3)),
   ];
-  return html`<${ActionsButton} desk=${desk} target=${{ node: id }} row />
-    <${LaneTable} lanes=${lanes} rows=${rows} caption=${id} />
+  return html`<${LaneTable} lanes=${lanes} rows=${rows} caption=${id} />
     ${views.map((view, index) => view && html`<${Lately} key=${index} lane=${lanes[index]} index=${index} view=${view} many=${lanes.length > 1} />`)}
     ${views.map((view, index) => view && html`<${Latest} key=${index} desk=${desk} lane=${lanes[index]} view=${view} many=${lanes.length > 1} t_ns=${t_ns} />`)}`;
 }
