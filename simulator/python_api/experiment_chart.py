@@ -1,19 +1,22 @@
 """An experiment's chart as one SVG element: lines along a numeric axis, otherwise bars. It has no script and loads nothing."""
 
+import re
 from collections.abc import Sequence
 from html import escape
-from typing import NamedTuple, TypedDict, cast
+from typing import NamedTuple, NotRequired, TypedDict, cast
 
 from simulator.python_api.experiment_summary import Summary, place
 from simulator.python_api.experiment_tables import Quantity, sized_title
 from simulator.python_api.tables import Table, printable
 from simulator.reports import units
-from simulator.standalone.experiment_report.plots import COLOURS, HIGH, LEFT, MARKS, WIDE, Scale, plot_elements
+from simulator.standalone.experiment_report.plots import HIGH, LEFT, MARKS, WIDE, Scale, colours_of, plot_elements
 from simulator.standalone.experiment_report.report import x_axis
+from simulator.standalone.series_colours import printed_colours, strategy_at
 
-MAX_LINES, MAX_BARS = len(COLOURS), 40
+MAX_LINES, MAX_BARS = len(MARKS), 40
 LOG_RATIO = 30
 """The y-axis is logarithmic if its values differ by more than this factor."""
+DARK_BELOW = 0x70
 ROW_PX, CHARACTER_PX, VALUE_PX, MAX_LABEL = 22, 6.2, 130, 48
 
 STYLE = (
@@ -28,6 +31,7 @@ class Series(TypedDict):
     name: str
     points: list[tuple[float, float, float | None]]
     marked: bool
+    strategy: NotRequired[str]
 
 
 class Bar(NamedTuple):
@@ -36,6 +40,7 @@ class Bar(NamedTuple):
     name: str
     estimate: tuple[float, float | None] | None
     text: str
+    strategy: str
 
 
 class Drawing(NamedTuple):
@@ -48,7 +53,7 @@ class Drawing(NamedTuple):
     def svg(self, standalone: bool) -> str:
         """The SVG element. If it is not `standalone`, it takes the text colour and the background of the page."""
         colour, background = (' color="#1a1a1a"', '<rect width="100%" height="100%" fill="#fff"/>') if standalone else ("", "")
-        elements = self.elements.replace('="#000000"', '="currentColor"')  # the one colour of the palette that a dark page would hide
+        elements = self.elements if standalone else re.sub(r'="(#[0-9a-f]{6})"', _visible_on_any_page, self.elements)
         return (
             f'<svg xmlns="http://www.w3.org/2000/svg" class="distviz-chart" role="img" viewBox="0 0 {WIDE} {self.height_px}" '
             f'width="{WIDE}" height="{self.height_px}" style="max-width:100%;height:auto"{colour}>'
@@ -65,7 +70,8 @@ def metric_chart(summary: Summary, cells: Table, positions: Sequence[list[int]],
         x = row["servers"] if along is None else summary["axes"][along]["values"][at[along]]["value"]
         if estimate := quantity.of(row):
             others = [None if number == along else index for number, index in enumerate(at)]
-            line = lines.setdefault(tuple(others), {"name": place(summary, others), "points": [], "marked": True})
+            strategy = strategy_at(summary["axes"], others)
+            line = lines.setdefault(tuple(others), {"name": place(summary, others), "points": [], "marked": True, "strategy": strategy})
             line["points"].append((cast(float, x), *estimate))
     if axis and lines:
         missing = sum(quantity.of(row) is None for row in cells)
@@ -87,6 +93,7 @@ def sizing_chart(summary: Summary) -> Drawing:
                 place(summary, size["at"]),
                 None if size["servers"] is None else (size["servers"], None),
                 "none in the range" if size["servers"] is None else f"{size['servers']:,}",
+                strategy_at(summary["axes"], size["at"]),
             )
             for size in sizes
         ]
@@ -105,7 +112,8 @@ def sizing_chart(summary: Summary) -> Drawing:
 def _bar(summary: Summary, at: list[int], row: dict[str, object], quantity: Quantity) -> Bar:
     estimate = quantity.of(row)
     name = ", ".join(filter(None, [place(summary, at), f"{sized_title(summary)} = {row['servers']}" if summary["sizing"] else ""]))
-    return Bar(name, estimate, units.estimate(*estimate) if estimate else "unstable" if row.get("stable") is False else "no value")
+    text = units.estimate(*estimate) if estimate else "unstable" if row.get("stable") is False else "no value"
+    return Bar(name, estimate, text, strategy_at(summary["axes"], at))
 
 
 def _lines(lines: list[Series], x_title: str, y_title: str, notes: list[str]) -> Drawing:
@@ -117,14 +125,14 @@ def _lines(lines: list[Series], x_title: str, y_title: str, notes: list[str]) ->
         for line in shown
     ]  # a logarithmic axis cannot show an interval that reaches 0
     parts = [str(plot_elements(series, printable(x_title), printable(y_title + (", log scale" if log_y else "")), log_y=log_y))]
-    x, y = float(LEFT), HIGH + 14
+    x, y, colours = float(LEFT), HIGH + 14, colours_of(series)
     for number, line in enumerate(line for line in shown if line["name"]):
         name = _shortened(line["name"], 2 * MAX_LABEL - 4)
         width = 34 + CHARACTER_PX * len(name)
         x, y = (LEFT, y + ROW_PX) if x > LEFT and x + width > WIDE else (x, y)
         mark = MARKS[number] if line["marked"] else "M-7-1h14v2h-14z"
         parts.append(
-            f'<path transform="translate({x + 6:.1f} {y})" d="{mark}" fill="{COLOURS[number]}"/>'
+            f'<path transform="translate({x + 6:.1f} {y})" d="{mark}" fill="{colours[number]}"/>'
             f'<text x="{x + 17:.1f}" y="{y + 4}">{_text(name)}</text>'
         )
         x += width
@@ -143,16 +151,24 @@ def _bars(bars: list[Bar], title: str) -> Drawing:
         ends = [(max(low, 0), high) for low, high in ends]
     x = Scale([0, *(end for pair in ends for end in pair)], left, WIDE - VALUE_PX)
     bottom = top + ROW_PX * len(shown)
+    strategies = list(dict.fromkeys(bar.strategy for bar in shown))
+    colours = dict(zip(strategies, printed_colours(strategies), strict=True))
     parts = [f'<text x="{left}" y="18">{_text(title)}</text><path class="grid" d="M{x(0)} {top}V{bottom}"/>']
     for number, (bar, name, (low, high)) in enumerate(zip(shown, names, ends, strict=True)):
         y = top + ROW_PX * number + ROW_PX // 2
         parts.append(f'<text x="{left - 8}" y="{y + 4}" class="end">{_text(name)}<title>{_text(bar.name)}</title></text>')
         if bar.estimate:
-            parts.append(f'<path d="M{x(0)} {y}H{x(bar.estimate[0])}" stroke="#3d94cf" stroke-width="14"/>')
+            parts.append(f'<path d="M{x(0)} {y}H{x(bar.estimate[0])}" stroke="{colours[bar.strategy]}" stroke-width="14"/>')
         if high > low:
             parts.append(f'<path d="M{x(low)} {y - 4}v8v-4H{x(high)}v-4v8" fill="none" stroke="currentColor"/>')
         parts.append(f'<text x="{x(max(high, 0)) + 6:.1f}" y="{y + 4}">{_text(bar.text)}</text>')
     return _with_notes(title, parts, bottom + 6, [f"The first {MAX_BARS} of {len(bars):,} configurations."] if len(bars) > MAX_BARS else [])
+
+
+def _visible_on_any_page(attribute: re.Match[str]) -> str:
+    """A dark page would hide the darkest colours, so these take on some of the page's text colour."""
+    colour = attribute[1]
+    return f'="color-mix(in srgb,{colour} 65%,currentColor)"' if max(bytes.fromhex(colour[1:])) < DARK_BELOW else attribute[0]
 
 
 def _with_notes(title: str, parts: list[str], height_px: int, notes: list[str]) -> Drawing:

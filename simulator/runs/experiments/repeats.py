@@ -25,6 +25,7 @@ from simulator.runs.runs import timelines
 from simulator.scenarios import play
 from simulator.scenarios.document import MAX_SEED, parse
 from simulator.scenarios.program_replay import refuse_program
+from simulator.standalone.stage.lane_titles import lane_title
 from simulator.standalone.stage.run_json import CHANGE
 from simulator.standalone.stage.run_reports import TIMELINE
 from simulator.standalone.told import ADVICE, in_language, said
@@ -115,4 +116,5 @@ def _original(row: Experiment) -> Lanes:
         journal = [Action(**action) for action in lane["journal"]]  # type: ignore[arg-type]
         return Result(parse(lane["document"]), lane["summary"], cast(Timeline | None, lane["summary"].get(TIMELINE)), journal)
 
-    return Lanes([lane["title"] for lane in row.plan["lanes"]], [result(lane) for lane in row.plan["lanes"]])
+    titles = [lane_title(lane["title"], lane["document"]["config"]) for lane in row.plan["lanes"]]
+    return Lanes(titles, [result(lane) for lane in row.plan["lanes"]])

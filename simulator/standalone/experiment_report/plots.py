@@ -3,11 +3,10 @@
 from math import ceil, floor, log10
 
 from simulator.standalone.markup import SafeString, format_html, format_html_join, mark_safe
+from simulator.standalone.series_colours import printed_colours
 
 WIDE, HIGH = 640, 320
 LEFT, RIGHT, TOP, BOTTOM = 64, 28, 12, 44
-COLOURS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#8a6d00", "#56b4e9", "#000000", "#7f7f7f")
-"""Okabe and Ito's, which people tell apart who see colours differently."""
 
 MARKS = ("M-4-4h8v8h-8z", "M0-5L5 4H-5z", "M-5 0A5 5 0 1 0 5 0A5 5 0 1 0 -5 0", "M0-6L6 0L0 6L-6 0z",
          "M0 5L5-4H-5z", "M-4-1h3v-3h2v3h3v2h-3v3h-2v-3h-3z", "M-5-2h10v4h-10z", "M-2-5h4v10h-4z")
@@ -40,13 +39,14 @@ class Scale:
 
 
 def plot(series: list[dict], x_title: str, y_title: str, log_x: bool = False, log_y: bool = False) -> SafeString:
-    """series: [{"name", "points": [(x, y, half of the interval | None)], "marked": whether each point has a mark}].
+    """series: [{"name", "points": [(x, y, half of the interval | None)], "marked": whether each point has a mark,
+    "strategy": its name, if the series shows one}].
 
     "" where there is nothing to be drawn.
     """
     if not any(one["points"] for one in series):
         return mark_safe("")
-    legend = format_html_join("", "{}", ((_entry(number, one["name"]),) for number, one in enumerate(series)))
+    legend = format_html_join("", "{}", ((_entry(number, series[number]["name"], colour),) for number, colour in enumerate(colours_of(series))))
     return format_html(
         '<figure><svg viewBox="0 0 {} {}" role="img"><title>{}: {}</title>{}</svg><figcaption>{}</figcaption></figure>',
         WIDE, HIGH, y_title, x_title, plot_elements(series, x_title, y_title, log_x, log_y), legend)
@@ -58,8 +58,13 @@ def plot_elements(series: list[dict], x_title: str, y_title: str, log_x: bool = 
     x = Scale([point[0] for point in points], LEFT, WIDE - RIGHT, log_x, from_zero=False)
     ends = [end for _x, y, half in points for end in (_interval(y, half or 0) if not log_y else (y,))]
     y = Scale(ends, HIGH - BOTTOM, TOP, log_y)
-    lines = format_html_join("", "{}", ((_line(number, one, x, y),) for number, one in enumerate(series)))
+    lines = format_html_join("", "{}", ((_line(number, series[number], colour, x, y),) for number, colour in enumerate(colours_of(series))))
     return format_html("{}{}", _axes(x, y, x_title, y_title), lines)
+
+
+def colours_of(series: list[dict]) -> list[str]:
+    """The colour of each series."""
+    return printed_colours([line.get("strategy", "") for line in series])
 
 
 def _interval(value: float, half: float) -> tuple[float, float]:
@@ -83,8 +88,8 @@ def _written(tick: float) -> str:
     return f"{tick:.{-floor(log10(abs(tick)))}f}" if "e-" in text else text
 
 
-def _line(number: int, one: dict, x: Scale, y: Scale) -> SafeString:
-    colour, mark = COLOURS[number % len(COLOURS)], MARKS[number % len(MARKS)]
+def _line(number: int, one: dict, colour: str, x: Scale, y: Scale) -> SafeString:
+    mark = MARKS[number % len(MARKS)]
     path = "M" + "L".join(f"{x(at)} {y(value)}" for at, value, _half in one["points"])
     made = format_html('<path d="{}" fill="none" stroke="{}" stroke-width="2"/>', path, colour)
     if not one.get("marked", True):
@@ -96,6 +101,6 @@ def _line(number: int, one: dict, x: Scale, y: Scale) -> SafeString:
     return format_html("{}{}{}", made, bars, marks)
 
 
-def _entry(number: int, name: str) -> SafeString:
+def _entry(number: int, name: str, colour: str) -> SafeString:
     return format_html('<span><svg viewBox="-8 -8 16 16" class="mark"><path d="{}" fill="{}"/></svg>{}</span> ',
-                       MARKS[number % len(MARKS)], COLOURS[number % len(COLOURS)], name)
+                       MARKS[number % len(MARKS)], colour, name)

@@ -13,8 +13,9 @@ from simulator.reports.language import get_language, gettext as _
 from simulator.standalone.experiment_report import advice as report_advice
 from simulator.standalone.experiment_report.labels import amount, servers_title, shown_in, unit_of
 from simulator.standalone.experiment_report.calibration import trace_calibration
-from simulator.standalone.experiment_report.plots import COLOURS, plot
+from simulator.standalone.experiment_report.plots import MARKS, plot
 from simulator.standalone.experiment_report.traffic import traffic
+from simulator.standalone.series_colours import strategy_at
 from simulator.standalone.slo_text import format_slo
 
 STYLE = """
@@ -31,7 +32,7 @@ figure{margin:1rem 0}svg{max-width:100%;height:auto}figcaption span{margin-right
 svg text{font:11px system-ui,sans-serif;fill:#444}.grid{stroke:#e4e4e4}.end{text-anchor:end}.middle{text-anchor:middle}
 .mark{width:14px;height:14px;vertical-align:-2px;margin-right:4px}pre{background:#f6f6f6;padding:1rem;overflow-x:auto;font-size:12px}
 """
-TAILS_AT_MOST = len(COLOURS)
+TAILS_AT_MOST = len(MARKS)
 OMITTED = ("cost", "offered_per_s", "number")
 """Columns for which a page has no room."""
 
@@ -122,11 +123,11 @@ def _lines(facts: dict, along: int, pick) -> list[dict]:
     lines: dict = {}
     for cell in facts["cells"]:
         estimate = pick(cell)
-        name = _place(facts, [index if number != along else None for number, index in enumerate(cell["at"])]) or facts["title"]
-        line = lines.setdefault(name, [])
+        others = [index if number != along else None for number, index in enumerate(cell["at"])]
+        line = lines.setdefault((_place(facts, others) or facts["title"], strategy_at(facts["axes"], others)), [])
         if estimate:
             line.append((facts["axes"][along]["values"][cell["at"][along]]["value"], estimate["mean"], estimate["half"]))
-    return [{"name": name, "points": points} for name, points in lines.items() if points]
+    return [{"name": name, "strategy": strategy, "points": points} for (name, strategy), points in lines.items() if points]
 
 
 def _tails(row: ExperimentData, facts: dict) -> SafeString:
@@ -144,7 +145,7 @@ def _tails(row: ExperimentData, facts: dict) -> SafeString:
         points = [(ms, share, None) for ms, share in zip(tail["ms"], tail["share"], strict=True) if ms > tail["ms"][-1] * AT_ONCE]
         servers = servers_title(whole) if cell.servers is not None else ""
         name = ", ".join(part for part in (_place(facts, cell.at), servers) if part)
-        series.append({"name": name, "points": points, "marked": False})
+        series.append({"name": name, "strategy": strategy_at(facts["axes"], cell.at), "points": points, "marked": False})
     drawn = plot([one for one in series if one["points"]], _("Latency (ms)"), _("Fraction of slower requests"), True, True)
     return format_html("<h2>{}</h2>{}", _("Tail latency"), drawn) if drawn else mark_safe("")
 

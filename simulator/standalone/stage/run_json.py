@@ -12,6 +12,7 @@ from simulator.standalone.advice.imported import calibration_of, calibration_war
 from simulator.standalone.advice.warnings import lane_warnings, reading_warnings
 from simulator.standalone.custom_systems.folder import engine_of
 from simulator.standalone.stage.data import ComparisonData, RunData
+from simulator.standalone.stage.lane_titles import lane_title
 from simulator.standalone.stage.run_reports import TIMELINE, corrections
 from simulator.standalone.systems import chosen_of, nodes_of, system, with_validation
 from simulator.standalone.told import in_language, said, told, told_each, told_summary
@@ -37,7 +38,8 @@ def run_json(run: RunData) -> dict:
         "journal": run.journal, "actions": run.document["actions"], "config": run.document["config"],
         "positions": run.document.get("positions"), "calibration": calibration_of(run.document),
         "nodes": nodes_of(run.document), "chosen": told_each(chosen_of(run.document)),
-        "comparison": run.comparison_id and str(run.comparison_id), "lane": run.lane, "lane_title": run.lane_title,
+        "comparison": run.comparison_id and str(run.comparison_id), "lane": run.lane,
+        "lane_title": lane_title(run.lane_title, run.document["config"]),
         "digest": run.digest or None, "summary": summary(run), "error": told(run.error) or None,
         "engine_version": run.engine_version, "outdated": run.engine_version != engine_of(run.document), "older": older(run), "change": change(run),
         **NOBODYS, "recorded": facts is not None and facts.replays_program, "created": run.created.isoformat(),

@@ -30,6 +30,7 @@ from django.shortcuts import render
 from simulator.runs import access, service
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
+from simulator.standalone.series_colours import series_colours, strategy_of
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation
@@ -102,7 +103,9 @@ def experiment(request: HttpRequest, id):
     row = lookup.experiment(id, who)
     if row.plan["kind"] == "repeats":
         repeats = shown_repeats(row, who)
-        return render(request, "repeats.html", {"repeats": repeats, "page_data": data_of(request, repeats=repeats)})
+        strategies = [strategy_of(lane["document"]["config"]) for lane in row.plan["lanes"]]
+        colours = series_colours(strategies) if any(strategies) else None
+        return render(request, "repeats.html", {"repeats": repeats, "page_data": data_of(request, repeats=repeats, colours=colours)})
     if row.plan["kind"] == "question":
         question = shown_question(row, who)
         return render(request, "question.html", {"question": question, "page_data": data_of(request, question=question)})

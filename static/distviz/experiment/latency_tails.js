@@ -6,7 +6,8 @@ import { percent, span } from "../lib/format.js";
 import { icon } from "../lib/icons.js";
 import { logTicks } from "../results/distribution.js";
 import { titleOf, useCell } from "./cell.js";
-import { LineSample, markOf } from "./line_styles.js";
+import { LineSample, marksOf } from "./line_styles.js";
+import { strategyOn } from "./model.js";
 
 const HEIGHT = 320;
 const BOX = { left: 64, right: 14, top: 12, bottom: 42 };
@@ -44,11 +45,10 @@ function offered(experiment, model, place) {
 function Loaded({ numbers, model, url, remove }) {
   const [tails, setTails] = useState({});
   const keep = (number, tail) => setTails((now) => ({ ...now, [number]: tail }));
-  const lines = numbers.map((number, index) => {
-    const cell = model.byNumber.get(number);
-    const place = model.compared === null || numbers.length === 1 ? index : sameColumn(model, numbers) ? cell.at[model.compared] : index;
-    return { number, title: titleOf(model, cell), mark: markOf(place), tail: tails[number] };
-  });
+  const cells = numbers.map((number) => model.byNumber.get(number));
+  const marks = model.compared !== null && sameColumn(model, numbers) ? cells.map(({ at }) => model.marks[at[model.compared]])
+    : marksOf(cells.map(({ at }) => model.axes.map((axis, index) => strategyOn(axis, at[index])).find(Boolean) ?? ""));
+  const lines = cells.map((cell, index) => ({ number: cell.number, title: titleOf(model, cell), mark: marks[index], tail: tails[cell.number] }));
   return html`${numbers.map((number) => html`<${Loader} key=${number} cell=${model.byNumber.get(number)} url=${url} keep=${keep} />`)}
     <${Plot} lines=${lines} remove=${numbers.length > 1 ? remove : null} />`;
 }

@@ -1,9 +1,8 @@
 // How the lines of an Experiment are told apart: a hue, a shape at each point, and dashes once the shapes are used up.
 
 import { html } from "../lib/html.js";
+import { seriesColours } from "../lib/series_colours.js";
 import { DASHES } from "../results/plot.js";
-
-const HUES = 8;
 
 const SHAPES = [
   (x, y, r) => `M${x - r},${y}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`,
@@ -16,9 +15,10 @@ const SHAPES = [
   (x, y, r) => `M${x - 1.3 * r},${y - 0.5 * r}h${2.6 * r}v${r}h${-2.6 * r}z`,
 ];
 
-/** {colour (token), shape, dash} of the line at `place`. */
-export function markOf(place) {
-  return { colour: `--hue-${place % HUES}`, shape: place % SHAPES.length, dash: DASHES[Math.floor(place / HUES) % DASHES.length] };
+/** {colour (token), shape, dash} of each line, given its strategy: see lib/series_colours.js. */
+export function marksOf(strategies) {
+  return seriesColours(strategies)
+    .map((colour, place) => ({ colour, shape: place % SHAPES.length, dash: DASHES[Math.floor(place / SHAPES.length) % DASHES.length] }));
 }
 
 /** One point of a line. */

@@ -4,7 +4,6 @@ import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, percent, quantity, span, three, unitName } from "../lib/format.js";
 import { Chart } from "./line_chart.js";
-import { markOf } from "./line_styles.js";
 import { interval } from "./measures.js";
 import { linesOf } from "./model.js";
 import { MeasurePick, PlacePick } from "./selectors.js";
@@ -12,7 +11,7 @@ import { MeasurePick, PlacePick } from "./selectors.js";
 export function Lines({ experiment, model, measure, setMeasure, chosen, choose, place, setPlace }) {
   const [logs, setLogs] = useState({});
   const axis = model.axes[model.load];
-  const lines = linesOf(model, place, measure, experiment.answer, markOf);
+  const lines = linesOf(model, place, measure, experiment.answer);
   const log = logs[measure.key] ?? measure.log;
   const title = t("{measure} vs {axis}", { measure: measure.title(), axis: axis.title });
   return html`<section class="panel" aria-labelledby="lines-title">

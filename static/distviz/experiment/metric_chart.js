@@ -4,7 +4,6 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, percent, quantity, short } from "../lib/format.js";
 import { Chart } from "./line_chart.js";
-import { markOf } from "./line_styles.js";
 import { cellInterval } from "./measures.js";
 import { isScale, linesOf } from "./model.js";
 import { MeasurePick, PlacePick } from "./selectors.js";
@@ -26,7 +25,7 @@ export function MetricLines({ model, measure, setMeasure, chosen, choose, place,
         <${MeasurePick} model=${model} measure=${measure} setMeasure=${setMeasure} />
       </div>
     </div>
-    <${Chart} lines=${linesOf(model, place, measure, null, markOf)} log=${false} loaded=${false} title=${title} xTitle=${withUnit(axis.title, axis.unit)} chosen=${chosen} pick=${choose}
+    <${Chart} lines=${linesOf(model, place, measure, null)} log=${false} loaded=${false} title=${title} xTitle=${withUnit(axis.title, axis.unit)} chosen=${chosen} pick=${choose}
       xTick=${xTick} yTick=${yTick} names=${scaled ? null : (room) => (x) => clipped(xTick(x), room)} say=${({ cell }) => cellInterval(measure, model.byNumber.get(cell))} />
     <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A struck-through point marks a configuration that violated an invariant with at least one seed. Click a point to see the details of its configuration.")}</p>
   </section>`;

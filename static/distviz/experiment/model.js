@@ -1,12 +1,14 @@
 // An Experiment as its views need it: which axis is the load, which is compared, and the cell at a place of the grid.
 
 import { quantity } from "../lib/format.js";
+import { marksOf } from "./line_styles.js";
 import { measuresOf } from "./measures.js";
 
 /** {axes, compared, load, across, rest, cellAt(at), title(axis, index), setting(axis, index), cells, measures, studied}.
  *  studied: whether the measures are the system's own metrics, and not those of requests under load.
  *  compared: index of the axis whose values are told apart by lines; load: of the axis along x; rest: those between. null where there is none.
- *  reported(number): a cell's row in the report's table; resultOf(number): its entry in the column "result". */
+ *  reported(number): a cell's row in the report's table; resultOf(number): its entry in the column "result".
+ *  marks: how the line of each compared value is drawn. */
 export function modelOf(experiment) {
   const { axes, cells } = experiment;
   const byPlace = new Map(cells.map((cell) => [cell.at.join(), cell]));
@@ -23,8 +25,15 @@ export function modelOf(experiment) {
     cellAt: (at) => byPlace.get(at.join()) ?? null,
     title: (axis, index) => labelOf(axes[axis], axes[axis].values[index]),
     setting: (axis, index) => axes[axis].values[index].setting ?? labelOf(axes[axis], axes[axis].values[index]),
+    marks: marksOf(compared === null ? [""] : axes[compared].values.map((_, index) => strategyOn(axes[compared], index))),
     byNumber: new Map(cells.map((cell) => [cell.number, cell])),
   };
+}
+
+/** The name of the strategy that value `index` of an axis sets; "" if it sets none. */
+export function strategyOn({ path, values }, index) {
+  const { value } = values[index];
+  return path === "strategy" || path === "strategy.name" ? value?.name ?? value : "";
 }
 
 /** What a value is called where it stands alone: a number with its unit. */
@@ -57,7 +66,7 @@ function comparedAxis(axes, said, load) {
 }
 
 /** The lines of a chart at `fixed` (a place for each axis; those of load and compared are ignored). */
-export function linesOf(model, fixed, measure, answer, markOf) {
+export function linesOf(model, fixed, measure, answer) {
   const { axes, compared, load } = model;
   const scaled = !model.studied || isScale(axes[load]);
   const places = compared === null || (compared === load && scaled) ? [null] : axes[compared].values.map((value, index) => index);
@@ -67,7 +76,7 @@ export function linesOf(model, fixed, measure, answer, markOf) {
     const points = axes[load].values.map(({ value }, index) => own(index) && pointOf(model.cellAt(with_(at, load, index)), scaled ? value : index, measure)).filter(Boolean).sort((a, b) => a.x - b.x);
     const said = answer?.loads?.find((one) => one.axis === load && one.at.every((index, axis) => axis === load || index === at[axis]));
     return {
-      key: place ?? 0, title: place === null ? "" : model.setting(compared, place), mark: markOf(place ?? 0), points, said: said ?? null,
+      key: place ?? 0, title: place === null ? "" : model.setting(compared, place), mark: model.marks[place ?? 0], points, said: said ?? null,
       knee: points.find(({ x, y }) => y !== null && x === said?.knee) ?? null, last: points.find(({ x, y }) => y !== null && x === (said?.largest_met === undefined ? said?.largest_served : said.largest_met)) ?? null,
     };
   });

@@ -3,7 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { ResultTag } from "./cell.js";
-import { LineSample, markOf } from "./line_styles.js";
+import { LineSample } from "./line_styles.js";
 import { difference, ofSeeds } from "./measures.js";
 import { PlacePick } from "./selectors.js";
 
@@ -36,7 +36,7 @@ export function Configurations({ table, model, rows, label, head, choose, chosen
   return html`<div class="table-wrap" tabindex="0" role="region" aria-label=${label}><table class="table experiment-table">
       <thead><tr><th scope="col">${head ?? t("Configuration")}</th>${figures(table.columns).map(({ key, title }) => html`<th scope="col" class="number" key=${key}>${title}</th>`)}</tr></thead>
       <tbody>${rows.filter(({ cell }) => cell).map(({ cell: { number }, title, index }) => html`<tr key=${number} class=${number === chosen ? "chosen" : ""}>
-        <th scope="row">${index !== undefined && html`<${LineSample} mark=${markOf(index ?? 0)} />`} <button type="button" class="link-button" onClick=${() => choose(number)}>${title}</button>
+        <th scope="row">${index !== undefined && html`<${LineSample} mark=${model.marks[index ?? 0]} />`} <button type="button" class="link-button" onClick=${() => choose(number)}>${title}</button>
           ${" "}<${ResultTag} result=${model.resultOf(number)} /></th>
         ${figures(model.reported(number)).map(({ text, best }, at) => html`<td class="number" key=${at}>${best && html`<span class="comparison-star" title=${t("among the best")}>★ </span>`}${text}</td>`)}</tr>`)}</tbody>
     </table></div>

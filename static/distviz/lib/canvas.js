@@ -4,8 +4,7 @@ const TOKENS = {
   ground: "--ground", surface: "--surface", raised: "--raised", ink: "--ink", ink2: "--ink-2", ink3: "--ink-3",
   sunken: "--sunken", line: "--line", line2: "--line-2", okSoft: "--ok-soft", unknownSoft: "--unknown-soft",
   failedSoft: "--failed-soft", stoppedSoft: "--stopped-soft", accentSoft: "--accent-soft", accent: "--accent", accentInk: "--accent-ink", ok: "--ok", unknown: "--unknown",
-  failed: "--failed", stopped: "--stopped", lane1: "--lane-1", lane2: "--lane-2", lane3: "--lane-3",
-  lane4: "--lane-4", focus: "--focus", font: "--font", mono: "--mono",
+  failed: "--failed", stopped: "--stopped", focus: "--focus", font: "--font", mono: "--mono",
 };
 
 const HUES = Array.from({ length: 8 }, (_, hue) => `--hue-${hue}`);

@@ -4,6 +4,7 @@ import { onThemeChange, readTheme, sizeCanvas } from "../lib/canvas.js";
 import { number, span } from "../lib/format.js";
 import { effect, html, render, signal, useEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { seriesColours } from "../lib/series_colours.js";
 import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
 import { runLoop } from "./loop.js";
@@ -32,8 +33,9 @@ export function show(root, playback, { about = "", from_ns = 0, onServer } = {})
 }
 
 function Player({ playback: { lanes, until_ns }, at, playing, theme, about, chosen, choose }) {
+  const colours = seriesColours(lanes.map(strategyIn));
   return html`<div class="player">
-    <div class="player-lanes">${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ lane, at, theme, chosen, choose }} first=${index === 0} />`)}</div>
+    <div class="player-lanes">${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ lane, at, theme, chosen, choose }} colour=${colours[index]} first=${index === 0} />`)}</div>
     <div class="player-foot">
       <p role="status">${chosen.value ? t("Crashing {name}. Opening the live run…", { name: chosen.value }) : about}</p>
       <button type="button" class="button icon quiet" aria-label=${playing.value ? t("Pause") : t("Play")} onClick=${() => (playing.value = !playing.value)}>${icon(playing.value ? "pause" : "play")}</button>
@@ -48,7 +50,7 @@ function Scrubber({ at, until_ns }) {
     <span class="player-time">${span(seconds * 1e9)}</span>`;
 }
 
-function Lane({ lane, at, theme, chosen, choose, first }) {
+function Lane({ lane, at, theme, chosen, choose, colour, first }) {
   const [place, width] = useWidth(160, 440);
   const canvas = useRef(null);
   const summaryRef = useRef(null);
@@ -62,7 +64,7 @@ function Lane({ lane, at, theme, chosen, choose, first }) {
     });
   }, [width, height]);
   return html`<section class="player-lane" aria-label=${inLanguage(lane.title)}>
-    <header><h2>${inLanguage(lane.title)}</h2><p ref=${summaryRef}></p></header>
+    <header><h2 style=${{ color: `var(${colour})` }}>${inLanguage(lane.title)}</h2><p ref=${summaryRef}></p></header>
     <div class="player-picture" ref=${place}>
       <canvas ref=${canvas} aria-hidden="true"></canvas>
       ${choose && layOut(servers.length, width, height).servers.map((spot, index) => html`<${Target} key=${index} ...${{ spot, chosen, choose, first }} id=${servers[index].id} />`)}
@@ -83,6 +85,11 @@ function showSummary(place, { stable, latency_ms: latency }, queued) {
   if (place.textContent === text) return;
   place.textContent = text;
   place.className = stable ? "ok" : "failed";
+}
+
+/** A playback has no configuration, but its lanes are titled after their strategies. */
+function strategyIn({ title }) {
+  return (title.en ?? title).toLowerCase().replaceAll(" ", "_");
 }
 
 /** A possibly multilingual `text` in the page's language. */

@@ -9,8 +9,8 @@ const HEIGHT = 200;
 const MARGIN = { left: 44, right: 12, top: 10, bottom: 26 };
 const SHARES = [0, 0.25, 0.5, 0.75, 1];
 const CURVES = [
-  { key: "log", title: () => t("Original log"), colour: "--lane-1", dash: "none" },
-  { key: "replay", title: () => t("Replay"), colour: "--lane-2", dash: "7 4" },
+  { key: "log", title: () => t("Original log"), colour: "--series-6", dash: "none" },
+  { key: "replay", title: () => t("Replay"), colour: "--series-7", dash: "7 4" },
 ];
 
 /** `calibration`: {sentence, trusted, shares, log, replay}. The last two hold a mean, percentiles and the latencies at `shares`. */

@@ -24,7 +24,7 @@ const USUAL = [
     key: "latency",
     title: () => t("Operation latency"),
     unit: () => t("milliseconds"),
-    choices: [{ key: "mean_ms", label: () => t("mean"), colour: "--ok" }, { key: "p99_ms", label: () => t("p99"), colour: "--failed", dash: 1 }],
+    choices: [{ key: "mean_ms", label: () => t("mean"), colour: "--ok" }, { key: "p99_ms", label: () => t("p99"), colour: "--ink", dash: 1 }],
     log: true,
     say: said((value) => span(value * 1e6)),
   },

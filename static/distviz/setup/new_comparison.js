@@ -4,6 +4,7 @@ import { html, render } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { ask } from "../lib/rest.js";
 import { changes, choiceTitle, chosen, complete, effective, problems, said, same, union, unwrap } from "../lib/schema.js";
+import { seriesColours, strategyOf } from "../lib/series_colours.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { Field } from "../controls/fields.js";
@@ -65,6 +66,7 @@ function NewComparison({ data, form }) {
   const { system, who, urls } = data;
   const { task, refusal, attempt } = useAttempt(form);
   const { lanes } = form.document.value;
+  const colours = seriesColours(lanes.map(({ config }) => strategyOf(config)));
   const setLanes = (next) => form.set("lanes", next);
   const template = form.get("proxy") ? lanes[0] : lanes.at(-1); // the first lane has the proxy's current strategy
   const add = () => setLanes([...lanes, { ...template, title: "", own: false }]);
@@ -81,7 +83,7 @@ function NewComparison({ data, form }) {
       ${system.objective && html`<${ObjectiveFields} form=${form} />`}
     </section>
     <div class="lanes">
-      ${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ form, system, lane, index }}
+      ${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ form, system, lane, index }} colour=${colours[index]}
         remove=${lanes.length > LEAST ? () => setLanes(lanes.filter((other) => other !== lane)) : null} />`)}
       ${lanes.length < data.lanes_at_most && html`<div class="add-lane"><button type="button" class="button" onClick=${add}>${icon("plus")}${t("Add a lane")}</button></div>`}
     </div>
@@ -95,14 +97,14 @@ function NewComparison({ data, form }) {
   </form>`;
 }
 
-function Lane({ form, system, lane, index, remove }) {
+function Lane({ form, system, lane, index, colour, remove }) {
   const path = `lanes.${index}`;
   const title = lane.own ? lane.title : titleOf(lane, system, form.get("config"), t("Lane {number}", { number: index + 1 }));
   const rest = Object.keys(system.schema.properties).filter((key) => !lane.differs.includes(key));
   const differ = (event) => form.set(`${path}.differs`, [...lane.differs, event.target.value]);
   const shared = form.get("config");
   const agree = (key) => form.set(path, { ...lane, differs: lane.differs.filter((other) => other !== key), config: { ...lane.config, ...Object.fromEntries(withDrawn(key, system, lane, shared).map((each) => [each, shared[each]])) } });
-  return html`<section class="lane lane-${index + 1}" aria-label=${t("Lane {number}", { number: index + 1 })} data-path=${path}>
+  return html`<section class="lane" style=${{ "--lane": `var(${colour})` }} aria-label=${t("Lane {number}", { number: index + 1 })} data-path=${path}>
     <div class="lane-head">
       <input class="input lane-name" id="field-lanes-${index}-title" aria-label=${t("Title of lane {number}", { number: index + 1 })} maxlength=${MAX_TITLE} value=${title}
         onInput=${(event) => form.set(path, { ...lane, title: event.target.value, own: event.target.value !== "" })} />

@@ -22,7 +22,7 @@ export const PRINT = {
   ground: "#f5f6f8", surface: "#ffffff", raised: "#ffffff", ink: "#12161d", ink2: "#454e5c", ink3: "#5f6978", sunken: "#eceef2", line: "#dfe3e9", line2: "#c3cad4",
   accent: "#0c6470", accentInk: "#ffffff", accentSoft: "#e0f0f1", ok: "#1c66cf", okSoft: "#e3eefc", unknown: "#a85a00", unknownSoft: "#fdf0dd",
   failed: "#c4281f", failedSoft: "#fce8e6", stopped: "#6c7684", stoppedSoft: "#e9ecf0",
-  hues: ["#2464d6", "#c06a00", "#007f63", "#a33c97", "#0b8fb3", "#b8433a", "#6d7a00", "#5b4bc4"], font: "system-ui, sans-serif", mono: "monospace",
+  hues: ["#2464d6", "#c06a00", "#007f63", "#a33c97", "#0b8fb3", "#66135f", "#6d7a00", "#5b4bc4"], font: "system-ui, sans-serif", mono: "monospace",
 };
 
 /** `model` (SpaceTime) as the text of an SVG file. options: title, system (SYSTEM), and as far as they are given: theme; vertical;

@@ -1,6 +1,7 @@
 // The state that all panels of the stage share: lanes, cursor, selection; and the clock that moves the cursor.
 
 import { batch, signal } from "../lib/html.js";
+import { seriesColours, strategyOf } from "../lib/series_colours.js";
 import { learnTimes } from "../marks/times.js";
 import { AUTO, Clock, SPEEDS, defaultSpeed } from "../trace/clock.js";
 import { highlights } from "../trace/highlights.js";
@@ -13,12 +14,13 @@ import { statusAt } from "./status_line.js";
 const WATCHED_AT_MOST_S = 600;
 const PACED_MS = 300; // how often what came in may change the pace
 const READOUT_MS = 100; // while playing: faster, numbers could not be read, and panels would cost more than the picture
-const COLOURS = ["--lane-1", "--lane-2", "--lane-3", "--lane-4"];
 
 /** The lanes for RUNs of `system`, in their order: [{run, store, colour, title}]. `storeFor(run, index)` may share one. */
 export function lanesOf(runs, system, storeFor = (run) => Object.assign(new TraceStore(run), { system })) {
+  const strategies = runs.map(({ config }) => strategyOf(config));
+  const colours = runs.length > 1 || strategies[0] ? seriesColours(strategies) : ["--hue-0"];
   return runs.map((run, index) => ({
-    run, store: storeFor(run, index), colour: runs.length > 1 ? COLOURS[index] : "--hue-0", title: run.lane_title || run.title,
+    run, store: storeFor(run, index), colour: colours[index], title: run.lane_title || run.title,
   }));
 }
 
@@ -41,6 +43,7 @@ export class Desk {
     /** The challenge that is played, or null: see challenge/panel.js. */
     this.challenge = challenge ?? null;
     this.lanes = signal(lanesOf(runs.map((run) => this.#seen(run)), system));
+    this.lanes.subscribe((lanes) => lanes.forEach(({ colour }, index) => document.documentElement.style.setProperty(`--lane-${index + 1}`, `var(${colour})`)));
     this.comparison = signal(comparison);
     this.reports = new Reports(more.reports, !more.feed);
     this.cursor = signal(0);

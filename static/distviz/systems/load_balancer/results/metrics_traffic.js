@@ -27,8 +27,8 @@ export const METRICS = [
     title: () => t("Latency"),
     unit: () => t("milliseconds"),
     choices: [
-      { key: "p99", label: () => t("p99"), colour: "--failed" },
-      { key: "p90", label: () => t("p90"), colour: "--unknown", dash: 1 },
+      { key: "p99", label: () => t("p99"), colour: "--ink" },
+      { key: "p90", label: () => t("p90"), colour: "--accent", dash: 1 },
       { key: "p50", label: () => t("p50"), colour: "--ok", dash: 2 },
     ],
     log: true,
