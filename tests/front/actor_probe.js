@@ -106,6 +106,7 @@ export function look(width, height, t_ns) {
         && !texts.some((text) => inLegend(text) && text.text === words)).map(([, words]) => words),
     ],
     kinds: [...new Set(flying.map((at) => store.system.messages[buffer.kind[at]].title))],
+    shapes: [...picture.couriers.shapes],
     buried: picture.wires.all().filter(({ points }) => picture.boxes.some((box) => inside(box, { x: points[STEPS], y: points[STEPS + 1] }))).length,
     chipsOverlap: picture.wires.labels.some((a, nth, all) => all.slice(nth + 1).some((b) => meet(a, b))),
     linksDown: links.paths().some(({ form }) => form === "arc,fill,stroke"),

@@ -55,6 +55,13 @@ class Probe:
         return self.call("look", *size, round(at_s * 1e9))
 
 
+def named_kinds(legend):
+    """The kinds of messages in a legend, where a request shares its entry with its reply."""
+    entries = [line.split(" / ") for line in legend]
+    abbreviated = {names[0] + ending for names in entries if names[-1] == "reply" for ending in ("Reply", "Response")}
+    return abbreviated.union(*entries)
+
+
 def unexplained_abbreviations(texts, legend):
     """The words in `texts` that a newcomer cannot read, even with the legend."""
     definitions = " ".join(line for line in legend if re.search(" = |: transaction", line))
@@ -92,7 +99,7 @@ def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
             assert seen["unexplained"] == [], (where, seen["legend"])
             assert not seen["linksDown"] or any(line.startswith("link down") for line in seen["legend"]), where
             if size == DESK:
-                assert set(seen["kinds"]) <= set(seen["legend"]), where
+                assert set(seen["kinds"]) <= named_kinds(seen["legend"]), where
             if key.startswith(("raft", "multi-paxos")):
                 assert seen["logRows"] == sum(name.startswith("server") for name in cards), where
 
@@ -150,7 +157,7 @@ def test_links_and_their_chips_are_not_hidden(page, site):
 @pytest.mark.proof
 def test_legend_and_cards_show_nothing_from_after_the_cursor(page, site):
     duel = Probe(page, site, "paxos-duel")
-    assert "Preempted" not in duel.look(DESK, 0.15)["legend"] and "Preempted" in duel.look(DESK, 1)["legend"]
+    assert "Preempted" in named_kinds(duel.look(DESK, 1)["legend"]) - named_kinds(duel.look(DESK, 0.15)["legend"])
     assert "lost its disk" not in Probe(page, site, "paxos-lost-disk").look(DESK, 1.4)["cards"]["acceptor-1"]
     assert not any("stale read" in text for text in Probe(page, site, "raft-stale-read").look(DESK, 2.21)["texts"])
 

@@ -1,5 +1,5 @@
 // The legend entries of the marks that actor pictures share. An entry is {key, words, draw(context, x, y, theme)}: `draw` paints a sample
-// of about 12 x 12 px centred at x, y, and an entry without it is text only.
+// of about 12 x 12 px centred at x, y, and an entry without it is text only. `wider`: px by which the sample extends further to the right.
 
 import { roundRect } from "../lib/canvas.js";
 import { t } from "../lib/text.js";
@@ -10,6 +10,8 @@ import { PLAIN, drawSymbol } from "./message.js";
 import { badges } from "./node.js";
 import { shortId } from "./value.js";
 import { cutChip, drawWire, oneWayChip } from "./wire.js";
+
+const SYMBOL_PX = 14;
 
 const badge = (ill) => (context, x, y, theme) => badges(context, x - 4, y, 4, [ill], theme);
 
@@ -43,9 +45,10 @@ export function markEntry(key) {
   return { key, words: words(), draw };
 }
 
-/** The entry of a kind of message; see marks/message.js. */
-export function messageEntry(words, shape, colour) {
-  return { key: `message ${shape}`, words, draw: (context, x, y, theme) => drawSymbol(context, x, y, shape === PLAIN ? 3 : 5.5, shape, colour, theme) };
+/** The entry of a kind of message, or of a request and its reply; see marks/message.js. */
+export function messageEntry(words, shapes, colour) {
+  const draw = (context, x, y, theme) => shapes.forEach((shape, nth) => drawSymbol(context, x + SYMBOL_PX * nth, y, shape === PLAIN ? 3 : 5.5, shape, colour, theme));
+  return { key: `message ${shapes}`, words, draw, wider: SYMBOL_PX * (shapes.length - 1) };
 }
 
 /** Explains that colours stand for the field `name`, such as the term. */

@@ -16,20 +16,30 @@ const OUTLINES = [
   [[-1, -1], [1, -1], [-1, 1], [1, 1]],
   [[1.1, 0], [-0.85, 1.1], [-0.85, -1.1]],
   [[-1.1, 0], [0.85, -1.1], [0.85, 1.1]],
+  [[-1.2, -0.55], [1.2, -0.55], [1.2, 0.55], [-1.2, 0.55]],
+  [[-1, -1], [-1, 1], [1, -1], [1, 1]],
+  [[-0.55, -1.2], [0.55, -1.2], [0.55, 1.2], [-0.55, 1.2]],
 ];
+/** Once the outlines are used up, they are used again with a bar below, above, or both. */
+const BARS = [[], [1], [-1], [1, -1]];
 
-/** Each outline is used twice, filled and then hollow, so that a request and its reply often share one. */
-export const SHAPE_COUNT = 2 * OUTLINES.length;
+export const OUTLINE_COUNT = OUTLINES.length;
+/** Family n has the shapes 2n, filled, and 2n + 1, hollow. */
+export const FAMILY_COUNT = OUTLINES.length * BARS.length;
 
 /** Draws the symbol number `shape`, or PLAIN, with a radius of about `size`. */
 export function drawSymbol(context, x, y, size, shape, colour, theme) {
   if (shape === PLAIN) return disc(context, x, y, Math.min(size, 4), colour);
   const hollow = shape % 2 === 1;
-  const reach = hollow ? size - 1 : size;
+  const bars = BARS[Math.floor((shape >> 1) / OUTLINE_COUNT)];
+  const reach = size * (1 - 0.15 * bars.length) - Number(hollow) / (1 + bars.length);
+  const middle = bars.length === 1 ? y - 0.2 * size * bars[0] : y;
+  context.fillStyle = colour;
+  for (const side of bars) context.fillRect(x - 0.85 * size, y + side * 1.15 * size - 0.7, 1.7 * size, 1.4);
   context.beginPath();
-  for (const [dx, dy] of OUTLINES[shape >> 1]) context.lineTo(x + dx * reach, y + dy * reach);
+  for (const [dx, dy] of OUTLINES[(shape >> 1) % OUTLINE_COUNT]) context.lineTo(x + dx * reach, middle + dy * reach);
   context.closePath();
-  context.fillStyle = hollow ? theme.surface : colour;
+  if (hollow) context.fillStyle = theme.surface;
   context.fill();
   if (!hollow) return undefined;
   Object.assign(context, { strokeStyle: colour, lineWidth: Math.max(1.5, size * 0.28), lineJoin: "round" });

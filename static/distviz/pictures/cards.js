@@ -73,7 +73,7 @@ export class Picture {
       ...[...(this.wires.marks ?? [])].map(markEntry), this.timed && markEntry("timer"),
     ]);
     strip.indented = couriers.every > 1 || view.store.segment(shown.number)?.meta.messages?.stride > 1;
-    strip.draw(context, couriers.explain(view, this.talk.kindsBy(view.t_ns), others, (entries) => strip.fits(context, entries, theme), theme), theme);
+    strip.draw(context, couriers.explain(view, this.talk.recentKinds(view.t_ns), others, (entries) => strip.fits(context, entries, theme), theme), theme);
   }
 
   /** Where everything stands: anew where there are other nodes, another size or another theme. */

@@ -31,7 +31,7 @@ export class Legend {
     context.font = `450 11px ${theme.font}`;
     const ends = Array.from({ length: this.lines }, (_, line) => (this.indented && line === this.lines - 1 ? NOTE : MARGIN));
     return entries.flatMap((entry) => {
-      const width = (entry.draw ? SAMPLE : 0) + textWidth(context, entry.words);
+      const width = sampleWidth(entry) + textWidth(context, entry.words);
       const line = ends.findIndex((end) => end + width <= this.width - MARGIN / 2);
       if (line < 0) return [];
       ends[line] += width + GAP;
@@ -53,9 +53,13 @@ export class Legend {
     for (const { entry, x, y } of this.layout(context, entries, theme)) {
       entry.draw?.(context, x + 6, y, theme);
       Object.assign(context, { font: `450 11px ${theme.font}`, fillStyle: theme.ink2, textAlign: "left", textBaseline: "middle" });
-      context.fillText(entry.words, x + (entry.draw ? SAMPLE : 0), y + 0.5);
+      context.fillText(entry.words, x + sampleWidth(entry), y + 0.5);
     }
   }
+}
+
+function sampleWidth({ draw, wider = 0 }) {
+  return draw ? SAMPLE + wider : 0;
 }
 
 /** `entries` without later ones of the same key, and without those that are false. */

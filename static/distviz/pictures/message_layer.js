@@ -3,13 +3,16 @@
 import { textWidth } from "../lib/canvas.js";
 import { markEntry, messageEntry } from "../marks/legend_entries.js";
 import { dead, waiting } from "../marks/letter.js";
-import { PLAIN, SHAPE_COUNT, drawSymbol } from "../marks/message.js";
+import { PLAIN, drawSymbol } from "../marks/message.js";
+import { shapesOf } from "../marks/message_shapes.js";
 import { hueColour } from "../marks/hue.js";
 import { t } from "../lib/text.js";
 import { LOOK, OUTSIDE, flying, messageBuffer } from "../trace/messages.js";
 import { Spray, worthSpraying } from "./spray.js";
 
 const SHAPED_UP_TO = 160;
+/** A legend names this many requests with their replies, unless more are in flight. */
+const NAMED_UP_TO = 4;
 const LARGE_UP_TO = 40;
 const TITLED_UP_TO = 8; // with more messages, only one of each kind is labelled
 const TEXT_FROM_PX = 24; // a narrower node has no text
@@ -100,23 +103,29 @@ export class Couriers {
     return Math.min(0.8, (place * QUEUE_PX) / spanOf(wires.between(from, to)));
   }
 
-  /** Gives shapes to as many of `kinds` (those used so far, in order) as the legend has room for, and returns the legend's entries,
-   *  with `others` among them. Kinds in flight come first. `fits(entries)`: whether the legend has room for these. */
-  explain({ store }, kinds, others, fits, theme) {
+  /** The legend's entries: the kinds in flight, some `recent` ones so that it does not flicker, and `others`. A kind for which it has
+   *  no room is drawn as a dot. `fits(entries)`: whether the legend has room for these. */
+  explain({ store }, recent, others, fits, theme) {
     const { count, kind, look } = this.buffer;
     const drawn = Array.from({ length: count }, (_, at) => at).filter((at) => !Number.isNaN(this.x[at]) && !this.obstacles.some((box) => near(box, this.x[at], this.y[at], 4)));
     const looks = new Set(drawn.map((at) => look[at]));
     const current = new Set(drawn.map((at) => kind[at]));
     const states = [[LOOK.DEAD, "lost"], [LOOK.WAITING, "queued"], [LOOK.TRAIL, "delivered"]].filter(([seen]) => looks.has(seen)).map(([, key]) => markEntry(key));
     const colour = this.plainColour(theme);
-    const entriesOf = (named) => [
-      ...kinds.filter((number) => named.includes(number)).map((number) => messageEntry(titleOf(store, number), kinds.indexOf(number), colour)),
-      ...others, ...([...current].some((number) => !named.includes(number)) ? [messageEntry(named.length ? t("other message") : t("message"), PLAIN, colour)] : []), ...states,
+    const shapes = shapesOf(store.system ?? {});
+    const kinds = this.tiny || count > SHAPED_UP_TO ? [] : [...new Set([...current, ...recent])].filter((number) => number in shapes).sort((a, b) => a - b);
+    const families = [...new Set(kinds.map((number) => shapes[number] >> 1))].map((family) => kinds.filter((number) => shapes[number] >> 1 === family));
+    const inFlight = families.filter((family) => family.some((number) => current.has(number)));
+    const named = [...new Set([...inFlight, ...families])].slice(0, Math.max(NAMED_UP_TO, inFlight.length));
+    const entries = () => [
+      ...families.filter((family) => named.includes(family)).map((family) => messageEntry(familyTitle(store, family), family.map((number) => shapes[number]), colour)),
+      ...others,
+      ...([...current].some((number) => !named.flat().includes(number)) ? [messageEntry(named.length ? t("other message") : t("message"), [PLAIN], colour)] : []),
+      ...states,
     ];
-    const named = this.tiny || count > SHAPED_UP_TO ? [] : kinds.slice(0, SHAPE_COUNT).sort((a, b) => current.has(b) - current.has(a));
-    while (named.length && !fits(entriesOf(named))) named.pop();
-    this.shapes = new Map(named.map((number) => [number, kinds.indexOf(number)]));
-    return entriesOf(named);
+    while (named.length && !fits(entries())) named.pop();
+    this.shapes = new Map(named.flat().map((number) => [number, shapes[number]]));
+    return entries();
   }
 
   /** The colour of a message without a ballot or term. */
@@ -260,6 +269,12 @@ function spanOf({ points }) {
 
 function titleOf({ system }, kind) {
   return system?.messages?.[kind]?.title ?? "";
+}
+
+/** "Prepare / Promise", and "AppendEntries / reply" for a reply that repeats the name of its request. */
+function familyTitle(store, kinds) {
+  const [first, ...rest] = kinds.map((kind) => titleOf(store, kind));
+  return [first, ...rest.map((title) => ([`${first}Reply`, `${first}Response`].includes(title) ? t("reply") : title))].join(" / ");
 }
 
 /** Whether a point is less than `reach` px from a box. */

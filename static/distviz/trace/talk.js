@@ -1,12 +1,15 @@
 // Who talks with whom: the pairs of roles between which a message was sent in what is held of a Run.
 
+/** A kind of message counts as recent for one to two such parts of the run. */
+const PARTS = 20;
+
 /** Collects pairs of roles from Segments as they come. */
 export class Talk {
   constructor(trace) {
     this.trace = trace;
     this.seen = new Set();
     this.pairs = new Set();
-    /** The number of a kind of message -> when the first one was sent. */
+    /** The number of a kind of message -> for each part of the run, when the first one in it was sent. */
     this.firsts = new Map();
   }
 
@@ -25,15 +28,25 @@ export class Talk {
     const roles = [...keyframe.nodes, ...(joined ?? []).map(({ node }) => node)].map(({ role }) => role);
     for (let row = 0; row < messages.id.length; row += 1) {
       const [src, dst] = [roles[messages.src[row]], roles[messages.dst[row]]];
-      const kind = messages.kind[row];
-      if (messages.src[row] !== messages.dst[row] && !(this.firsts.get(kind) <= messages.sent_ns[row])) this.firsts.set(kind, messages.sent_ns[row]);
+      if (messages.src[row] !== messages.dst[row]) this.#note(messages.kind[row], messages.sent_ns[row]);
       if (src && dst && messages.src[row] !== messages.dst[row]) this.pairs.add(src < dst ? `${src} ${dst}` : `${dst} ${src}`);
     }
   }
 
-  /** The kinds of messages that have been sent by `t_ns`, in the order of their first use. */
-  kindsBy(t_ns) {
-    return [...this.firsts].filter(([, first_ns]) => first_ns <= t_ns).sort((a, b) => a[1] - b[1] || a[0] - b[0]).map(([kind]) => kind);
+  #note(kind, sent_ns) {
+    if (!this.firsts.has(kind)) this.firsts.set(kind, []);
+    const [firsts, part] = [this.firsts.get(kind), this.#partOf(sent_ns)];
+    if (!(firsts[part] <= sent_ns)) firsts[part] = sent_ns;
+  }
+
+  #partOf(t_ns) {
+    return Math.floor((t_ns / this.trace.duration_ns) * PARTS);
+  }
+
+  /** The kinds of messages that were sent shortly before `t_ns`, by their number. */
+  recentKinds(t_ns) {
+    const part = this.#partOf(t_ns);
+    return [...this.firsts].filter(([, firsts]) => firsts[part] <= t_ns || firsts[part - 1] <= t_ns).map(([kind]) => kind).sort((a, b) => a - b);
   }
 
   /** Whether nodes of these two roles talk with each other. */
