@@ -8,7 +8,7 @@ import { t } from "../../../lib/text.js";
 export const SMALLEST_TEXT = 11;
 
 const LINE_HEIGHT = 1.25;
-const WORDS = /\s*(?:[\p{Script=Han}][，。：；、）]?|[^\s\p{Script=Han}]+(?: (?:[mµn]?s|min|h|%)(?![a-z]))?)/gu; // a number keeps its unit
+const WORDS = /\s*（?(?:[\p{Script=Han}][，。：；、）]?|[^\s（\p{Script=Han}]+(?: (?:[mµn]?s|min|h|%)(?![a-z]))?)/gu; // a number keeps its unit
 
 /** Sets the font of `style` = {size, weight}. */
 export function setFont(context, { size, weight = 400 }, theme) {
@@ -38,7 +38,7 @@ export function block(context, paragraphs, { width, height = Infinity }, theme) 
     style.size = Math.max(SMALLEST_TEXT, style.size);
     setFont(context, style, theme);
     const lines = [""];
-    for (const word of text.match(WORDS) ?? []) {
+    for (const word of (text.match(WORDS) ?? []).flatMap((whole) => piecesOf(context, whole, width))) {
       if (lines.at(-1) && textWidth(context, lines.at(-1) + word) > width) lines.push(word.trimStart());
       else lines[lines.length - 1] += word;
     }
@@ -47,6 +47,12 @@ export function block(context, paragraphs, { width, height = Infinity }, theme) 
     result.height += lines.length * style.size * LINE_HEIGHT;
   }
   return result;
+}
+
+/** A word that is wider than a line loses its colon or comma, or else may break after its hyphens: "server-12" must keep its number. */
+function piecesOf(context, word, width) {
+  const whole = [word, word.replace(/[:,：，]$/, "")].find((text) => textWidth(context, text.trimStart()) <= width);
+  return whole ? [whole] : word.split(/(?<=-)/);
 }
 
 /** Writes a block with its top at y. */
