@@ -30,13 +30,24 @@ export function idleNames(diagram) {
   return new Set(diagram.parts.map(({ name }) => name).filter((name) => !reached.has(name)));
 }
 
+/** The names of the components whose + the hint tells the user to drag. */
+export function hintedCallers({ parts }) {
+  const open = parts.find(lacksTarget);
+  if (open) return parts.some(({ kind }) => kind !== "clients") ? [open.name] : [];
+  return uncalled(parts) ? parts.filter((component) => component !== uncalled(parts)).map(({ name }) => name) : [];
+}
+
+function uncalled(parts) {
+  const called = new Set(parts.flatMap(callsOf).map(({ part }) => part));
+  return parts.find(({ kind, name }) => kind !== "clients" && !called.has(name));
+}
+
 /** The next thing to do so that all components get requests, or "". */
 export function nextStepHint({ parts }) {
   if (!parts.some(({ kind }) => kind === "clients")) return t("Add clients from the palette. They send the requests.");
   if (parts.every(({ kind }) => kind === "clients")) return t("The clients have nothing to call. Add a service or a database from the palette.");
   const open = parts.find(lacksTarget);
   if (open) return t("Drag the + on “{name}” to the component that it calls.", { name: open.name });
-  const called = new Set(parts.flatMap(callsOf).map(({ part }) => part));
-  const alone = parts.find(({ kind, name }) => kind !== "clients" && !called.has(name));
+  const alone = uncalled(parts);
   return alone ? t("Nothing calls “{name}” yet. Drag the + of its caller to it.", { name: alone.name }) : "";
 }

@@ -1,6 +1,8 @@
 // Views of the form for one component or link. Their changes can be undone, and their base value is that of the same component or link.
 
+import { number } from "../../../lib/format.js";
 import { complete, get, same, set, unwrap } from "../../../lib/schema.js";
+import { t } from "../../../lib/text.js";
 import { withCores } from "./defaults.js";
 import { update } from "./edits.js";
 
@@ -19,6 +21,7 @@ export function componentForm(editor, name) {
     const changed = field === "cores" ? withCores(component, value) : field ? set(component, field, value) : value;
     const guessed = (changed.guessed ?? []).filter((option) => option !== field.split(".")[0]);
     editor.apply(update(editor.current, name, () => ({ ...changed, guessed })), undefined, at);
+    if (field === "cores" && changed.price !== component.price) editor.say(t("The price follows the cores: {price} per instance and hour.", { price: number(changed.price, 6) }));
   };
   return { form: view, path };
 }

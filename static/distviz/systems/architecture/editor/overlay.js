@@ -5,6 +5,7 @@ import { icon } from "../../../lib/icons.js";
 import { t } from "../../../lib/text.js";
 import { encloses } from "../picture/geometry.js";
 import { kindOf, kindTitle } from "../picture/icons.js";
+import { hintedCallers } from "./completeness.js";
 import { MAX_NAME_LENGTH } from "./edits.js";
 import { nameError } from "./errors.js";
 
@@ -44,7 +45,7 @@ function inPixels(box) {
 
 function Handles({ editor, hovered, boxes }) {
   const { selected } = editor;
-  const names = editor.dragged.value ? [] : [...new Set([hovered.value, selected.length === 1 && selected[0]])];
+  const names = editor.dragged.value ? [] : [...new Set([...hintedCallers(editor.diagram.value), hovered.value, selected.length === 1 && selected[0]])];
   return names.filter((name) => boxes.has(name) && editor.component(name) && editor.component(name).kind !== "store").map((name) => {
     const { left, top, width, height } = boxes.get(name);
     return html`<span key=${name} class="diagram-handle" data-handle=${name} data-tip=${t("Drag to connect")} aria-hidden="true"

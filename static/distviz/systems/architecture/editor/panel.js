@@ -58,7 +58,7 @@ function ComponentSettings({ editor, name }) {
   return html`<section class="diagram-settings" key=${path} aria-label=${t("Settings")}>
     ${guessed && html`<p class="note warning">${t("Guessed by the import: {options}. Enter the real values.", { options: guessed })}</p>`}
     <${MainSettings} form=${form} node=${node} path=${path} />
-    ${editor.isAutoSized(component) && html`<p class="field-help">${t("Its cores follow its load until you set them or add a fault.")}</p>`}
+    ${editor.isAutoSized(component) && html`<p class="field-help">${t("Automatic cores: each new connection resizes it for its load, until you set them or add a fault.")}</p>`}
     ${component.kind !== "store" && html`<${Callees} editor=${editor} component=${component} />`}
     <${More} View=${ComponentOptions} given=${{ editor, form, node, path }} title=${component.kind === "service" ? t("Steps, autoscaling and more") : t("All settings")} />
   </section>`;

@@ -97,6 +97,7 @@ function follow(editor, picture, redraw) {
   const draft = computed(() => ({
     parts: editor.diagram.value.parts, positions: editor.dragged.value ?? editor.diagram.value.positions, selected: new Set(editor.selected),
     selectedArrow: editor.selection.value?.arrow ?? null, errors: errors.value, idle: idle.value,
+    autoSized: new Set(editor.diagram.value.parts.filter((component) => editor.isAutoSized(component)).map(({ name }) => name)),
   }));
   return effect(() => redraw(Object.assign(picture, { draft: draft.value, viewport: editor.viewport.value, layers: editor.layers.value && !editor.dragged.value })));
 }

@@ -91,6 +91,7 @@ export class Layouts {
     });
     straighten(placed, this.links, down ? "x" : "y", nodesep);
     const boxes = placed.flat();
+    for (const { name } of this.parts.filter(({ kind }) => kind === "cache")) faceCaller(name, boxes, this.links, down ? ["x", "y"] : ["y", "x"]);
     const { x, y, width, height } = boundsOf(boxes);
     return { positions: Object.fromEntries(boxes.map((box) => [box.name, [Math.round(box.x - x), Math.round(box.y - y)]])), width, height };
   }
@@ -114,6 +115,20 @@ function straighten(groups, links, axis, gap) {
     if (count(1, from) === 0 && count(0, from) === 1) align(from, to);
     if (count(0, to) <= 1) align(to, from);
   }
+}
+
+/** If the card straight before `name` does not call it, shifts all earlier ranks along `axis` so that its nearest caller is there. */
+function faceCaller(name, boxes, links, [axis, along]) {
+  const box = boxes.find((other) => other.name === name);
+  const offset = (other, side) => middleOf(other)[side === "x" ? 0 : 1] - middleOf(box)[side === "x" ? 0 : 1];
+  const calls = (other) => links.some(({ source, target }) => source === other.name && target === name);
+  const earlier = boxes.filter((other) => offset(other, along) < -1).sort((a, b) => Math.abs(offset(a, axis)) - Math.abs(offset(b, axis)));
+  const last = Math.max(...earlier.map((other) => offset(other, along)));
+  const previous = earlier.filter((other) => offset(other, along) > last - 1);
+  const caller = previous.find(calls);
+  if (!caller || Math.abs(offset(caller, axis)) <= Math.abs(offset(previous[0], axis)) + 1) return;
+  const shift = offset(caller, axis);
+  for (const other of earlier) other[axis] -= shift;
 }
 
 /** `known` positions, with each remaining component in the nearest free place beside one that it is connected to. */

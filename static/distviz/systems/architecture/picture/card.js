@@ -50,8 +50,9 @@ export function drawCard(pen, card, marks) {
   });
 }
 
-/** [{pill, size, x, y, width, height}]: the badge on the top edge of a card, the mark of guessed values, and notes on its bottom edge. */
-export function badgeBoxes(pen, { box, badge, notes, part }) {
+/** [{pill, size, x, y, width, height}]: the badge on the top edge of a card, the mark of guessed values, and notes on its bottom edge,
+ *  or on that of a panel below it. */
+export function badgeBoxes(pen, { box, badge, notes, panels, part }) {
   const place = (pill, size, x, y) => ({ pill, size, x, y: y - size * 0.85, width: Math.min(pen.pillWidth(pill, size), box.width - 16), height: size * 1.7 });
   const placed = badge ? [place(badge, 12, box.x + 8, box.y - 6)] : [];
   const guessed = guessedText(part);
@@ -59,7 +60,9 @@ export function badgeBoxes(pen, { box, badge, notes, part }) {
   const onTop = mark && (placed[0]?.width ?? 0) + pen.pillWidth(mark, 10) <= box.width - 20;
   if (onTop) placed.push(place(mark, 10, box.x + box.width - 8 - pen.pillWidth(mark, 10), box.y - 5));
   const below = [...notes, ...(mark && !onTop ? [mark] : [])].slice(0, 2);
-  return [...placed, ...below.map((note, row) => place(note, 10.5, box.x + 8, box.y + box.height + 4 + 20 * row))];
+  const under = panels.map((panel) => panel.box).filter(({ x, width }) => x < box.x + box.width / 2 && x + width > box.x + box.width / 2);
+  const bottom = Math.max(...[box, ...under].map(({ y, height }) => y + height));
+  return [...placed, ...below.map((note, row) => place(note, 10.5, box.x + 8, bottom + 4 + 20 * row))];
 }
 
 export function drawTile(pen, kind, x, y, size) {
@@ -68,12 +71,13 @@ export function drawTile(pen, kind, x, y, size) {
   pen.icon(KINDS[kind].path, x + size * 0.156, y + size * 0.156, size * 0.688, colour, size < 24 ? 2.2 : 1.8);
 }
 
-function drawHead(pen, { name, kind, subtitle, dots, box }) {
+function drawHead(pen, { name, kind, subtitles, automatic, dots, box }) {
   const hostile = kind === "attacker";
   const width = (box.width > CARD.width ? 190 : box.width) - 49 - 8;
   drawTile(pen, kind, 10, 10, 32);
   pen.text(name, 49, 23, { size: 13.5, bold: true, colour: hostile ? "onAttack" : "ink", width: dots[0]?.inline ? dots[0].x - box.x - 49 - 6 : width, least: 10.5 });
-  pen.text(subtitle, 49, 39, { colour: hostile ? "onAttack2" : "ink3", width });
+  const subtitle = subtitles.find((text) => pen.widthOf([[text, "", automatic]], 10.5) <= width) ?? subtitles.at(-1);
+  pen.text(subtitle, 49, 39, { colour: hostile ? "onAttack2" : automatic ? "accent" : "ink3", bold: automatic, width, least: 10 });
 }
 
 function drawAttack(pen, card) {

@@ -9,8 +9,8 @@ import { SIGNS, kindOf, kindTitle } from "./icons.js";
 const NO_READING = { instances: [] };
 const SLOW_MS = 1000;
 
-/** {name, part, kind, reading, instances, subtitle, tone: "bad" | "warn" | "down" | null, badge, bottleneck, error, idle,
- *  harms: those that are not in the badge}.
+/** {name, part, kind, reading, instances, subtitles, tone: "bad" | "warn" | "down" | null, badge, bottleneck, error, idle,
+ *  automatic: whether the editor chooses its cores, harms: those that are not in the badge}.
  *  `shown`: the frame, whose instance states are more recent than the last sample. */
 export function cardOf(part, readings, shown, draft) {
   const idle = draft?.idle?.has(part.name) ?? false;
@@ -26,7 +26,8 @@ export function cardOf(part, readings, shown, draft) {
   if (card.threat?.type === "stolen_tokens" && part.kind === "clients") card.kind = "attacker";
   const [condition, harms] = [conditionOf(card), harmsOf(card)];
   const harmed = !condition.badge && harms.length > 0 && { tone: "bad", badge: { text: harms.shift(), fill: "failed" } };
-  return { ...card, subtitle: subtitleOf(card), ...condition, ...harmed, harms };
+  const automatic = draft?.autoSized?.has(part.name) ?? false;
+  return { ...card, automatic, subtitles: subtitlesOf(card, automatic), ...condition, ...harmed, harms };
 }
 
 /** `reading` without the calls that circuit breakers on the `incoming` links keep from the component. The trace does not count those, so
@@ -60,10 +61,14 @@ function instancesOf(part, reading, shown) {
   }).filter(({ state }) => state !== "off" && state !== "removed");
 }
 
-function subtitleOf({ part, kind, reading, instances }) {
+/** Wordings of the line below the name, the longest first. */
+function subtitlesOf({ part, kind, reading, instances }, automatic) {
   const { busy, starting, idle } = reading.function ?? {};
   const count = { clients: part.people, function: busy + starting + idle }[part.kind] ?? (part.kind === "clients" ? 0 : instances.length);
-  return count > 0 ? `${kindTitle(kind)} × ${short(count)}` : kindTitle(kind);
+  if (!["service", "store"].includes(part.kind) || !Number.isInteger(part.cores)) return [count > 0 ? `${kindTitle(kind)} × ${short(count)}` : kindTitle(kind)];
+  const cores = tn("{count} core", "{count} cores", part.cores, { count: number(part.cores) });
+  const size = automatic ? t("{cores} (auto)", { cores }) : count > 1 ? `${short(count)} × ${cores}` : cores;
+  return [`${kindTitle(kind)} · ${size}`, size];
 }
 
 /** The gravest thing that is wrong with the component. */

@@ -2,7 +2,7 @@
 //
 // It has the interface of pictures/cards.js. An editor also sets:
 //   draft      null, or {parts, positions, selected: Set of names, selectedArrow: [source, target] | null, errors: Map(name -> sentence),
-//              idle: Set of names}, which is drawn instead of the run's diagram. Replace the object to change it.
+//              idle, autoSized: Sets of names}, which is drawn instead of the run's diagram. Replace the object to change it.
 //   viewport   null to fit the diagram into the canvas, or {x, y, zoom}: screen = world * zoom + x
 //   layers     whether to arrange the components in the bands application, middleware and infrastructure
 // and reads, after a draw: `transform` (the viewport in use), `cards` (Map(name -> box in world coordinates)) and `positions`.

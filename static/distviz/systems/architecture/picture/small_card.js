@@ -77,6 +77,7 @@ function rowsOf(pen, card, width, count) {
     ...card.harms.map((text) => [[[text, "failed", true]], [[text, "failed"]]]),
     failing && [[[t("{share} failed", { share: errors }), errorColour, true]], [[t("{share} failed", { share: errors }), errorColour]], [[`× ${errors}`, errorColour, true]]],
     queued >= LONG_QUEUE && [[[queuedText(card), "unknown", true]], [[queuedText(card), "unknown"]]],
+    card.automatic && [[[card.subtitles.at(-1), "accent"]]],
     [...(count === 1 ? [[[rate[0], "ink2"], [" · ", "ink3"], [p99, p99Colour === "ink" ? "ink2" : p99Colour]]] : []), [rate]],
     count > 1 && [[["p99 ", "ink3"], latency], [latency]],
   ].filter(Boolean).map((wordings) => wordings.find((spans) => pen.widthOf(spans, 9) <= width)).filter(Boolean);

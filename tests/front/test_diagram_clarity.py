@@ -1,0 +1,75 @@
+"""A diagram misleads nobody: caches stand beside their callers, and cards show their cores and the handle that the hint names."""
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.scenarios.library import builtin
+from tests.front.canvas import add, connect
+from tests.front.test_architecture_picture import KEYS, PICTURE, call, evaluate, service
+from tests.front.test_drawing import clear, sheet  # noqa: F401  a fixture
+
+pytestmark = pytest.mark.proof
+
+ENTRY = [
+    {"kind": "clients", "name": "users", "asks": [{"part": "gateway"}]},
+    {"kind": "gateway", "name": "gateway", "routes": [{"target": "booking"}, {"target": "search"}]},
+    service("search", call("events", cache="cache")),
+    {"kind": "cache", "name": "cache"},
+    {"kind": "store", "name": "events"},
+    {"kind": "store", "name": "seats"},
+]
+TICKETS = [
+    *ENTRY,
+    service("booking", call("seats"), call("payments"), call("tickets")),
+    service("payments"),
+    {"kind": "queue", "name": "tickets", "target": "mailer"},
+    {"kind": "function", "name": "mailer"},
+]
+MISPLACED_CACHES = f"""
+  const {{ tidy }} = await import("{PICTURE}/auto_layout.js");
+  const rooms = [["LR", 1030, 570], ["LR", 880, 400], ["TB", 366, 480]];
+  return Object.entries(argument).flatMap(([key, parts]) => rooms.flatMap(([direction, width, height]) => {{
+    const places = tidy(parts, {{ direction, room: {{ width, height }} }});
+    const [along, across] = direction === "LR" ? [0, 1] : [1, 0];
+    return parts.filter(({{ kind }}) => kind === "cache").flatMap(({{ name }}) => {{
+      const gap = (other, axis) => places[name][axis] - places[other][axis];
+      const callers = arrowsOf(parts).filter(({{ target }}) => target === name).map(({{ source }}) => source);
+      const inLine = Object.keys(places).filter((other) => gap(other, along) > 0 && gap(other, along) < 380 && Math.abs(gap(other, across)) < 40);
+      const isBeside = callers.some((caller) => gap(caller, along) === 0 || inLine.includes(caller));
+      return inLine.length && !isBeside ? [`${{key}} at ${{width}} px: ${{name}} follows ${{inLine}}`] : [];
+    }});
+  }}));"""
+
+
+def test_tidy_up_puts_no_cache_in_line_with_a_card_that_does_not_call_it(page, site):
+    diagrams = {key: builtin()[key].document()["config"]["parts"] for key in KEYS}
+    diagrams |= {"tickets": TICKETS, "reversed": TICKETS[::-1], "small": [*ENTRY, service("booking", call("seats"))]}
+    assert evaluate(page, site, None, MISPLACED_CACHES, diagrams) == []
+
+
+def test_notes_of_a_card_keep_clear_of_the_panel_below_it(page, site):
+    body = f"""
+      const {{ badgeBoxes }} = await import("{PICTURE}/card.js");
+      const card = {{ box: {{ x: 0, y: 0, width: 176, height: 112 }}, notes: [{{ text: "8 in progress" }}], part: {{}} }};
+      return argument.map((box) => Math.round(badgeBoxes({{ pillWidth: () => 80 }}, {{ ...card, panels: [{{ box }}] }})[0].y));"""
+    below, beside = {"x": -40, "y": 102, "width": 216, "height": 110}, {"x": 166, "y": 0, "width": 216, "height": 160}
+    assert evaluate(page, site, None, body, [below, beside]) == [207, 107]
+
+
+def test_the_hinted_handle_is_visible_and_a_card_says_that_its_cores_are_automatic(sheet):  # noqa: F811
+    page, _posted = sheet()
+    page.evaluate("""() => {
+      const write = CanvasRenderingContext2D.prototype.fillText;
+      window.written = new Set();
+      CanvasRenderingContext2D.prototype.fillText = function (text, ...place) { window.written.add(text); write.call(this, text, ...place); };
+    }""")
+    clear(page)
+    for kind in ("Clients", "Database"):
+        add(page, kind)
+    page.mouse.move(0, 0)
+    expect(page.locator('[data-handle="users"]')).to_be_visible()
+    page.wait_for_function("() => window.written.has('8 cores (auto)')")
+    connect(page, "users", "database")
+    page.get_by_label("Cores each", exact=True).fill("2")
+    page.wait_for_function("() => window.written.has('Database · 2 cores')")
+    expect(page.locator(".diagram-status")).to_contain_text("The price follows the cores: 0.18")
