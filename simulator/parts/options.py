@@ -25,16 +25,20 @@ class Option(Model):
 
 def quantity(default: Any, title: str, unit: str = "", *, about: str = "", source: str = CHOSEN,
              labels: dict[str, str] | None = None, only_set: bool = False, advertised: int | None = None,
-             omit_default: bool = False, **bounds) -> Any:
+             omit_default: bool = False, when: str = "", **bounds) -> Any:
     """A pydantic field with `title`, `about` as description, and `unit` and `source` in its JSON Schema.
 
     labels: what people read for each value of an enumeration. bounds: ge, gt, le, lt, as pydantic knows them.
     only_set: where it is not set, nothing of it is written, so that documents of earlier versions stay as they are.
     omit_default: the same for an option whose default is not empty, or whose empty value has a meaning.
     advertised: the maximum that forms and messages name, where `le` was released and is more than runs within the default limits.
+    when: the condition under which the option has an effect; otherwise forms hide it. Terms are joined by `&`, and those by `|`:
+          `path` (not null, false, 0 or empty), `!path`, `path=a,b`, `path!=a,b`, `path>1`. A path starts at the option's own group,
+          or after a `/` at the Config; `*` is any item of a list.
     """
     extra = {"unit": unit, "source": source} | ({"labels": labels} if labels else {}) | ({"only_set": True} if only_set else {})
     extra |= {"advertised": advertised} if advertised else {}
+    extra |= {"when": when} if when else {}
     bounds |= {"exclude_if": operator.not_} if only_set else {}
     if omit_default:
         extra |= {"only_set": True, "omit_default": True}
@@ -105,9 +109,9 @@ class NetworkOptions(Option, title=N_("Network")):
     fifo: bool = quantity(False, N_("In order"), about=N_("Whether messages between two nodes are delivered in order, as with TCP."))
     reorder: float = quantity(0.0, N_("Reordering"), ge=0, le=1, about=N_(
         "Fraction of messages that are delayed so that later ones overtake them."))
-    reorder_ms: float = quantity(10.0, N_("Maximum reordering delay"), "ms", ge=0, le=86_400_000)
+    reorder_ms: float = quantity(10.0, N_("Maximum reordering delay"), "ms", when="reorder", ge=0, le=86_400_000)
     bandwidth_kb_s: float | None = quantity(None, N_("Link bandwidth"), "kB/s", ge=0.001, le=1e9, about=N_("Leave empty for no limit."))
-    message_bytes: int = quantity(1000, N_("Message size"), "B", ge=1, le=1_000_000_000)
+    message_bytes: int = quantity(1000, N_("Message size"), "B", when="bandwidth_kb_s", ge=1, le=1_000_000_000)
 
     def law(self) -> Network:
         """The same as the engine takes it."""
@@ -137,20 +141,20 @@ class NemesisOptions(Option, title=N_("Nemesis")):
     rate_per_s: float = quantity(0.0, N_("Faults per second"), "1/s", ge=0, le=1000, about=N_("0 disables the nemesis."))
     faults: tuple[Literal[tuple(PALETTE)], ...] = Field(
         ("crash", "pause", "partition", "cut", "delay_link", "lose"), title=N_("Faults"), description=N_("The types of fault to inject."), max_length=len(PALETTE),
-        json_schema_extra={"unit": "", "source": CHOSEN})
-    mean_duration_ms: float = quantity(500.0, N_("Mean fault duration"), "ms", ge=0.001, le=86_400_000)
-    until_share: float = quantity(0.8, N_("Until"), ge=0, le=1, about=N_(
+        json_schema_extra={"unit": "", "source": CHOSEN, "when": "rate_per_s"})
+    mean_duration_ms: float = quantity(500.0, N_("Mean fault duration"), "ms", when="rate_per_s", ge=0.001, le=86_400_000)
+    until_share: float = quantity(0.8, N_("Until"), when="rate_per_s", ge=0, le=1, about=N_(
         "Once this fraction of the run has elapsed, all faults are repaired and no new ones are injected."))
     spare: Literal["nobody", "majority"] = quantity(
         "majority", N_("Protected nodes"), labels={"nobody": N_("none"), "majority": N_("a majority of the nodes in each role")},
         about=N_("Whether the nemesis keeps a majority of each role's nodes free of faults. Applies only to roles with three or more "
-                 "nodes."))
+                 "nodes."), when="rate_per_s")
     strategy: Literal["auto", "uniform", "guided"] = quantity(
         "auto", N_("Strategy"), omit_default=True, labels={"auto": N_("automatic"), "uniform": N_("uniform"), "guided": N_("guided")},
         about=N_("Guided aims faults at leaders, elections and unsaved writes. Uniform picks times and targets at random. "
-                 "Automatic is guided in a hunt and uniform otherwise."))
+                 "Automatic is guided in a hunt and uniform otherwise."), when="rate_per_s")
     vary: tuple[Literal["rate", "duration"], ...] = quantity(
-        (), N_("Varied by seed"), only_set=True, max_length=2,
+        (), N_("Varied by seed"), when="rate_per_s & strategy!=uniform", only_set=True, max_length=2,
         about=N_("The settings that the guided strategy draws separately for each seed. A hunt fills in those that are not set."))
 
 

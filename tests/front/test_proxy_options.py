@@ -26,14 +26,16 @@ def submitted(page, asked) -> Config:
 def test_omitted_options_show_their_defaults_and_can_be_set(shown):  # noqa: F811
     page, asked = form(shown, STARTED)
     page.get_by_text("More options").click()
+    page.locator("#field-config-passive-on").check()
+    page.locator("#field-config-retries-retries").fill("1")
     expect(page.locator("#field-config-passive-fail_timeout_ms")).to_have_value("10000")
     expect(page.locator("#field-config-retries-target")).to_have_value("any")
     page.locator("#field-config-queue-on").check()
     page.locator(".row-more summary").first.click()
     page.locator("#field-config-servers-0-max_fails").fill("0")
-    expect(page.locator(".changes summary")).to_have_text("2 changes")
+    expect(page.locator(".changes summary")).to_have_text("4 changes")
     config = submitted(page, asked)
-    assert (config.queue.on, config.servers[0].max_fails, config.passive.on) == (True, 0, False)
+    assert (config.queue.on, config.servers[0].max_fails, config.passive.on) == (True, 0, True)
 
 
 @pytest.mark.proof

@@ -76,7 +76,7 @@ def test_an_untouched_scenario_is_run_by_its_key(shown):
 def test_an_endpoint_of_the_log_can_be_a_class_of_requests(shown):
     arrivals = {"law": "recorded", "recording": pages.RECORDING["key"]}
     log = pages.RECORDING | {"endpoints": ["GET /", "POST /orders"]}
-    given = pages.document(config={"arrivals": arrivals, "classes": [{"name": "all"}]})
+    given = pages.document(config={"arrivals": arrivals, "classes": [{"name": "all"}], "servers": [{"discipline": "priority"}]})
     page, asked = form(shown, {"/api/runs/": (201, {"url": "/runs/1/"})}, document=given, recordings=[log])
     page.get_by_role("button", name="Add: Request classes").click()
     choice = page.get_by_label("Endpoint, Request classes 2")

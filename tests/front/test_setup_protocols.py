@@ -50,6 +50,7 @@ def test_the_world_is_folded_away_and_faults_are_chosen_among(form):
     world = page.locator("details.setup-section")
     expect(world).not_to_have_attribute("open", "")
     world.locator("summary").click()
+    page.get_by_label("Faults per second", exact=True).fill("1")
     faults = page.get_by_role("group", name="Faults")
     faults.get_by_label("Crash", exact=True).uncheck()
     page.get_by_role("button", name="Run", exact=True).click()

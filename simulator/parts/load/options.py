@@ -283,6 +283,7 @@ class Sources(Option, title=N_("Sources")):
     skew: float = quantity(
         0.0,
         N_("Skew"),
+        when="population",
         ge=0.0,
         le=5.0,
         about=N_(
@@ -310,7 +311,12 @@ class Attack(Option, title=N_("Attacks")):
         1.0, N_("Work multiplier"), ge=0.000_1, le=10_000, about=N_("Multiplies the sampled service time of each attack request.")
     )
     priority: int = quantity(
-        0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve requests with a higher priority value first.")
+        0,
+        N_("Priority"),
+        ge=0,
+        le=9,
+        about=N_("Servers with a priority queue serve requests with a higher priority value first."),
+        when="/servers.*.discipline=priority",
     )
 
 

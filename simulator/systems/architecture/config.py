@@ -54,7 +54,9 @@ class Zones(Option, title=N_("Zones")):
     __doc__ = N_("Availability zones: data centres, or isolated sections of a data centre.")
 
     count: int = quantity(1, N_("Count"), ge=1, le=16)
-    cross_ms: float = quantity(0.0, N_("Extra cross-zone delay"), "ms", ge=0, le=3_600_000, about=N_("Applies in each direction."))
+    cross_ms: float = quantity(
+        0.0, N_("Extra cross-zone delay"), "ms", ge=0, le=3_600_000, about=N_("Applies in each direction."), when="count>1"
+    )
 
 
 class Agreement(Option, title=N_("Atomic groups (sagas)")):
@@ -112,6 +114,7 @@ class Config(Option, title=N_("Architecture")):
     functions_at_work: int | None = quantity(
         None,
         N_("Account concurrency limit"),
+        when="parts.*.kind=function",
         ge=1,
         le=1_000_000,
         only_set=True,

@@ -199,11 +199,12 @@ class Tasks(Option, title=N_("Tasks")):
     __doc__ = N_("Work that a device runs locally or offloads, such as image recognition.")
 
     every_s: float | None = quantity(None, N_("Task interval per device"), "s", ge=0.001, le=90 * DAY_S, about=N_("Empty: no tasks."))
-    mcycles: float = quantity(500.0, N_("CPU work per task"), "Mcycles", ge=0, le=1e9)
-    data_kb: float = quantity(100.0, N_("Input size per task"), "kB", ge=0, le=1e7)
+    mcycles: float = quantity(500.0, N_("CPU work per task"), "Mcycles", when="every_s", ge=0, le=1e9)
+    data_kb: float = quantity(100.0, N_("Input size per task"), "kB", when="every_s", ge=0, le=1e7)
     place: Literal["device", "edge", "cloud", "rule", "measured"] = quantity(
         "rule",
         N_("Run tasks"),
+        when="every_s",
         labels={
             "device": N_("on the device"),
             "edge": N_("at the edge site"),
@@ -212,17 +213,24 @@ class Tasks(Option, title=N_("Tasks")):
             "measured": N_("where measured latency is lowest"),
         },
     )
-    device_mcycles_s: float = quantity(1000.0, N_("Device CPU speed"), "Mcycles/s", ge=0.001, le=1e9)
+    device_mcycles_s: float = quantity(1000.0, N_("Device CPU speed"), "Mcycles/s", when="every_s", ge=0.001, le=1e9)
     edge_mcycles_s: float = quantity(
-        8000.0, N_("Edge site CPU speed"), "Mcycles/s", ge=0.001, le=1e9, about=N_("A site runs one task at a time.")
+        8000.0, N_("Edge site CPU speed"), "Mcycles/s", when="every_s", ge=0.001, le=1e9, about=N_("A site runs one task at a time.")
     )
     cloud_mcycles_s: float = quantity(
-        40_000.0, N_("Cloud CPU speed"), "Mcycles/s", ge=0.001, le=1e9, about=N_("The cloud runs any number of tasks in parallel.")
+        40_000.0,
+        N_("Cloud CPU speed"),
+        "Mcycles/s",
+        ge=0.001,
+        le=1e9,
+        about=N_("The cloud runs any number of tasks in parallel."),
+        when="every_s",
     )
-    give_up_s: float = quantity(10.0, N_("Timeout for offloaded tasks"), "s", ge=0.001, le=DAY_S)
+    give_up_s: float = quantity(10.0, N_("Timeout for offloaded tasks"), "s", when="every_s", ge=0.001, le=DAY_S)
     probe_every: int = quantity(
         10,
         N_("Probe interval, in tasks"),
+        when="every_s & place=measured",
         ge=2,
         le=1_000_000,
         about=N_(

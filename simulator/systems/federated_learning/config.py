@@ -44,6 +44,7 @@ class Data(Option, title=N_("Data")):
     shards: int = quantity(
         2,
         N_("Shards per client"),
+        when="split=shards",
         ge=1,
         le=6,
         source=FEDAVG + ", 3",
@@ -52,6 +53,7 @@ class Data(Option, title=N_("Data")):
     alpha: float = quantity(
         0.5,
         N_("Dirichlet concentration (alpha)"),
+        when="split=dirichlet",
         ge=0.01,
         le=1000,
         source="Yurochkin et al., ICML 2019",
@@ -74,14 +76,27 @@ class Training(Option, title=N_("Local training")):
 
     learning_rate: float = quantity(0.1, N_("Learning rate"), gt=0, le=10)
     batch: int | None = quantity(
-        10, N_("Batch size"), ge=1, le=2000, source=FEDAVG + ", 3: B = 10", about=N_("Empty: all of the client's examples.")
+        10,
+        N_("Batch size"),
+        ge=1,
+        le=2000,
+        source=FEDAVG + ", 3: B = 10",
+        about=N_("Empty: all of the client's examples."),
+        when="/algorithm!=fedsgd",
     )
     epochs: int = quantity(
-        5, N_("Epochs"), ge=1, le=50, source=FEDAVG + ", 3: E = 5", about=N_("Passes over a client's examples in each round.")
+        5,
+        N_("Epochs"),
+        ge=1,
+        le=50,
+        source=FEDAVG + ", 3: E = 5",
+        about=N_("Passes over a client's examples in each round."),
+        when="/algorithm!=fedsgd",
     )
     mu: float = quantity(
         0.0,
         N_("FedProx proximal term (mu)"),
+        when="/algorithm=fedprox",
         ge=0,
         le=100,
         source=FLOWER + ", FedProx: proximal_mu",
@@ -103,7 +118,7 @@ class Devices(Option, title=N_("Client devices")):
     stragglers: int = quantity(
         0, N_("Stragglers"), ge=0, le=200, about=N_("The number of slow clients. The highest-numbered clients are chosen.")
     )
-    straggler_factor: float = quantity(10.0, N_("Straggler slowdown factor"), ge=1, le=1000)
+    straggler_factor: float = quantity(10.0, N_("Straggler slowdown factor"), when="stragglers", ge=1, le=1000)
     dropout: float = quantity(
         0.0,
         N_("Dropout probability per round"),
@@ -124,13 +139,19 @@ class Attack(Option, title=N_("Poisoning attack")):
     how: Literal["reverse", "noise", "labels"] = quantity(
         "reverse",
         N_("Attack type"),
+        when="attackers",
         labels={"reverse": N_("sign flipping"), "noise": N_("random noise"), "labels": N_("label flipping")},
         about=N_("With label flipping, a client trains with 0 labelled as 9, 1 as 8, and so on."),
     )
     scale: float = quantity(
-        10.0, N_("Scale factor of the poisoned update"), ge=0, le=100, about=N_("Applies to sign flipping and random noise.")
+        10.0,
+        N_("Scale factor of the poisoned update"),
+        ge=0,
+        le=100,
+        about=N_("Applies to sign flipping and random noise."),
+        when="attackers & how!=labels",
     )
-    from_round: int = quantity(1, N_("First round of the attack"), ge=1, le=MAX_ROUNDS)
+    from_round: int = quantity(1, N_("First round of the attack"), when="attackers", ge=1, le=MAX_ROUNDS)
 
 
 class Secure(Option, title=N_("Secure aggregation")):
@@ -140,6 +161,7 @@ class Secure(Option, title=N_("Secure aggregation")):
     threshold: float = quantity(
         0.67,
         N_("Survivor threshold"),
+        when="enabled",
         gt=0.5,
         le=1,
         about=N_(
@@ -162,19 +184,28 @@ class Privacy(Option, title=N_("Differential privacy")):
         ),
     )
     clip: float = quantity(
-        1.0, N_("Clipping norm"), gt=0, le=1000, about=N_("An update whose L2 norm exceeds this value is scaled down to it.")
+        1.0,
+        N_("Clipping norm"),
+        gt=0,
+        le=1000,
+        about=N_("An update whose L2 norm exceeds this value is scaled down to it."),
+        when="protection!=none",
     )
     noise: float = quantity(
         1.0,
         N_("Noise multiplier"),
+        when="protection=noise",
         ge=0.05,
         le=1000,
         about=N_("The standard deviation of the noise added to the sum, divided by the clipping norm."),
     )
-    delta: float = quantity(1e-5, N_("Delta"), ge=1e-12, le=0.5, about=N_("The probability that the epsilon bound does not hold."))
+    delta: float = quantity(
+        1e-5, N_("Delta"), ge=1e-12, le=0.5, about=N_("The probability that the epsilon bound does not hold."), when="protection=noise"
+    )
     budget: float | None = quantity(
         None,
         N_("Privacy budget (epsilon)"),
+        when="protection=noise",
         gt=0,
         le=1e6,
         about=N_("Training stops before a round that would exceed the budget. Empty: unlimited."),
@@ -204,8 +235,12 @@ class Config(ActorConfig, title=N_("Federated learning")):
             "krum": N_("Krum"),
         },
     )
-    trimmed_share: float = quantity(0.2, N_("Fraction trimmed from each end"), ge=0, lt=0.5, source=FLOWER + ", FedTrimmedAvg: beta")
-    malicious: int = quantity(0, N_("Byzantine clients assumed by Krum (f)"), ge=0, le=98, source=FLOWER + ", Krum: num_malicious_nodes")
+    trimmed_share: float = quantity(
+        0.2, N_("Fraction trimmed from each end"), ge=0, lt=0.5, source=FLOWER + ", FedTrimmedAvg: beta", when="aggregator=trimmed_mean"
+    )
+    malicious: int = quantity(
+        0, N_("Byzantine clients assumed by Krum (f)"), ge=0, le=98, source=FLOWER + ", Krum: num_malicious_nodes", when="aggregator=krum"
+    )
     fraction: float = quantity(1.0, N_("Fraction of clients per round"), ge=0, le=1, source=FLOWER + ", FedAvg: fraction_train")
     minimum: int = quantity(2, N_("Min clients per round"), ge=1, le=200, source=FLOWER + ", FedAvg: min_train_nodes")
     needed: int = quantity(

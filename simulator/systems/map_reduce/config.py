@@ -121,15 +121,20 @@ class Backups(Option, title=N_("Speculative attempts")):
         1.0,
         N_("Straggler check interval"),
         "s",
+        when="on",
         ge=0,
         le=3600,
         source=SPECULATOR + ": 1 s",
         about=N_("0: check whenever the job's state changes."),
     )
-    pause_s: float = quantity(15.0, N_("Cooldown after speculating"), "s", ge=0, le=3600, source=SPECULATOR + ": 15 s")
-    at_least: int = quantity(10, N_("Limit on speculative attempts"), ge=0, le=100_000, source=SPECULATOR + ": 10")
-    share_of_all: float = quantity(0.01, N_("Or, if higher, this fraction of all tasks"), ge=0, le=1, source=SPECULATOR + ": 0.01")
-    share_of_running: float = quantity(0.1, N_("Or, if higher, this fraction of running tasks"), ge=0, le=1, source=SPECULATOR + ": 0.1")
+    pause_s: float = quantity(15.0, N_("Cooldown after speculating"), "s", when="on", ge=0, le=3600, source=SPECULATOR + ": 15 s")
+    at_least: int = quantity(10, N_("Limit on speculative attempts"), when="on", ge=0, le=100_000, source=SPECULATOR + ": 10")
+    share_of_all: float = quantity(
+        0.01, N_("Or, if higher, this fraction of all tasks"), ge=0, le=1, source=SPECULATOR + ": 0.01", when="on"
+    )
+    share_of_running: float = quantity(
+        0.1, N_("Or, if higher, this fraction of running tasks"), ge=0, le=1, source=SPECULATOR + ": 0.1", when="on"
+    )
 
 
 class Shuffle(Option, title=N_("Shuffle")):
@@ -181,6 +186,7 @@ class Failures(Option, title=N_("Failure handling")):
     skip_records: bool = quantity(
         False,
         N_("Skip bad records"),
+        when="/crashing_record",
         source=PAPER + ", 4.6",
         about=N_("After two attempts crash on the same record, the next attempt skips it."),
     )
@@ -292,7 +298,7 @@ class Config(ActorConfig, title=N_("MapReduce")):
     map_slots: int = quantity(1, N_("Map slots per worker"), ge=1, le=100)
     reduce_slots: int = quantity(1, N_("Reduce slots per worker"), ge=1, le=100)
     slow_workers: int = quantity(0, N_("Slow workers"), ge=0, le=10_000, about=N_("The nodes with the lowest numbers are chosen."))
-    slowness: float = quantity(5.0, N_("Straggler slowdown factor"), ge=1, le=1000)
+    slowness: float = quantity(5.0, N_("Straggler slowdown factor"), when="slow_workers", ge=1, le=1000)
     map_work: Work = Field(
         ConstantWork(),
         title=N_("Map compute time"),
@@ -327,7 +333,7 @@ class Config(ActorConfig, title=N_("MapReduce")):
     pause: Work = Field(
         ExponentialWork(),
         title=N_("Time between jobs"),
-        json_schema_extra={"unit": "", "source": CHOSEN},
+        json_schema_extra={"unit": "", "source": CHOSEN, "when": "jobs>1"},
         description=N_("How long the client waits after a job before it submits the next one."),
     )
     faulty: Literal[

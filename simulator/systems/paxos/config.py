@@ -27,7 +27,7 @@ class Config(ActorConfig, title=N_("Paxos")):
     proposers: int = quantity(2, N_("Proposers"), ge=1, le=5, about=N_("Nodes that issue proposals. They also act as learners."))
     acceptors: int = quantity(3, N_("Acceptors"), ge=1, le=15, source=SIMPLE, about=N_(
         "Nodes that vote. 2f + 1 acceptors tolerate f crashes."))
-    learners: int = quantity(2, N_("Learners"), ge=0, le=15, about=N_("Nodes that only learn the chosen value."))
+    learners: int = quantity(2, N_("Learners"), when="!together", ge=0, le=15, about=N_("Nodes that only learn the chosen value."))
     together: bool = quantity(False, N_("Co-locate roles"), source=f"{SIMPLE}, section 2.5",
                               about=N_("Each server has all three roles. The number of servers equals the number of acceptors."))
     promise_quorum: int | None = quantity(None, N_("Phase 1 quorum"), ge=1, le=15, source=FLEXIBLE,
@@ -36,7 +36,7 @@ class Config(ActorConfig, title=N_("Paxos")):
                                          about=N_("How many acceptors must accept a proposal. Empty: a majority."))
     clients: int = quantity(2, N_("Clients"), ge=0, le=5, about=N_("The number of proposers that are given a value to propose (A, B and "
                                                                    "so on) at the start of the run."))
-    client_gap_ms: float = quantity(0.0, N_("Time between initial proposals"), "ms", ge=0, le=60_000,
+    client_gap_ms: float = quantity(0.0, N_("Time between initial proposals"), "ms", when="clients>1", ge=0, le=60_000,
                                     about=N_("The delay between giving one proposer its value and giving the next proposer its value."))
     retry_ms: float = quantity(100.0, N_("Retry after"), "ms", ge=1, le=60_000,
                                about=N_("A proposer that has not learned a chosen value within this time retries with a higher ballot."))

@@ -83,7 +83,8 @@ class Config(ActorConfig, title=N_("Raft")):
     think_ms: float | None = quantity(100.0, N_("Mean time between operations"), "ms", ge=0.1, le=86_400_000, about=N_(
         "Think time between a response and the next request, exponentially distributed. Empty: clients send requests only when an "
         "action triggers them."))
-    write_share: float = quantity(0.5, N_("Writes"), ge=0, le=1, about=N_("Fraction of operations that are writes; the rest are reads."))
+    write_share: float = quantity(0.5, N_("Writes"), ge=0, le=1, about=N_("Fraction of operations that are writes; the rest are reads."),
+                                  when="think_ms!=null")
     keys: int = quantity(3, N_("Keys"), ge=1, le=26)
     client_timeout_ms: float = quantity(200.0, N_("Client retry interval"), "ms", ge=1, le=3_600_000,
                                         about=N_("A client that gets no response within this time sends the same command to another "

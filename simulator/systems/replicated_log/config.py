@@ -72,6 +72,7 @@ class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
     coordinators: Coordinators = Field(
         default=Coordinators(),
         title=N_("Group coordinators"),
+        json_schema_extra={"when": "consumers.protocol!=none"},
         description=N_("A group's coordinator is the broker that leads the partition holding the group's metadata and committed offsets."),
     )
     network: Legs = Field(

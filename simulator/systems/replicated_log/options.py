@@ -57,6 +57,7 @@ class Topics(Option, title=N_("Topics")):
         604_800.0,
         N_("Retention time"),
         "s",
+        when="cleanup=delete",
         ge=0.01,
         le=31_536_000,
         source=LOG + "retention.ms",
@@ -66,6 +67,7 @@ class Topics(Option, title=N_("Topics")):
         None,
         N_("Retention size per partition"),
         "B",
+        when="cleanup=delete",
         ge=1,
         le=1_000_000_000_000,
         source=LOG + "retention.bytes",
@@ -73,8 +75,12 @@ class Topics(Option, title=N_("Topics")):
     )
     segment_bytes: int = quantity(1_073_741_824, N_("Segment size"), "B", ge=1, le=1_073_741_824, source=LOG + "segment.bytes")
     segment_s: float = quantity(604_800.0, N_("Segment roll time"), "s", ge=0.01, le=31_536_000, source=LOG + "segment.ms")
-    min_dirty_ratio: float = quantity(0.5, N_("Minimum dirty ratio for compaction"), ge=0, le=1, source=LOG + "min.cleanable.dirty.ratio")
-    delete_retention_s: float = quantity(86_400.0, N_("Tombstone retention"), "s", ge=0, le=31_536_000, source=LOG + "delete.retention.ms")
+    min_dirty_ratio: float = quantity(
+        0.5, N_("Minimum dirty ratio for compaction"), ge=0, le=1, source=LOG + "min.cleanable.dirty.ratio", when="cleanup=compact"
+    )
+    delete_retention_s: float = quantity(
+        86_400.0, N_("Tombstone retention"), "s", ge=0, le=31_536_000, source=LOG + "delete.retention.ms", when="cleanup=compact"
+    )
 
     @property
     def segment_ns(self) -> int:
@@ -122,10 +128,22 @@ class Brokers(Option, title=N_("Brokers")):
         about=N_("Empty: preferred leader elections run only when you trigger them with an action."),
     )
     cleanup_s: float = quantity(
-        300.0, N_("Retention check interval"), "s", ge=0.01, le=86_400, source=SERVER + "log.retention.check.interval.ms"
+        300.0,
+        N_("Retention check interval"),
+        "s",
+        ge=0.01,
+        le=86_400,
+        source=SERVER + "log.retention.check.interval.ms",
+        when="/topics.cleanup=delete",
     )
     cleaner_s: float = quantity(
-        15.0, N_("Compaction check interval"), "s", ge=0.01, le=86_400, source="CleanerConfig, log.cleaner.backoff.ms"
+        15.0,
+        N_("Compaction check interval"),
+        "s",
+        ge=0.01,
+        le=86_400,
+        source="CleanerConfig, log.cleaner.backoff.ms",
+        when="/topics.cleanup=compact",
     )
     power_cut: bool = quantity(
         False,
@@ -213,6 +231,7 @@ class Producers(Option, title=N_("Producers")):
     records: int | None = quantity(
         None,
         N_("Records per producer"),
+        when="between",
         ge=0,
         le=1_000_000_000,
         about=N_("The number of records each producer sends automatically. Empty: unlimited."),
@@ -223,8 +242,22 @@ class Producers(Option, title=N_("Producers")):
         source=PRODUCER + "partitioner.class",
         labels={"sticky": N_("sticky: same partition until a batch is full"), "round_robin": N_("round-robin"), "keys": N_("key hash")},
     )
-    keys: int = quantity(100, N_("Keys"), ge=1, le=1_000_000, about=N_("The number of distinct keys, all equally likely."))
-    deletes: float = quantity(0.0, N_("Tombstones"), ge=0, le=1, about=N_("The fraction of records that mark their key as deleted."))
+    keys: int = quantity(
+        100,
+        N_("Keys"),
+        ge=1,
+        le=1_000_000,
+        about=N_("The number of distinct keys, all equally likely."),
+        when="partitioner=keys | /topics.cleanup=compact",
+    )
+    deletes: float = quantity(
+        0.0,
+        N_("Tombstones"),
+        ge=0,
+        le=1,
+        about=N_("The fraction of records that mark their key as deleted."),
+        when="/topics.cleanup=compact",
+    )
     record_bytes: int = quantity(100, N_("Record size"), "B", ge=1, le=1_000_000)
     batch_bytes: int = quantity(16_384, N_("Maximum batch size"), "B", ge=1, le=100_000_000, source=PRODUCER + "batch.size")
     linger_ms: float = quantity(5.0, N_("Batch linger time"), "ms", ge=0, le=600_000, source=PRODUCER + "linger.ms; KIP-1030")
@@ -250,23 +283,30 @@ class Producers(Option, title=N_("Producers")):
         about=N_("How long a producer keeps a transaction open before ending it and starting the next. Empty: transactions are not used."),
     )
     aborts: float = quantity(
-        0.0, N_("Aborted transactions"), ge=0, le=1, about=N_("The fraction of transactions that the producer aborts.")
+        0.0,
+        N_("Aborted transactions"),
+        ge=0,
+        le=1,
+        about=N_("The fraction of transactions that the producer aborts."),
+        when="transaction_ms!=null",
     )
     one_transactional_id: bool = quantity(
         False,
         N_("Shared transactional ID"),
+        when="transaction_ms!=null",
         about=N_(
             "All producers use the same transactional ID, so each new producer fences the previous one, as a second instance of the same "
             "application would."
         ),
     )
     transaction_timeout_s: float = quantity(
-        60.0, N_("Transaction timeout"), "s", ge=0.01, le=86_400, source=PRODUCER + "transaction.timeout.ms"
+        60.0, N_("Transaction timeout"), "s", when="transaction_ms!=null", ge=0.01, le=86_400, source=PRODUCER + "transaction.timeout.ms"
     )
     transaction_scan_s: float = quantity(
         10.0,
         N_("Transaction timeout check interval"),
         "s",
+        when="transaction_ms!=null",
         ge=0.01,
         le=86_400,
         source="TransactionStateManagerConfig, transaction.abort.timed.out.[...].interval.ms",

@@ -56,12 +56,12 @@ class Config(ActorConfig, title=N_("Replicated store")):
     client_timeout_ms: float = quantity(1000.0, N_("Client deadline"), "ms", ge=1, le=86_400_000,
                                         about=N_("After a timeout, the outcome of a write is unknown: it may have taken effect, or may "
                                                  "do so later."))
-    write_until_s: float | None = quantity(None, N_("Stop writes after"), "s", ge=0, le=7_776_000,
+    write_until_s: float | None = quantity(None, N_("Stop writes after"), "s", when="think_ms!=null", ge=0, le=7_776_000,
                                            about=N_("After this time, clients issue only reads, so you can see whether the replicas "
                                                     "converge. Empty: writes never stop."))
     mtbf_s: float | None = quantity(None, N_("Mean time between failures"), "s", ge=0.001, le=7_776_000, about=N_(
         "A replica's mean uptime before a crash (exponentially distributed). Empty: replicas crash only through actions and the nemesis."))
-    mttr_s: float = quantity(1.0, N_("Mean time to repair"), "s", ge=0.001, le=7_776_000, about=N_(
+    mttr_s: float = quantity(1.0, N_("Mean time to repair"), "s", when="mtbf_s", ge=0.001, le=7_776_000, about=N_(
         "A replica's mean downtime after a random crash (exponentially distributed)."))
     network: StoreNetwork = Field(StoreNetwork(), title=N_("Network"), json_schema_extra={"unit": "", "source": CHOSEN},
                                   description=N_("How messages travel between nodes."))

@@ -66,11 +66,11 @@ class Config(ActorConfig, title=N_("Distributed file system")):
                           about=N_("Files that exist when the run begins."))
     size: FileSize = Field(ExponentialSize(), title=N_("File size"), json_schema_extra={"unit": "", "source": CHOSEN},
                            description=N_("Applies to the initial files and to files that clients write."))
-    append_mb: float = quantity(32.0, N_("Append size"), "MB", ge=0.001, le=1_000_000)
+    append_mb: float = quantity(32.0, N_("Append size"), "MB", when="think_ms!=null & mix.append", ge=0.001, le=1_000_000)
     clients: int = quantity(3, N_("Clients"), ge=0, le=500)
     think_ms: float | None = quantity(1000.0, N_("Mean time between operations"), "ms", ge=0.01, le=86_400_000, about=N_(
         "Think time between operations, exponentially distributed. Empty: clients send requests only when an action triggers them."))
-    mix: Mix = Field(Mix(), title=N_("Workload"), json_schema_extra={"unit": "", "source": CHOSEN},
+    mix: Mix = Field(Mix(), title=N_("Workload"), json_schema_extra={"unit": "", "source": CHOSEN, "when": "think_ms!=null"},
                      description=N_("Relative frequency of each operation. The weights need not add up to 1."))
     client_timeout_ms: float = quantity(60_000.0, N_("Client deadline"), "ms", ge=1, le=86_400_000, source=(
         "hdfs-default.xml, dfs.client.socket-timeout: 60 s"), about=N_("How long a client waits for each response."))

@@ -81,7 +81,8 @@ class Chance(Option, title=N_("Random crashes")):
     all_voted_yes: float = quantity(0.0, N_("After all yes votes"), ge=0, le=1, about=N_("Fraction of transactions."))
     decision_logged: float = quantity(0.0, N_("After logging the decision"), ge=0, le=1, about=N_("Fraction of transactions."))
     some_told: float = quantity(0.0, N_("After notifying one participant"), ge=0, le=1, about=N_("Fraction of transactions."))
-    restart_after_ms: float = quantity(2000.0, N_("Restart delay"), "ms", ge=0, le=86_400_000)
+    restart_after_ms: float = quantity(2000.0, N_("Restart delay"), "ms", ge=0, le=86_400_000,
+                                       when="before_prepare | all_voted_yes | decision_logged | some_told")
 
 
 Committing = Annotated[Union[TwoPhase, ThreePhase, PaxosCommit], Field(discriminator="name")]

@@ -11,9 +11,15 @@ export function useAttempt(form) {
   const [refusal, setRefusal] = useState("");
   const refuse = (error) => {
     if (error.field === undefined) throw error; // not the server's answer: our own mistake
-    const path = error.field ? form.refuse(error.field.replace(/^document\./, ""), error.message, isShown) : "";
-    setRefusal(path ? "" : error.message);
-    if (path) requestAnimationFrame(() => focusField(path));
+    const field = error.field?.replace(/^document\./, "");
+    const place = () => {
+      const path = field ? form.refuse(field, error.message, isShown) : "";
+      setRefusal(path ? "" : error.message);
+      if (path) requestAnimationFrame(() => focusField(path));
+    };
+    if (!field || isShown(field)) return place();
+    form.refuse(field, error.message, () => true); // reveals the field if it is only hidden
+    requestAnimationFrame(place);
   };
   const attempt = (label, work) => {
     setRefusal("");

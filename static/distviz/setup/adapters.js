@@ -1,5 +1,5 @@
 // The setup form's interface to a kernel:
-//   sections(schema, config): [{title, keys, about, used}], groups of options. The first has no title. used: open it if the scenario sets
+//   sections(schema, config): [{title, keys, about, used}], groups of options. Those without a title are not folded. used: open it if the scenario sets
 //   one of them
 //   schedule(system, config, nodes): {specs: actions that can be scheduled, targets(spec): ids}
 //   cast(config, nodes): the nodes for the thumbnail, [{id, role}]; null if it is drawn from the options

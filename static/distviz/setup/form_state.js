@@ -1,6 +1,6 @@
 // What a person has typed so far: one document, what is wrong with it and what differs from where they began.
 
-import { signal } from "../lib/html.js";
+import { computed, signal } from "../lib/html.js";
 import { get, set } from "../lib/schema.js";
 
 /** The state behind a set-up form. Components that read it are drawn again when it changes.
@@ -17,7 +17,8 @@ export class FormState {
     this.refused = signal(new Map()); // the server's sentences, by path; one goes when its field is changed
     this.touched = signal(new Set()); // fields left once: only then is a half-typed number called wrong
     this.tried = signal(false);
-    this.check = check;
+    this.found = computed(() => check(this.document.value));
+    this.revealed = new Set(); // options without an effect that are shown because they had an error
     this.recordings = recordings;
     this.others = new Map(); // what was typed into a choice that is not chosen now, by path and choice
   }
@@ -46,7 +47,7 @@ export class FormState {
   }
 
   problems() {
-    return this.check(this.document.value);
+    return this.found.value;
   }
 
   errorAt(path) {

@@ -16,13 +16,13 @@ export function PresetChoice({ form, system, presets }) {
     const preset = presets.find(({ key }) => key === event.target.value);
     if (preset) form.set("config", over(preset));
   };
-  return html`<section class="group wide" aria-label=${t("Presets")}><div class="fields"><div class="field">
-    <div class="field-head"><label for="preset">${t("Strategy and resilience")}</label></div>
+  return html`<section class="group" aria-label=${t("Presets")}><div class="fields"><div class="field">
+    <div class="field-head"><label for="preset">${t("Vendor preset")}</label></div>
     <select class="select" id="preset" aria-describedby="preset-about" onChange=${pick}>
-      <option value="" selected=${!current}>${t("custom (as set below)")}</option>
+      <option value="" selected=${!current}>${t("none")}</option>
       ${presets.map(({ key, title }) => html`<option key=${key} value=${key} selected=${current?.key === key}>${title}</option>`)}
     </select>
-    <p class="field-help" id="preset-about">${current?.about ?? t("A preset applies a product's defaults to many of the options below. The system's model description gives the source of each value.")}</p>
+    <p class="field-help" id="preset-about">${current?.about ?? t("A preset applies a product's defaults to many options, including those above. The system's model description gives the source of each value.")}</p>
     <${Validation} preset=${current} url=${system.url} />
   </div></div></section>`;
 }

@@ -1,4 +1,4 @@
-// All fields of a scenario: duration and seed, SLO, system options and scheduled actions.
+// All fields of a scenario: the main options, duration and seed, SLO, further options and scheduled actions.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -15,13 +15,17 @@ import { PresetChoice } from "./preset_choice.js";
 
 /** `form`: see form_state.js. `scenario`: the CARD (see pages.py) that the form started from. */
 export function ScenarioFields({ form, system, scenario }) {
-  return html`<section class="group" aria-label=${t("Time and randomness")}><div class="fields">
+  const [first, ...rest] = formOf(system).sections(system.schema, form.baseAt("config"));
+  const section = (props) => html`<${Section} key=${props.keys[0]} form=${form} system=${system} ...${props} />`;
+  return html`<${ReadingNote} reading=${scenario.recording} />
+    <${ProxyNote} report=${scenario.proxy} />
+    ${section(first)}
+    <section class="group wide" aria-label=${t("Time and randomness")}><div class="fields">
       ${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
     </div>${system.objective && html`<${ObjectiveFields} form=${form} />`}</section>
-    <${ReadingNote} reading=${scenario.recording} />
-    <${ProxyNote} report=${scenario.proxy} />
+    ${rest.filter(({ title }) => !title).map(section)}
     ${setupPresets(system).length > 0 && html`<${PresetChoice} form=${form} system=${system} presets=${setupPresets(system)} />`}
-    ${formOf(system).sections(system.schema, form.baseAt("config")).map((section) => html`<${Section} key=${section.title} form=${form} system=${system} ...${section} />`)}
+    ${rest.filter(({ title }) => title).map(section)}
     <${ActionsEditor} form=${form} ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)} />`;
 }
 

@@ -4,6 +4,7 @@ import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, span } from "../lib/format.js";
 import { chosen, choiceTitle, complete, families, same, union, unwrap, valueTitle } from "../lib/schema.js";
+import { isOffered } from "./applicable.js";
 import { BugChoice } from "./bug_choice.js";
 import { Field, Help, idOf } from "../controls/fields.js";
 import { icon } from "../lib/icons.js";
@@ -12,16 +13,15 @@ import { systemPart } from "../lib/kernel.js";
 
 const MAX_COLUMNS = 8;
 
-/** All options of an object: runs of simple ones side by side, groups and choices as sections of their own. */
-export function Options({ form, node, path, only }) {
-  const entries = Object.entries(node.properties ?? {}).filter(([key, child]) => !("const" in child) && (!only || only.includes(key)));
+/** The options of an object that have an effect, or those of `only` in its order. Groups and choices are sections of their own; the
+ *  simple options stand side by side, in the place of the first. `always`: also those without an effect. */
+export function Options({ form, node, path, only = Object.keys(node.properties ?? {}), always = false }) {
+  const entries = only.map((key) => [key, node.properties[key]]).filter(([key, raw]) => raw && !("const" in raw) && (always || isOffered(form, raw, path, key)));
   const drawn = entries.flatMap(([, raw]) => raw.draws ?? []); // beside the parts, in the same picture
   const parts = entries.filter(([key]) => !drawn.includes(key)).map(([key, raw]) => ({ path: `${path}.${key}`, ...unwrap(raw, form.root) }));
   const simple = parts.filter((part) => !isGroup(part.node));
-  const groups = parts.filter((part) => isGroup(part.node));
-  return html`
-    ${groups.map((part) => html`<${Group} key=${part.path} form=${form} ...${part} />`)}
-    ${simple.length > 0 && html`<div class="fields">${simple.map((part) => html`<${Simple} key=${part.path} form=${form} ...${part} />`)}</div>`}`;
+  return parts.map((part) => (isGroup(part.node) ? html`<${Group} key=${part.path} form=${form} ...${part} />`
+    : part === simple[0] && html`<div class="fields" key="simple">${simple.map((field) => html`<${Simple} key=${field.path} form=${form} ...${field} />`)}</div>`));
 }
 
 function isGroup(node) {
@@ -102,8 +102,9 @@ function Rows({ form, node, path }) {
   const item = unwrap(node.items, form.root).node;
   const columns = Object.entries(item.properties ?? {}).map(([key, raw]) => ({ key, ...unwrap(raw, form.root) }))
     .filter(({ node: { input } }) => input !== "endpoint" || endpointsOf(form).length > 0 || rows.some((row) => row.endpoint));
-  const simple = columns.filter((column) => !isGroup(column.node)).filter(fitsInRow);
-  const more = columns.filter((column) => !simple.includes(column));
+  const offered = columns.filter(({ key }) => rows.some((_row, index) => isOffered(form, item.properties[key], `${path}.${index}`, key)));
+  const simple = columns.filter((column) => !isGroup(column.node)).filter(fitsInRow).filter((column) => offered.includes(column));
+  const more = offered.filter((column) => !simple.includes(column));
   const rare = more.filter((column) => !isGroup(column.node));
   const titles = [...more.filter((column) => isGroup(column.node)), ...rare.slice(0, 2)].map((column) => column.node.title).join(t(", "))
     + (rare.length > 2 ? "…" : "");
@@ -114,7 +115,7 @@ function Rows({ form, node, path }) {
     form.set(path, [...rows, { ...complete(node.items, form.root, {}), ...alike }]);
   };
   const remove = (index) => form.set(path, rows.filter((row, other) => other !== index));
-  const style = { "--columns": simple.map(({ node: { input } }) => `minmax(0, ${input === "endpoint" ? 2.5 : 1}fr)`).join(" ") };
+  const style = { "--columns": simple.map(({ node: { input, labels } }) => `minmax(0, ${input === "endpoint" ? 2.5 : labels ? 1.8 : 1}fr)`).join(" ") };
   return html`<div role="group" class="group" data-path=${path} aria-labelledby="${id}-title">
     <${Heading} form=${form} node=${node} path=${path} changed=${changedAt(form, path)}>
       <button type="button" class="button small push" id=${id} aria-label=${says.addLabel} onClick=${add} disabled=${rows.length >= (node.maxItems ?? Infinity)}>${icon("plus")}${says.add}</button>

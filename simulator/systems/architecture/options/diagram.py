@@ -24,6 +24,8 @@ from simulator.systems.architecture.options.steps import MAX_STEPS, Steps
 GRPC = "gRPC, proposal A6"
 NAME = "^[a-z][a-z0-9_]{0,30}$"  # released; names.py has today's rule
 MAX_COMPONENTS, MAX_USERS = 100, 2_000_000
+RETRIED = "tries>1 | /parts.*.kind=queue"
+"""When a link may retry: a queue redelivers with the backoff of its link."""
 
 
 class Ask(Option, title=N_("Request")):
@@ -131,6 +133,7 @@ class ServicePart(Option, title=N_("Service")):
     backlog: int | None = quantity(
         None,
         N_("Backlog"),
+        when="threads | memory_mb",
         ge=0,
         le=1_000_000,
         about=N_("Maximum number of calls that can wait for a free thread; further calls are rejected. Empty: unlimited."),
@@ -147,9 +150,11 @@ class ServicePart(Option, title=N_("Service")):
             "unlimited."
         ),
     )
-    call_mb: float | None = quantity(None, N_("Memory per call"), "MB", ge=0.001, le=1_000_000, only_set=True, about=N_("Empty: 1 MB."))
+    call_mb: float | None = quantity(
+        None, N_("Memory per call"), "MB", ge=0.001, le=1_000_000, only_set=True, about=N_("Empty: 1 MB."), when="memory_mb"
+    )
     speed: float = quantity(1.0, N_("Speed"), ge=0.001, le=1000)
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     remembers: bool = quantity(
         True, N_("Idempotency keys"), about=N_("Deduplicates requests, so a retried request applies its side effect only once.")
     )
@@ -157,6 +162,7 @@ class ServicePart(Option, title=N_("Service")):
         None,
         N_("Idempotency key TTL"),
         "s",
+        when="remembers",
         ge=0.001,
         le=86_400 * 90,
         only_set=True,
@@ -194,7 +200,7 @@ class BalancerPart(Option, title=N_("Load balancer")):
     instances: int = instances_option()
     cores: int = cores_option(4)
     work: Service = quantity(DeterministicService(mean_ms=0.05), N_("CPU time per call"))
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
 
@@ -221,11 +227,14 @@ class CachePart(Option, title=N_("Cache")):
     capacity: int | None = quantity(
         None,
         N_("Capacity"),
+        when="hit_share=null",
         ge=1,
         le=100_000,
         about=N_("Maximum number of entries, with least recently used (LRU) eviction. Empty: unlimited."),
     )
-    ttl_s: float | None = quantity(60.0, N_("Time to live"), "s", ge=0.001, le=86_400, about=N_("Empty: entries never expire."))
+    ttl_s: float | None = quantity(
+        60.0, N_("Time to live"), "s", ge=0.001, le=86_400, about=N_("Empty: entries never expire."), when="hit_share=null"
+    )
     shared: bool = quantity(
         False,
         N_("Request coalescing (single-flight)"),
@@ -235,7 +244,7 @@ class CachePart(Option, title=N_("Cache")):
     passed_over: bool = quantity(
         True, N_("Bypass on failure"), about=N_("While the cache is down, services and functions call its backend directly.")
     )
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
 
@@ -262,13 +271,15 @@ class StorePart(Option, title=N_("Database")):
             "Every write waits for a flush. Writes that arrive during a flush share the next one (group commit). Empty: no disk latency."
         ),
     )
-    lag: Service = quantity(Exponential(mean_ms=20.0), N_("Replication lag"))
-    reads: Literal["leader", "any"] = quantity("leader", N_("Read from"), labels={"leader": N_("Primary only"), "any": N_("Any instance")})
+    lag: Service = quantity(Exponential(mean_ms=20.0), N_("Replication lag"), when="instances>1")
+    reads: Literal["leader", "any"] = quantity(
+        "leader", N_("Read from"), labels={"leader": N_("Primary only"), "any": N_("Any instance")}, when="instances>1"
+    )
     connections: int | None = quantity(
         None, N_("Connections"), ge=1, le=100_000, about=N_("Connection limit per instance; further calls are rejected. Empty: unlimited.")
     )
     failover_s: float = quantity(10.0, N_("Failover time"), "s", ge=0, le=86_400)
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
 
@@ -298,6 +309,7 @@ class Link(Option, title=N_("Link")):
         100.0,
         N_("Backoff"),
         "ms",
+        when=RETRIED,
         ge=0,
         le=3_600_000,
         source=f"{GRPC}, initialBackoff",
@@ -306,21 +318,23 @@ class Link(Option, title=N_("Link")):
     grpc_jitter: bool = quantity(
         False,
         N_("gRPC-style jitter"),
+        when=RETRIED,
         only_set=True,
         source=GRPC,
         about=N_("Each delay is 0.8 to 1.2 times the backoff. Off: full jitter, between 0 and the backoff."),
     )
-    backoff_most_ms: float = quantity(1000.0, N_("Max backoff"), "ms", ge=0, le=3_600_000, source=GRPC)
+    backoff_most_ms: float = quantity(1000.0, N_("Max backoff"), "ms", when=RETRIED, ge=0, le=3_600_000, source=GRPC)
     multiplier: float = quantity(
-        2.0, N_("Multiplier"), ge=1, le=100, source=GRPC, about=N_("Factor by which the backoff grows with each retry.")
+        2.0, N_("Multiplier"), when=RETRIED, ge=1, le=100, source=GRPC, about=N_("Factor by which the backoff grows with each retry.")
     )
     budget: int = quantity(
         0,
         N_("Retry budget (tokens)"),
+        when=RETRIED,
         ge=0,
         le=1000,
         source=f"{GRPC}, maxTokens",
         about=N_("Each failure costs one token. Retries are allowed only while more than half of the tokens remain. 0: no retry budget."),
     )
-    ratio: float = quantity(0.1, N_("Tokens per success"), ge=0, le=1000, source=f"{GRPC}, tokenRatio")
+    ratio: float = quantity(0.1, N_("Tokens per success"), when="budget", ge=0, le=1000, source=f"{GRPC}, tokenRatio")
     circuit_breaker: CircuitBreaker | None = quantity(None, N_("Circuit breaker"), only_set=True, about=N_("Empty: none."))

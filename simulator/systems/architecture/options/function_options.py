@@ -165,6 +165,7 @@ class FunctionPart(Option, title=N_("Function")):
     price_ready_gb_s: float = quantity(
         0.0000041667,
         N_("Provisioned concurrency price per GB-second"),
+        when="provisioned",
         ge=0,
         le=1000,
         source=f"{LAMBDA}, pricing, US East",
@@ -173,6 +174,7 @@ class FunctionPart(Option, title=N_("Function")):
     price_ready_busy_gb_s: float = quantity(
         0.0000097222,
         N_("Duration price per GB-second (provisioned)"),
+        when="provisioned",
         ge=0,
         le=1000,
         source=f"{LAMBDA}, pricing, US East",

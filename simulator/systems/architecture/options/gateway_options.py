@@ -48,6 +48,7 @@ class GatewayPart(Option, title=N_("Gateway")):
     burst: int = quantity(
         0,
         N_("Burst"),
+        when="rate_per_s | account_rate_per_s",
         ge=0,
         le=1_000_000,
         source="NGINX, limit_req",
@@ -56,6 +57,7 @@ class GatewayPart(Option, title=N_("Gateway")):
     delay: int | None = quantity(
         0,
         N_("Burst without delay"),
+        when="rate_per_s | account_rate_per_s",
         ge=0,
         le=1_000_000,
         source="NGINX, limit_req",
@@ -67,6 +69,7 @@ class GatewayPart(Option, title=N_("Gateway")):
     by_address: bool = quantity(
         True,
         N_("Limit each IP address separately"),
+        when="rate_per_s",
         about=N_("Off: all clients share one limit, as if they were behind a proxy that hides their IP addresses."),
     )
     account_rate_per_s: float | None = quantity(
@@ -90,6 +93,7 @@ class GatewayPart(Option, title=N_("Gateway")):
     counts_cancelled: bool = quantity(
         False,
         N_("Count cancelled streams"),
+        when="streams",
         only_set=True,
         about=N_(
             "A cancelled stream counts towards the per-connection stream limit until the server finishes processing it. This mitigates "
@@ -128,7 +132,7 @@ class GatewayPart(Option, title=N_("Gateway")):
         only_set=True,
         about=N_("CPU time spent authenticating each request. Requests without credentials are rejected. Empty: no authentication."),
     )
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
 

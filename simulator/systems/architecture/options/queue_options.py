@@ -24,8 +24,10 @@ class QueuePart(Option, title=N_("Queue")):
     routes: list[Route] = routes_option()
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
     work: Time = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per message"))
-    at_once: int = quantity(10, N_("Concurrent deliveries"), ge=1, le=100_000)
-    tries: int = quantity(5, N_("Max attempts"), ge=1, le=1_000_000, about=N_("After this many attempts, a message is dead-lettered."))
+    at_once: int = quantity(10, N_("Concurrent deliveries"), when="!events", ge=1, le=100_000)
+    tries: int = quantity(
+        5, N_("Max attempts"), ge=1, le=1_000_000, about=N_("After this many attempts, a message is dead-lettered."), when="!events"
+    )
     events: bool = quantity(
         False,
         N_("AWS Lambda async invocation"),
@@ -41,6 +43,7 @@ class QueuePart(Option, title=N_("Queue")):
     error_tries: int | None = quantity(
         None,
         N_("Max attempts on error"),
+        when="events",
         ge=1,
         le=100,
         only_set=True,
@@ -51,6 +54,7 @@ class QueuePart(Option, title=N_("Queue")):
         None,
         N_("Retry delay on error"),
         "s",
+        when="events",
         ge=0.001,
         le=86_400,
         only_set=True,
@@ -61,6 +65,7 @@ class QueuePart(Option, title=N_("Queue")):
         None,
         N_("Maximum event age"),
         "s",
+        when="events",
         ge=0.001,
         le=7_776_000,
         only_set=True,
@@ -75,6 +80,6 @@ class QueuePart(Option, title=N_("Queue")):
         only_set=True,
         about=N_("Fraction of messages that are delivered again after being processed. Empty: none."),
     )
-    zone: int = quantity(1, N_("Zone"), ge=1, le=16)
+    zone: int = quantity(1, N_("Zone"), when="/zones.count>1", ge=1, le=16)
     price: float = price_option()
     guessed: list[str] = guessed_option()

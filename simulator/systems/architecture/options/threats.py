@@ -26,7 +26,7 @@ class Forgery(Option, title=N_("Spoofed responses")):
     authenticated: bool = quantity(
         False, N_("Authenticate responses"), about=N_("The caller rejects a spoofed response and gets the genuine response instead.")
     )
-    check_ms: float = quantity(0.05, N_("Verification time"), "ms", ge=0, le=60_000, about=N_("Per call."))
+    check_ms: float = quantity(0.05, N_("Verification time"), "ms", when="authenticated", ge=0, le=60_000, about=N_("Per call."))
 
 
 class Alteration(Option, title=N_("Message tampering")):
@@ -39,7 +39,13 @@ class Alteration(Option, title=N_("Message tampering")):
         False, N_("Sign messages (HMAC)"), about=N_("A tampered message fails verification. The receiver rejects it, and it is resent.")
     )
     check_ms: float = quantity(
-        0.05, N_("CPU time per verification"), "ms", ge=0, le=60_000, about=N_("CPU time that the receiver spends verifying each call.")
+        0.05,
+        N_("CPU time per verification"),
+        "ms",
+        ge=0,
+        le=60_000,
+        about=N_("CPU time that the receiver spends verifying each call."),
+        when="coded",
     )
 
 
@@ -49,7 +55,7 @@ class Replay(Option, title=N_("Replay attack")):
     source: str = _component(N_("From"))
     target: str = _component(N_("To"))
     share: float = _share()
-    after_s: float = quantity(1.0, N_("Replay delay"), "s", ge=0, le=86_400)
+    after_s: float = quantity(1.0, N_("Replay delay"), "s", when="share", ge=0, le=86_400)
 
 
 class Liars(Option, title=N_("Byzantine replicas")):
@@ -57,17 +63,28 @@ class Liars(Option, title=N_("Byzantine replicas")):
 
     store: str = quantity("", N_("Database"), max_length=40)
     count: int = quantity(
-        0, N_("Count"), ge=0, le=1000, about=N_("Number of Byzantine replicas, chosen from the highest-numbered instances. 0: none.")
+        0,
+        N_("Count"),
+        ge=0,
+        le=1000,
+        about=N_("Number of Byzantine replicas, chosen from the highest-numbered instances. 0: none."),
+        when="store",
     )
     asked: int = quantity(
         1,
         N_("Replicas queried per read"),
+        when="store",
         ge=1,
         le=16,
         about=N_("Replicas are queried in parallel. Querying 2f + 1 is enough to tolerate f Byzantine replicas."),
     )
     equal: int = quantity(
-        1, N_("Matching replies required"), ge=1, le=16, about=N_("Tolerating f Byzantine replicas requires f + 1 matching replies.")
+        1,
+        N_("Matching replies required"),
+        ge=1,
+        le=16,
+        about=N_("Tolerating f Byzantine replicas requires f + 1 matching replies."),
+        when="store",
     )
 
 
@@ -75,15 +92,22 @@ class Theft(Option, title=N_("Stolen tokens")):
     __doc__ = N_("An attacker steals users' access tokens and impersonates them until the tokens expire.")
 
     thieves: str = quantity("", N_("Attacking clients"), max_length=40, about=N_("Empty: no attack."))
-    at_s: float = quantity(10.0, N_("Stolen at"), "s", ge=0, le=86_400 * 90)
+    at_s: float = quantity(10.0, N_("Stolen at"), "s", when="thieves", ge=0, le=86_400 * 90)
     life_s: float = quantity(
-        3600.0, N_("Token lifetime"), "s", ge=0.001, le=86_400 * 90, about=N_("When a token expires, its owner gets a new token.")
+        3600.0,
+        N_("Token lifetime"),
+        "s",
+        ge=0.001,
+        le=86_400 * 90,
+        about=N_("When a token expires, its owner gets a new token."),
+        when="thieves",
     )
-    refresh_ms: float = quantity(5.0, N_("Cost of a token refresh"), "ms", ge=0, le=60_000)
+    refresh_ms: float = quantity(5.0, N_("Cost of a token refresh"), "ms", when="thieves", ge=0, le=60_000)
     revoked_s: float | None = quantity(
         None,
         N_("Revoked after"),
         "s",
+        when="thieves",
         ge=0,
         le=86_400 * 90,
         about=N_(
@@ -91,7 +115,7 @@ class Theft(Option, title=N_("Stolen tokens")):
             "Empty: no revocation list."
         ),
     )
-    look_ms: float = quantity(0.1, N_("Cost of a revocation check"), "ms", ge=0, le=60_000)
+    look_ms: float = quantity(0.1, N_("Cost of a revocation check"), "ms", when="thieves & revoked_s!=null", ge=0, le=60_000)
 
 
 class Threats(Option, title=N_("Threats")):

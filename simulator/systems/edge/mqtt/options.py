@@ -24,6 +24,7 @@ class Mqtt(Option, title=N_("MQTT")):
         float(DAY_S),
         N_("Session expiry interval"),
         "s",
+        when="version=v5",
         ge=0.001,
         le=90 * DAY_S,
         about=N_("Counted from when the connection closes. In version 3.1.1 sessions never expire."),
@@ -49,6 +50,7 @@ class Mqtt(Option, title=N_("MQTT")):
         0.0,
         N_("Will delay interval"),
         "s",
+        when="version=v5 & wills",
         ge=0,
         le=DAY_S,
         source="MQTT 5.0, Will Delay Interval: 0",
@@ -57,6 +59,7 @@ class Mqtt(Option, title=N_("MQTT")):
     takeover_cancels_will: bool = quantity(
         False,
         N_("Session takeover cancels the will message"),
+        when="wills & kept_sessions",
         only_set=True,
         about=N_(
             "A session takeover occurs when a client reconnects to a persistent session whose old connection is still open. On: the will "
@@ -67,6 +70,7 @@ class Mqtt(Option, title=N_("MQTT")):
         None,
         N_("Retransmission timeout"),
         "s",
+        when="version=v3_1_1",
         ge=0.001,
         le=DAY_S,
         about=N_(

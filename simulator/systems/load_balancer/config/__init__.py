@@ -22,6 +22,9 @@ SERVERS_AT_MOST = 1000
 WEIGHTS = ("Envoy 1.31, config.endpoint.v3.LbEndpoint, load_balancing_weight; HAProxy 3.0, Configuration Manual, 5.2, weight; "
            "NGINX 1.27, ngx_http_upstream_module, server, weight")
 SLOTS_AT_MOST = 100_000
+WEIGHTED = ("/zones.routing=aware | /strategy.name!=random,round_robin,sticky_cookie,peak_ewma,least_connections,least_response_time,"
+            "prequal,first,join_idle_queue")
+"""When weights have an effect. It names the strategies that ignore them, because a custom strategy may use them."""
 
 
 class ServerGroup(Option, title=N_("Servers")):
@@ -33,7 +36,7 @@ class ServerGroup(Option, title=N_("Servers")):
     slots: int = quantity(1, N_("Slots"), ge=1, le=1000,
                           about=N_("How many requests a server processes concurrently, each at full speed."))
     weight: float | None = quantity(
-        None, N_("Weight"), ge=0.001, le=1_000_000, source=WEIGHTS, only_set=True,
+        None, N_("Weight"), when=WEIGHTED, ge=0.001, le=1_000_000, source=WEIGHTS, only_set=True,
         about=N_("The weight of each server in this group, for weighted strategies. Empty: its capacity (speed times slots)."))
     queue_limit: int | None = quantity(None, N_("Queue limit"), ge=0, le=1_000_000_000,
                                        about=N_("Maximum queue length per server; further requests are rejected. Empty: no limit."))
@@ -45,15 +48,15 @@ class ServerGroup(Option, title=N_("Servers")):
                             about=N_("Gets requests only while no primary server is available."))
     disabled: bool = quantity(False, N_("Disabled"), omit_default=True, source=f"{NGINX_SERVER}, down; {HAPROXY}, 5.2, disabled",
                               about=N_("Never gets a request."))
-    unchecked: bool = quantity(False, N_("No health checks"), omit_default=True, source=f"{HAPROXY}, 5.2, check",
+    unchecked: bool = quantity(False, N_("No health checks"), when="/health.on", omit_default=True, source=f"{HAPROXY}, 5.2, check",
                                about=N_("Active health checks leave these servers out, so their failures go unnoticed."))
     max_fails: int | None = quantity(
         None, N_("Maximum failures (max_fails)"), ge=0, le=1_000_000, omit_default=True, source=f"{NGINX_SERVER}, max_fails",
-        about=N_("Empty: as set under “Passive health checks”."))
+        about=N_("Empty: as set under “Passive health checks”."), when="/passive.on")
     fail_timeout_ms: float | None = quantity(
         None, N_("Failure timeout (fail_timeout)"), "ms", ge=0, le=MAX_TIME_MS, omit_default=True, source=f"{NGINX_SERVER}, fail_timeout",
-        about=N_("Empty: as set under “Passive health checks”."))
-    zone: int = quantity(1, N_("Zone"), ge=1, le=16, about=N_("The zone of these servers, numbered from 1."))
+        about=N_("Empty: as set under “Passive health checks”."), when="/passive.on")
+    zone: int = quantity(1, N_("Zone"), when="/zones.count>1", ge=1, le=16, about=N_("The zone of these servers, numbered from 1."))
     discipline: Literal["fifo", "sharing", "priority"] = quantity(
         "fifo", N_("Queue discipline"), labels=DISCIPLINES,
         about=N_("Processor sharing: all requests are processed concurrently and share the slots equally. By priority: the queued "
@@ -70,48 +73,51 @@ class Retries(Option, title=N_("Retries")):
     retries: int = quantity(0, N_("Retries"), ge=0, le=10, source=ENVOY_ROUTER,
                             about=N_("Maximum number of retries per request. 0: no retries."))
     retrier: Literal["balancer", "client"] = quantity(
-        "balancer", N_("Retried by"), labels={"balancer": N_("Balancer"), "client": N_("Client")})
+        "balancer", N_("Retried by"), labels={"balancer": N_("Balancer"), "client": N_("Client")},
+        when="retries | try_timeout_ms | /hedging.after_ms!=null")
     retry_on: list[Literal["timeout", "crashed", "refused", "rejected", "no_server", "overflow", "limited", "dropped",
                            "lost"]] = quantity(
-        ["timeout", "crashed", "refused", "rejected"], N_("Retry on"), max_length=9,
+        ["timeout", "crashed", "refused", "rejected"], N_("Retry on"), when="retries | /passive.on", max_length=9,
         about=N_("Which failures are retried."))
     target: Literal["any", "untried", "same", "redispatch"] = quantity(
         "any", N_("Retry target"), omit_default=True, source=f"{NGINX_PROXY}, proxy_next_upstream; {HAPROXY}, 4.2, option redispatch",
         labels={"any": N_("Any server"), "untried": N_("An untried server (NGINX)"), "same": N_("The same server (HAProxy)"),
                 "redispatch": N_("Redispatch (HAProxy)")},
         about=N_("Where the balancer sends a retry. Redispatch moves it to another server at once. With a hash-based strategy or a single "
-                 "healthy server, only some retries move; see “Redispatch interval”."))
+                 "healthy server, only some retries move; see “Redispatch interval”."),
+        when="retries & retrier=balancer | /hedging.after_ms!=null & retrier=balancer")
     redispatch_every: int = quantity(
         -1, N_("Redispatch interval"), ge=-10, le=10, omit_default=True, source=f"{HAPROXY}, 4.2, option redispatch",
-        about=N_("With a hash-based strategy, every n-th retry chooses a server again. -1: only the last retry. 0: none."))
+        about=N_("With a hash-based strategy, every n-th retry chooses a server again. -1: only the last retry. 0: none."),
+        when="retries & retrier=balancer & target=redispatch")
     wait_ms: float | None = quantity(
-        None, N_("Turn-around time"), "ms", ge=0, le=3_600_000, omit_default=True, source=f"{HAPROXY}, 4.2, retries",
+        None, N_("Turn-around time"), "ms", when="retries", ge=0, le=3_600_000, omit_default=True, source=f"{HAPROXY}, 4.2, retries",
         about=N_("A fixed wait after a refused connection, in addition to the backoff, unless the retry is redispatched at once. Empty: "
                  "no wait."))
     within_ms: float | None = quantity(
         None, N_("Retry deadline"), "ms", ge=0.001, le=MAX_TIME_MS, omit_default=True, source=f"{NGINX_PROXY}, proxy_next_upstream_timeout",
-        about=N_("A request that is older than this is not retried. Empty: no deadline."))
+        about=N_("A request that is older than this is not retried. Empty: no deadline."), when="retries")
     try_timeout_ms: float | None = quantity(
         None, N_("Per-attempt timeout"), "ms", ge=0.001, le=86_400_000, source=ENVOY_ROUTER,
         about=N_("An attempt that takes longer counts as failed; the server is not notified. Empty: no timeout."))
-    backoff_ms: float = quantity(25.0, N_("Backoff"), "ms", ge=0, le=3_600_000, source=ENVOY_ROUTER,
+    backoff_ms: float = quantity(25.0, N_("Backoff"), "ms", when="retries", ge=0, le=3_600_000, source=ENVOY_ROUTER,
                                  about=N_("Exponential backoff with jitter: retry n waits a random time of up to (2^n - 1) times this "
                                           "value."))
-    backoff_most_ms: float = quantity(250.0, N_("Max backoff"), "ms", ge=0, le=3_600_000, source=ENVOY_ROUTER)
+    backoff_most_ms: float = quantity(250.0, N_("Max backoff"), "ms", when="retries", ge=0, le=3_600_000, source=ENVOY_ROUTER)
     budget: float | None = quantity(
-        None, N_("Retry budget"), ge=0, le=1, source=f"{ENVOY_BREAKERS}.RetryBudget, budget_percent",
+        None, N_("Retry budget"), when="retries", ge=0, le=1, source=f"{ENVOY_BREAKERS}.RetryBudget, budget_percent",
         about=N_("Maximum number of concurrent retries, as a fraction of the requests in the system. Envoy's retry budget defaults to "
                  "0.2. Empty: no retry budget."))
-    concurrent_at_least: int = quantity(3, N_("Minimum retry concurrency"), ge=0, le=1_000_000,
+    concurrent_at_least: int = quantity(3, N_("Minimum retry concurrency"), when="retries & budget!=null", ge=0, le=1_000_000,
                                         source=f"{ENVOY_BREAKERS}.RetryBudget, min_retry_concurrency",
                                         about=N_("This many concurrent retries are always allowed, regardless of the retry budget."))
     bucket: float | None = quantity(
-        None, N_("Tokens per request"), ge=0, le=10, source=FINAGLE_BUDGET,
+        None, N_("Tokens per request"), when="retries", ge=0, le=10, source=FINAGLE_BUDGET,
         about=N_("Each request adds this many tokens to a token bucket (0.2 in Finagle). Each retry uses one token and is skipped if "
                  "none is available. Empty: no token bucket."))
     bucket_rate_per_s: float = quantity(10.0, N_("Tokens per second"), "1/s", ge=0, le=1_000_000, source=FINAGLE_BUDGET,
-                                        about=N_("Tokens added per second, regardless of load."))
-    bucket_most: float = quantity(100.0, N_("Bucket size"), ge=1, le=1_000_000_000, source=FINAGLE_BUDGET,
+                                        about=N_("Tokens added per second, regardless of load."), when="retries & bucket!=null")
+    bucket_most: float = quantity(100.0, N_("Bucket size"), when="retries & bucket!=null", ge=1, le=1_000_000_000, source=FINAGLE_BUDGET,
                                   about=N_("Capacity of the token bucket, which starts full. The default equals the tokens added in 10 s."))
 
 
@@ -122,12 +128,12 @@ class Hedging(Option, title=N_("Hedging")):
         None, N_("Hedging delay"), "ms", ge=0, le=3_600_000, source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
         about=N_("How long to wait for a response before sending each hedged request. Empty: no hedging."))
     cancel: Literal["never", "on_answer", "on_start"] = quantity(
-        "never", N_("Cancel other attempts"),
+        "never", N_("Cancel other attempts"), when="after_ms!=null | /retries.try_timeout_ms | /retries.retries | /timeout_ms",
         labels={"never": N_("Never"), "on_answer": N_("On the first response"), "on_start": N_("When one starts (tied requests)")},
         source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
         about=N_("When to cancel the remaining attempts of a hedged request. Attempts that a server is already processing are not "
                  "cancelled. Applies only when the balancer sends the attempts."))
-    hedges: int = quantity(1, N_("Hedges"), ge=1, le=10, about=N_("Maximum number of additional attempts."))
+    hedges: int = quantity(1, N_("Hedges"), when="after_ms!=null", ge=1, le=10, about=N_("Maximum number of additional attempts."))
 
 
 @has_strategy
@@ -140,15 +146,15 @@ class Config(Option, title=N_("Load balancer")):
                                           about=N_("Groups of identical servers, up to 1,000 servers in total."))
     strategy: Balancing = quantity(strategies()["power_of_two"].config(), N_("Strategy"),
                                    about=N_("How the balancer chooses a server."))
-    equal_weights: bool = quantity(False, N_("Default weight of 1"), omit_default=True, source=WEIGHTS, about=N_(
+    equal_weights: bool = quantity(False, N_("Default weight of 1"), when=WEIGHTED, omit_default=True, source=WEIGHTS, about=N_(
         "On: a server without a weight has weight 1, as in real proxies, which do not know its capacity. Off: its weight is its capacity."))
     first_backup_only: bool = quantity(
         False, N_("Use only the first backup server"), omit_default=True, source=f"{HAPROXY}, 4.2, option allbackups",
-        about=N_("On: the first healthy backup server gets all requests. Off: the backup servers share them."))
+        about=N_("On: the first healthy backup server gets all requests. Off: the backup servers share them."), when="servers.*.backup")
     balancers: Balancers = quantity(Balancers(), N_("Balancers"))
     zones: Zones = quantity(Zones(), N_("Zones"))
     sources: Sources = quantity(Sources(), N_("Sources"))
-    recorded_sources: bool = quantity(False, N_("Sources from the recording"), omit_default=True, about=N_(
+    recorded_sources: bool = quantity(False, N_("Sources from the recording"), when="arrivals.law=recorded", omit_default=True, about=N_(
         "Hash-based strategies hash the key that was chosen when the log was imported, or else each request's URL. Has no effect if the "
         "recording has neither."))
     queue: ProxyQueue = quantity(ProxyQueue(), N_("Proxy queue"), omit_default=True)
@@ -192,9 +198,9 @@ class Config(Option, title=N_("Load balancer")):
         about=N_("At the end of the run, no new requests are sent and in-flight requests get up to this long to finish. These requests "
                  "are included in the outcome counts and latencies, but the extra time is excluded from rates, utilisation and "
                  "stability. This option has no effect with closed-loop clients or while an attack is in progress. Empty: in-flight "
-                 "requests remain unfinished."))
+                 "requests remain unfinished."), when="arrivals.law!=closed")
     detection_ms: float = quantity(
-        500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, source=CHOSEN,
+        500.0, N_("Detection time"), "ms", when="!health.on", ge=0, le=3_600_000, source=CHOSEN,
         about=N_("How long the balancer takes to remove a crashed server from rotation, and to add it back after a restart."))
 
     def active_counts(self) -> dict[int, int]:

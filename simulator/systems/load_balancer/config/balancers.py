@@ -37,12 +37,12 @@ class Layer7(Option, title=N_("Software, layer 7")):
     pending: int | None = quantity(
         None, N_("Maximum pending requests"), ge=0, le=1_000_000_000, source="Envoy 1.31, Circuit breaking, max_pending_requests",
         about=N_("Maximum number of requests that can wait for a connection at each balancer; further requests are rejected (overflow). "
-                 "Envoy's default is 1024. Empty: no limit."))
+                 "Envoy's default is 1024. Empty: no limit."), when="connections")
     transfer_ms: float = quantity(0.0, N_("Response transfer time"), "ms", ge=0, le=3_600_000,
                                   about=N_("Time to send an uncompressed response over the client's link."))
     compression_ms: float | None = quantity(None, N_("Compression CPU time"), "ms", ge=0, le=60_000,
                                             about=N_("CPU time to compress each successful response. Empty: no compression."))
-    compressed_to: float = quantity(0.3, N_("Compression ratio"), gt=0, le=1, about=N_(
+    compressed_to: float = quantity(0.3, N_("Compression ratio"), when="compression_ms!=null", gt=0, le=1, about=N_(
         "Size of a compressed response as a fraction of its original size."))
 
 
@@ -60,7 +60,7 @@ class Hardware(Option, title=N_("Hardware")):
 
     name: Literal["hardware"] = "hardware"
     forward_ms: float = quantity(0.02, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("Applies in each direction."))
-    packets_per_request: int = quantity(10, N_("Packets per request"), ge=1, le=100_000)
+    packets_per_request: int = quantity(10, N_("Packets per request"), when="packets_per_s", ge=1, le=100_000)
     packets_per_s: float | None = quantity(None, N_("Packets per second"), "1/s", ge=1, le=1e10,
                                            about=N_("The limit is enforced by a token bucket that allows bursts of 0.1 s worth of "
                                                     "traffic. Empty: no limit."))
@@ -75,10 +75,10 @@ class Hardware(Option, title=N_("Hardware")):
     keep_alive_s: float = quantity(350.0, N_("Idle timeout"), "s", ge=0, le=86_400, source=NLB,
                                    about=N_("A client's connection expires this long after its last request."))
     standby: bool = quantity(False, N_("Standby"), about=N_("A second appliance that takes over when the active one crashes."))
-    failover_s: float = quantity(3.609, N_("Failover time"), "s", ge=0, le=3600,
+    failover_s: float = quantity(3.609, N_("Failover time"), "s", when="standby", ge=0, le=3600,
                                  source="RFC 5798, 6.1, Master_Down_Interval: 3 x 1 s, and the skew at priority 100, 156 / 256 s",
                                  about=N_("Time from the crash until the standby takes over. Requests that arrive in between are lost."))
-    mirrored: bool = quantity(False, N_("Connection mirroring"),
+    mirrored: bool = quantity(False, N_("Connection mirroring"), when="standby",
                               about=N_("Replicates the connection table to the standby. Without mirroring, connections are lost on "
                                        "failover."))
 
@@ -111,14 +111,15 @@ class Cache(Option, title=N_("Response cache")):
     __doc__ = N_("Each balancer caches successful responses and serves cache hits directly.")
 
     on: bool = quantity(False, N_("Cache responses"))
-    keys: Keys = quantity(ZipfKeys(), N_("Keys"), about=N_("The distribution of requested keys."))
-    capacity: int | None = quantity(1000, N_("Capacity"), ge=1, le=KEYS_AT_MOST, about=N_(
+    keys: Keys = quantity(ZipfKeys(), N_("Keys"), when="on", about=N_("The distribution of requested keys."))
+    capacity: int | None = quantity(1000, N_("Capacity"), when="on", ge=1, le=KEYS_AT_MOST, about=N_(
         "Maximum number of cached responses per balancer. Empty: no limit."))
     evict: Literal["lru", "fifo"] = quantity(
-        "lru", N_("Eviction policy"), labels={"lru": N_("least recently used (LRU)"), "fifo": N_("oldest first (FIFO)")}, source=NGINX_CACHE)
-    ttl_s: float | None = quantity(None, N_("Time to live"), "s", ge=0.000_001, le=86_400, source=NGINX_CACHE,
+        "lru", N_("Eviction policy"), labels={"lru": N_("least recently used (LRU)"), "fifo": N_("oldest first (FIFO)")}, source=NGINX_CACHE,
+        when="on & capacity")
+    ttl_s: float | None = quantity(None, N_("Time to live"), "s", when="on", ge=0.000_001, le=86_400, source=NGINX_CACHE,
                                    about=N_("A cached response expires after this time. Empty: it is kept until evicted."))
-    refresh: bool = quantity(False, N_("Refresh TTL on hit"), about=N_("Each cache hit resets the time to live."))
+    refresh: bool = quantity(False, N_("Refresh TTL on hit"), when="on & ttl_s", about=N_("Each cache hit resets the time to live."))
 
 
 Kind = Annotated[Union[Ideal, Layer7, Layer4, Hardware], Field(discriminator="name")]
@@ -135,9 +136,9 @@ class Balancers(Option, title=N_("Balancers")):
         about=N_("How requests are assigned to balancers: round robin, at random, or by source (each client always uses the same "
                  "balancer, even when that balancer is down). With DNS, a client caches a balancer's address until the TTL expires. "
                  "With anycast, a client reaches the nearest balancer whose route is advertised."))
-    ttl_s: float = quantity(60.0, N_("DNS TTL"), "s", ge=0, le=86_400,
+    ttl_s: float = quantity(60.0, N_("DNS TTL"), "s", when="placement=dns", ge=0, le=86_400,
                             source="Amazon Route 53, FAQs, DNS failover: fixed for alias records of Elastic Load Balancing")
-    notice_s: float = quantity(90.0, N_("Balancer failure detection time"), "s", ge=0, le=86_400,
+    notice_s: float = quantity(90.0, N_("Balancer failure detection time"), "s", when="placement=dns,anycast", ge=0, le=86_400,
                                source="Amazon Route 53, HealthCheckConfig: RequestInterval x FailureThreshold; RFC 4271, 10, HoldTime",
                                about=N_("Time until a crashed balancer is removed from DNS or its route is withdrawn. Adding it back "
                                         "takes the same time."))

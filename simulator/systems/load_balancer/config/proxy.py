@@ -24,6 +24,7 @@ class ProxyQueue(Option, title=N_("Proxy queue")):
     limit: int | None = quantity(
         None,
         N_("Queue limit"),
+        when="on | max_in_flight",
         ge=0,
         le=1_000_000_000,
         about=N_("Maximum number of queued requests per balancer; further requests fail (overflow). Empty: no limit."),
@@ -32,6 +33,7 @@ class ProxyQueue(Option, title=N_("Proxy queue")):
         None,
         N_("Queue timeout"),
         "ms",
+        when="on | max_in_flight",
         ge=0.001,
         le=MAX_TIME_MS,
         source=f"{HAPROXY}, 4.2, timeout queue",
@@ -64,6 +66,7 @@ class PassiveChecks(Option, title=N_("Passive health checks")):
     max_fails: int = quantity(
         1,
         N_("Maximum failures (max_fails)"),
+        when="on",
         ge=0,
         le=1_000_000,
         source=f"{NGINX_SERVER}, max_fails",
@@ -73,6 +76,7 @@ class PassiveChecks(Option, title=N_("Passive health checks")):
         10_000.0,
         N_("Failure timeout (fail_timeout)"),
         "ms",
+        when="on",
         ge=0,
         le=MAX_TIME_MS,
         source=f"{NGINX_SERVER}, fail_timeout",

@@ -22,30 +22,33 @@ class HealthChecks(Option, title=N_("Health checks")):
     __doc__ = N_("Each balancer probes every server periodically. When health checks are on, the detection time is ignored.")
 
     on: bool = quantity(False, N_("Health checks"), about=N_("Enables active health checks."))
-    interval_ms: float = quantity(2000.0, N_("Interval"), "ms", ge=1, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
+    interval_ms: float = quantity(2000.0, N_("Interval"), "ms", when="on", ge=1, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
                                   about=N_("Time between two health checks of the same server."))
     after_result: bool = quantity(
-        False, N_("Interval starts after the result"), omit_default=True, source=f"{HAPROXY_SERVER}, inter",
+        False, N_("Interval starts after the result"), when="on", omit_default=True, source=f"{HAPROXY_SERVER}, inter",
         about=N_("On: the interval starts when a check has ended, as in HAProxy and Envoy, so the timeout may exceed it. Off: checks start "
                  "at a fixed rate."))
     fast_interval_ms: float | None = quantity(
         None, N_("Interval in transition"), "ms", ge=1, le=86_400_000, omit_default=True, source=f"{HAPROXY_SERVER}, fastinter",
-        about=N_("The interval while a server is on its way down or up. Needs “Interval starts after the result”. Empty: the usual interval."))
+        about=N_("The interval while a server is on its way down or up. Needs “Interval starts after the result”. Empty: the usual interval."),
+        when="on & after_result")
     down_interval_ms: float | None = quantity(
         None, N_("Interval while down"), "ms", ge=1, le=86_400_000, omit_default=True, source=f"{HAPROXY_SERVER}, downinter",
-        about=N_("The interval while a server is down. Needs “Interval starts after the result”. Empty: the usual interval."))
-    connect_only: bool = quantity(False, N_("Connect only"), omit_default=True, source=f"{HAPROXY_SERVER}, check", about=N_(
+        about=N_("The interval while a server is down. Needs “Interval starts after the result”. Empty: the usual interval."),
+        when="on & after_result")
+    connect_only: bool = quantity(False, N_("Connect only"), when="on", omit_default=True, source=f"{HAPROXY_SERVER}, check", about=N_(
         "On: a check only opens a TCP connection, so a server that hangs passes it. Off: the server must respond, as to an HTTP check."))
     fail_on_refusal: bool = quantity(False, N_("Refused checks fail at once"), omit_default=True, source=f"{HAPROXY_SERVER}, check", about=N_(
         "On: a crashed server refuses the check's connection, as when its process has died. Off: the check times out, as when its host is "
-        "unreachable."))
+        "unreachable."), when="on")
     timeout_ms: float = quantity(2000.0, N_("Health check timeout"), "ms", ge=0.001, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
-                                 about=N_("A health check fails if there is no response within this time. Must not exceed the interval."))
-    rise: int = quantity(2, N_("Healthy threshold (rise)"), ge=1, le=1000, source=f"{HAPROXY_SERVER}, rise",
+                                 about=N_("A health check fails if there is no response within this time. Must not exceed the interval."),
+                                 when="on")
+    rise: int = quantity(2, N_("Healthy threshold (rise)"), when="on", ge=1, le=1000, source=f"{HAPROXY_SERVER}, rise",
                          about=N_("Consecutive successful health checks needed to put a server back in rotation."))
-    fall: int = quantity(3, N_("Unhealthy threshold (fall)"), ge=1, le=1000, source=f"{HAPROXY_SERVER}, fall",
+    fall: int = quantity(3, N_("Unhealthy threshold (fall)"), when="on", ge=1, le=1000, source=f"{HAPROXY_SERVER}, fall",
                          about=N_("Consecutive failed health checks needed to take a server out of rotation."))
-    answer_ms: float = quantity(0.0, N_("Health check service time"), "ms", ge=0, le=3_600_000,
+    answer_ms: float = quantity(0.0, N_("Health check service time"), "ms", when="on", ge=0, le=3_600_000,
                                 about=N_("Time that a server with speed 1 needs to process a health check; slower servers take longer. "
                                          "Health checks bypass the request queue. At 0, a running server always passes, however slow it "
                                          "is."))
@@ -71,33 +74,37 @@ class Outliers(Option, title=N_("Outlier ejection")):
                  "the others.")
 
     on: bool = quantity(False, N_("Outlier ejection"), about=N_("Enables outlier ejection."))
-    consecutive: int = quantity(5, N_("Consecutive errors"), ge=1, le=1_000_000, source=f"{ENVOY_OUTLIERS}, consecutive_5xx",
+    consecutive: int = quantity(5, N_("Consecutive errors"), when="on", ge=1, le=1_000_000, source=f"{ENVOY_OUTLIERS}, consecutive_5xx",
                                 about=N_("A server is ejected immediately after this many consecutive errors."))
-    interval_ms: float = quantity(10_000.0, N_("Interval"), "ms", ge=1, le=86_400_000, source=f"{ENVOY_OUTLIERS}, interval",
+    interval_ms: float = quantity(10_000.0, N_("Interval"), "ms", when="on", ge=1, le=86_400_000, source=f"{ENVOY_OUTLIERS}, interval",
                                   about=N_("How often the balancer compares the servers' success rates and returns servers to rotation "
                                            "if their ejection time has expired."))
     base_ejection_ms: float = quantity(30_000.0, N_("Base ejection time"), "ms", ge=1, le=86_400_000, source=f"{ENVOY_OUTLIERS}, base_ejection_time",
-                                       about=N_("An ejection lasts this long, multiplied by the server's number of recent ejections."))
-    max_ejection_ms: float = quantity(300_000.0, N_("Maximum ejection time"), "ms", ge=1, le=86_400_000,
+                                       about=N_("An ejection lasts this long, multiplied by the server's number of recent ejections."),
+                                       when="on")
+    max_ejection_ms: float = quantity(300_000.0, N_("Maximum ejection time"), "ms", when="on", ge=1, le=86_400_000,
                                       source=f"{ENVOY_OUTLIERS}, max_ejection_time")
     max_ejection_share: float = quantity(0.1, N_("Maximum ejected fraction"), ge=0, le=1, source=f"{ENVOY_OUTLIERS}, max_ejection_percent",
                                          about=N_("The maximum fraction of servers that can be ejected at the same time. For example, a "
                                                   "limit of 10 % allows no ejections in a pool of nine, because one server is already "
-                                                  "more than 10 %."))
+                                                  "more than 10 %."), when="on")
     always_one: bool = quantity(False, N_("Always allow one ejection"), source=f"{ENVOY_OUTLIERS}, always_eject_one_host", only_set=True,
-                                about=N_("Allows one server to be ejected regardless of the maximum ejected fraction."))
-    success_rate: bool = quantity(True, N_("Success rate"), source=f"{ENVOY_OUTLIERS}, enforcing_success_rate",
+                                about=N_("Allows one server to be ejected regardless of the maximum ejected fraction."), when="on")
+    success_rate: bool = quantity(True, N_("Success rate"), when="on", source=f"{ENVOY_OUTLIERS}, enforcing_success_rate",
                                   about=N_("Whether to eject a server whose success rate is far below that of the others."))
     stdev_factor: float = quantity(1.9, N_("Standard deviations"), ge=0, le=100, source=f"{ENVOY_OUTLIERS}, success_rate_stdev_factor",
                                    about=N_("A server is an outlier if its success rate is more than this many standard deviations "
-                                            "below the mean. Envoy specifies this value in thousandths: 1900 means 1.9."))
+                                            "below the mean. Envoy specifies this value in thousandths: 1900 means 1.9."),
+        when="on & success_rate")
     minimum_hosts: int = quantity(5, N_("Minimum servers to compare"), ge=1, le=1000, source=f"{ENVOY_OUTLIERS}, success_rate_minimum_hosts",
-                                  about=N_("Success rates are compared only if there are at least this many servers to compare."))
+                                  about=N_("Success rates are compared only if there are at least this many servers to compare."),
+                                  when="on & success_rate")
     request_volume: int = quantity(100, N_("Minimum request volume"), ge=1, le=1_000_000_000, source=f"{ENVOY_OUTLIERS}, success_rate_request_volume",
                                    about=N_("A server must return at least this many responses in an interval to be included in the "
-                                            "success rate comparison."))
+                                            "success rate comparison."), when="on & success_rate")
     check_unejects: bool = quantity(True, N_("Health check ends ejection"), source=f"{ENVOY_OUTLIERS}, successful_active_health_check_uneject_host",
-                                    about=N_("Whether an ejected server returns to rotation as soon as it passes a health check."))
+                                    about=N_("Whether an ejected server returns to rotation as soon as it passes a health check."),
+                                    when="on & /health.on")
 
 
 class SlowStart(Option, title=N_("Slow start")):
@@ -105,10 +112,10 @@ class SlowStart(Option, title=N_("Slow start")):
 
     window_ms: float | None = quantity(None, N_("Window"), "ms", ge=1, le=86_400_000, source=ENVOY_SLOW_START,
                                        about=N_("Duration of the ramp-up. Empty: full weight immediately."))
-    aggression: float = quantity(1.0, N_("Aggression"), ge=0.01, le=100, source=ENVOY_SLOW_START,
+    aggression: float = quantity(1.0, N_("Aggression"), when="window_ms", ge=0.01, le=100, source=ENVOY_SLOW_START,
                                  about=N_("Controls the shape of the ramp-up: the server's weight is multiplied by (elapsed time / "
                                           "window)^(1 / aggression). A value of 1 gives a linear ramp-up."))
-    least_weight: float = quantity(0.1, N_("Minimum weight"), ge=0.001, le=1, source=ENVOY_SLOW_START,
+    least_weight: float = quantity(0.1, N_("Minimum weight"), when="window_ms", ge=0.001, le=1, source=ENVOY_SLOW_START,
                                    about=N_("A server's initial weight, as a fraction of its full weight."))
 
 
@@ -121,7 +128,7 @@ class Breakers(Option, title=N_("Circuit breakers")):
                                                  "Empty: no limit."))
     max_retries: int | None = quantity(None, N_("Maximum retries"), ge=0, le=1_000_000, source=f"{ENVOY_BREAKERS}, max_retries",
                                        about=N_("Maximum number of concurrent retries. Applies only if no retry budget is set. Envoy's "
-                                                "default is 3. Empty: no limit."))
+                                                "default is 3. Empty: no limit."), when="/retries.retries & /retries.budget=null")
 
 
 class RateLimit(Option, title=N_("Rate limit")):
@@ -129,7 +136,8 @@ class RateLimit(Option, title=N_("Rate limit")):
 
     rate_per_s: float | None = quantity(None, N_("Rate"), "1/s", ge=0.001, le=10_000_000, source=ENVOY_LIMIT,
                                         about=N_("Tokens added per second. Empty: no limit."))
-    burst: float = quantity(100.0, N_("Bucket size"), ge=1, le=1_000_000_000, about=N_("Capacity of the token bucket, which starts full."))
+    burst: float = quantity(100.0, N_("Bucket size"), ge=1, le=1_000_000_000, about=N_("Capacity of the token bucket, which starts full."),
+                            when="rate_per_s")
 
 
 class Zones(Option, title=N_("Zones")):
@@ -137,16 +145,17 @@ class Zones(Option, title=N_("Zones")):
                  "server group.")
 
     count: int = quantity(1, N_("Count"), ge=1, le=16)
-    cross_ms: float = quantity(0.0, N_("Extra cross-zone delay"), "ms", ge=0, le=3_600_000,
+    cross_ms: float = quantity(0.0, N_("Extra cross-zone delay"), "ms", when="count>1", ge=0, le=3_600_000,
                                about=N_("Extra one-way delay between a balancer and a server in different zones."))
     routing: Literal["any", "local", "aware"] = quantity(
-        "any", N_("Zone routing"), source=ENVOY_ZONES,
+        "any", N_("Zone routing"), when="count>1", source=ENVOY_ZONES,
         labels={"any": N_("Any"), "local": N_("Local zone, if it has available servers"), "aware": N_("Local zone, up to its capacity")},
         about=N_("Which zone a balancer sends requests to. “Local zone, up to its capacity” keeps all zones equally loaded, like "
                  "Envoy's zone-aware routing. Zones are ignored by strategies that use a lookup table and by request classes that have "
                  "their own server group."))
     min_cluster_size: int = quantity(6, N_("Minimum servers"), ge=1, le=1000, source=f"{ENVOY_ZONES}, min_cluster_size",
-                                     about=N_("Zone-aware routing applies only if there are at least this many servers."))
+                                     about=N_("Zone-aware routing applies only if there are at least this many servers."),
+                                     when="count>1 & routing=aware")
 
 
 class Shedding(Option, title=N_("Load shedding")):
@@ -157,7 +166,7 @@ class Shedding(Option, title=N_("Load shedding")):
                                       source="B. Maurer, Fail at scale, ACM Queue 13(8), 2015",
                                       about=N_("A request that has been queued for this long is dropped. Empty: never."))
     interval_ms: float | None = quantity(
-        None, N_("Interval"), "ms", ge=0, le=86_400_000, source="B. Maurer, Fail at scale, ACM Queue 13(8), 2015",
+        None, N_("Interval"), "ms", when="after_ms!=null", ge=0, le=86_400_000, source="B. Maurer, Fail at scale, ACM Queue 13(8), 2015",
         about=N_("The shedding threshold applies only after the queue has been non-empty for this long. Until then, a request may stay "
                  "queued for up to this interval. CoDel uses a 100 ms interval and a 5 ms threshold. Empty: the threshold always "
                  "applies."))

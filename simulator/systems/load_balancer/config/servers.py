@@ -52,7 +52,7 @@ class Stops(Option, title=N_("GC pauses")):
         None, N_("Mean time between pauses"), "s", ge=0.000_1, le=86_400, source=TAIL_AT_SCALE,
         about=N_("Time from the end of one pause to the start of the next, exponentially distributed and independent for each server. "
                  "Empty: no pauses."))
-    length: Length = quantity(ConstantLength(), N_("Pause duration"))
+    length: Length = quantity(ConstantLength(), N_("Pause duration"), when="every_s")
 
 
 class Slowness(Option, title=N_("Correlated slowdowns")):
@@ -61,15 +61,15 @@ class Slowness(Option, title=N_("Correlated slowdowns")):
     every_s: float | None = quantity(
         None, N_("Mean time between slowdowns"), "s", ge=0.000_1, le=86_400, source=TAIL_AT_SCALE,
         about=N_("Time from the end of one slowdown to the start of the next, exponentially distributed. Empty: no slowdowns."))
-    mean_s: float = quantity(5.0, N_("Mean slowdown duration"), "s", ge=0.000_1, le=86_400)
-    share: float = quantity(0.3, N_("Fraction of servers affected"), gt=0, le=1, about=N_(
+    mean_s: float = quantity(5.0, N_("Mean slowdown duration"), "s", when="every_s", ge=0.000_1, le=86_400)
+    share: float = quantity(0.3, N_("Fraction of servers affected"), when="every_s", gt=0, le=1, about=N_(
         "The affected servers are chosen at random for each slowdown. At least one server is always affected."))
-    factor: float = quantity(3.0, N_("Slowdown factor"), ge=0.01, le=1000)
+    factor: float = quantity(3.0, N_("Slowdown factor"), when="every_s", ge=0.01, le=1000)
 
 
 class WarmUp(Option, title=N_("Warm-up")):
     __doc__ = N_("A new or restarted server starts cold: its caches are empty and its code is not yet JIT-compiled.")
 
     factor: float = quantity(1.0, N_("Cold-start slowdown"), ge=1, le=1000, about=N_("1: no slowdown."))
-    time_s: float = quantity(10.0, N_("Warm-up time"), "s", ge=0.001, le=86_400,
+    time_s: float = quantity(10.0, N_("Warm-up time"), "s", when="factor>1", ge=0.001, le=86_400,
                              about=N_("The slowdown factor falls to 1 in ten equal steps over this time."))

@@ -26,7 +26,7 @@ class RequestClass(Option, title=N_("Request classes")):
     demand: float = quantity(1.0, N_("Work multiplier"), ge=0.000_1, le=10_000,
                              about=N_("Multiplies the sampled service time of each request in this class."))
     priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve requests with a higher "
-                                                                     "priority value first."))
+                                                                     "priority value first."), when="/servers.*.discipline=priority")
     group: int | None = quantity(None, N_("Route to server group"), ge=1, le=100,
                                  about=N_("Path and host routing: requests in this class go only to this server group, as numbered "
                                           "above. Empty: all servers."))

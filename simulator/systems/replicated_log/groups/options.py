@@ -25,11 +25,17 @@ class Consumers(Option, title=N_("Consumers")):
         about=N_("The protocol that assigns partitions to consumers. Kafka's default for consumer groups is the classic protocol."),
     )
     groups: int = quantity(
-        1, N_("Groups"), ge=1, le=100, about=N_("Consumers are spread round-robin over the groups. Each group reads all records.")
+        1,
+        N_("Groups"),
+        ge=1,
+        le=100,
+        about=N_("Consumers are spread round-robin over the groups. Each group reads all records."),
+        when="protocol!=none",
     )
     assignor: Literal["range", "round_robin", "sticky", "cooperative_sticky"] = quantity(
         "range",
         N_("Assignor (classic protocol)"),
+        when="protocol=classic",
         source=CONSUMER + ", partition.assignment.strategy",
         labels={
             "range": N_("range"),
@@ -57,8 +63,12 @@ class Consumers(Option, title=N_("Consumers")):
         source=CONSUMER + ", max.poll.interval.ms",
         about=N_("If a consumer takes longer than this to process the records from one poll, it leaves its group."),
     )
-    session_s: float = quantity(45.0, N_("Session timeout"), "s", ge=0.01, le=86_400, source=CONSUMER + ", session.timeout.ms")
-    heartbeat_s: float = quantity(3.0, N_("Heartbeat interval"), "s", ge=0.01, le=3600, source=CONSUMER + ", heartbeat.interval.ms")
+    session_s: float = quantity(
+        45.0, N_("Session timeout"), "s", ge=0.01, le=86_400, source=CONSUMER + ", session.timeout.ms", when="protocol=classic"
+    )
+    heartbeat_s: float = quantity(
+        3.0, N_("Heartbeat interval"), "s", ge=0.01, le=3600, source=CONSUMER + ", heartbeat.interval.ms", when="protocol=classic"
+    )
     fetch_wait_ms: float = quantity(500.0, N_("Maximum fetch wait"), "ms", ge=1, le=600_000, source=CONSUMER + ", fetch.max.wait.ms")
     commit: Literal["after", "before"] = quantity(
         "after",
@@ -96,6 +106,7 @@ class Coordinators(Option, title=N_("Group coordinators")):
         3.0,
         N_("Initial rebalance delay"),
         "s",
+        when="/consumers.protocol=classic",
         ge=0,
         le=3600,
         source=COORDINATOR + ", group.initial.rebalance.delay.ms",
@@ -105,14 +116,27 @@ class Coordinators(Option, title=N_("Group coordinators")):
         ),
     )
     session_s: float = quantity(
-        45.0, N_("Session timeout (new protocol)"), "s", ge=0.01, le=86_400, source=COORDINATOR + ", group.consumer.session.timeout.ms"
+        45.0,
+        N_("Session timeout (new protocol)"),
+        "s",
+        ge=0.01,
+        le=86_400,
+        source=COORDINATOR + ", group.consumer.session.timeout.ms",
+        when="/consumers.protocol=consumer",
     )
     heartbeat_s: float = quantity(
-        5.0, N_("Heartbeat interval (new protocol)"), "s", ge=0.01, le=3600, source=COORDINATOR + ", group.consumer.heartbeat.interval.ms"
+        5.0,
+        N_("Heartbeat interval (new protocol)"),
+        "s",
+        ge=0.01,
+        le=3600,
+        source=COORDINATOR + ", group.consumer.heartbeat.interval.ms",
+        when="/consumers.protocol=consumer",
     )
     assignor: Literal["uniform", "range"] = quantity(
         "uniform",
         N_("Assignor (new protocol)"),
+        when="/consumers.protocol=consumer",
         source=COORDINATOR + ", group.consumer.assignors",
         labels={"uniform": N_("uniform"), "range": N_("range")},
     )

@@ -50,7 +50,7 @@ class Dynamo(Option, title=N_("Dynamo (eventual)")):
         "If a replica that owns the key does not respond, a fallback replica accepts the write in its place and stores it as a hint."))
     patience_ms: float = quantity(50.0, N_("Delay before using fallback replicas"), "ms", ge=0.1, le=3_600_000)
     handoff_ms: float | None = quantity(500.0, N_("Hinted handoff interval"), "ms", ge=1, le=86_400_000, source=DYNAMO + ", 4.6",
-                                        about=N_("Empty: hinted handoff is disabled and hints are never delivered."))
+                                        about=N_("Empty: hinted handoff is disabled and hints are never delivered."), when="sloppy")
     read_repair: bool = quantity(True, N_("Read repair"), source=DYNAMO + ", 5", about=N_(
         "After a read, the client sends the latest version to replicas that returned a stale one."))
     anti_entropy_s: float | None = quantity(5.0, N_("Anti-entropy interval"), "s", ge=0.01, le=86_400, source=DYNAMO + ", 4.7", about=N_(

@@ -87,9 +87,10 @@ class Hdfs(Option, title=N_("HDFS: NameNode and blocks")):
     lease_s: float = quantity(60.0, N_("Writer lease duration"), "s", ge=0.01, le=86_400, source=N_("HDFS lease soft limit: 60 s"))
     standby: bool = quantity(False, N_("Standby NameNode"), about=N_("Adds a second NameNode and three JournalNodes that store the "
                                                                       "edit log."))
-    failover_s: float = quantity(10.0, N_("Failover timeout"), "s", ge=0.01, le=3600,
+    failover_s: float = quantity(10.0, N_("Failover timeout"), "s", when="standby", ge=0.01, le=3600,
                                  source="core-default.xml, ha.zookeeper.session-timeout.ms: 10 s")
-    tail_s: float = quantity(60.0, N_("Edit log tailing interval"), "s", ge=0.001, le=3600, source=XML + "dfs.ha.tail-edits.period: 60 s")
+    tail_s: float = quantity(60.0, N_("Edit log tailing interval"), "s", ge=0.001, le=3600, source=XML + "dfs.ha.tail-edits.period: 60 s",
+                             when="standby")
     retry_ms: float = quantity(400.0, N_("Client retry delay"), "ms", ge=0.01, le=3_600_000,
                                source=XML + "dfs.client.block.write.locateFollowingBlock.initial.delay.ms: 400 ms")
 

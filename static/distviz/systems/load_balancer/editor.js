@@ -5,17 +5,20 @@ import { t } from "../../lib/text.js";
 
 export { Load } from "../../setup/offered_load.js";
 
-/** The basic options, including request classes if the scenario has any; then the rarely changed ones: groups that are not unions, and
- *  optional lists. */
+const MAIN = ["strategy", "servers", "arrivals", "service"];
+const COMMON = ["retries", "health", "client_delay", "server_delay", "timeout_ms", "detection_ms"];
+
+/** What people change most, including request classes if the scenario has any; then the common options; the rest is folded. */
 export function sections(schema, config) {
-  const keys = Object.keys(schema.properties);
-  const more = keys.filter((key) => isExtra(unwrap(schema.properties[key], schema).node) && !(key === "classes" && config.classes?.length));
-  const first = { title: "", keys: keys.filter((key) => !more.includes(key)) };
-  return more.length ? [first, { title: t("More options"), about: more.map((key) => unwrap(schema.properties[key], schema).node.title).join(t(", ")), keys: more, used: true }] : [first];
+  const main = config.classes?.length ? [...MAIN, "classes"] : MAIN;
+  const nodes = Object.entries(schema.properties).filter(([key]) => ![...main, ...COMMON].includes(key)).map(([key, raw]) => ({ ...unwrap(raw, schema).node, key }));
+  const more = [...nodes.filter(isGroup), ...nodes.filter((node) => !isGroup(node))];
+  const about = more.filter(({ when }) => !when).map(({ title }) => title).join(t(", "));
+  return [{ title: "", keys: main }, { keys: COMMON }, { title: t("More options"), about, keys: more.map(({ key }) => key), used: true }];
 }
 
-function isExtra(node) {
-  return Boolean(node.properties || (node.type === "array" && !node.minItems));
+function isGroup(node) {
+  return Boolean(node.properties) || node.type === "array";
 }
 
 /** Balancers are offered as targets of the actions that apply to them. */

@@ -16,7 +16,7 @@ export function ArrowSettings({ editor, source, target, link }) {
   const breaker = `${link.path}.circuit_breaker`;
   return html`${Calls && html`<${Calls} ...${{ editor, caller, component, target }} />`}
     <${Setting} ...${link} field="timeout_ms" />
-    <${Setting} ...${link} field="tries" step />
+    ${component.kind !== "queue" && html`<${Setting} ...${link} field="tries" step />`}
     ${link.form.get(`${link.path}.tries`) > 1 && html`<${Setting} ...${link} field="budget" title=${t("Retry budget")} />`}
     <${Toggle} title=${t("Circuit breaker")} checked=${Boolean(link.form.get(breaker))} toggle=${(on) => link.form.set(breaker, on ? {} : null)} />`;
 }

@@ -5,14 +5,16 @@ import { icon } from "../../../lib/icons.js";
 import { limits } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { Field } from "../../../controls/fields.js";
+import { isOffered } from "../../../setup/applicable.js";
 import { schemaAt } from "./errors.js";
 
-/** The option `field`, a dotted path inside the object at `path`, whose schema is `node`. Nothing if the object has no such option.
- *  `step`: show − and + buttons. `write(value)` replaces the form's own way to set it. */
+/** The option `field`, a dotted path inside the object at `path`, whose schema is `node`. Nothing if the object has no such option,
+ *  or if it has no effect. `step`: show − and + buttons. `write(value)` replaces the form's own way to set it. */
 export function Setting({ form, node, path, field, title, step = false, write }) {
   const at = `${path}.${field}`;
   const schema = schemaAt(node, form.root, form.get(path), field.split("."));
-  if (!schema) return null;
+  const key = at.slice(at.lastIndexOf(".") + 1);
+  if (!schema || !isOffered(form, schema.node, at.slice(0, -key.length - 1), key)) return null;
   const value = form.get(at) === undefined ? schema.node.default : form.get(at);
   const label = title ?? schema.node.title;
   const put = write ?? ((next) => form.set(at, next));
