@@ -114,6 +114,21 @@ export function look(width, height, t_ns) {
   };
 }
 
+/** The legend of a picture on a page: as it first appears, and while it is pointed at. */
+export function legends(width, height, t_ns) {
+  const frame = document.body.appendChild(document.createElement("div"));
+  const picture = new Picture([0, 1, 2].map(() => frame.appendChild(document.createElement("canvas"))));
+  picture.setTheme(theme);
+  picture.resize(width, height);
+  const { texts } = record(picture.contexts[1]);
+  const painted = () => texts.splice(0).filter(({ y }) => y >= picture.height).map(({ text }) => text);
+  picture.draw(viewAt(t_ns));
+  const folded = painted();
+  frame.dispatchEvent(new PointerEvent("pointermove", { clientY: frame.getBoundingClientRect().top + height - 5 }));
+  frame.remove();
+  return [folded, painted()];
+}
+
 /** Takes one picture through `steps`, [[width, height, t_ns]], and returns those after which its links or nodes differ from a new one's. */
 export function leftovers(steps) {
   const kept = newPicture(...steps[0]);

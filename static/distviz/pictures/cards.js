@@ -9,7 +9,7 @@ import { drawNode, levelOf, timersOn } from "../marks/node.js";
 import { clusterFrame } from "../trace/cluster.js";
 import { Talk } from "../trace/talk.js";
 import { illsOf, usualHealth } from "../trace/usual.js";
-import { Legend, distinct, legendLines } from "./legend.js";
+import { Legend, distinct, legendLines, unfoldOnDemand } from "./legend.js";
 import { Couriers } from "./message_layer.js";
 import { Wires } from "./link_layer.js";
 
@@ -20,6 +20,7 @@ export class Picture {
     this.couriers = new Couriers();
     this.width = this.height = 0;
     this.nodes = null;
+    if (canvases[0].isConnected) unfoldOnDemand(canvases[0].parentElement, () => this.strip);
   }
 
   /** Only about every n-th message is drawn. */
@@ -30,6 +31,7 @@ export class Picture {
   resize(width, height) {
     if (width === this.width && height === this.canvasHeight && devicePixelRatio === this.ratio) return;
     this.strip = new Legend(this.legendLines(width, height), width, height);
+    this.strip.folded = Boolean(this.canvases[0].isConnected);
     // `height` excludes the legend, so that every layout leaves it free.
     Object.assign(this, { width, height: this.strip.y, canvasHeight: height, ratio: devicePixelRatio, nodes: null });
     this.contexts = this.canvases.map((canvas) => sizeCanvas(canvas, width, height));

@@ -1,12 +1,15 @@
 // The legend at the bottom of an actor picture. Its height depends only on the picture's size, so nodes stay in place when it changes.
 
 import { textWidth } from "../lib/canvas.js";
+import { t } from "../lib/text.js";
 
 const LINE = 15;
 const PADDING = 5;
 const MARGIN = 10;
 const SAMPLE = 17;
 const GAP = 11;
+/** A folded legend has at most this many entries, the last of which counts the rest. */
+const FOLDED_UP_TO = 10;
 /** The width of the note on sampled messages, which the lane shows in the lower left corner. */
 const NOTE = 190;
 
@@ -24,6 +27,8 @@ export class Legend {
     Object.assign(this, { lines, width, y: height - this.height, painted: null });
     /** True while the lane shows its note on sampled messages. */
     this.indented = false;
+    /** False where nobody could unfold it, as in an exported picture. */
+    this.folded = false;
   }
 
   /** The positions of those `entries` (see marks/legend_entries.js) that fit: [{entry, x, y}]. Each takes the first line with room. */
@@ -44,18 +49,37 @@ export class Legend {
     return this.layout(context, entries, theme).length === entries.length;
   }
 
-  /** Paints `entries`, unless they are on the canvas already. */
-  draw(context, entries, theme) {
+  /** Folds or unfolds what was painted last. */
+  fold(folded) {
+    this.folded = folded;
+    if (this.last) this.draw(...this.last);
+  }
+
+  /** Paints `all` entries, or the first if it is folded, unless they are on the canvas already. */
+  draw(context, all, theme) {
+    this.last = [context, all, theme];
+    const entries = !this.folded || all.length <= FOLDED_UP_TO ? all
+      : [...all.slice(0, FOLDED_UP_TO - 1), { key: "more", words: t("{count} more…", { count: all.length - FOLDED_UP_TO + 1 }) }];
     const signature = `${this.indented}/${entries.map(({ key, words }) => `${key} ${words}`).join()}`;
     if (!this.lines || signature === this.painted) return;
     this.painted = signature;
     context.clearRect(0, this.y, this.width, this.height);
     for (const { entry, x, y } of this.layout(context, entries, theme)) {
       entry.draw?.(context, x + 6, y, theme);
-      Object.assign(context, { font: `450 11px ${theme.font}`, fillStyle: theme.ink2, textAlign: "left", textBaseline: "middle" });
+      Object.assign(context, { font: `450 11px ${theme.font}`, fillStyle: entry.key === "more" ? theme.accent : theme.ink2, textAlign: "left", textBaseline: "middle" });
       context.fillText(entry.words, x + sampleWidth(entry), y + 0.5);
     }
   }
+}
+
+/** Unfolds the legend `current()` while it is pointed at or tapped, or while `frame`, which holds its canvas, has the keyboard focus. */
+export function unfoldOnDemand(frame, current) {
+  const point = ({ clientY }) => current()?.fold(clientY - frame.getBoundingClientRect().top < current().y);
+  frame.addEventListener("pointermove", point);
+  frame.addEventListener("pointerdown", point);
+  frame.addEventListener("pointerleave", ({ pointerType }) => pointerType === "mouse" && current()?.fold(true));
+  frame.addEventListener("focus", () => frame.matches(":focus-visible") && current()?.fold(false));
+  frame.addEventListener("blur", () => current()?.fold(true));
 }
 
 function sampleWidth({ draw, wider = 0 }) {
