@@ -1,4 +1,4 @@
-"""The documents of the course. docs/guides/course.md describes their fields."""
+"""The documents of the course. docs/guides/course.md says how to add one."""
 
 from typing import Annotated, Self
 

@@ -1,4 +1,4 @@
-"""The page of an exercise. docs/guides/course.md describes its fields."""
+"""The page of an exercise. docs/guides/course.md says how to add one."""
 
 from typing import Literal, Self
 
