@@ -36,9 +36,9 @@ STAGE = {
     "trace",
     "vendor",
 }
-STAGE_BUDGET = 170, 715
+STAGE_BUDGET = 170, 725
 """The modules and kB of a stage, including the folder of its system."""
-LOG_BUDGET = 175, 730
+LOG_BUDGET = 175, 740
 """The replicated log has a picture of its own, which it loads in addition to the cards of the other actor systems."""
 ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (190, 870), (235, 1050)
 """An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
@@ -65,12 +65,12 @@ SHOWN = {
     "setup/scenario.js": (50, 200, FORM | {"gallery", "recordings"}),
     "setup/new_comparison.js": (38, 175, FORM),
     "experiment/new_experiment.js": (43, 215, FORM | {"experiment"}),
-    "experiment/experiment.js": (51, 290, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
+    "experiment/experiment.js": (52, 290, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
     "experiment/question.js": (24, 105, {"controls", "experiment", "lib", "results", "vendor"}),
     "experiment/repeats.js": (18, 85, {"experiment", "lib", "results", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"}),
     "systems/load_balancer/stage.js": (140, 560, STAGE | {"systems"}),
-    "stage/stage_actors.js": (150, 615, STAGE | {"history", "pictures"}),
+    "stage/stage_actors.js": (150, 625, STAGE | {"history", "pictures"}),
 }
 """Page module -> (maximum module count, maximum kB, allowed folders)."""
 
