@@ -64,8 +64,8 @@ CONFIGURATIONS = {
     "haproxy.cfg": "backend shop\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n",
     "envoy.yaml": """static_resources: {clusters: [{name: shop, load_assignment: {endpoints: [{lb_endpoints: [
         {endpoint: {address: {socket_address: {address: 10.0.0.1, port_value: 80}}}}]}]}}]}""",
-    "k8s/orders.yaml": """{apiVersion: apps/v1, kind: Deployment, metadata: {name: orders},
-        spec: {template: {spec: {containers: [{name: orders, image: shop}]}}}}""",
+    "k8s/orders.yaml": "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: orders}\n"
+    "spec: {template: {spec: {containers: [{name: orders, image: shop}]}}}\n",
 }
 
 PRELUDE = """set -eu
@@ -73,8 +73,10 @@ curl() { command curl --fail-with-body "$@"; }
 jq() { "$PYTHON" -c 'import functools, json, sys
 print(functools.reduce(dict.__getitem__, sys.argv[1].split(".")[1:], json.load(sys.stdin)))' "$2"; }
 sleep() { exit 1; }
+distviz() { :; }
 """
-"""The script fails on a rejected request, or on a run that does not finish immediately. jq need not be installed."""
+"""The script fails on a rejected request, or on a run that does not finish immediately. jq need not be installed.
+A block may show a command beside its REST call; test_documented_commands_run runs those."""
 
 
 def page(path: str) -> str:
