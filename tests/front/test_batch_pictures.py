@@ -120,6 +120,17 @@ def test_scenario_about_a_slow_node_shows_only_the_timeline(picture):
 
 
 @pytest.mark.proof
+def test_federated_server_shortens_its_progress_instead_of_cutting_it(picture):
+    look = picture("federated-first-rounds")
+    assert not [text for width in (800, 900) for text in look((width, 540), 3)["texts"] if text.endswith("…")]
+
+
+@pytest.mark.proof
+def test_legend_omits_healthy_replicas_while_there_are_none(picture):
+    assert "replica of a chunk" not in picture("record-append")(DESK, 25)["texts"]
+
+
+@pytest.mark.proof
 def test_run_without_samples_shows_the_gantt_chart(picture):
     found = picture("mapreduce-lost-output", without="display")(DESK, 33)
     assert {"m11", "r1", "worker-3"} <= set(found["texts"]) and "Shuffle" not in found["texts"] and not found["problems"]

@@ -34,13 +34,15 @@ export function updateText({ x, y, norm, weight }) {
   return t("norm {length}, {angle}° from the majority direction, {share} of the aggregated update", { length: three(norm), angle, share: percent(weight) });
 }
 
-/** The server's activity. */
-export function serverState({ server, held: { phase, picked, answered } }) {
+/** The server's activity. `brief`: with fewer words. */
+export function serverState({ server, held: { phase, picked, answered } }, brief = false) {
   if (server.state !== "up") return activityWord(server.state);
   const words = {
     keys: () => t("key exchange"), shares: () => t("key exchange"), unmasking: () => t("unmasking"), done: () => t("done"), spent: () => t("budget exhausted"),
   };
-  return words[phase]?.() ?? (picked.length ? t("{answered} of {picked} received", { answered: number(answered.length), picked: number(picked.length) }) : t("idle"));
+  const [done, all] = [number(answered.length), number(picked.length)];
+  const progress = brief ? t("{done} of {all}", { done, all }) : t("{answered} of {picked} received", { answered: done, picked: all });
+  return words[phase]?.() ?? (picked.length ? progress : t("idle"));
 }
 
 /** The round in progress, or else the last one. */

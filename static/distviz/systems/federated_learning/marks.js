@@ -156,7 +156,7 @@ export function drawServer(context, box, federation, { ills, selected, hovered }
   if (height < 36) {
     const from = badges(context, x + 8, y + height / 2, 5, ills, theme);
     const end = from + caption(context, federation.server.id, from, y + height / 2, theme, { weight: 700, colour: theme.ink });
-    return void caption(context, serverState(federation), x + width - 8, y + height / 2, theme, { ...state, align: "right", room: x + width - end - 16 });
+    return void stateCaption(context, federation, x + width - 8, y + height / 2, theme, { ...state, align: "right", room: x + width - end - 16 });
   }
   const tile = Math.min(height - 22, (width - 128) / DIGITS.length - 2);
   const left = x + width - 6 - DIGITS.length * (tile + 2);
@@ -164,7 +164,7 @@ export function drawServer(context, box, federation, { ills, selected, hovered }
   const from = badges(context, x + 10, y + lines[0], 5, ills, theme);
   caption(context, federation.server.id, from, y + lines[0], theme, { size: 12, weight: 620, room: left - from });
   if (lines[1]) caption(context, round, x + 10, y + lines[1], theme, { size: 16, weight: 720, colour: theme.ink, room: left - x - 12 });
-  caption(context, serverState(federation), x + 10, y + lines[2], theme, { ...state, room: left - x - 12 });
+  stateCaption(context, federation, x + 10, y + lines[2], theme, { ...state, room: left - x - 12 });
   return drawModel(context, { x: left, y: y + (height - tile - 13) / 2, tile }, federation.held.model, gone ? 0.4 : 1, theme);
 }
 
@@ -224,4 +224,8 @@ export function clientLegend(clients, { width, height, scale = 1 }) {
     foot > 0 && { key: "answered", words: t("update delivered"), draw: (context, x, y, theme) => drawActivity(context, { x: x - 6, y: y - 6, width: 12, height: 16 }, "answered", theme.ok, theme) },
     clients.some(({ held }) => held.pace > 1) && markEntry("slow"),
   ];
+}
+
+function stateCaption(context, federation, x, y, theme, style) {
+  caption(context, serverState(federation, !fits(context, serverState(federation), theme, style)), x, y, theme, style);
 }

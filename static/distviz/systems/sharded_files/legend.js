@@ -40,7 +40,7 @@ function blockEntries(slots, risks, replication, moved) {
   const some = (name) => slots.some(({ fields }) => fields[name]?.length > 0);
   const plain = { block: t("replica of a block"), chunk: t("replica of a chunk"), shard: t("shard") }[unitOf(slots[0])];
   return [
-    entry(plain, block({})),
+    slots.some(({ fields }) => fields.blocks?.some((held) => !risks.has(held))) && entry(plain, block({})),
     kinds.has("missing") && entry(t("only on crashed nodes, or since deleted"), block({ risk: "missing" })),
     kinds.has("reduced") && entry(t("fewer than {count} replicas on running nodes", { count: number(replication) }), block({ risk: "reduced" })),
     slots.some((slot) => slot.fields.blocks?.some((held) => isObsolete(slot, held, risks))) && entry(t("since deleted or re-replicated"), block({ obsolete: true })),
