@@ -63,7 +63,7 @@ def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
 
     seek(page, 10)
     part(page, "cache").click()
-    edited(page, page.get_by_role("button", name="Crash cache").click)
+    edited(page, page.get_by_role("button", name="Crash cache", exact=True).click)
     seek(page, 40)
     expect(status(page)).to_contain_text("The bottleneck is database")
 
