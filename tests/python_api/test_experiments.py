@@ -260,3 +260,9 @@ assert not settings.configured and not {{"simulator.runs.models", "celery", "red
 """
     environment = {name: value for name, value in os.environ.items() if name != "DJANGO_SETTINGS_MODULE"}
     subprocess.run([sys.executable, "-W", "error::RuntimeWarning", "-c", script], cwd=ROOT, env=environment, check=True)
+
+
+def test_charts_and_reports_give_a_strategy_its_colour(grid):
+    for page in (grid.chart("goodput_per_s"), grid.html()):
+        purple, olive = page.index('stroke="#a0429a"'), page.index('stroke="#5f7400"')
+        assert purple < olive, "round robin is the first line, and least connections the second"
