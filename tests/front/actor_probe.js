@@ -124,7 +124,7 @@ export function legends(width, height, t_ns) {
   const painted = () => texts.splice(0).filter(({ y }) => y >= picture.height).map(({ text }) => text);
   picture.draw(viewAt(t_ns));
   const folded = painted();
-  frame.dispatchEvent(new PointerEvent("pointermove", { clientY: frame.getBoundingClientRect().top + height - 5 }));
+  frame.dispatchEvent(new globalThis.PointerEvent("pointermove", { clientY: frame.getBoundingClientRect().top + height - 5 }));
   frame.remove();
   return [folded, painted()];
 }
