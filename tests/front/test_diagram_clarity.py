@@ -34,7 +34,8 @@ MISPLACED_CACHES = f"""
     return parts.filter(({{ kind }}) => kind === "cache").flatMap(({{ name }}) => {{
       const gap = (other, axis) => places[name][axis] - places[other][axis];
       const callers = arrowsOf(parts).filter(({{ target }}) => target === name).map(({{ source }}) => source);
-      const inLine = Object.keys(places).filter((other) => gap(other, along) > 0 && gap(other, along) < 380 && Math.abs(gap(other, across)) < 40);
+      const before = Object.keys(places).filter((other) => gap(other, along) > 0 && gap(other, along) < 380);
+      const inLine = before.filter((other) => Math.abs(gap(other, across)) < 40);
       const isBeside = callers.some((caller) => gap(caller, along) === 0 || inLine.includes(caller));
       return inLine.length && !isBeside ? [`${{key}} at ${{width}} px: ${{name}} follows ${{inLine}}`] : [];
     }});
@@ -61,7 +62,10 @@ def test_the_hinted_handle_is_visible_and_a_card_says_that_its_cores_are_automat
     page.evaluate("""() => {
       const write = CanvasRenderingContext2D.prototype.fillText;
       window.written = new Set();
-      CanvasRenderingContext2D.prototype.fillText = function (text, ...place) { window.written.add(text); write.call(this, text, ...place); };
+      CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
+        window.written.add(text);
+        write.call(this, text, ...place);
+      };
     }""")
     clear(page)
     for kind in ("Clients", "Database"):

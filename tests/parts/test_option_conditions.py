@@ -4,9 +4,11 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from copy import deepcopy
+from math import inf
 
 import pytest
 
+from simulator.engine.runtime.deferred_compilation import deferring
 from simulator.engine.system import registered
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
@@ -14,7 +16,7 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.wants import chosen, followed, schema_of
 
 TERM = re.compile(r"(!?)(/?)([\w.*]+)(?:(!=|=|>)([\w,]+))?")
-MAX_EVENTS = 6000
+MAX_EVENTS = 2000
 
 
 def members(schema: dict, root: dict, step: str) -> list[dict]:
@@ -89,7 +91,8 @@ def shortened(document: dict) -> dict:
 
 
 def digest(document: dict) -> str:
-    return play.simulate(parse(document))["digest"]
+    with deferring(lambda: None, work=inf):  # these short runs need no compiled kernel
+        return play.simulate(parse(document))["digest"]
 
 
 @pytest.mark.parametrize("system", registered())

@@ -119,7 +119,7 @@ class Cache(Option, title=N_("Response cache")):
         when="on & capacity")
     ttl_s: float | None = quantity(None, N_("Time to live"), "s", when="on", ge=0.000_001, le=86_400, source=NGINX_CACHE,
                                    about=N_("A cached response expires after this time. Empty: it is kept until evicted."))
-    refresh: bool = quantity(False, N_("Refresh TTL on hit"), when="on & ttl_s", about=N_("Each cache hit resets the time to live."))
+    refresh: bool = quantity(False, N_("Refresh TTL on hit"), when="on", about=N_("Each cache hit resets the time to live."))
 
 
 Kind = Annotated[Union[Ideal, Layer7, Layer4, Hardware], Field(discriminator="name")]
