@@ -4,7 +4,8 @@ const SLACK_PX = 1.5;
 const LEADING = 0.2; // the share of a line's box, above and below, that has no ink
 const ARROW_PX = 16; // of a native <select>
 const NARROW_EM = 2.6;
-const SHORTENED = /(?<!, )…(?![,:，：、])/; // not a list ("1, 2, …") or a pattern in a legend ("A…, B…: written by")
+// Not a gap in an axis ("…"), a list ("1, 2, …"), a button ("3 more…") or a pattern in a legend ("A…, B…: written by").
+const SHORTENED = /(?<!^|, |\d more|\d 项)…(?![,:，：、])/;
 const STILL_FRAMES = 4;
 const FRAMES_AT_MOST = 300;
 
