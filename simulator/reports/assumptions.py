@@ -6,7 +6,7 @@ from itertools import groupby
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
-from simulator.reports.model import Finding, Mark
+from simulator.reports.model import Mark, ReportFinding
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised, counted, listed, sentence
 from simulator.reports.stressors import stressors
@@ -182,7 +182,7 @@ def conditions(result: Result) -> list[str]:
     return [*map(Phrase, found), *(stressors(result) if result.is_load else ()), *stopped]
 
 
-def main_assumptions(general: Sequence[str], faults: Sequence[Fault], worst: Finding | None = None) -> list[str]:
+def main_assumptions(general: Sequence[str], faults: Sequence[Fault], worst: ReportFinding | None = None) -> list[str]:
     """Those that fit into a headline. Of too many faults: those that may have caused `worst`, the user's latest, or one that lasts."""
     if len(faults) <= MAX_IN_HEADLINE:
         return [*general, *(fault.text for fault in faults)]

@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.facts import Fact
 from simulator.reports.load_facts import growth
-from simulator.reports.model import Column, Finding, Report, Severity, worst_first
+from simulator.reports.model import Column, Report, ReportFinding, Severity, worst_first
 from simulator.reports.quantities import Quantity
 from simulator.reports.ranking import Ranking, differ, rankings
 from simulator.reports.result import Result
@@ -188,9 +188,8 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
         return Conclusion(claim, f"{outcome}; {prices[0].subject} in others")
     keeping = [lane for lane in problem.spared if keeps_up(lanes.facts[lane])]
     if problem.worst.kind == "growing" and keeping:
-        first = Phrase(N_("{lanes} keep up") if keeping[1:] else N_("{lanes} keeps up"), lanes=lanes.named(keeping))
-        second = _do_not(lanes, problem.affected)
-        return Conclusion(clauses(first, second) if keeping[1:] else listed([first, second]), outcome)
+        template = N_("{lanes} keep up, and {others}") if keeping[1:] else N_("{lanes} keeps up and {others}")
+        return Conclusion(Phrase(template, lanes=lanes.named(keeping), others=_do_not(lanes, problem.affected)), outcome)
     if problem.worst.kind == "growing":  # a long queue at the end may also be growing
         free = [lane for lane in free if not any(fact.kind == "backlog" for fact in lanes.facts[lane])]
     return Conclusion(clauses(affected, _do_not(lanes, free)) if free else _have(lanes, problem, [*problem.facts]), outcome)
@@ -270,7 +269,7 @@ def _summary(lanes: Lanes, problem: Problem) -> str:
     return _have(lanes, problem, [*facts])
 
 
-def _findings(lanes: Lanes) -> Iterator[Finding]:
+def _findings(lanes: Lanes) -> Iterator[ReportFinding]:
     for problem in lanes.problems:
         yield _merged(lanes, problem)
     for kind in ("undecided", "keeps_up", "no_violation", "unchecked"):
@@ -286,7 +285,7 @@ def _findings(lanes: Lanes) -> Iterator[Finding]:
         first, column = lanes.results[0], ranking.quantity.column
         best = ranking.best[0]
         caveat = next((problem for problem in lanes.problems if problem.spared and best in problem.affected), None)
-        yield Finding(
+        yield ReportFinding(
             "ranking",
             Severity.NOTE,
             capitalised(ranking.claim(lanes.names)),
@@ -300,7 +299,7 @@ def _findings(lanes: Lanes) -> Iterator[Finding]:
         )
 
 
-def _merged(lanes: Lanes, problem: Problem) -> Finding:
+def _merged(lanes: Lanes, problem: Problem) -> ReportFinding:
     """One finding for all lanes. Its evidence and moment are those of the first of its lanes."""
     finding, facts = problem.worst.finding(lanes.results), problem.facts
     detail = finding.detail
@@ -313,7 +312,7 @@ def _merged(lanes: Lanes, problem: Problem) -> Finding:
     return replace(finding, title=capitalised(_summary(lanes, problem)), detail=detail, lanes=tuple(facts))
 
 
-def _distribution(lanes: Lanes) -> Iterator[Finding]:
+def _distribution(lanes: Lanes) -> Iterator[ReportFinding]:
     """Why a server's queue grows in one lane only: the requests that each lane sends to it, against those that it can serve."""
     problem = next((problem for problem in lanes.problems if problem.worst.kind == "growing"), None)
     overloaded = problem and lanes.results[problem.lane]
@@ -337,7 +336,7 @@ def _distribution(lanes: Lanes) -> Iterator[Finding]:
     claim = N_("{lanes} keep {place} below its capacity") if below[1:] else N_("{lanes} keeps {place} below its capacity")
     detail = N_("When it is busy, it serves about {capacity}/s. {worst} sends it {high}/s, and {best} {low}/s.")
     high, low = rates[problem.lane], rates[below[0]]
-    yield Finding(
+    yield ReportFinding(
         "distribution",
         Severity.NOTE,
         Phrase(claim, lanes=lanes.named(below), place=name),

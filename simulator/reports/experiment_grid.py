@@ -8,7 +8,7 @@ from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
-from simulator.reports.model import Finding, Severity, Value
+from simulator.reports.model import ReportFinding, Severity, Value
 from simulator.reports.sentences import capitalised, listed
 from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
@@ -54,9 +54,9 @@ class Claim:
     detail: str = ""
     evidence: Mapping[str, Value] = field(default_factory=dict)
 
-    def finding(self) -> Finding:
+    def finding(self) -> ReportFinding:
         """For the report."""
-        return Finding(self.kind, self.severity, capitalised(self.text), self.detail, self.evidence)
+        return ReportFinding(self.kind, self.severity, capitalised(self.text), self.detail, self.evidence)
 
 
 @dataclass(frozen=True)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from simulator.reports.model import Finding, Severity, Value
+from simulator.reports.model import ReportFinding, Severity, Value
 from simulator.reports.quantities import Quantity
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised
@@ -47,9 +47,9 @@ class Fact:
         """The quantity, for these lanes."""
         return self.quantity if isinstance(self.quantity, Quantity) else self.quantity(results)
 
-    def finding(self, results: Sequence[Result]) -> Finding:
+    def finding(self, results: Sequence[Result]) -> ReportFinding:
         """The finding, with a chart of all lanes. Without a window of its own, it is about the measured part of the run."""
         from_ns, until_ns = self.window or (results[0].start_ns, results[0].end_ns)
         at_ns, title = until_ns if self.at_ns is None else self.at_ns, self.title or capitalised(self.claim)
         chart = self.measured(results).chart(results)
-        return Finding(self.kind, self.severity, title, self.detail, self.evidence, from_ns, until_ns, at_ns, chart=chart)
+        return ReportFinding(self.kind, self.severity, title, self.detail, self.evidence, from_ns, until_ns, at_ns, chart=chart)

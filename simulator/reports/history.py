@@ -12,7 +12,7 @@ from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
 from simulator.judges.consistency.vocabulary import ANSWERED
 from simulator.judges.transactions.anomaly import MODELS as LEVELS
-from simulator.reports.model import Cell, Column, Finding, Report, Row, Severity, Table, worst_first
+from simulator.reports.model import Cell, Column, Report, ReportFinding, Row, Severity, Table, worst_first
 from simulator.reports.sentences import capitalised, counted, joined, listed, sentence
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
@@ -145,7 +145,7 @@ def histories_report(reports: Sequence[tuple[str, Report]]) -> Report:
     findings = []
     for place, (name, report) in enumerate(reports, 1):
         title = labelled(name or Phrase(N_("History {number}"), number=place), report.headline)
-        findings.append(Finding("history", report.severity, title, report.basis))
+        findings.append(ReportFinding("history", report.severity, title, report.basis))
     verdicts, guesses = [report.outcome for _name, report in reports], sum(bool(report.assumptions) for _name, report in reports)
     worst = min(verdicts, key=list(SEVERITIES).index)
     claim = Phrase(CLAIMS_ON_SEVERAL[worst], count=number(verdicts.count(worst)), all=number(len(verdicts)))
@@ -181,7 +181,7 @@ def anomaly_counts(judged: Judged) -> Iterator[tuple[str, int, Phrase]]:
             yield kind, count, counted(len(ids), (N_("see operation {ids}"), N_("see operations {ids}")), ids=shown)
 
 
-def _report(verdict: str, claim: str, guess: str, findings: Sequence[Finding]) -> Report:
+def _report(verdict: str, claim: str, guess: str, findings: Sequence[ReportFinding]) -> Report:
     headline = sentence(Phrase(N_("with {assumptions}, {claim}"), assumptions=guess, claim=claim) if guess else claim)
     assumptions = (capitalised(guess),) if guess else ()
     return Report("history", SEVERITIES[verdict], headline, "", assumptions, worst_first(findings), outcome=verdict)
@@ -229,7 +229,7 @@ def _basis(history: History, evidence: Evidence) -> str:
     )
 
 
-def _models(history: History, judged: Judged) -> Iterator[Finding]:
+def _models(history: History, judged: Judged) -> Iterator[ReportFinding]:
     """Models that fail for the same reason share a finding, and so do all that hold. An isolation level fails for its anomaly."""
     groups: dict[object, list[ModelRow]] = {}
     for row in judged["verdicts"]:
@@ -245,21 +245,23 @@ def _models(history: History, judged: Judged) -> Iterator[Finding]:
         title = capitalised(Phrase(CLAIMS[first["verdict"]], models=listed(Phrase(NAMES[model]) for model in models)))
         detail = "" if cause == YES else joined(first["sentence"], caveat)
         severity = Severity.NOTE if is_implied else SEVERITIES[first["verdict"]]
-        finding = Finding(OUTCOMES[first["verdict"]], severity, title, detail, {"models": " ".join(models)}, steps=tuple(steps))
+        finding = ReportFinding(OUTCOMES[first["verdict"]], severity, title, detail, {"models": " ".join(models)}, steps=tuple(steps))
         yield _explained(finding, anomaly) if anomaly else finding
 
 
-def _anomalies(judged: Judged) -> Iterator[Finding]:
+def _anomalies(judged: Judged) -> Iterator[ReportFinding]:
     """Those that no finding about a model explains. They are only notes unless a model is violated."""
     severity = Severity.WARNING if judged["verdict"] == NO else Severity.NOTE
     explained = {row.get("anomaly") for row in judged["verdicts"]}
     for anomaly in judged["isolation"] or ():
         if anomaly["name"] not in explained:
-            yield _explained(Finding("anomaly", severity, anomaly["title"], evidence={"count": anomaly["count"]}), anomaly)
+            yield _explained(ReportFinding("anomaly", severity, anomaly["title"], evidence={"count": anomaly["count"]}), anomaly)
     for kind, count, where in anomaly_counts(judged):
-        yield Finding(kind, severity, capitalised(labelled(Phrase(ANOMALIES[kind]), number(count))), capitalised(where), {"count": count})
+        yield ReportFinding(
+            kind, severity, capitalised(labelled(Phrase(ANOMALIES[kind]), number(count))), capitalised(where), {"count": count}
+        )
 
 
-def _explained(finding: Finding, anomaly: Anomaly) -> Finding:
+def _explained(finding: ReportFinding, anomaly: Anomaly) -> ReportFinding:
     detail = Phrase(N_("{title} ({name}): {sentence}"), title=anomaly["title"], name=anomaly["name"], sentence=anomaly["sentence"])
     return replace(finding, detail=detail, steps=tuple(step["sentence"] for step in anomaly["steps"]))

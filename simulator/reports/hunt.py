@@ -9,7 +9,7 @@ from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.columns import column
 from simulator.reports.history import NAMES, labelled
-from simulator.reports.model import Cell, Finding, Report, Row, Severity, Table, Value
+from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table, Value
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted
 from simulator.reports.units import number, percent, time
@@ -106,7 +106,7 @@ def hunt_report(search: Search) -> Report:
     if 0 < tally["done"] < search.planned:
         general.append(Phrase(N_("only {done} of {all} seeds searched"), done=number(tally["done"]), all=number(search.planned)))
     severity, claim = _verdict(search)
-    findings = [*_violations(search)] or [Finding("no_violation" if search.checked else "unchecked", severity, capitalised(claim))]
+    findings = [*_violations(search)] or [ReportFinding("no_violation" if search.checked else "unchecked", severity, capitalised(claim))]
     return Report(
         "hunt",
         severity,
@@ -202,7 +202,7 @@ def _basis(search: Search) -> str:
     return joined(amount, rate_sentence(tally["violations"], tally["done"], search.stop_at_first) if has_rate else "")
 
 
-def _violations(search: Search) -> Iterator[Finding]:
+def _violations(search: Search) -> Iterator[ReportFinding]:
     for first in sorted(search.tally["first"].values(), key=lambda first: (first["at_ns"], first["seed"], first["property"])):
         key, count = first["property"], search.tally["properties"][first["property"]]
         invariant = search.invariants[key] if search.model else quoted(Statement(search.invariants.get(key, key)))
@@ -210,10 +210,10 @@ def _violations(search: Search) -> Iterator[Finding]:
         detail = Phrase(template, seed=first["seed"], time=time(first["at_ns"]), sentence=restored(dict(first)))
         title = Phrase(N_("Violated in {seeds}: {invariant}"), seeds=counted(count, SEEDS), invariant=invariant)
         evidence: dict[str, Value] = {"invariant": key, "seeds": count, "seed": first["seed"]}
-        yield Finding("violation", Severity.VIOLATION, title, detail, evidence, at_ns=first["at_ns"])
+        yield ReportFinding("violation", Severity.VIOLATION, title, detail, evidence, at_ns=first["at_ns"])
 
 
-def _schedule(search: Search) -> Iterator[Finding]:
+def _schedule(search: Search) -> Iterator[ReportFinding]:
     shrinking = search.shrinking
     if not shrinking:
         return
@@ -221,7 +221,7 @@ def _schedule(search: Search) -> Iterator[Finding]:
     evidence = {"seed": shrinking["seed"], "actions": len(actions), "all": len(shrinking["schedule"]), "attempts": shrinking["tried"]}
     if shrinking["state"] == "lost":
         reason = Phrase(N_("The violation does not recur when the faults are replayed without the nemesis."))
-        yield Finding("schedule", Severity.NOTE, Phrase(N_("Seed {seed} has no minimal fault schedule"), **evidence), reason)
+        yield ReportFinding("schedule", Severity.NOTE, Phrase(N_("Seed {seed} has no minimal fault schedule"), **evidence), reason)
     if not violation:
         return
     template, detail = N_("Reduced fault schedule of seed {seed}: {actions} of {all} actions"), ""
@@ -232,10 +232,12 @@ def _schedule(search: Search) -> Iterator[Finding]:
         detail = Phrase(N_("Without any one of them, the violation does not occur."))
     steps = [timed(action["at_ns"], action_words(search.document.facts, action)) for action in actions]
     last = timed(violation["at_ns"], Phrase(N_("Violation: {sentence}"), sentence=restored(dict(violation))))
-    yield Finding("schedule", Severity.NOTE, Phrase(template, **evidence), detail, evidence, at_ns=violation["at_ns"], steps=(*steps, last))
+    yield ReportFinding(
+        "schedule", Severity.NOTE, Phrase(template, **evidence), detail, evidence, at_ns=violation["at_ns"], steps=(*steps, last)
+    )
 
 
-def _unreached(search: Search) -> Iterator[Finding]:
+def _unreached(search: Search) -> Iterator[ReportFinding]:
     """They limit what a pass means."""
     checks = search.statements(False)
     missed = tuple(statement for key, statement in checks.items() if not search.tally["reached"].get(key))
@@ -243,7 +245,7 @@ def _unreached(search: Search) -> Iterator[Finding]:
         evidence = {"count": len(missed), "all": len(checks)}
         title = Phrase(N_("No seed reached {count} of {all} coverage checks"), **evidence)
         detail = Phrase(N_("A bug in these cases would not have been found."))
-        yield Finding("unreached", Severity.NOTE, title, detail, evidence, steps=missed)
+        yield ReportFinding("unreached", Severity.NOTE, title, detail, evidence, steps=missed)
 
 
 def _warnings(search: Search) -> Iterator[str]:

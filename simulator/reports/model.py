@@ -57,7 +57,7 @@ class Chart:
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class ReportFinding:
     """One claim. evidence: the numbers in it, unrounded. from_ns, until_ns: the time that it is about. at_ns: the moment that shows it.
 
     lanes: the indices of those that it is about, in a comparison. steps: the lines of a counterexample or a fault schedule.
@@ -138,7 +138,7 @@ class Report:
     headline: str
     basis: str = ""
     assumptions: tuple[str, ...] = ()
-    findings: tuple[Finding, ...] = ()
+    findings: tuple[ReportFinding, ...] = ()
     tables: tuple[Table, ...] = ()
     warnings: tuple[str, ...] = ()
     outcome: str = ""
@@ -154,7 +154,7 @@ class Report:
         return next((table for table in self.tables if table.key == key), None)
 
 
-def worst_first(findings: Iterable[Finding]) -> tuple[Finding, ...]:
+def worst_first(findings: Iterable[ReportFinding]) -> tuple[ReportFinding, ...]:
     """By severity, and otherwise in the given order."""
     return tuple(sorted(findings, key=lambda finding: finding.severity.rank))
 

@@ -12,7 +12,7 @@ from simulator.reports import assumptions
 from simulator.reports.columns import FAILED, SUCCEEDED, UNKNOWN_OUTCOME, cell, column, value_at
 from simulator.reports.history import SEVERITIES
 from simulator.reports.hunt import SEEDS, Step, Tally, action_words, rate_sentence, timed
-from simulator.reports.model import Finding, Report, Row, Severity, Table, worst_first
+from simulator.reports.model import Report, ReportFinding, Row, Severity, Table, worst_first
 from simulator.reports.result import Result
 from simulator.reports.sentences import counted, joined, listed
 from simulator.reports.units import number, time
@@ -139,7 +139,7 @@ def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: Sc
         short=time(shrunk.config["time_limit_s"] * 1e9),
     )
     lines = tuple(timed(step["at_ns"], action_words(shrunk.facts, step)) for step in steps)
-    schedule = Finding("schedule", Severity.VIOLATION, title, test.basis, {"seed": shrunk.seed, "actions": len(steps)}, steps=lines)
+    schedule = ReportFinding("schedule", Severity.VIOLATION, title, test.basis, {"seed": shrunk.seed, "actions": len(steps)}, steps=lines)
     return replace(hunt, findings=worst_first([*test.findings, schedule]), tables=test.tables, warnings=(*hunt.warnings, *test.warnings))
 
 
@@ -185,15 +185,15 @@ def _basis(output: Output) -> str:
     return joined(Phrase(template, operations=counted(operations["count"], OPERATIONS), **counts) if operations["count"] else "", repeated)
 
 
-def _findings(output: Output) -> Iterator[Finding]:
+def _findings(output: Output) -> Iterator[ReportFinding]:
     for check in output["checks"]:
         title = Phrase(TITLES[check["verdict"]], title=Phrase(check["title"]))
         stderr = tuple(str(check["values"].get(STDERR, "")).splitlines())
         detail = joined(restored(dict(check)), Phrase(N_("Its last lines on standard error:")) if stderr else "")
-        yield Finding("check", SEVERITIES[check["verdict"]], title, detail, {"check": check["model"]}, steps=stderr)
+        yield ReportFinding("check", SEVERITIES[check["verdict"]], title, detail, {"check": check["model"]}, steps=stderr)
     if output["repeatable"] is False:
         detail = Phrase(N_("A second run with the same seed gave different output."))
-        yield Finding("not_repeatable", Severity.UNDECIDED, Phrase(N_("The run is not repeatable")), detail)
+        yield ReportFinding("not_repeatable", Severity.UNDECIDED, Phrase(N_("The run is not repeatable")), detail)
 
 
 def _tables(output: Output) -> Iterator[Table]:

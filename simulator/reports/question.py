@@ -10,7 +10,7 @@ from simulator.judges.objective import Objective
 from simulator.reports import recovery
 from simulator.reports.assumptions import fault_names, headline
 from simulator.reports.columns import cell, column
-from simulator.reports.model import Cell, Finding, Report, Row, Severity, Table
+from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table
 from simulator.reports.sentences import Statement, capitalised, clause_of, joined, listed
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -91,7 +91,7 @@ def _answer_report(document: ScenarioDocument, answer: Answer, guessed: list[Phr
         headline(assumed, clause_of(cast(Phrase, answer["sentence"]))),
         joined(*method(document, answer)),
         tuple(map(capitalised, assumed)),
-        tuple(Finding("note", Severity.NOTE, Statement("{note}", note=note)) for note in answer["notes"]),
+        tuple(ReportFinding("note", Severity.NOTE, Statement("{note}", note=note)) for note in answer["notes"]),
         (Table("cases", Phrase(N_("Measured cases")), COLUMNS, tuple(_row(case, is_priced) for case in answer["cases"])),),
         outcome=answer["result"]["kind"],
     )

@@ -8,7 +8,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.reports.assumptions import fault_names, headline
-from simulator.reports.model import Finding, Report, Severity, worst_first
+from simulator.reports.model import Report, ReportFinding, Severity, worst_first
 from simulator.reports.sentences import Statement, capitalised, listed
 from simulator.reports.units import number, percent, time
 from simulator.scenarios.document import ScenarioDocument
@@ -167,11 +167,11 @@ def _effect(during: During) -> Phrase:
     return Phrase(template, share=percent(during["failed"], 0))
 
 
-def _finding(kind: str, severity: Severity, template: str, **values: object) -> Finding:
-    return Finding(kind, severity, Statement(template, **values))
+def _finding(kind: str, severity: Severity, template: str, **values: object) -> ReportFinding:
+    return ReportFinding(kind, severity, Statement(template, **values))
 
 
-def _findings(config: Config, setup: Setup, drawn: Rows, mitigated: Rows) -> Iterator[Finding]:
+def _findings(config: Config, setup: Setup, drawn: Rows, mitigated: Rows) -> Iterator[ReportFinding]:
     own = setup["loads"].index(setup["load"])
     row, other = drawn[own] or [], mitigated[own]
     result, (state, _index) = row_result(setup, row), _focus(setup, row)
@@ -198,7 +198,7 @@ def _redelivers(config: Config) -> bool:
     return any(part.kind == "queue" and part.tries > 1 for part in config.parts)
 
 
-def _capacity(setup: Setup, assumed: Sequence[str]) -> Iterator[Finding]:
+def _capacity(setup: Setup, assumed: Sequence[str]) -> Iterator[ReportFinding]:
     """It is measured without the disturbance, and mostly without the SLO, unlike the answer to “How much load can it take?”."""
     if capacity := setup["capacity"]:
         template = (

@@ -10,7 +10,7 @@ from simulator.judges.paired import difference, holm
 from simulator.judges.statistics import mean_interval
 from simulator.reports.columns import THROUGHPUT, cell, column
 from simulator.reports.comparison import Lanes, comparison_report
-from simulator.reports.model import Cell, Chart, Column, Finding, Report, Row, Series, Severity, Table
+from simulator.reports.model import Cell, Chart, Column, Report, ReportFinding, Row, Series, Severity, Table
 from simulator.reports.quantities import Quantity
 from simulator.reports.ranking import figures
 from simulator.reports.run import run_report
@@ -79,15 +79,15 @@ def repeats_report(original: Lanes, repeats: Sequence[Repeat]) -> Report:
     )
 
 
-def _other_verdict(others: Sequence[Repeat], severity: Severity) -> Finding:
+def _other_verdict(others: Sequence[Repeat], severity: Severity) -> ReportFinding:
     outcome, count = Counter(repeat.outcome for repeat in others).most_common(1)[0]
     example = next(repeat for repeat in others if repeat.outcome == outcome)
     forms = (N_("Seed {seed} gives another verdict"), N_("{count} seeds, such as seed {seed}, agree on another verdict"))
     title = counted(count, forms, seed=str(example.seed))
-    return Finding("other_verdict", severity, title, example.headline, {"count": count, "seed": example.seed})
+    return ReportFinding("other_verdict", severity, title, example.headline, {"count": count, "seed": example.seed})
 
 
-def _estimates(columns: Sequence[Column], repeats: Sequence[Repeat]) -> Iterator[Finding]:
+def _estimates(columns: Sequence[Column], repeats: Sequence[Repeat]) -> Iterator[ReportFinding]:
     """A lane is left out of a figure that is unknown in some seed, because the mean of the other seeds would be biased."""
     samples = [
         {
@@ -107,7 +107,7 @@ def _estimates(columns: Sequence[Column], repeats: Sequence[Repeat]) -> Iterator
             clear = is_clear.get(index)
             detail = "" if clear is None else Phrase(N_("clear difference") if clear else N_("no clear difference"))
             evidence, chart = {"figure": of.key, "clear": clear}, Chart("intervals", of.title, of.unit, series)
-            yield Finding("estimate", Severity.NOTE, of.title, detail, evidence, lanes=tuple(lanes), chart=chart)
+            yield ReportFinding("estimate", Severity.NOTE, of.title, detail, evidence, lanes=tuple(lanes), chart=chart)
 
 
 def _by_seed(base: Report, columns: Sequence[Column], repeats: Sequence[Repeat]) -> Table:

@@ -7,7 +7,7 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.reports.comparison import comparison_report
-from simulator.reports.model import Finding, Report, Severity
+from simulator.reports.model import Report, ReportFinding, Severity
 from simulator.reports.run import run_report
 from simulator.scenarios import library
 from simulator.scenarios.document import with_config
@@ -37,7 +37,7 @@ COORDINATION = re.compile(
 """These are about the servers. The report has a finding only if clients noticed, or if the run ends that way."""
 
 
-def lasts(finding: Finding) -> bool:
+def lasts(finding: ReportFinding) -> bool:
     """Whether it says that something is still wrong at the end."""
     is_open = finding.kind in ("growing", "no_leader", "no_metadata", "violation") or finding.evidence.get("ended") is False
     return is_open or (finding.kind in ("backlog", "final_state") and finding.severity is Severity.FAILURE)

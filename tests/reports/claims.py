@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
-from simulator.reports.model import Finding, Report, Severity
+from simulator.reports.model import Report, ReportFinding, Severity
 from tests.reports import claims_assumptions
 from tests.reports.claims_lanes import Lanes, check_clauses, lane_claim, numbered
 from tests.reports.claims_omissions import important_facts
@@ -68,7 +68,7 @@ class Audit:
             with self.checking(f"basis: {sentence}"):
                 self.reader()(sentence)
 
-    def finding(self, finding: Finding) -> None:
+    def finding(self, finding: ReportFinding) -> None:
         """Its title and then its detail, up to the first false sentence."""
         check, end_ns = self.reader(), self.traces[0].end_ns
         with self.checking(f"{finding.kind}: {finding.title}. {finding.detail}"):
@@ -109,7 +109,7 @@ class Audit:
             with self.checking(f"omission{lane}"):
                 require(re.search(pattern, told, re.IGNORECASE), f"{fact}; the findings are {[str(finding.title) for finding in about]}")
 
-    def _without_counterexample(self, finding: Finding) -> str:
+    def _without_counterexample(self, finding: ReportFinding) -> str:
         """The detail of a violation quotes the trace's row."""
         if finding.severity != Severity.VIOLATION:
             return finding.detail
