@@ -29,13 +29,13 @@ ACTIONS = (
     ActionSpec(
         "loss",
         N_("Message loss between all nodes"),
-        params=(Param("share", N_("Share"), 0.2, 0.0, 1.0),),
+        params=(Param("share", N_("Fraction"), 0.2, 0.0, 1.0),),
         done=N_("links between nodes now drop {share} of their messages"),
     ),
     ActionSpec(
         "duplication",
         N_("Message duplication between all nodes"),
-        params=(Param("share", N_("Share"), 0.2, 0.0, 1.0),),
+        params=(Param("share", N_("Fraction"), 0.2, 0.0, 1.0),),
         done=N_("links between nodes now duplicate {share} of their messages"),
     ),
     ActionSpec(

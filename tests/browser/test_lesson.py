@@ -50,7 +50,7 @@ def test_students_follow_branch_off_and_reconnect(page, others):
     curious, unlucky = others
     run = run_scenario(page, "Raft: figure 8 without the commit rule")
     page.get_by_role("button", name="Pause").click()
-    choose_from(page, "Share this", "Present to a class")
+    choose_from(page, "Share", "Present to a class")
     code = page.locator(".lesson-large").inner_text()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
     for student in others:

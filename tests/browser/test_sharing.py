@@ -65,7 +65,7 @@ def leads_through_the_run(stage) -> None:
 def test_exported_html_plays_offline(page, quiet, tmp_path):
     run_scenario(page, SCENARIO)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
-    choose_from(page, "Share this", "Save as a file")
+    choose_from(page, "Share", "Save as a file")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save as a single HTML file").click()
     file = tmp_path / download.value.suggested_filename

@@ -21,7 +21,7 @@ def lead(page, site):
         fake.open(page, site, t_ns=2 * S)
         expect(page.locator(".transport")).to_be_visible()
         fake.asked_for(do="watch")
-        choose_from(page, "Share this", "Present to a class")
+        choose_from(page, "Share", "Present to a class")
         return fake
 
     return press
@@ -55,7 +55,7 @@ def test_starting_a_lesson_shows_code_and_shares_the_run(page, lead):
 @pytest.mark.proof
 def test_teacher_is_warned_about_loopback_address(page, site):
     FakeLesson().open(page, site, t_ns=2 * S, loopback=True)
-    choose_from(page, "Share this", "Present to a class")
+    choose_from(page, "Share", "Present to a class")
     expect(page.get_by_role("dialog", name="Follow me")).to_contain_text("This address only works on this machine.")
 
 

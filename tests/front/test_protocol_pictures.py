@@ -67,7 +67,8 @@ def unexplained_abbreviations(texts, legend):
     definitions = " ".join(line for line in legend if re.search(" = |: transaction", line))
     explained = set(re.findall(r"\b([a-z]+)\d+\b", definitions))
     found = []
-    for text in texts:
+    has_ballots = any(" = round " in line for line in legend)
+    for text in (re.sub(r"\b\d+\.\d\b(?! ?m?s\b)", "", text) if has_ballots else text for text in texts):
         found += [word for word in re.findall(r"\b[A-Za-z]{1,2}\b", text) if word not in SHORT_WORDS and not NAMES.fullmatch(word)]
         found += [word for word in re.findall(r"\b[a-z]{1,2}\d+\b", text) if re.sub(r"\d+", "", word) not in explained]
         found += re.findall(r"\d+\.[a-z]\d+|\d+\.\d+(?![\d”]| ?m?s\b)|\+\d+$|\w+…", text)

@@ -30,13 +30,13 @@ def asked(page, site, stage):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     stage.open(page, site, t_ns=1_500_000_000)
     site.answer("/api/", answer)
-    expect(page.get_by_role("button", name="Share this", exact=True)).to_be_visible()
+    expect(page.get_by_role("button", name="Share", exact=True)).to_be_visible()
     return changes
 
 
 @pytest.mark.proof
 def test_share_copies_timestamped_link_and_can_be_undone(page, site, stage, asked):
-    choose_from(page, "Share this", "Share a link to this moment")
+    choose_from(page, "Share", "Share a link to this moment")
     expect(page.get_by_text("Anyone with the link can now view this run. A link to this moment has been copied.")).to_be_visible()
     assert page.evaluate(CLIPBOARD) == f"{site}/runs/{stage.first[0]['id']}/?t=1.5"
     page.get_by_role("button", name="Make it private again").click()
@@ -57,7 +57,7 @@ def test_share_and_copy_shortcuts(page, asked):
 
 @pytest.mark.proof
 def test_share_dialog_has_embed_code(page, site, stage, asked):
-    choose_from(page, "Share this", "Embed or save as a file")
+    choose_from(page, "Share", "Embed or save as a file")
     code = page.get_by_role("textbox", name="Embed code").input_value()
     assert f'src="{site}/embed/runs/{stage.first[0]["id"]}/?t=1.5"' in code and 'title="Round robin with one slow server"' in code
     page.get_by_role("button", name="Share with anyone who has the link").click()
@@ -78,7 +78,7 @@ def test_loopback_server_offers_html_export(page, site, stage, sure):
         return told({"error": "Too long.", "field": "run"}, 413)
 
     site.answer("/api/.*file.html", answer)
-    choose_from(page, "Share this", "Save as a file")
+    choose_from(page, "Share", "Save as a file")
     expect(page.get_by_text("This server is only reachable from this computer")).to_be_visible()
     expect(page.get_by_role("textbox", name="Embed code")).to_have_count(0)
     page.once("dialog", lambda dialog: dialog.accept() if sure else dialog.dismiss())

@@ -52,11 +52,11 @@ def test_double_click_crashes_and_restarts_a_node(stage):
 
 
 @pytest.mark.proof
-def test_the_menu_of_a_node_takes_texts_and_greys_with_the_reason(stage):
+def test_the_menu_of_a_node_takes_texts_and_lists_only_what_is_possible(stage):
     page, fake = stage()
     page.mouse.click(*point_on(page, "proposer-1"), button="right")
     menu = page.get_by_role("menu")
-    expect(menu.get_by_role("menuitem", name=re.compile("^Restart C"))).to_contain_text("only a crashed node can be restarted")
+    expect(menu.get_by_role("menuitem", name=re.compile("^Restart C"))).to_have_count(0)
     menu.get_by_role("menuitem", name=re.compile("^Set a crash point")).click()
     page.get_by_role("combobox", name="Crash point").select_option(index=0)
     page.get_by_role("button", name="Apply").click()

@@ -34,7 +34,7 @@ function Endpoints({ endpoints }) {
   const all = endpoints.reduce((sum, endpoint) => sum + endpoint.requests, 0);
   return html`<details><summary>${t("Requests by endpoint")}</summary>
     <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Requests by endpoint")}><table class="table compact">
-      <thead><tr><th scope="col">${t("Endpoint")}</th>${[t("Requests"), t("Share"), t("Server errors"), t("Mean duration"), "p99", t("Mean service time")].map((title) => html`<th key=${title} scope="col" class="number">${title}</th>`)}</tr></thead>
+      <thead><tr><th scope="col">${t("Endpoint")}</th>${[t("Requests"), t("Fraction"), t("Server errors"), t("Mean duration"), "p99", t("Mean service time")].map((title) => html`<th key=${title} scope="col" class="number">${title}</th>`)}</tr></thead>
       <tbody>${endpoints.map((endpoint) => html`<tr key=${endpoint.name}><th scope="row" class="mono">${endpoint.name}</th>
         <td class="number">${number(endpoint.requests)}</td><td class="number">${percent(endpoint.requests / all, 1)}</td><td class="number">${number(endpoint.failed)}</td>
         ${["mean_duration_ms", "p99_duration_ms", "mean_demand_ms"].map((key) => html`<td key=${key} class="number">${endpoint[key] === null ? "–" : span(endpoint[key] * 1e6)}</td>`)}</tr>`)}</tbody>

@@ -42,6 +42,7 @@
 // Numbers
 //   newSeries(store), folds(series), metrics(system)    for the charts
 //   Outcome                       {desk, lane, system, alone}: the system's own sections below the report, on the Results view
+//   ownTables                     the keys of the report's tables that Outcome replaces
 //   evidenceOf(finding, lane)     optional: {title, run(desk)}, the link of a finding that has no moment
 //   files(run), histogram(summary)   the exports and the latency distribution there
 //

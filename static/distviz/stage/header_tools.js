@@ -1,4 +1,4 @@
-// The buttons in the head of the stage, and the menus behind "Share this" and "More".
+// The buttons in the head of the stage, and the menus behind "Share" and "More".
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -19,7 +19,7 @@ export function Tools({ desk, acting }) {
     ${desk.kernel.Tool && html`<${desk.kernel.Tool} desk=${desk} />`}
     ${configure && html`<${Tool} ...${configure} />`}
     ${desk.reader ? html`<${ReaderTools} desk=${desk} />`
-      : html`<${MenuButton} desk=${desk} title=${t("Share this")} commands=${() => shareCommands(desk)}>${icon("link")}${t("Share this")}</${MenuButton}>`}
+      : html`<${MenuButton} desk=${desk} title=${t("Share")} commands=${() => shareCommands(desk)}>${icon("link")}${t("Share")}</${MenuButton}>`}
     <${MenuButton} desk=${desk} title=${t("More")} look="stage-more" commands=${() => moreCommands(desk, acting)}>${t("More")}${icon("down")}</${MenuButton}>
     <button type="button" class="button quiet icon" aria-label=${t("Help")} title=${`${t("Help")} (?)`} onClick=${() => (desk.dialog.value = "help")}>${icon("help")}</button>
   </div>`;
@@ -61,6 +61,6 @@ function moreCommands(desk, acting) {
     ...(isFolded ? [compareCommand(desk), configure] : []), experiment, hunt,
     cutAllowed(desk) && { title: desk.cutting.value ? t("Stop drawing the partition") : t("Draw a network partition"), shortcut: "P", run: () => partition(desk, acting, []) },
     ...view.filter(Boolean).map((command) => ({ ...command, about: t("View") })),
-    ...(isFolded && !desk.reader ? shareCommands(desk).map((command) => ({ ...command, about: t("Share this") })) : []),
+    ...(isFolded && !desk.reader ? shareCommands(desk).map((command) => ({ ...command, about: t("Share") })) : []),
   ].filter(Boolean);
 }
