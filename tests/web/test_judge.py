@@ -86,7 +86,7 @@ def test_what_is_too_much_is_refused(visitor, monkeypatch):
     assert talk("/api/judge/", [], [b"x" * (JSON_BYTES + 1)])[1] > JSON_BYTES and JUDGED_BYTES > JSON_BYTES
     monkeypatch.setattr(verdicts, "OPERATIONS_AT_MOST", 1)
     answer = post(visitor, {"history": STALE})
-    assert answer.status_code == 413 and "manage.py judge" in answer.json()["error"]
+    assert answer.status_code == 413 and "distviz judge" in answer.json()["error"]
 
 
 def test_who_may_not_create_may_not_judge_either(client_of, settings, monkeypatch):

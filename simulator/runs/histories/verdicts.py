@@ -53,7 +53,7 @@ def _judge(found: list[UploadedHistory], models: Sequence[str]) -> list[JsonObje
         raise Mistake("history", Phrase(template, count=len(found), most=HISTORIES_AT_MOST), status=413)
     count = sum(len(parsed.history.operations) for parsed in found)
     if count > OPERATIONS_AT_MOST:
-        template = N_("Too many operations to check here: {count:,} (the limit is {most:,}). Use manage.py judge for larger histories.")
+        template = N_("Too many operations to check here: {count:,} (the limit is {most:,}). Use distviz judge for larger histories.")
         raise Mistake("history", Phrase(template, count=count, most=OPERATIONS_AT_MOST), status=413)
     return [checked(parsed, models, len(found)) for parsed in found]
 
