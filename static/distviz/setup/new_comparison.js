@@ -8,6 +8,7 @@ import { seriesColours, strategyOf } from "../lib/series_colours.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { Field } from "../controls/fields.js";
+import { applies } from "./applicable.js";
 import { Options } from "./schema_form.js";
 import { FormState } from "./form_state.js";
 import { icon } from "../lib/icons.js";
@@ -78,15 +79,15 @@ function NewComparison({ data, form }) {
     });
   };
   return html`<form class="stack" noValidate onSubmit=${submit}>
-    <section class="panel" aria-labelledby="shared-title"><h2 id="shared-title">${t("Shared by all lanes")}</h2>
-      <div class="fields">${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}</div>
-      ${system.objective && html`<${ObjectiveFields} form=${form} />`}
-    </section>
     <div class="lanes">
       ${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ form, system, lane, index }} colour=${colours[index]}
         remove=${lanes.length > LEAST ? () => setLanes(lanes.filter((other) => other !== lane)) : null} />`)}
       ${lanes.length < data.lanes_at_most && html`<div class="add-lane"><button type="button" class="button" onClick=${add}>${icon("plus")}${t("Add a lane")}</button></div>`}
     </div>
+    <section class="panel" aria-labelledby="shared-title"><h2 id="shared-title">${t("Shared by all lanes")}</h2>
+      <div class="fields">${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}</div>
+      ${system.objective && html`<${ObjectiveFields} form=${form} />`}
+    </section>
     <div class="form-foot">
       <${Refusal} text=${refusal} />
       <${Busy} task=${task} />
@@ -100,7 +101,7 @@ function NewComparison({ data, form }) {
 function Lane({ form, system, lane, index, colour, remove }) {
   const path = `lanes.${index}`;
   const title = lane.own ? lane.title : titleOf(lane, system, form.get("config"), t("Lane {number}", { number: index + 1 }));
-  const rest = Object.keys(system.schema.properties).filter((key) => !lane.differs.includes(key));
+  const rest = Object.keys(system.schema.properties).filter((key) => !lane.differs.includes(key) && applies(form, system.schema.properties[key], `${path}.config`));
   const differ = (event) => form.set(`${path}.differs`, [...lane.differs, event.target.value]);
   const shared = form.get("config");
   const agree = (key) => form.set(path, { ...lane, differs: lane.differs.filter((other) => other !== key), config: { ...lane.config, ...Object.fromEntries(withDrawn(key, system, lane, shared).map((each) => [each, shared[each]])) } });
@@ -112,7 +113,7 @@ function Lane({ form, system, lane, index, colour, remove }) {
     </div>
     ${form.errorAt(`${path}.title`) && html`<p class="field-error" role="alert">${form.errorAt(`${path}.title`)}</p>`}
     ${lane.differs.map((key) => html`<div class="differs" key=${key}>
-      <${Options} form=${form} node=${system.schema} path="${path}.config" only=${[key]} />
+      <${Options} form=${form} node=${system.schema} path="${path}.config" only=${[key]} always />
       ${lane.differs.length > 1 && html`<button type="button" class="link-button small" onClick=${() => agree(key)}>${t("Reset to the scenario's value: {title}", { title: unwrap(system.schema.properties[key], system.schema).node.title })}</button>`}
     </div>`)}
     ${rest.length > 0 && html`<label class="field"><span class="visually-hidden">${t("Change another option")}</span>
