@@ -15,11 +15,13 @@ from simulator.standalone.stage.page_data import UNSEEN as UNSEEN
 from simulator.standalone.stage.page_data import beats, description
 from simulator.standalone.told import said
 from simulator.web.experiments.metric_serializers import typed
+from simulator.web.my_work.pages import ROWS_A_PAGE, my_work
 from simulator.web.shown import Visitor
 
 PAIRS_AT_MOST, NOISE = MAX_PAIRS, units.NOISE
 DiffShape, MetricPair, RankShape = map(typed, (results.PairedDifference, results.MetricPair, results.Rank))
 PairShape, ProbeShape = map(typed, (results.LatencyPair, results.Probe))
+RUNS_A_PAGE, runs = ROWS_A_PAGE, my_work
 percent, servers_title = units.percent, labels.servers_title
 
 

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from simulator.runs.challenges.models import Assignment, Challenge, HandIn, Try  # noqa: F401  so that Django finds them
 from simulator.runs.course.models import Answer, Course, CourseClass, FinishedStory, Membership  # noqa: F401
+from simulator.runs.my_work.models import WorkItem  # noqa: F401
 from simulator.runs.owners.owned import Owned
 from simulator.runs.program_runs.models import ProgramSubmission, StoredRecording  # noqa: F401
 

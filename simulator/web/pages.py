@@ -21,12 +21,6 @@ scenario.html       GET /scenarios/<key>/        the set-up form; the script pos
     POST: starts the scenario as it is, redirects to its stage; a script that shows the stage in place gets it at once,
           under the address in Content-Location. Fields: seed (optional).
 
-runs.html           GET /runs/?page=N            my runs, comparisons and experiments, newest first
-    keep_days   after how many days work that nobody keeps is deleted | null
-    stored      {"mb", "most_mb"}: what one has stored, and may | null
-    page        Django Page of ROW; page.has_next, page.next_page_number, page.paginator.num_pages
-    page_data   {"who", "socket", "runs": [RUN, ...] (unfinished ones on this page, to be watched)}
-
 stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without the last slash: redirected)
                     GET /compare/<uuid>/?t=4.21  two to four lanes
     title       of the run or the comparison
@@ -89,8 +83,6 @@ Shapes (texts already in the page's language):
                  "visibility", "mine", "created", "url"}
     RUN         as in the socket's contract, plus "url" and "scenario" (key or null)
     COMPARISON  {"id", "title", "parent": id | null, "branch_at_ns", "visibility", "mine", "can_act", "created", "url", "warnings"}
-    ROW         {"is": "run" | "comparison" | "experiment", "id", "title", "state", "created", "url", "runs": [RUN, ...],
-                 "goes": when it is deleted unless somebody keeps it | null}
     SEGMENT     {"number", "payload": as REST gives it, in base64}
     SYSTEM      {"key", "title", "summary", "schema" (JSON Schema of Config), "actions": [SPEC], "roles", "sources",
                  "modelled", "left_out", "url", and of a protocol "kernel": "actors", "messages", "timers", "properties",
@@ -99,24 +91,19 @@ Shapes (texts already in the page's language):
                  "maximum", "unit", "integer", "choices", "pattern"}], "shortcut", "done"}
 """
 
-from uuid import UUID
-
-from django.conf import settings
 from django.contrib import messages
-from django.core.paginator import Paginator
-from django.db.models import CharField, Value
 from django.http import Http404, HttpRequest
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from simulator.moved import forward
 from simulator.runs import Mistake, access, service
 from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.page_data import description, stage_data
 from simulator.standalone.stage.system_modules import system_file
-from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
-from simulator.runs.owners.owner_keys import LOCAL
-from simulator.runs.owners.ownership import has_work
+from simulator.runs.models import Comparison, Recording, Scenario
+from simulator.runs.my_work.listing import mark_opened
 from simulator.standalone.systems import strategy_titles
 from simulator.standalone.told import in_language, told_each
 from simulator.web import home, lookup, custom_systems, shown
@@ -124,7 +111,6 @@ from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json
 from simulator.web.context import describe
 from simulator.web.course import next_step
-from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.page import page, start_ns
 from simulator.web.runs.comparison_lanes import LANES_AT_MOST, proposed, trial
 from simulator.web.sharing.reach import on_loopback
@@ -132,7 +118,8 @@ from simulator.web.sheet import actions, parameters
 from simulator.web.system_modules import system_module
 from simulator.web.who import remembered
 
-RUNS_A_PAGE = 50
+forward(__name__, "simulator.former.web")
+
 RECORDINGS_SHOWN = 200
 FORMATS = ["csv", "jsonl", "combined", "gz"]
 IN_PLACE = "Distviz-In-Place"
@@ -179,45 +166,6 @@ def _started(request: HttpRequest, row: Scenario, who):
 
 
 @page("GET")
-def runs(request: HttpRequest):
-    """One's own runs, comparisons and experiments, newest first."""
-    who = remembered(request)
-    alone = access.mine(who, Run.objects.filter(comparison=None)).order_by()
-    together = access.mine(who, Comparison.objects.all()).order_by()
-    asked = access.mine(who, Experiment.objects.all()).order_by()
-    first, *others = (rows.annotate(kind=Value(kind, CharField())).values_list("created", "pk", "kind")
-                      for rows, kind in ((alone, "run"), (together, "comparison"), (asked, "experiment")))
-    keys = first.union(*others, all=True).order_by("-created")
-    listed = Paginator(keys, RUNS_A_PAGE).get_page(request.GET.get("page"))
-    listed.object_list = _rows(list(listed.object_list), who)
-    moving = [run | {"nodes": None} for row in listed.object_list for run in row["runs"] if run["state"] in UNFINISHED]
-    return render(request, "runs.html", {
-        "page": listed, "keep_days": settings.DISTVIZ_KEEP_DAYS, "stored": _stored(who), "page_data": data_of(request, runs=moving),
-        "single_user": who.single_user, "local_work": who.open_mode and not who.signed_in and not who.single_user and has_work(LOCAL)})
-
-
-def _stored(who) -> dict | None:
-    """What one has stored and may store, in MB; None without a limit."""
-    most = service.most_bytes(who)
-    return most and {"mb": service.stored_bytes(who) // access.MB, "most_mb": most // access.MB}
-
-
-def _rows(keys: list[tuple], who) -> list[dict]:
-    """ROWs for (created, key, kind) in their order."""
-    wanted = [key for _created, key, _kind in keys]
-    alone = {row.pk: row for row in Run.objects.select_related("scenario").filter(pk__in=wanted)}
-    together = Comparison.objects.prefetch_related("runs__scenario").filter(pk__in=wanted)
-    made = {row.pk: {"is": "comparison", **shown.comparison(row, who)} for row in together}
-    asked = Experiment.objects.select_related("scenario").filter(pk__in=wanted)
-    made |= {UUID(one["id"]): {"is": "experiment", "runs": [], **one} for one in experiment_presentation.entries(asked, who)}
-    for key, row in alone.items():
-        run = shown.run(row, who)
-        made[key] = {"is": "run", **{name: run[name] for name in ("id", "title", "created", "url", "state")}, "runs": [run]}
-    goes = service.last_days(Run, alone) | service.last_days(Comparison, together)
-    return [made[key] | {"goes": goes.get(key)} for key in wanted if key in made]
-
-
-@page("GET")
 def run(request: HttpRequest, id):
     """The stage with one lane."""
     who = remembered(request)
@@ -234,6 +182,7 @@ def compare(request: HttpRequest, id):
 
 def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
     rows, visitor = list(rows), shown.Visitor(who)
+    mark_opened(comparison or rows[0], who)
     data = stage_data(rows, comparison, visitor)
     lanes, together = data["runs"], data["comparison"]
     scenario = (comparison or rows[0]).scenario

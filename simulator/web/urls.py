@@ -16,6 +16,8 @@ from simulator.web.experiments import pages as experiment_pages
 from simulator.web.histories import pages as history_pages
 from simulator.web.hunts import pages as hunt_pages
 from simulator.web.lessons import pages as lesson_pages
+from simulator.web.my_work.api import WorkRow
+from simulator.web.my_work.pages import my_work
 from simulator.web.sharing import embed
 from simulator.web.signing import SignIn
 from simulator.web.workbench import pages as workbench_pages
@@ -34,7 +36,8 @@ urlpatterns = [
     path("learn/<slug:key>/start/", course_pages.start, name="learn-start"),
     path("learn/<slug:key>/trace/<int:lane>/", course_pages.trace, name="learn-trace"),
     path("draw/", workbench_pages.draw, name="draw"),
-    path("runs/", pages.runs, name="runs"),
+    path("runs/", my_work, name="runs"),
+    path("runs/rows/<uuid:key>/", WorkRow.as_view(), name="work-row"),
     path("runs/<uuid:id>/", pages.run, name="run"),
     path("compare/new/", pages.compare_new, name="compare-new"),
     path("compare/<uuid:id>/", pages.compare, name="compare"),

@@ -24,6 +24,7 @@ const PAGES = {
   home: () => import("./home/home.js"),
   hunt: () => import("./hunt/hunt.js"),
   judge: () => import("./history/judge.js"),
+  my_work: () => import("./my_work/my_work.js"),
   pictures: () => import("./sharing/pictures.js"), // no page: the stage asks for it
   question: () => import("./experiment/question.js"),
   recording: () => import("./recordings/recording.js"),

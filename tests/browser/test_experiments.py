@@ -55,7 +55,8 @@ def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_ope
     takes_everything_away(page, said)
     opens_the_worst_cell(page, said)
     page.goto("/runs/")
-    expect(page.get_by_role("row", name=re.compile("experiment, 12 configurations"))).to_contain_text("done")
+    page.get_by_role("button", name=re.compile("1 experiment")).click()
+    expect(page.get_by_role("listitem").filter(has_text="Experiment: ")).to_contain_text(said["report"]["headline"])
 
 
 def reads_off_the_band(page: Page, said: dict) -> None:

@@ -58,6 +58,7 @@ SHOWN = {
     "home/choose.js": (6, 20, {"home", "lib"}),
     "home/home.js": (40, 135, {"home", "lib", "marks", "player", "trace", "vendor"}),
     "hunt/hunt.js": (5, 10, {"hunt", "lib"}),
+    "my_work/my_work.js": (20, 65, CARDS | {"controls", "my_work"}),
     "results/run_list.js": (10, 30, {"controls", "lib", "results", "vendor"}),
     "recordings/recordings.js": (23, 150, {"controls", "lib", "recordings", "vendor"}),
     "recordings/recording.js": (25, 140, CARDS | {"recordings"}),

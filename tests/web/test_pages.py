@@ -111,9 +111,7 @@ def test_the_stage_of_a_run_can_begin_a_comparison_of_it(visitor, made):
 def test_my_runs_come_newest_first_and_unfinished_ones_are_watched(visitor, made, run_of):
     newest = run_of(who_of(visitor), 1, State.RUNNING)
     answer = visitor.get("/runs/")
-    rows = answer.context["page"].object_list
-    assert rows[0]["id"] == str(newest.pk) and [row["is"] for row in rows] == ["run", "comparison", "run"]
-    assert str(newest.pk) in [run["id"] for run in data_of(answer)["runs"]]
+    assert answer.context["rows"][0].lead.url == f"/runs/{newest.pk}/" and b"data-pending" in answer.content
 
 
 @pytest.mark.parametrize("number", ["x", "-1", "0", "999999", "9" * 5000])

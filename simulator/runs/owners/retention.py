@@ -31,7 +31,7 @@ def last_days(kind: type[Run | Comparison], keys: Iterable[UUID]) -> dict[UUID, 
     """The deletion date of each of `keys`. Exempt objects are omitted."""
     if not settings.DISTVIZ_KEEP_DAYS:
         return {}
-    return {key: created + _retention_period() for key, created in _eligible(kind).filter(pk__in=list(keys)).values_list("pk", "created")}
+    return {key: created + _retention_period() for key, created in _eligible(kind).filter(pk__in=keys).values_list("pk", "created")}
 
 
 def delete_expired() -> int:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from django.db import transaction
 
 from simulator.runs.access import Who, needs_change
-from simulator.runs.models import Run
+from simulator.runs.models import Run, WorkItem
 from simulator.scenarios.checked import checked, tidied
 from simulator.scenarios.content import Line, Part
 from simulator.scenarios.positions import Positions
@@ -24,3 +24,10 @@ def set_layout(run: Run, changes: Mapping[str, object], who: Who) -> None:
         row = Run.objects.select_for_update().filter(pk=run.pk)
         run.document = row.values_list("document", flat=True).get() | fields
         row.update(document=run.document)
+        if "title" in fields:
+            WorkItem.objects.filter(run=run).update(stamp="", words=str(fields["title"]).casefold())
+
+
+def checked_title(title: object) -> str:
+    """`title` as a document stores it. Raises Mistake if it is invalid."""
+    return str(checked(_Layout, {"title": tidied(title, "title", 1)}).title)

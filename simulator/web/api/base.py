@@ -21,6 +21,7 @@ from simulator.web.accounts.access import TokenAccess
 from simulator.web.api.errors import answer
 from simulator.web.api.parsers import StrictJSON
 from simulator.web.api.throttles import Reading, Writing
+from simulator.web.my_work.origin import file_created
 from simulator.web.shown import log, readable  # noqa: F401  log is a released name
 from simulator.web.who import remembered, who_of
 
@@ -76,6 +77,12 @@ class Api(APIView):
     def get_exception_handler(self):
         """One shape for every error."""
         return answer
+
+    def finalize_response(self, request, response, *arguments, **named):
+        """What the browser creates from a page of the user's work joins the same row of My work."""
+        if response.status_code == 201:
+            file_created(request, getattr(response, "data", None), self.who)
+        return super().finalize_response(request, response, *arguments, **named)
 
     def get_throttles(self):
         """Looking and changing are counted apart."""

@@ -1,0 +1,138 @@
+"""Renames, shares, keeps and deletes a whole row of My work."""
+
+import time
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID, uuid4
+
+from django.db import transaction
+from django.db.models import Count, Q, QuerySet
+from django.utils import timezone
+
+from simulator.engine.words import N_
+from simulator.runs import Phrase
+from simulator.runs.access import Who, mine, needs_create
+from simulator.runs.disk.failures import with_reserve
+from simulator.runs.experiments.creation import cancel_experiment
+from simulator.runs.hunts.creation import cancel_hunt
+from simulator.runs.models import UNFINISHED, Comparison, Experiment, HandIn, Hunt, ProgramSubmission, Run
+from simulator.runs.my_work.listing import in_row, loaded
+from simulator.runs.owners.owned import Owned
+from simulator.runs.owners.retention import last_days
+from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
+from simulator.runs.runs.creation import cancel
+from simulator.runs.runs.layout import checked_title
+
+RESULTS = {"run": Run, "comparison": Comparison, "experiment": Experiment, "hunt": Hunt}
+"""A saved scenario and a recording have a name and a visibility of their own, which a row does not change."""
+
+BATCH_SIZE = 50
+DELETE_S = 2.0
+"""One request deletes for about this long, so that a row of thousands of runs neither times out nor keeps other writers waiting."""
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """visibilities: how many results have each. expires: when retention deletes the first, if it does. warnings: for deleting the row."""
+
+    visibilities: dict[str, int]
+    expires: datetime | None
+    warnings: list[Phrase]
+
+
+def standing(key: UUID, who: Who) -> Standing:
+    """Who can see the row, and what depends on it."""
+    results, visibilities = _results(key, who), dict[str, int]()
+    for rows in results.values():
+        for visibility, count in rows.values_list("visibility").annotate(Count("pk")):
+            visibilities[visibility] = visibilities.get(visibility, 0) + count
+    days = last_days(Run, results["run"].values("pk")) | last_days(Comparison, results["comparison"].values("pk"))
+    return Standing(visibilities, min(days.values(), default=None), _deletion_warnings(key, who))
+
+
+def rename(key: UUID, title: object, who: Who) -> UUID:
+    """Retitle all results of a row. Returns its new key: a later run of the original scenario has the old title, and begins a new row."""
+    needs_create(who)
+    title, results, renamed = checked_title(title), _results(key, who), uuid4()
+    for rows in (*results.values(), Run.objects.filter(comparison__in=results["comparison"])):
+        keys = list(rows.values_list("pk", flat=True))
+        for first in range(0, len(keys), BATCH_SIZE):
+            with transaction.atomic():
+                batch = rows.model.objects.select_for_update().filter(pk__in=keys[first : first + BATCH_SIZE])
+                for pk, document in list(batch.order_by("pk").values_list("pk", "document")):
+                    rows.model.objects.filter(pk=pk).update(document=document | {"title": title})
+    results["comparison"].update(title=title)
+    in_row(key, who).update(row=renamed, stamp="", words=title.casefold())
+    return renamed
+
+
+def share(key: UUID, visibility: str, who: Who, confirmed: bool) -> None:
+    """Give all results of a row one visibility. Raises Mistake (409) if that reveals a private recording, unless that is `confirmed`."""
+    needs_create(who)
+    results = _results(key, who)
+    if not confirmed:
+        for rows in results.values():
+            for subject in _with_recordings(rows.exclude(visibility=visibility)).iterator(BATCH_SIZE):
+                needs_consent(sharing_warning(subject, visibility), confirmed)
+    with transaction.atomic():
+        for rows in (*results.values(), Run.objects.filter(comparison__in=results["comparison"])):
+            rows.update(visibility=visibility)
+
+
+def keep(key: UUID, who: Who) -> None:
+    """Exempt the row's runs and comparisons from retention."""
+    needs_create(who)
+    for kind in ("run", "comparison"):
+        _results(key, who)[kind].filter(kept=None).update(kept=timezone.now())
+
+
+def delete(key: UUID, who: Who) -> int:
+    """Cancel and delete items of a row for about DELETE_S. Returns how many remain."""
+    needs_create(who)
+    until = time.monotonic() + DELETE_S
+    # Branches go before their parents, which then have no segments to hand over. The scenario and the recording go last.
+    while batch := loaded(in_row(key, who).order_by("-pk")[:BATCH_SIZE]):
+        for item in batch:
+            _cancel(item.subject, who)
+            with_reserve(item.subject.delete)
+            if time.monotonic() > until:
+                return in_row(key, who).count()
+    return 0
+
+
+def _results(key: UUID, who: Who) -> dict[str, QuerySet]:
+    return {kind: mine(who, model.objects.filter(work_item__row=key)).order_by() for kind, model in RESULTS.items()}
+
+
+def _with_recordings(rows: QuerySet) -> QuerySet:
+    """Those that may replay a recording. A comparison or an experiment can name one outside its document."""
+    return rows.filter(document__config__icontains="recording").defer("summary") if rows.model is Run else rows
+
+
+def _cancel(subject: Owned, who: Who) -> None:
+    if isinstance(subject, Comparison):
+        for lane in subject.runs.filter(state__in=UNFINISHED):
+            cancel(lane, who)
+    elif getattr(subject, "unfinished", False):
+        {Run: cancel, Experiment: cancel_experiment, Hunt: cancel_hunt}[type(subject)](subject, who)
+
+
+def _deletion_warnings(key: UUID, who: Who) -> list[Phrase]:
+    results = _results(key, who)
+    runs = Run.objects.filter(Q(pk__in=results["run"]) | Q(comparison__in=results["comparison"]))
+    foreign = Run.objects.filter(parent__in=runs, lane=0).exclude(pk__in=mine(who, Run.objects.all()))
+    replays = sum(
+        model.objects.filter(document__config__icontains=recording).exclude(pk__in=own).count()
+        for recording in in_row(key, who).exclude(recording=None).values_list("recording__key", flat=True)
+        for model, own in ((Run, runs), (Experiment, results["experiment"]))
+    )
+    counted = (
+        (
+            N_("Runs submitted to an assignment: {count}. The teacher keeps the results, but can no longer view the runs."),
+            HandIn.objects.filter(run__in=runs).count(),
+        ),
+        (N_("Runs submitted to a class: {count}. The submissions are withdrawn."), ProgramSubmission.objects.filter(run__in=runs).count()),
+        (N_("Branches created by other users: {count}. They will be kept."), foreign.count()),
+        (N_("Other runs and experiments that replay this log: {count}. They are kept, but may no longer be branched."), replays),
+    )
+    return [Phrase(sentence, count=count) for sentence, count in counted if count]

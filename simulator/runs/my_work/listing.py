@@ -1,0 +1,86 @@
+"""Lists and searches the rows of My work, and the items in a row."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime
+from uuid import UUID
+
+from django.db import DatabaseError
+from django.db.models import Count, Max, Q, QuerySet
+from django.utils import timezone
+
+from simulator.runs.access import Who
+from simulator.runs.gallery.search import MAX_WORDS
+from simulator.runs.my_work.grouping import item_of, items_of
+from simulator.runs.my_work.models import ON_STAGE, SUBJECTS, WorkItem
+from simulator.runs.owners.owned import Owned
+
+
+@dataclass(slots=True)
+class Row:
+    """counts: its items by role. latest: when an item of each role was last touched."""
+
+    key: UUID
+    category: str
+    counts: Counter[str] = field(default_factory=Counter)
+    latest: dict[str, datetime] = field(default_factory=dict)
+
+    @property
+    def touched(self) -> datetime:
+        """When the user last worked on it."""
+        return max(self.latest.values())
+
+    @property
+    def lead_role(self) -> str:
+        """The role of the item that stands for the row: the latest that has a stage, or else the latest."""
+        return max(self.latest, key=lambda role: (role in ON_STAGE, self.latest[role]))
+
+
+def rows_of(who: Who, words: str = "") -> list[Row]:
+    """The rows of `who`, newest first, in which each of `words` is found in some item."""
+    items, rows = items_of(who), dict[UUID, Row]()
+    for key, category, role, count, latest in items.values_list("row", "category", "role").annotate(Count("pk"), Max("touched")):
+        row = rows.setdefault(key, Row(key, category))
+        row.counts[role] += count
+        row.latest[role] = max(latest, row.latest.get(role, latest))
+    keys = set(rows)
+    for word in search_words(words):
+        keys &= set(items.filter(words__contains=word).values_list("row", flat=True).distinct())
+    return sorted((rows[key] for key in keys), key=lambda row: (row.touched, row.key), reverse=True)
+
+
+def search_words(words: str) -> list[str]:
+    """A query as the words to match."""
+    return words.replace("\0", "").casefold().split()[:MAX_WORDS]
+
+
+def leads(rows: Sequence[Row], who: Who) -> dict[UUID, WorkItem]:
+    """The item that stands for each row."""
+    wanted = Q(*(Q(row=row.key, role=row.lead_role, touched=row.latest[row.lead_role]) for row in rows), _connector=Q.OR)
+    return {item.row: item for item in loaded(items_of(who).filter(wanted).order_by("pk"))} if rows else {}
+
+
+def loaded(items: Iterable[WorkItem]) -> list[WorkItem]:
+    """`items` with their subjects, except for results and arrays, which load on first use. Those deleted meanwhile are left out."""
+    found, gone = list(items), set()
+    for kind in SUBJECTS:
+        if wanted := {getattr(item, f"{kind}_id"): item for item in found if item.kind == kind}:
+            rows = WorkItem._meta.get_field(kind).related_model.objects.defer(*{"run": ["summary"], "recording": ["arrays"]}.get(kind, []))
+            for key, subject in rows.in_bulk(wanted).items():
+                setattr(wanted.pop(key), kind, subject)
+            gone |= {item.pk for item in wanted.values()}
+    return [item for item in found if item.pk not in gone]
+
+
+def in_row(key: UUID, who: Who) -> QuerySet[WorkItem]:
+    """The items of a row, the last touched first."""
+    return items_of(who).filter(row=key).order_by("-touched", "-pk")
+
+
+def mark_opened(subject: Owned, who: Who) -> None:
+    """Make `subject` the item to which its row returns. A full or busy database must not keep its page from opening."""
+    if who.made(subject) and item_of(subject).exists():
+        with suppress(DatabaseError):
+            item_of(subject).update(touched=timezone.now())

@@ -1,0 +1,78 @@
+"""The index behind My work. An item has no owner of its own: it belongs to its subject, and is deleted with it."""
+
+from typing import cast
+
+from django.db import models
+from django.utils.translation import gettext_lazy as _
+
+from simulator.runs.owners.owned import Owned
+
+SUBJECTS = ("run", "comparison", "experiment", "hunt", "scenario", "recording")
+"""The fields of a WorkItem of which exactly one is set."""
+
+
+class Category(models.TextChoices):
+    """What a row is about."""
+
+    DIAGRAM = "diagram", _("diagram")
+    SCENARIO = "scenario", _("scenario")
+    LOG = "log", _("imported log")
+    PROGRAM = "program", _("tested program")
+
+
+class Role(models.TextChoices):
+    """What an item is within its row. A branch is one of a run or of a comparison."""
+
+    RUN = "run"
+    COMPARISON = "comparison"
+    BRANCH = "branch"
+    QUESTION = "question"
+    EXPERIMENT = "experiment"
+    HUNT = "hunt"
+    SCENARIO = "scenario"
+    RECORDING = "recording"
+
+
+ON_STAGE = (Role.RUN, Role.COMPARISON, Role.BRANCH)
+
+
+class WorkItem(models.Model):
+    """`row` is unique only among one owner's items. `touched`: when the subject was created or last opened.
+
+    `verdict`, `severity` and `words` (what search matches) are a cache of the subject's report, valid for the language and code in `stamp`.
+    """
+
+    row = models.UUIDField(db_index=True)
+    category = models.CharField(max_length=8, choices=Category)
+    role = models.CharField(max_length=10, choices=Role)
+    touched = models.DateTimeField()
+
+    run = models.OneToOneField("runs.Run", models.CASCADE, null=True, related_name="work_item")
+    comparison = models.OneToOneField("runs.Comparison", models.CASCADE, null=True, related_name="work_item")
+    experiment = models.OneToOneField("runs.Experiment", models.CASCADE, null=True, related_name="work_item")
+    hunt = models.OneToOneField("runs.Hunt", models.CASCADE, null=True, related_name="work_item")
+    scenario = models.OneToOneField("runs.Scenario", models.CASCADE, null=True, related_name="work_item")
+    recording = models.OneToOneField("runs.Recording", models.CASCADE, null=True, related_name="work_item")
+
+    stamp = models.CharField(max_length=40, blank=True, default="")
+    severity = models.CharField(max_length=10, blank=True, default="")
+    verdict = models.TextField(blank=True, default="")
+    words = models.TextField(blank=True, default="")
+
+    class Meta:
+        default_permissions = ()
+        verbose_name = _("entry in My work")
+        verbose_name_plural = _("entries in My work")
+
+    def __str__(self) -> str:
+        return f"{self.role} {getattr(self, f'{self.kind}_id')}"
+
+    @property
+    def kind(self) -> str:
+        """The one of SUBJECTS that is set."""
+        return next(name for name in SUBJECTS if getattr(self, f"{name}_id") is not None)
+
+    @property
+    def subject(self) -> Owned:
+        """The run, comparison or other object."""
+        return cast(Owned, getattr(self, self.kind))

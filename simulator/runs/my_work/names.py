@@ -1,0 +1,58 @@
+"""The name of an item within its row, in the active language. The row already has the title."""
+
+from collections.abc import Mapping, Sequence
+
+from simulator.engine.system import find_system
+from simulator.engine.words import N_
+from simulator.reports.hunt import action_words
+from simulator.reports.units import number, time
+from simulator.runs import Phrase
+from simulator.runs.experiments.task_kinds import task_kind
+from simulator.runs.models import Comparison, Experiment, Hunt, Run
+from simulator.runs.my_work.models import Category, Role, WorkItem
+from simulator.scenarios.document import parse
+from simulator.standalone.experiments.results import settings_json
+from simulator.standalone.stage.lane_titles import lane_title
+from simulator.standalone.systems import chosen_of
+from simulator.standalone.told import said
+
+SAVED = {Role.SCENARIO: N_("Saved scenario"), Role.RECORDING: N_("Imported log")}
+
+
+def name_of(item: WorkItem, lanes: Sequence[Run]) -> str:
+    """lanes: the runs on its stage, if it has one. Raises Mistake if an experiment's system is gone."""
+    subject = item.subject
+    if item.role == Role.BRANCH and lanes[0].journal:
+        return said(_action(lanes[0], lanes[0].journal[-1]))
+    if isinstance(subject, Comparison):
+        titles = (lane_title(lane.lane_title, lane.document["config"]) for lane in lanes)
+        return said(Phrase(N_("Comparison: {lanes}"), lanes=said(Phrase(N_(", "))).join(titles)))
+    if isinstance(subject, Run):
+        return said(_run(subject, item.category))
+    if isinstance(subject, Experiment):
+        return said(_experiment(subject))
+    if isinstance(subject, Hunt):
+        return said(Phrase(N_("Hunt through {count} seeds"), count=number(subject.seeds)))
+    return said(Phrase(SAVED[Role(item.role)]))
+
+
+def _action(run: Run, action: Mapping[str, object]) -> Phrase:
+    words = action_words(find_system(run.document["system"]), action)  # type: ignore[arg-type]
+    return Phrase(N_("{action} at {time}"), action=words, time=time(action["at_ns"]))  # type: ignore[arg-type]
+
+
+def _run(run: Run, category: str) -> Phrase:
+    if category == Category.DIAGRAM:
+        return Phrase(N_("Diagram with {count} components"), count=len(run.document["config"]["parts"]))
+    if strategy := chosen_of(run.document).get("strategy"):
+        return Phrase(N_("{strategy}, seed {seed}"), strategy=Phrase(strategy), seed=run.seed)
+    return Phrase(N_("Run with seed {seed}"), seed=run.seed)
+
+
+def _experiment(row: Experiment) -> Phrase:
+    if tasks := task_kind(row):
+        return tasks.heading(row)
+    if row.plan["kind"] == "sizing":
+        return Phrase(N_("Sizing"))
+    axes = " × ".join(axis["title"] for axis in settings_json(row, parse(row.document))["axes"])
+    return Phrase(N_("Experiment: {options}"), options=axes) if axes else Phrase(N_("Experiment"))

@@ -1,0 +1,129 @@
+"""The page /runs/?q=WORDS&only=CATEGORY&page=N&open=ROW&older=N. Its script requests it again to expand or to update a row."""
+
+from collections import Counter
+from contextlib import suppress
+from dataclasses import dataclass
+
+from django.conf import settings
+from django.core.paginator import Paginator
+from django.db import DatabaseError
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.utils.translation import gettext as _
+
+from simulator.runs import access, service
+from simulator.runs.access import Who
+from simulator.runs.models import Comparison, Recording, Run
+from simulator.runs.my_work import listing
+from simulator.runs.my_work.grouping import group
+from simulator.runs.my_work.models import Category
+from simulator.runs.owners.owner_keys import LOCAL
+from simulator.runs.owners.ownership import has_work
+from simulator.standalone.systems import nodes_of
+from simulator.web.my_work.details import Details, contents, details_of
+from simulator.web.my_work.entries import Entries, Entry
+from simulator.web.my_work.origin import referring
+from simulator.web.page import page
+from simulator.web.pages import data_of
+from simulator.web.sharing.reach import on_loopback
+from simulator.web.who import remembered
+
+ROWS_A_PAGE = 20
+MAX_PART = 1_000_000
+
+
+@dataclass(frozen=True, slots=True)
+class ShownRow:
+    """lead: the entry that Open returns to. details: only if the row is expanded."""
+
+    row: listing.Row
+    lead: Entry
+    contents: list[str]
+    details: Details | None
+
+    @property
+    def key(self) -> str:
+        """For a query string."""
+        return str(self.row.key)
+
+    @property
+    def category(self) -> str:
+        """In words."""
+        return str(Category(self.row.category).label)
+
+
+@page("GET")
+def my_work(request: HttpRequest) -> HttpResponse:
+    """One row for each thing that the user has worked on, newest first."""
+    who, words, only = remembered(request), request.GET.get("q", ""), request.GET.get("only")
+    with suppress(DatabaseError):  # on a full disk, the rows that exist can still be deleted
+        group(who)
+    if isinstance(left := referring(request), Run | Comparison):  # the stage changes branches without loading a page
+        listing.mark_opened(left, who)
+    entries = Entries(who)
+    unsearched = entries.index() if words.strip() else 0
+    found = listing.rows_of(who, words)
+    listed = Paginator([row for row in found if only not in Category.values or row.category == only], ROWS_A_PAGE).get_page(
+        request.GET.get("page")
+    )
+    rows = _shown(list(listed), request, entries, who)
+    cards = [_card(row.lead, who) for row in rows if not isinstance(row.lead.item.subject, Recording)]
+    most = service.most_bytes(who)
+    context = {
+        "page": listed,
+        "rows": rows,
+        "words": words,
+        "filters": _filters(found, only),
+        "unsearched": unsearched,
+        "is_pending": entries.is_pending,
+        "keep_days": settings.DISTVIZ_KEEP_DAYS,
+        "stored": most and {"mb": service.stored_bytes(who) // access.MB, "most_mb": most // access.MB},
+        "single_user": who.single_user,
+        "local_work": who.open_mode and not who.signed_in and not who.single_user and has_work(LOCAL),
+        "loopback": on_loopback(request),
+        "page_data": data_of(request, cards=cards),
+    }
+    return render(request, "runs.html", context)
+
+
+def _shown(rows: list[listing.Row], request: HttpRequest, entries: Entries, who: Who) -> list[ShownRow]:
+    items, older = listing.leads(rows, who), request.GET.get("older", "")
+    leads = {entry.item.row: entry for entry in entries.of([items[row.key] for row in rows if row.key in items])}
+    part = min(int(older[:7]), MAX_PART) if older.isascii() and older.isdecimal() else 0
+    return [
+        ShownRow(
+            row,
+            leads[row.key],
+            contents(row.counts),
+            details_of(row, part, request.GET.get("q", ""), entries, who) if str(row.key) == request.GET.get("open") else None,
+        )
+        for row in rows
+        if row.key in leads
+    ]
+
+
+def _filters(rows: list[listing.Row], only: str | None) -> list[dict[str, object]]:
+    counts = Counter(row.category for row in rows)
+    titles = {
+        Category.DIAGRAM: _("Diagrams"),
+        Category.SCENARIO: _("Scenarios"),
+        Category.LOG: _("Imported logs"),
+        Category.PROGRAM: _("Tested programs"),
+    }
+    return [
+        {"key": None, "title": _("All"), "count": len(rows), "is_current": only not in titles},
+        *({"key": key, "title": title, "count": counts[key], "is_current": only == key} for key, title in titles.items() if counts[key]),
+    ]
+
+
+def _card(lead: Entry, who: Who) -> dict[str, object]:
+    """What the thumbnail is drawn from."""
+    subject = lead.lanes[0] if lead.lanes else lead.item.subject
+    document = subject.document
+    card = {
+        "key": str(lead.item.row),
+        "nodes": nodes_of(document),
+        "actions": [*document["actions"], *getattr(subject, "journal", ())],
+        **{name: document[name] for name in ("system", "config", "duration_s")},
+    }
+    return service.redact(card, subject, who)

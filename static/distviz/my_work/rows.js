@@ -1,0 +1,78 @@
+// The rows of My work. The server renders them; this module requests the page again and replaces the rows that changed.
+
+import { ago } from "../controls/relative_time.js";
+import { drawSketches } from "../gallery/thumbnail.js";
+import { prepare } from "../lib/visit.js";
+
+const POLL_MS = 1000;
+const MAX_POLL_MS = 15000;
+
+export class Rows {
+  /** The markup of each element as the server sent it, before times and thumbnails were filled in. */
+  #sent = new WeakMap();
+  #request = null;
+  #timer = 0;
+  #wait_ms = POLL_MS;
+
+  constructor(root, cards) {
+    this.root = root;
+    this.list = root.querySelector("[data-part=rows]");
+    for (const element of this.list.children) this.#sent.set(element, element.outerHTML);
+    this.#complete(cards);
+  }
+
+  /** Shows the page at `address`, and makes that the browser's. */
+  async show(address = location.href) {
+    history.replaceState(history.state, "", address);
+    clearTimeout(this.#timer);
+    this.#request?.abort();
+    const { signal } = (this.#request = new AbortController());
+    try {
+      const response = await fetch(address, { signal });
+      if (!response.ok) return this.#poll(true);
+      const page = new DOMParser().parseFromString(await response.text(), "text/html");
+      if (!page.querySelector("[data-part=rows]")) return location.reload(); // the last row is gone
+      await prepare(page); // loads the thumbnails of further systems
+      if (!signal.aborted) this.#take(page);
+    } catch (error) {
+      if (error instanceof TypeError) this.#poll(true); // the server cannot be reached
+      else if (error.name !== "AbortError") throw error;
+    }
+  }
+
+  #take(page) {
+    if (this.list.querySelector("dialog[open]")) return this.#poll(false);
+    const list = page.querySelector("[data-part=rows]");
+    const focused = document.activeElement.id;
+    const known = new Map([...this.list.children].map((element) => [this.#sent.get(element), element]));
+    const wanted = [...list.children].map((element) => known.get(element.outerHTML) ?? this.#adopted(element));
+    for (const element of known.values()) if (!wanted.includes(element)) element.remove();
+    wanted.forEach((element, index) => this.list.children[index] === element || this.list.insertBefore(element, this.list.children[index] ?? null));
+    this.list.toggleAttribute("data-pending", list.hasAttribute("data-pending"));
+    const [shown, filters] = [this.root, page].map((place) => place.querySelector("[data-part=filters]"));
+    if (shown.innerHTML !== filters.innerHTML) shown.replaceWith(filters);
+    if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
+    this.#complete(JSON.parse(page.getElementById("page-data").textContent).cards);
+  }
+
+  #adopted(element) {
+    this.#sent.set(element, element.outerHTML);
+    return element;
+  }
+
+  #complete(cards) {
+    for (const time of this.list.querySelectorAll("time")) {
+      time.title = new Date(time.dateTime).toLocaleString(document.documentElement.lang);
+      time.textContent = ago(time.dateTime);
+    }
+    drawSketches(this.list, cards);
+    this.#poll(false, this.list.hasAttribute("data-pending"));
+  }
+
+  /** Asks again while something is being computed, or after a failure. The pauses grow, so that a forgotten tab costs little. */
+  #poll(hasFailed, isPending = true) {
+    this.#wait_ms = isPending ? Math.min(this.#wait_ms * (hasFailed ? 2 : 1.05), MAX_POLL_MS) : POLL_MS;
+    const again = () => (document.hidden ? this.#poll(false) : this.show());
+    if (isPending) this.#timer = setTimeout(again, this.#wait_ms);
+  }
+}

@@ -1,0 +1,226 @@
+"""My work: what shares a row, what the row says, its search, and changes to a whole row."""
+
+import uuid
+from copy import deepcopy
+from html import unescape
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from simulator.runs import service
+from simulator.runs.models import Comparison, Experiment, Recording, Run, Scenario, WorkItem
+from simulator.runs.my_work import changes
+from simulator.runs.runs.worker import execute
+from simulator.runs.scheduling import task_queue
+from simulator.standalone.series_colours import series_colours
+from simulator.web.my_work import entries
+from tests.web.conftest import DOCUMENT, who_of
+from tests.web.my_work import expanded, rows
+
+JSON = "application/json"
+LANES = [{"title": "Round robin", "config": {}}, {"title": "Random", "config": {"strategy": {"name": "random"}}}]
+PAXOS = {"format": "distviz-scenario/1", "system": "paxos", "title": "Three acceptors", "duration_s": 1, "config": {}}
+
+
+@pytest.fixture(autouse=True)
+def alone(monkeypatch):
+    """No time limit ends a request early, and nothing needs a broker."""
+    monkeypatch.setattr(entries, "REPORTS_S", 1e9)
+    monkeypatch.setattr(changes, "DELETE_S", 1e9)
+    monkeypatch.setattr(task_queue, "queue_experiment", lambda *_: None)
+    for module in ("runs.worker", "runs.creation", "scheduling.leased_work"):
+        monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *_: None)
+
+
+def diagram(*names: str, title: str = "My system") -> dict:
+    parts = [{"kind": "clients", "name": "users"}, *({"kind": "service", "name": name} for name in names)]
+    return {"format": "distviz-scenario/1", "system": "architecture", "title": title, "duration_s": 2, "config": {"parts": parts}}
+
+
+def post(client, path: str, body: dict, page: str = "") -> dict:
+    """Create something, from the page at the path `page` if there is one. It is cancelled, so that no limit is reached."""
+    response = client.post(f"/api/{path}/", body, content_type=JSON, headers={"referer": f"http://testserver{page}"} if page else {})
+    assert response.status_code == 201, response.content
+    for model in (Run, Experiment):
+        model.objects.filter(state="queued").update(state="cancelled")
+    return response.json()
+
+
+def crash(client, made: dict, target: str = "server-1", at_s: float = 2, kind: str = "crash") -> dict:
+    path = f"{'comparisons' if 'runs' in made else 'runs'}/{made['id']}/branch"
+    return post(client, path, {"at_ns": round(at_s * 1e9), "action": {"kind": kind, "target": target}})
+
+
+def computed(made: dict) -> dict:
+    Run.objects.filter(pk=made["id"]).update(state="queued")
+    execute(made["id"], "a task")
+    return made
+
+
+def listed(client, **query) -> list[tuple[str, str, str]]:
+    return [(row.lead.title, row.category, ", ".join(row.contents)) for row in rows(client, **query)]
+
+
+def test_a_scenario_has_one_row_for_everything_made_from_it(visitor, scenario_of):
+    key = scenario_of(who_of(visitor)).key
+    run = post(visitor, "runs", {"scenario": key})
+    crash(visitor, crash(visitor, run), "server-2")
+    post(visitor, "runs", {"document": DOCUMENT | {"seed": 8}})
+    comparison = post(visitor, "comparisons", {"scenario": key, "lanes": LANES})
+    crash(visitor, comparison)
+    crash(visitor, comparison["runs"][1])
+    post(visitor, f"comparisons/{comparison['id']}/lanes", {"lanes": [{"lane": 0}, {"lane": 1}, {"lane": 1}]})
+    post(visitor, "runs", {"document": PAXOS})
+    assert listed(visitor) == [
+        ("Three acceptors", "scenario", "1 run"),
+        ("Ten servers", "scenario", "2 runs, 2 comparisons, 4 branches, 1 saved scenario"),
+    ]
+
+
+@pytest.mark.parametrize("looks_between", [False, True])
+def test_stored_diagrams_are_grouped_by_title_and_components(visitor, looks_between):
+    for document in (
+        diagram("api"),
+        diagram("api", "cart"),
+        diagram("search", "index"),
+        diagram("api", "cart", "pay"),
+        diagram("api", title="B"),
+    ):
+        post(visitor, "runs", {"document": document})
+        if looks_between:
+            rows(visitor)
+    post(visitor, "questions", {"document": diagram("search", "index"), "question": "capacity"})
+    assert listed(visitor) == [("My system", "diagram", "1 run, 1 question"), ("B", "diagram", "1 run"), ("My system", "diagram", "3 runs")]
+
+
+def test_a_drawing_keeps_its_row_through_any_edit_and_a_new_one_gets_its_own(visitor):
+    first = post(visitor, "runs", {"document": diagram("api")}, "/draw/")
+    post(visitor, "runs", {"document": diagram("api")}, "/draw/")
+    edited = post(visitor, "runs", {"document": diagram("shop", title="Shop")}, f"{first['url']}?t=1")
+    assert visitor.delete(f"/api/runs/{first['id']}/").status_code == 204
+    post(visitor, "questions", {"document": diagram("api"), "question": "capacity"}, edited["url"])
+    assert listed(visitor) == [("Shop", "diagram", "1 run, 1 question"), ("My system", "diagram", "1 run")]
+
+
+@pytest.mark.parametrize("page", ["/", "/nowhere/", "/experiments/new/?run=x", f"/runs/{uuid.UUID(int=1)}/", "//[", "/classes/"])
+def test_any_other_referrer_is_ignored(visitor, page):
+    post(visitor, "runs", {"document": DOCUMENT}, page)
+    assert visitor.get("/runs/", headers={"referer": page}).context["rows"][0].contents == ["1 run"]
+
+
+def test_a_log_and_its_replays_share_a_row(visitor, recording_of):
+    log = recording_of(who_of(visitor))
+    assert listed(visitor) == [("A log", "imported log", "1 saved scenario, 1 imported log")]
+    post(visitor, "runs", {"document": service.described(log)["document"] | {"title": "Friday"}})
+    post(visitor, "runs", {"document": PAXOS})
+    assert listed(visitor, only="log") == [("Friday", "imported log", "1 run, 1 saved scenario, 1 imported log")]
+    row = f"/runs/rows/{rows(visitor, only='log')[0].key}/"
+    refused = visitor.patch(row, {"visibility": "public"}, content_type=JSON)
+    assert refused.status_code == 409 and "A log" in refused.json()["error"] and not Run.objects.filter(visibility="public")
+    assert visitor.patch(f"{row}?confirm=true", {"visibility": "public"}, content_type=JSON).status_code == 200
+    assert (Run.objects.filter(visibility="public").count(), Recording.objects.get().visibility) == (1, "private")
+
+
+def test_the_row_has_the_verdict_of_the_branch_last_opened(visitor):
+    run = computed(post(visitor, "runs", {"document": PAXOS}))
+    branch = computed(crash(visitor, run, "acceptor-1", 0.001))
+    reports = {made["url"]: visitor.get(f"/api/runs/{made['id']}/report/").json() for made in (run, branch)}
+    assert len({report["headline"] for report in reports.values()}) == 2
+
+    def lead(**headers) -> str:
+        entry = visitor.get("/runs/", headers=headers).context["rows"][0].lead
+        assert (entry.verdict, entry.severity) == (reports[entry.url]["headline"], reports[entry.url]["severity"])
+        return entry.url
+
+    assert lead() == branch["url"]
+    visitor.get(run["url"])
+    assert lead() == run["url"]
+    assert lead(referer=f"http://testserver{branch['url']}?t=0.5") == branch["url"]
+    page = unescape(expanded(visitor))
+    assert page.index("Run with seed 1") < page.index("Crash acceptor-1 at 1 ms") and Run.objects.first().digest[:10] not in page
+    chinese = visitor.get("/runs/", headers={"accept-language": "zh-hans"}).context["rows"][0].lead.verdict
+    assert chinese == visitor.get(f"/api/runs/{branch['id']}/report/", headers={"accept-language": "zh-hans"}).json()["headline"]
+
+
+def test_a_strategy_has_its_colour_in_the_verdict(visitor):
+    post(visitor, "comparisons", {"document": DOCUMENT, "lanes": LANES[::-1]})
+    rows(visitor)
+    WorkItem.objects.update(verdict="Round robin keeps up for 5 s, and Randomised or Random does not.")
+    coloured = [(text, colour) for text, colour in rows(visitor)[0].lead.phrases if colour]
+    assert [text for text, _colour in coloured] == ["Round robin", "Random"] and coloured[0][1] == series_colours(["round_robin"])[0][2:]
+
+
+def test_search_covers_names_actions_and_answers(visitor, monkeypatch):
+    run = computed(post(visitor, "runs", {"document": PAXOS | {"title": "Über <b>100%</b>"}}))
+    crash(visitor, crash(visitor, run, "acceptor-2", 0.5), "acceptor-1", 0.6)
+    post(visitor, "runs", {"document": DOCUMENT})
+    word = max(visitor.get(f"/api/runs/{run['id']}/report/").json()["headline"].split(), key=len)
+    with monkeypatch.context() as patch:
+        patch.setattr(entries, "REPORTS_S", 0)
+        page = visitor.get("/runs/", {"q": "acceptor-2"}).content.decode()
+        assert "4 to go" in page and "data-pending" in page and "Nothing in your work" not in page
+        assert len(rows(visitor, q="ten")) == 1
+    for words, count in (("üBER", 1), ("crash ACCEPTOR-2", 1), (f"{word} über", 1), ("%", 1), ("_", 0), ("über ten", 0), ("\0", 2)):
+        assert len(rows(visitor, q=words)) == count, words
+    assert "<b>100" not in expanded(visitor, 1)
+
+
+def test_rename_share_and_keep_apply_to_the_whole_row(visitor, scenario_of, client_of, person):
+    key = scenario_of(who_of(visitor)).key
+    crash(visitor, post(visitor, "comparisons", {"scenario": key, "lanes": LANES}))
+    run, other = post(visitor, "runs", {"scenario": key}), post(visitor, "runs", {"document": PAXOS})
+    row = f"/runs/rows/{rows(visitor)[1].key}/"
+    stranger = client_of(person())
+    assert stranger.patch(row, {"title": "Mine"}, content_type=JSON).status_code == 404
+    assert stranger.delete(row).json() == {"remaining": 0} and Run.objects.count() == 6
+    assert visitor.patch(row, {"title": " "}, content_type=JSON).status_code == 400
+    assert visitor.patch(row, {"title": "Checkout", "visibility": "unlisted", "kept": True}, content_type=JSON).status_code == 200
+    changed = Run.objects.exclude(pk=other["id"])
+    assert {(each.document["title"], each.visibility) for each in [*changed, *Comparison.objects.all()]} == {("Checkout", "unlisted")}
+    assert stranger.get(f"/api/runs/{run['id']}/").json()["kept"] and stranger.get(other["url"]).status_code == 404
+    assert Scenario.objects.get(key=key).visibility == "private" and "Anyone with a link can see this." in expanded(visitor, 1)
+    post(visitor, "runs", {"scenario": key})
+    assert [title for title, *_ in listed(visitor)] == ["Ten servers", "Three acceptors", "Checkout"]
+    assert len(rows(visitor, q="checkout")) == 1
+
+
+def test_deleting_a_row_says_what_goes_and_spares_the_rest(visitor, client_of, person, monkeypatch):
+    run = computed(post(visitor, "runs", {"document": PAXOS}))
+    visitor.patch(f"/api/runs/{run['id']}/", {"visibility": "unlisted"}, content_type=JSON)
+    stranger = client_of(person())
+    theirs = computed(crash(stranger, run, "acceptor-1", 0.5))
+    other = post(visitor, "runs", {"document": DOCUMENT})
+    Run.objects.filter(pk=crash(visitor, run, "acceptor-2", 0.5)["id"]).update(state="queued")
+    assert listed(stranger) == [("Three acceptors", "scenario", "1 branch")]
+    page = expanded(visitor)
+    assert "<li>1 run</li><li>1 branch</li>" in page and "Branches created by other users: 1. They will be kept." in page
+    monkeypatch.setattr(changes, "DELETE_S", -1)
+    row = f"/runs/rows/{rows(visitor)[0].key}/"
+    assert [visitor.delete(row).json()["remaining"] for _ in range(3)] == [1, 0, 0]
+    assert {str(key) for key in Run.objects.values_list("pk", flat=True)} == {theirs["id"], other["id"]}
+    assert stranger.get(f"/api/runs/{theirs['id']}/segments/0/").status_code == 200 and len(rows(stranger)) == 1
+
+
+def test_work_follows_its_owner(visitor, person, client_of):
+    post(visitor, "runs", {"document": DOCUMENT})
+    assert rows(visitor)
+    service.adopt(visitor.session.session_key, user := person())
+    assert not rows(visitor) and len(rows(client_of(user))) == 1
+
+
+def test_the_number_of_queries_does_not_grow_with_the_runs(visitor):
+    original = Run.objects.get(pk=post(visitor, "runs", {"document": DOCUMENT})["id"])
+
+    def queries_with(count: int) -> int:
+        copies = [deepcopy(original) for _ in range(count)]
+        for copy in copies:
+            copy.pk = uuid.uuid4()
+        Run.objects.bulk_create(copies)
+        expanded(visitor)
+        key = rows(visitor)[0].key
+        with CaptureQueriesContext(connection) as queries:
+            assert visitor.get("/runs/", {"open": key}).content.count(b'<li class="work-entry') == 12
+        return len(queries)
+
+    assert queries_with(20) == queries_with(200) and WorkItem.objects.count() == 221
