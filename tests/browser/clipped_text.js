@@ -1,5 +1,7 @@
 // Finds text that cannot be read in full, in the DOM, in SVG and on canvases. It must run before the page's own scripts.
 
+const { CanvasRenderingContext2D, HTMLCanvasElement, NodeFilter, Range, SVGElement } = globalThis;
+
 const SLACK_PX = 1.5;
 const LEADING = 0.2; // the share of a line's box, above and below, that has no ink
 const ARROW_PX = 16; // of a native <select>
@@ -143,7 +145,7 @@ function throughAncestors({ element, boxes }) {
     if (!scrolls(down) && seen.some((box) => box.top < edge.top - SLACK_PX || box.bottom > edge.bottom + SLACK_PX)) cut ||= kind;
     seen = seen.map((box) => common(box, edge)).filter(hasArea);
   }
-  if (boxes.some((box) => box.left + scrollX < -SLACK_PX || box.right + scrollX > document.documentElement.clientWidth + SLACK_PX)) cut ||= "offscreen";
+  if (boxes.some((box) => box.left + globalThis.scrollX < -SLACK_PX || box.right + globalThis.scrollX > document.documentElement.clientWidth + SLACK_PX)) cut ||= "offscreen";
   return { cut, seen };
 }
 
