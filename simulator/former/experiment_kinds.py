@@ -15,6 +15,9 @@ from simulator.standalone.experiments.data import ExperimentData
 from simulator.standalone.experiments.results import Json, answer_of, grid_of
 from simulator.standalone.told import said
 
+COLOURS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#8a6d00", "#56b4e9", "#000000", "#7f7f7f")
+"""The palette of the HTML report's plots."""
+
 if TYPE_CHECKING:
     from simulator.runs.experiments.speed import Pace
 

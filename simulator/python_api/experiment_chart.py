@@ -40,7 +40,7 @@ class Bar(NamedTuple):
     name: str
     estimate: tuple[float, float | None] | None
     text: str
-    strategy: str
+    strategy: str = ""
 
 
 class Drawing(NamedTuple):
