@@ -114,7 +114,7 @@ def test_the_federated_server_is_dashed_only_while_it_is_down(evaluate, state, o
       context.stroke = () => outlines.push([
         Object.keys(theme).find((name) => theme[name] === context.strokeStyle), context.getLineDash().length ? "dashed" : "solid",
       ]);
-      const federation = { server: { id: "server-0", state: given }, held: { phase: "done", round: 1 } };
+      const federation = { server: { id: "server-0", state: given }, held: { phase: "done", round: 1, picked: [], answered: [] } };
       drawServer(context, { x: 0, y: 0, width: 300, height: 24 }, federation, { ills: [] }, theme);
       return outlines[0];"""
     assert evaluate(body, state) == outline

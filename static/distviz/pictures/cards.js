@@ -20,7 +20,7 @@ export class Picture {
     this.couriers = new Couriers();
     this.width = this.height = 0;
     this.nodes = null;
-    if (canvases[0].isConnected) unfoldOnDemand(canvases[0].parentElement, () => this.strip);
+    if (canvases[0]?.isConnected) unfoldOnDemand(canvases[0].parentElement, () => this.strip);
   }
 
   /** Only about every n-th message is drawn. */
