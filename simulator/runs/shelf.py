@@ -12,6 +12,7 @@ from simulator.runs.disk.failures import with_reserve
 from simulator.runs.disk.space import needs_space
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, sharing_warning, disclosure_warning
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
+from simulator.runs.my_work.grouping import retitled
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -92,6 +93,7 @@ def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, 
     with transaction.atomic():
         scenario.save()
         versions.record_change(scenario, before, who)
+        retitled(scenario)
     return scenario
 
 

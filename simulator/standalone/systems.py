@@ -151,7 +151,10 @@ def nodes_of(document: dict) -> list[dict] | None:
 
 def _cast(system: str, config: str) -> list[dict] | None:
     facts = system_named(system)
-    options = facts.config.model_validate_json(config, strict=True)
+    try:
+        options = facts.config.model_validate_json(config, strict=True)
+    except ValueError:  # a custom system whose options have changed since
+        return None
     return None if facts.too_many_nodes(options) else [_node(id, kind.role) for id, kind in facts.cast(options).items()]
 
 

@@ -288,22 +288,3 @@ def test_a_scenario_of_ones_own_is_kept_as_changed(shown):
     save.click()
     expect(page.get_by_text("No changes")).to_be_visible()
     assert asked == [("PATCH", "/api/scenarios/one-slow/", {"document": pages.document(seed=7)})]
-
-
-@pytest.mark.proof
-def test_a_branch_stands_below_its_parent_and_an_unfinished_run_is_followed_to_its_end(shown):
-    row = """<tr data-row="run" data-id="{id}" data-parent="{parent}"><th><a href="/runs/{id}/">{id}</a></th>
-        <td><span data-state>{state}</span><button data-cancel hidden>Cancel</button><progress data-progress max="10" value="2"></progress></td>
-        <td data-seconds-ns="60000000000"></td><td data-digest></td></tr>"""
-    rows = [("branch", "parent", "running"), ("other", "", "done"), ("parent", "", "done")]
-    table = "".join(row.format(id=key, parent=parent, state=state) for key, parent, state in rows)
-    given = pages.data(runs=[{"id": "branch"}])
-    answers = {"/api/runs/branch/": (200, {"id": "branch", "state": "running", "progress_ns": 5, "digest": None})}
-    page, _asked = shown("runs", given, answers, f"<table><tbody>{table}</tbody></table>")
-    expect(page.locator("tbody tr th")).to_have_text(["other", "parent", "branch"])
-    progress = page.locator("tr[data-id=branch] progress")
-    expect(progress).to_have_js_property("value", 5)
-    expect(page.get_by_role("button", name="Cancel")).to_be_visible()
-    answers["/api/runs/branch/"] = (200, {"id": "branch", "state": "done", "progress_ns": 10, "digest": "ab" * 32})
-    expect(page.locator("tr[data-id=branch] [data-digest]")).to_have_text("ababababab")
-    expect(progress).to_be_hidden()

@@ -31,7 +31,7 @@ def addresses(objects: dict[str, list[str]], events: tuple[int, ...] = (0,)) -> 
 
 def _filled(route: str, objects: dict[str, list[str]], events: tuple[int, ...]) -> Iterator[str]:
     first = re.sub("^/(api/|embed/)?", "", route).partition("/")[0]
-    if first in NO_OBJECTS:
+    if first in NO_OBJECTS or route.startswith("/runs/rows/"):  # a row of My work can only be changed
         return
     if not PARAMETER.search(route):
         yield route

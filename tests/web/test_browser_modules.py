@@ -44,7 +44,7 @@ def addresses(*files) -> set[str]:
 def test_page_preloads_its_modules(visitor, scenario_of, path):
     answer = visitor.get(path.format(scenario_of(who_of(visitor)).key))
     name = re.search(r'data-page="(\w+)"', answer.content.decode())[1]
-    thumbnail = [MAIN.parent / "systems/load_balancer/thumbnail.js"] if name == "scenario" else []
+    thumbnail = [MAIN.parent / "systems/load_balancer/thumbnail.js"] if name in ("scenario", "my_work") else []
     editor = [MAIN.parent / "systems/load_balancer/editor.js"] if name in ("scenario", "compare_new", "experiment_new") else []
     assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name], *thumbnail, *editor)
 
@@ -54,12 +54,16 @@ def test_page_preloads_its_modules(visitor, scenario_of, path):
     ("path", "parts"),
     [("/scenarios/{}/", ["thumbnail", "editor"]), ("/compare/new/?scenario={}", ["editor"]), ("/experiments/new/?scenario={}", ["editor"])],
 )
-@pytest.mark.parametrize(("system", "available"), [("architecture", "editor"), ("edge", "thumbnail")])
+@pytest.mark.parametrize(
+    ("system", "available"),
+    [("architecture", ["thumbnail", "editor"]), ("edge", ["thumbnail"])],
+    ids=["architecture-editor", "edge-thumbnail"],
+)
 def test_form_references_only_its_systems_assets(visitor, scenario_of, path, parts, system, available):
     document = next(scenario for scenario in builtin().values() if scenario.system == system).document()
     page = visitor.get(path.format(scenario_of(who_of(visitor), **document).key)).content.decode()
-    assert re.findall(r'data-system="(\w+)" data-system-part="(\w+)"', page) == ([(system, available)] if available in parts else [])
-    assert re.findall(r"distviz/systems/(\S+)\.css", page) == ([f"{system}/{available}"] if available in parts else [])
+    assert re.findall(r'data-system="(\w+)" data-system-part="(\w+)"', page) == [(system, part) for part in parts if part in available]
+    assert re.findall(r"distviz/systems/(\S+)\.css", page) == [f"{system}/{part}" for part in parts if part == available[-1]]
     assert set(re.findall(r"distviz/systems/(\w+)/", page)) <= {system}
 
 

@@ -1,5 +1,6 @@
 """My work: what shares a row, what the row says, its search, and changes to a whole row."""
 
+import io
 import uuid
 from copy import deepcopy
 from html import unescape
@@ -19,7 +20,10 @@ from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
 
 JSON = "application/json"
-LANES = [{"title": "Round robin", "config": {}}, {"title": "Random", "config": {"strategy": {"name": "random"}}}]
+LANES = [
+    {"title": "Round robin", "config": {"strategy": {"name": "round_robin"}}},
+    {"title": "Random", "config": {"strategy": {"name": "random"}}},
+]
 PAXOS = {"format": "distviz-scenario/1", "system": "paxos", "title": "Three acceptors", "duration_s": 1, "config": {}}
 
 
@@ -85,13 +89,17 @@ def test_stored_diagrams_are_grouped_by_title_and_components(visitor, looks_betw
         diagram("api", "cart"),
         diagram("search", "index"),
         diagram("api", "cart", "pay"),
-        diagram("api", title="B"),
+        diagram("api", title="My"),
     ):
         post(visitor, "runs", {"document": document})
         if looks_between:
             rows(visitor)
     post(visitor, "questions", {"document": diagram("search", "index"), "question": "capacity"})
-    assert listed(visitor) == [("My system", "diagram", "1 run, 1 question"), ("B", "diagram", "1 run"), ("My system", "diagram", "3 runs")]
+    assert listed(visitor) == [
+        ("My system", "diagram", "1 run, 1 question"),
+        ("My", "diagram", "1 run"),
+        ("My system", "diagram", "3 runs"),
+    ]
 
 
 def test_a_drawing_keeps_its_row_through_any_edit_and_a_new_one_gets_its_own(visitor):
@@ -179,7 +187,7 @@ def test_rename_share_and_keep_apply_to_the_whole_row(visitor, scenario_of, clie
     changed = Run.objects.exclude(pk=other["id"])
     assert {(each.document["title"], each.visibility) for each in [*changed, *Comparison.objects.all()]} == {("Checkout", "unlisted")}
     assert stranger.get(f"/api/runs/{run['id']}/").json()["kept"] and stranger.get(other["url"]).status_code == 404
-    assert Scenario.objects.get(key=key).visibility == "private" and "Anyone with a link can see this." in expanded(visitor, 1)
+    assert Scenario.objects.get(key=key).visibility == "private" and "Others can see 3 of its 4 entries." in expanded(visitor, 1)
     post(visitor, "runs", {"scenario": key})
     assert [title for title, *_ in listed(visitor)] == ["Ten servers", "Three acceptors", "Checkout"]
     assert len(rows(visitor, q="checkout")) == 1
@@ -200,6 +208,34 @@ def test_deleting_a_row_says_what_goes_and_spares_the_rest(visitor, client_of, p
     assert [visitor.delete(row).json()["remaining"] for _ in range(3)] == [1, 0, 0]
     assert {str(key) for key in Run.objects.values_list("pk", flat=True)} == {theirs["id"], other["id"]}
     assert stranger.get(f"/api/runs/{theirs['id']}/segments/0/").status_code == 200 and len(rows(stranger)) == 1
+
+
+def test_sharing_names_every_private_log_in_the_row(visitor, recording_of):
+    who = who_of(visitor)
+    other = service.store_recording(io.BytesIO(b"time,work\n0,1\n1,5\n2,3\n"), "b.csv", None, "Other log", who)
+    first = post(visitor, "runs", {"document": service.described(recording_of(who, "public"))["document"]})
+    assert "Others can see" in expanded(visitor) and "Only you" not in expanded(visitor)
+    Recording.objects.update(visibility="private")
+    post(visitor, "runs", {"document": service.described(other)["document"]}, first["url"])
+    error = visitor.patch(f"/runs/rows/{rows(visitor)[0].key}/", {"visibility": "public"}, content_type=JSON).json()["error"]
+    assert "A log" in error and "Other log" in error
+
+
+def test_a_built_in_diagram_that_is_given_a_name_gets_its_own_row(visitor):
+    Scenario.objects.create(key="shop", builtin=True, document=service.parsed(diagram("api", title="Shop")).document())
+    edited = post(visitor, "runs", {"document": diagram("api", "cart", title="Shop")}, post(visitor, "runs", {"scenario": "shop"})["url"])
+    assert listed(visitor) == [("Shop", "scenario", "2 runs")]
+    visitor.patch(f"/api/runs/{edited['id']}/layout/", {"title": "Mine"}, content_type=JSON)
+    assert listed(visitor) == [("Mine", "diagram", "1 run"), ("Shop", "scenario", "1 run")]
+
+
+def test_an_error_is_not_kept_as_the_verdict(visitor, monkeypatch):
+    run = computed(post(visitor, "runs", {"document": PAXOS}))
+    with monkeypatch.context() as patch:
+        patch.setattr(entries.Viewer, "report", lambda *_: None)
+        page = visitor.get("/runs/", {"q": "three"}).content.decode()
+    assert "cannot be read" in page and "data-pending" not in page
+    assert rows(visitor)[0].lead.verdict == visitor.get(f"/api/runs/{run['id']}/report/").json()["headline"]
 
 
 def test_work_follows_its_owner(visitor, person, client_of):

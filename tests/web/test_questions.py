@@ -11,6 +11,7 @@ from simulator.scenarios.play import simulate
 from simulator.scenarios.questions import recovery_setup, trials
 from tests.scenarios.questions import shop, single, storm
 from tests.web.conftest import DOCUMENT
+from tests.web.my_work import expanded
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
 
 pytestmark = pytest.mark.django_db
@@ -112,7 +113,8 @@ def test_a_question_is_an_experiment_for_lists_limits_and_access(visitor, client
     assert post(visitor, "/api/questions/", {"document": storm(), "question": "capacity"}).status_code == 429
     assert post(visitor, f"/api/experiments/{first['id']}/cancel/", {}).json()["state"] == "cancelled"
     assert post(visitor, f"/api/questions/{first['id']}/run/", {"case": 0}).status_code == 409
-    for page in ("/runs/", "/experiments/", "/api/experiments/"):
+    assert "How much load can it take?" in expanded(visitor)
+    for page in ("/experiments/", "/api/experiments/"):
         assert "How much load can it take?" in visitor.get(page).content.decode()
     for export in ("results.json", "report.html", "cells/0/"):
         assert visitor.get(f"/api/experiments/{second['id']}/{export}").status_code == 404

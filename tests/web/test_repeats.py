@@ -12,6 +12,7 @@ from simulator.runs.models import Comparison, Run
 from simulator.runs.runs import worker
 from simulator.scenarios.library import builtin_scenario
 from tests.web.conftest import DOCUMENT, who_of
+from tests.web.my_work import expanded
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
 
 pytestmark = pytest.mark.django_db
@@ -81,7 +82,8 @@ def test_repeats_are_an_experiment_for_lists_limits_and_access(visitor, client_o
     assert third.status_code == 429
     assert [found["id"] for found in visitor.get("/api/repeats/", body).json()["results"]] == [second["id"], first["id"]]
     assert stranger.get("/api/repeats/", body).json()["results"] == []
-    for page in ("/runs/", "/experiments/", "/api/experiments/", f"/api/experiments/{first['id']}/", first["url"]):
+    assert "Repeated with 10 seeds" in expanded(visitor)
+    for page in ("/experiments/", "/api/experiments/", f"/api/experiments/{first['id']}/", first["url"]):
         assert "Repeated with 10 seeds" in visitor.get(page).content.decode()
     assert visitor.get(f"/api/experiments/{first['id']}/results.json").status_code == 404
     assert boss.get(f"/admin/runs/experiment/{first['id']}/change/").status_code == 200

@@ -1,6 +1,7 @@
 """Renames, shares, keeps and deletes a whole row of My work."""
 
 import time
+from collections import Counter
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID, uuid4
@@ -15,13 +16,15 @@ from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.disk.failures import with_reserve
 from simulator.runs.experiments.creation import cancel_experiment
 from simulator.runs.hunts.creation import cancel_hunt
-from simulator.runs.models import UNFINISHED, Comparison, Experiment, HandIn, Hunt, ProgramSubmission, Run
+from simulator.runs.models import UNFINISHED, Comparison, Experiment, HandIn, Hunt, ProgramSubmission, Recording, Run, Scenario
 from simulator.runs.my_work.listing import in_row, loaded
+from simulator.runs.my_work.models import SAVED, Role
 from simulator.runs.owners.owned import Owned
 from simulator.runs.owners.retention import last_days
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.runs.creation import cancel
 from simulator.runs.runs.layout import checked_title
+from simulator.standalone.told import said
 
 RESULTS = {"run": Run, "comparison": Comparison, "experiment": Experiment, "hunt": Hunt}
 """A saved scenario and a recording have a name and a visibility of their own, which a row does not change."""
@@ -33,7 +36,7 @@ DELETE_S = 2.0
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """visibilities: how many results have each. expires: when retention deletes the first, if it does. warnings: for deleting the row."""
+    """visibilities: how many items have each. expires: when retention deletes the first, if it does. warnings: for deleting the row."""
 
     visibilities: dict[str, int]
     expires: datetime | None
@@ -42,18 +45,22 @@ class Standing:
 
 def standing(key: UUID, who: Who) -> Standing:
     """Who can see the row, and what depends on it."""
-    results, visibilities = _results(key, who), dict[str, int]()
-    for rows in results.values():
-        for visibility, count in rows.values_list("visibility").annotate(Count("pk")):
-            visibilities[visibility] = visibilities.get(visibility, 0) + count
+    results, visibilities = _results(key, who), Counter[str]()
+    saved = [mine(who, model.objects.filter(work_item__row=key)).order_by() for model in (Scenario, Recording)]
+    for rows in (*results.values(), *saved):
+        visibilities.update(dict(rows.values_list("visibility").annotate(Count("pk"))))
     days = last_days(Run, results["run"].values("pk")) | last_days(Comparison, results["comparison"].values("pk"))
     return Standing(visibilities, min(days.values(), default=None), _deletion_warnings(key, who))
 
 
 def rename(key: UUID, title: object, who: Who) -> UUID:
-    """Retitle all results of a row. Returns its new key: a later run of the original scenario has the old title, and begins a new row."""
+    """Retitle all results of a row. Returns its key from now on.
+
+    A later run of a built-in scenario has the old title, so the row moves out of its way. The row of a saved scenario or a log stays.
+    """
     needs_create(who)
-    title, results, renamed = checked_title(title), _results(key, who), uuid4()
+    title, results = checked_title(title), _results(key, who)
+    renamed = key if in_row(key, who).filter(role__in=SAVED).exists() else uuid4()
     for rows in (*results.values(), Run.objects.filter(comparison__in=results["comparison"])):
         keys = list(rows.values_list("pk", flat=True))
         for first in range(0, len(keys), BATCH_SIZE):
@@ -71,9 +78,9 @@ def share(key: UUID, visibility: str, who: Who, confirmed: bool) -> None:
     needs_create(who)
     results = _results(key, who)
     if not confirmed:
-        for rows in results.values():
-            for subject in _with_recordings(rows.exclude(visibility=visibility)).iterator(BATCH_SIZE):
-                needs_consent(sharing_warning(subject, visibility), confirmed)
+        subjects = (subject for rows in results.values() for subject in _with_recordings(rows).iterator(BATCH_SIZE))
+        warnings = {said(warning) for subject in subjects if (warning := sharing_warning(subject, visibility))}
+        needs_consent(Phrase("{text}", text=" ".join(sorted(warnings))) if warnings else None, confirmed)
     with transaction.atomic():
         for rows in (*results.values(), Run.objects.filter(comparison__in=results["comparison"])):
             rows.update(visibility=visibility)
@@ -121,11 +128,6 @@ def _deletion_warnings(key: UUID, who: Who) -> list[Phrase]:
     results = _results(key, who)
     runs = Run.objects.filter(Q(pk__in=results["run"]) | Q(comparison__in=results["comparison"]))
     foreign = Run.objects.filter(parent__in=runs, lane=0).exclude(pk__in=mine(who, Run.objects.all()))
-    replays = sum(
-        model.objects.filter(document__config__icontains=recording).exclude(pk__in=own).count()
-        for recording in in_row(key, who).exclude(recording=None).values_list("recording__key", flat=True)
-        for model, own in ((Run, runs), (Experiment, results["experiment"]))
-    )
     counted = (
         (
             N_("Runs submitted to an assignment: {count}. The teacher keeps the results, but can no longer view the runs."),
@@ -133,6 +135,8 @@ def _deletion_warnings(key: UUID, who: Who) -> list[Phrase]:
         ),
         (N_("Runs submitted to a class: {count}. The submissions are withdrawn."), ProgramSubmission.objects.filter(run__in=runs).count()),
         (N_("Branches created by other users: {count}. They will be kept."), foreign.count()),
-        (N_("Other runs and experiments that replay this log: {count}. They are kept, but may no longer be branched."), replays),
     )
-    return [Phrase(sentence, count=count) for sentence, count in counted if count]
+    warnings = [Phrase(sentence, count=count) for sentence, count in counted if count]
+    if in_row(key, who).filter(role=Role.RECORDING).exists():
+        warnings.append(Phrase(N_("Runs outside this row that replay the log are kept, but may no longer be branched.")))
+    return warnings

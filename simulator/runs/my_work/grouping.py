@@ -17,15 +17,15 @@ from django.db.models import Q, QuerySet
 
 from simulator.engine.system import find_system
 from simulator.runs.access import Who, mine
-from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.my_work.models import Category, Role, WorkItem
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import recording_keys
+from simulator.runs.write_turns import write_turn
 
 DIAGRAMS = "architecture"
-COMPARED_VERSIONS = 50
-"""How many earlier diagrams of the same title a diagram is compared with."""
+COMPARED_VERSIONS = 200
+"""How many earlier diagrams a diagram is compared with."""
 
 Key = tuple[str, object]
 """One of models.SUBJECTS, and a primary key."""
@@ -38,6 +38,13 @@ class Place(NamedTuple):
     category: str
 
 
+class Version(NamedTuple):
+    """What tells whether two diagrams are versions of one drawing."""
+
+    title: str
+    components: frozenset[str]
+
+
 @dataclass(frozen=True, slots=True)
 class _Loose:
     """An object without an item. origin: the object whose row it takes, if the same user owns it."""
@@ -45,10 +52,10 @@ class _Loose:
     key: Key
     role: Role
     created: datetime
+    words: str
     origin: Key | None
-    title: str
     place: Place
-    components: frozenset[str] | None = None
+    version: Version | None = None
 
 
 def subjects(who: Who) -> dict[str, QuerySet]:
@@ -70,11 +77,12 @@ def items_of(who: Who) -> QuerySet[WorkItem]:
 
 
 def group(who: Who) -> None:
-    """Give an item to everything of `who` that lacks one. It may use the disk reserve, because users free space through My work."""
+    """Give an item to everything of `who` that lacks one."""
     for _attempt in range(2):
         with suppress(IntegrityError):  # a subject was deleted meanwhile
             if items := _Grouping(who).items():
-                with_reserve(partial(_store, items))
+                with write_turn(), transaction.atomic():
+                    WorkItem.objects.bulk_create(items, batch_size=500, ignore_conflicts=True)
             return
 
 
@@ -82,13 +90,22 @@ def join(made: Owned, source: Owned | None, who: Who) -> None:
     """Put the new object `made` into the row of `source`, from whose page it was created. None: it begins a new diagram."""
     if made.document["system"] != (source.document["system"] if source else DIAGRAMS) or (source and not who.made(source)):
         return
-    if made.scenario_id not in (None, source and source.scenario_id):
+    if getattr(made, "scenario_id", None) not in (None, source and source.scenario_id):
         return
     with suppress(DatabaseError):  # `made` exists, so its request must succeed
-        group(who)
-        place = place_of(source) if source else Place(uuid4(), Category.DIAGRAM)
-        if place:
-            item_of(made).update(**place._asdict())
+        if source and not place_of(source):
+            group(who)
+        if place := place_of(source) if source else Place(uuid4(), Category.DIAGRAM):
+            fields = {**place._asdict(), "role": _role(made), "touched": made.created, "words": _words(made)}
+            with write_turn():
+                WorkItem.objects.update_or_create(fields, **{made._meta.model_name: made})
+
+
+def retitled(subject: Owned) -> None:
+    """Bring the item of `subject` up to date with its title. A built-in diagram that the user has given a name becomes their own."""
+    item_of(subject).update(stamp="", words=_words(subject))
+    if isinstance(subject, Run) and subject.document["system"] == DIAGRAMS:
+        item_of(subject).filter(category=Category.SCENARIO).update(row=uuid4(), category=Category.DIAGRAM)
 
 
 def item_of(subject: Owned) -> QuerySet[WorkItem]:
@@ -108,18 +125,24 @@ def translations(title: object) -> list[str]:
     return sorted(title.values(), key=lambda text: text != title.get("en")) if isinstance(title, dict) else [str(title)]
 
 
-def _store(items: list[WorkItem]) -> None:
-    with transaction.atomic():
-        WorkItem.objects.bulk_create(items, batch_size=500, ignore_conflicts=True)
+def _role(subject: Owned) -> Role:
+    if getattr(subject, "branch_at_ns", None) is not None:
+        return Role.BRANCH
+    return Role.QUESTION if isinstance(subject, Experiment) and subject.plan["kind"] == "question" else Role(subject._meta.model_name)
+
+
+def _words(subject: Owned) -> str:
+    """The title of a replay may contain another user's name for the log, so it is searched only once it has been redacted."""
+    return "" if recording_keys(subject) else "\n".join(translations(subject.document["title"])).casefold()
 
 
 def _named(category: Category, *identity: object) -> Place:
     return Place(uuid5(NAMESPACE_URL, "distviz:" + "\n".join(map(str, identity))), category)
 
 
-def _components(document: Mapping[str, object]) -> frozenset[str]:
+def _version(document: Mapping[str, object]) -> Version:
     parts = cast(dict[str, list[dict[str, str]]], document["config"]).get("parts", [])
-    return frozenset(part["name"] for part in parts if part["kind"] != "clients")
+    return Version(translations(document["title"])[0], frozenset(part["name"] for part in parts if part["kind"] != "clients"))
 
 
 class _Grouping:
@@ -127,100 +150,93 @@ class _Grouping:
 
     def __init__(self, who: Who) -> None:
         self.who, self.subjects = who, subjects(who)
-        self.places: dict[Key, Place] = {}
-        self.versions: dict[str, list[tuple[frozenset[str], Place]]] = {}
+        self.places: dict[Key, Place | None] = {}
 
     def items(self) -> list[WorkItem]:
         """The new items, unsaved. An origin is older than what follows it."""
         items = []
         for loose in sorted(self._loose(), key=lambda loose: loose.created):
-            place = self.places[loose.key] = self._of_origin(loose.origin) or self._earlier_version(loose) or loose.place
-            if loose.components is not None:
-                self._versions(loose.title).append((loose.components, place))
+            place = self.places[loose.key] = self._of_origin(loose.origin) or self._of_earlier_version(loose.version) or loose.place
+            if loose.version:
+                self._versions.setdefault(loose.version.title, []).append((loose.version, place))
             kind, key = loose.key
-            items.append(WorkItem(**place._asdict(), role=loose.role, touched=loose.created, words=loose.title, **{f"{kind}_id": key}))
+            items.append(WorkItem(**place._asdict(), role=loose.role, touched=loose.created, words=loose.words, **{f"{kind}_id": key}))
         return items
 
     def _loose(self) -> Iterator[_Loose]:
         rows = {kind: found.filter(work_item=None) for kind, found in self.subjects.items()}
         for key, created, name, recording in rows["recording"].values_list("pk", "created", "name", "key"):
-            yield _Loose(("recording", key), Role.RECORDING, created, None, name.casefold(), _named(Category.LOG, recording))
-        for scenario in rows["scenario"].only("created", "document").iterator():
-            yield self._described(scenario, Role.SCENARIO, scenario.pk, None)
+            yield _Loose(("recording", key), Role.RECORDING, created, name.casefold(), None, _named(Category.LOG, recording))
         stored = ("created", "document", "scenario")
-        for run, origin in self._runs(rows["run"].only(*stored, "branch_at_ns", "parent")):
-            yield self._described(run, Role.RUN if run.branch_at_ns is None else Role.BRANCH, run.scenario_id, origin)
+        for row in rows["scenario"].only("created", "document").iterator():
+            yield self._described(row, row.pk, None)
+        for row in rows["run"].only(*stored, "branch_at_ns", "parent").iterator():
+            hunt = self._hunts.get(row.pk)
+            yield self._described(row, row.scenario_id, ("hunt", hunt) if hunt else row.parent_id and ("run", row.parent_id))
         for row in rows["comparison"].only(*stored, "branch_at_ns", "parent").iterator():
-            role = Role.COMPARISON if row.branch_at_ns is None else Role.BRANCH
-            yield self._described(row, role, row.scenario_id, row.parent_id and ("comparison", row.parent_id))
+            yield self._described(row, row.scenario_id, row.parent_id and ("comparison", row.parent_id))
         for row in rows["experiment"].only(*stored, "plan").iterator():
-            role = Role.QUESTION if row.plan["kind"] == "question" else Role.EXPERIMENT
-            yield self._described(row, role, row.scenario_id, self._repeated(row))
+            source = row.plan.get("source")
+            yield self._described(row, row.scenario_id, source and ("comparison" if row.plan["lanes"][1:] else "run", UUID(source)))
         for row in rows["hunt"].only(*stored).iterator():
-            yield self._described(row, Role.HUNT, row.scenario_id, None)
+            yield self._described(row, row.scenario_id, None)
 
-    def _runs(self, runs: QuerySet[Run]) -> Iterator[tuple[Run, Key | None]]:
-        for run in runs.iterator():
-            hunt = self._hunts.get(run.pk)
-            yield run, ("hunt", hunt) if hunt else run.parent_id and ("run", run.parent_id)
+    def _described(self, subject: Owned, scenario: int | None, origin: Key | None) -> _Loose:
+        system, title = subject.document["system"], translations(subject.document["title"])[0]
+        key, scenario = (subject._meta.model_name, subject.pk), scenario or self._scenarios.get((system, title))
+        loose = partial(_Loose, key, _role(subject), subject.created, _words(subject))
+        if scenario in self._builtin:  # those of a custom system get new primary keys when they are loaded again
+            return loose(origin, _named(Category.SCENARIO, "built-in", self._builtin[scenario]))
+        if scenario and not origin and not isinstance(subject, Scenario):
+            origin = "scenario", scenario
+        if recordings := recording_keys(subject):
+            return loose(origin, _named(Category.LOG, recordings[0]))
+        if system == DIAGRAMS:
+            place = _named(Category.DIAGRAM, "scenario", scenario) if scenario else Place(uuid4(), Category.DIAGRAM)
+            return loose(origin, place, _version(subject.document))
+        facts = find_system(system)
+        category = Category.PROGRAM if facts and facts.replays_program else Category.SCENARIO
+        return loose(origin, _named(category, system, title))
+
+    def _of_origin(self, origin: Key | None) -> Place | None:
+        if origin and origin not in self.places:
+            kind, key = origin
+            rows = WorkItem._meta.get_field(kind).related_model.objects.filter(pk=key)
+            subject = mine(self.who, rows).only("comparison" if kind == "run" else "created").first()
+            self.places[origin] = subject and (
+                self.places.get(("comparison", getattr(subject, "comparison_id", None))) or place_of(subject)
+            )
+        return origin and self.places[origin]
+
+    def _of_earlier_version(self, version: Version | None) -> Place | None:
+        """The row of the most similar earlier diagram, and of equally similar ones the latest."""
+        if version is None:
+            return None
+        own, earlier = version.components, reversed(self._versions.get(version.title, [])[-COMPARED_VERSIONS:])
+        similar = [(names, place) for (_title, names), place in earlier if 2 * len(own & names) >= max(1, min(len(own), len(names)))]
+        return min(similar, key=lambda found: len(own ^ found[0]))[1] if similar else None
 
     @cached_property
     def _hunts(self) -> dict[UUID, UUID]:
         return {run: hunt for hunt, *runs in self.subjects["hunt"].values_list("pk", "worst_run", "shrunk_run") for run in runs}
 
-    def _repeated(self, experiment: Experiment) -> Key | None:
-        source = experiment.plan.get("source")
-        return source and ("comparison" if experiment.plan["lanes"][1:] else "run", UUID(source))
-
-    def _described(self, subject: Owned, role: Role, scenario: int | None, origin: Key | None) -> _Loose:
-        document, key = subject.document, (subject._meta.model_name, subject.pk)
-        system, titles, recordings = document["system"], translations(document["title"]), recording_keys(subject)
-        scenario = scenario or self._scenarios.get((system, titles[0]))
-        # The title of a replay may contain another user's name for the log, so it is searched only once it has been redacted.
-        loose = partial(_Loose, key, role, subject.created, origin, "" if recordings else "\n".join(titles).casefold())
-        if scenario in self._builtin:
-            return loose(_named(Category.SCENARIO, "scenario", scenario))
-        if system == DIAGRAMS:
-            if scenario:
-                return loose(_named(Category.DIAGRAM, "scenario", scenario))
-            return loose(Place(uuid4(), Category.DIAGRAM), _components(document))
-        if recordings:
-            return loose(_named(Category.LOG, recordings[0]))
-        facts = find_system(system)
-        category = Category.PROGRAM if facts and facts.replays_program else Category.SCENARIO
-        return loose(_named(category, "scenario", scenario) if scenario else _named(category, system, titles[0]))
-
     @cached_property
-    def _builtin(self) -> set[int]:
-        return set(Scenario.objects.filter(builtin=True).values_list("pk", flat=True))
+    def _builtin(self) -> dict[int | None, str]:
+        return dict(Scenario.objects.filter(builtin=True).values_list("pk", "key"))
 
     @cached_property
     def _scenarios(self) -> dict[tuple[str, str], int]:
-        """The scenarios by system and title, for an object that was made from an edited copy. Built-in ones take precedence."""
-        rows = Scenario.objects.filter(Q(builtin=True) | Q(pk__in=self.subjects["scenario"].values("pk"))).order_by("builtin", "created")
-        found = rows.values_list("pk", "document__system", "document__title")
+        """The built-in scenarios by system and title, for an object that was made from an edited copy."""
+        found = Scenario.objects.filter(builtin=True).values_list("pk", "document__system", "document__title")
         return {(system, title): key for key, system, titles in found for title in translations(titles)}
 
-    def _of_origin(self, origin: Key | None) -> Place | None:
-        if origin is None or origin in self.places:
-            return origin and self.places[origin]
-        kind, key = origin
-        rows = {"run": Run, "comparison": Comparison, "hunt": Hunt}[kind].objects.filter(pk=key)
-        subject = mine(self.who, rows).only("comparison" if kind == "run" else "created").first()
-        lane_of = getattr(subject, "comparison_id", None)
-        return subject and (self.places.get(("comparison", lane_of)) or place_of(subject))
-
-    def _earlier_version(self, loose: _Loose) -> Place | None:
-        """The row of the most similar earlier diagram, and of equally similar ones the latest."""
-        if (own := loose.components) is None:
-            return None
-        earlier = reversed(self._versions(loose.title)[-COMPARED_VERSIONS:])
-        similar = [(names, place) for names, place in earlier if 2 * len(own & names) >= max(1, min(len(own), len(names)))]
-        return min(similar, key=lambda version: len(own ^ version[0]))[1] if similar else None
-
-    def _versions(self, title: str) -> list[tuple[frozenset[str], Place]]:
-        if title not in self.versions:
-            items = items_of(self.who).filter(category=Category.DIAGRAM, role=Role.RUN, words__startswith=title).order_by("-touched")
-            found = items.values_list("run__document", *Place._fields)[:COMPARED_VERSIONS]
-            self.versions[title] = [(_components(document), Place(*place)) for document, *place in found][::-1]
-        return self.versions[title]
+    @cached_property
+    def _versions(self) -> dict[str, list[tuple[Version, Place]]]:
+        """The diagrams by title, oldest first. It begins with the latest that have a row already."""
+        items = items_of(self.who).filter(category=Category.DIAGRAM, role__in=(Role.RUN, Role.BRANCH, Role.SCENARIO), comparison=None)
+        latest = items.order_by("-touched").values_list("run__document", "scenario__document", *Place._fields)[:COMPARED_VERSIONS]
+        found: dict[str, list[tuple[Version, Place]]] = {}
+        for of_run, of_scenario, *place in reversed(list(latest)):
+            version = _version(of_run or of_scenario)
+            found.setdefault(version.title, []).append((version, Place(*place)))
+        return found

@@ -16,6 +16,7 @@ from simulator.runs.gallery.search import MAX_WORDS
 from simulator.runs.my_work.grouping import item_of, items_of
 from simulator.runs.my_work.models import ON_STAGE, SUBJECTS, WorkItem
 from simulator.runs.owners.owned import Owned
+from simulator.runs.write_turns import write_turn
 
 
 @dataclass(slots=True)
@@ -81,6 +82,7 @@ def in_row(key: UUID, who: Who) -> QuerySet[WorkItem]:
 
 def mark_opened(subject: Owned, who: Who) -> None:
     """Make `subject` the item to which its row returns. A full or busy database must not keep its page from opening."""
-    if who.made(subject) and item_of(subject).exists():
-        with suppress(DatabaseError):
+    found = item_of(subject).values_list("row", "touched").first() if who.made(subject) else None
+    if found and in_row(found[0], who).filter(touched__gt=found[1]).exists():
+        with suppress(DatabaseError), write_turn():
             item_of(subject).update(touched=timezone.now())

@@ -34,6 +34,7 @@ class Role(models.TextChoices):
 
 
 ON_STAGE = (Role.RUN, Role.COMPARISON, Role.BRANCH)
+SAVED = (Role.SCENARIO, Role.RECORDING)
 
 
 class WorkItem(models.Model):

@@ -16,7 +16,7 @@ from simulator.standalone.stage.lane_titles import lane_title
 from simulator.standalone.systems import chosen_of
 from simulator.standalone.told import said
 
-SAVED = {Role.SCENARIO: N_("Saved scenario"), Role.RECORDING: N_("Imported log")}
+NAMES = {Role.SCENARIO: N_("Saved scenario"), Role.RECORDING: N_("Imported log")}
 
 
 def name_of(item: WorkItem, lanes: Sequence[Run]) -> str:
@@ -33,7 +33,7 @@ def name_of(item: WorkItem, lanes: Sequence[Run]) -> str:
         return said(_experiment(subject))
     if isinstance(subject, Hunt):
         return said(Phrase(N_("Hunt through {count} seeds"), count=number(subject.seeds)))
-    return said(Phrase(SAVED[Role(item.role)]))
+    return said(Phrase(NAMES[Role(item.role)]))
 
 
 def _action(run: Run, action: Mapping[str, object]) -> Phrase:

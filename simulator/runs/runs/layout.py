@@ -5,7 +5,8 @@ from collections.abc import Mapping
 from django.db import transaction
 
 from simulator.runs.access import Who, needs_change
-from simulator.runs.models import Run, WorkItem
+from simulator.runs.models import Run
+from simulator.runs.my_work.grouping import retitled
 from simulator.scenarios.checked import checked, tidied
 from simulator.scenarios.content import Line, Part
 from simulator.scenarios.positions import Positions
@@ -25,7 +26,7 @@ def set_layout(run: Run, changes: Mapping[str, object], who: Who) -> None:
         run.document = row.values_list("document", flat=True).get() | fields
         row.update(document=run.document)
         if "title" in fields:
-            WorkItem.objects.filter(run=run).update(stamp="", words=str(fields["title"]).casefold())
+            retitled(run)
 
 
 def checked_title(title: object) -> str:

@@ -9,6 +9,7 @@ from simulator.engine.system import find_system
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
+from simulator.runs.my_work.grouping import item_of
 from simulator.runs.runs import worker
 from simulator.scenarios import play
 from simulator.standalone.custom_systems.folder import engine_of
@@ -27,6 +28,7 @@ def complete(run: Run) -> None:
         with suppress(Mistake, NotCompiled):
             run.summary[TIMELINE] = web_jobs.shared(_timelines, run.pk, _simulated, run.pk)
             Run.objects.filter(pk=run.pk, state=State.DONE, digest=run.digest).update(summary=run.summary)
+            item_of(run).update(stamp="")  # My work has the verdict from its totals
 
 
 def _simulated(run_id: UUID) -> Timeline | None:

@@ -27,6 +27,7 @@ from django.utils.translation import gettext as _
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Hunt
 from simulator.runs.gallery.search import matching
+from simulator.runs.my_work.grouping import join
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.hunts import presentation as hunt_presentation
@@ -114,6 +115,7 @@ def run(request: HttpRequest, id):
     try:
         seed, at_ns = _moment(request.POST.get("moment", ""))
         made = service.create_run(service.redacted_document(row, who), who, seed, row.scenario)
+        join(made, row, who)
     except Mistake as slip:
         messages.error(request, slip.say(_))
         return redirect("hunt", id=id)

@@ -9,7 +9,7 @@ from django.utils.translation import ngettext
 from simulator.runs.access import Who
 from simulator.runs.my_work import changes
 from simulator.runs.my_work.listing import Row, in_row, loaded, search_words
-from simulator.runs.my_work.models import ON_STAGE, Role
+from simulator.runs.my_work.models import ON_STAGE, SAVED, Role
 from simulator.web.my_work.entries import Entries, Entry
 
 SECTION_SIZE = 12
@@ -42,12 +42,14 @@ class Details:
     part: int
     has_older: bool
     is_filtered: bool
+    has_results: bool
+    has_saved: bool
     standing: changes.Standing
     warnings: Sequence[str]
 
     @property
     def audience(self) -> str:
-        """Who can see the row's results."""
+        """Who can see the row."""
         counts = self.standing.visibilities
         if len(counts) > 1:
             total = sum(counts.values())
@@ -70,7 +72,7 @@ def details_of(row: Row, part: int, words: str, entries: Entries, who: Who) -> D
         ("branches", _("Runs and branches"), ON_STAGE),
         ("questions", _("Questions"), (Role.QUESTION,)),
         ("experiments", _("Experiments and hunts") if row.counts[Role.HUNT] else _("Experiments"), (Role.EXPERIMENT, Role.HUNT)),
-        ("saved", _("Saved"), (Role.SCENARIO, Role.RECORDING)),
+        ("saved", _("Saved"), SAVED),
     )
     sections, has_older, first = [], False, part * SECTION_SIZE
     for key, title, roles in columns:
@@ -80,7 +82,17 @@ def details_of(row: Row, part: int, words: str, entries: Entries, who: Who) -> D
             sections.append(Section(key, title, list(_tree(entries.of(loaded(found[:SECTION_SIZE]))))))
     standing = changes.standing(row.key, who)
     shown = [section for section in sections if section.lines]
-    return Details(shown, part, has_older, is_filtered, standing, [warning.say(_) for warning in standing.warnings])
+    saved = sum(row.counts[role] for role in SAVED)
+    return Details(
+        shown,
+        part,
+        has_older,
+        is_filtered,
+        saved < row.counts.total(),
+        saved > 0,
+        standing,
+        [warning.say(_) for warning in standing.warnings],
+    )
 
 
 def contents(counts: Mapping[str, int]) -> list[str]:

@@ -17,16 +17,20 @@ from django.urls import reverse
 from django.utils.formats import number_format
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
+from simulator.runs.jobs.web_jobs import ClientGone
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario, State
 from simulator.runs.my_work.grouping import items_of
 from simulator.runs.my_work.listing import loaded
 from simulator.runs.my_work.models import WorkItem
 from simulator.runs.my_work.names import name_of
+from simulator.runs.write_turns import write_turn
 from simulator.standalone.series_colours import series_colours, strategy_of
 from simulator.standalone.stage.lane_titles import lane_title
+from simulator.standalone.stage.page_data import Viewer
 from simulator.standalone.told import in_language, told
 from simulator.web import shown
 from simulator.web.experiments.questions_api import shown_question
@@ -106,7 +110,7 @@ class Entries:
         keys = list(items.values_list("pk", flat=True))
         while keys and self._spent_s < REPORTS_S:
             batch, keys = loaded(WorkItem.objects.filter(pk__in=keys[:BATCH_SIZE])), keys[BATCH_SIZE:]
-            keys += [entry.item.pk for entry in self.of(batch) if entry.item.stamp != self.stamp and not entry.cancel]
+            keys += [entry.item.pk for entry in self.of(batch) if entry.severity == "pending" and not entry.cancel]
         self.is_pending |= bool(keys)
         return len(keys)
 
@@ -141,21 +145,23 @@ class Entries:
         return service.redact(in_language(subject.document["title"]), subject, self.who), service.redact(name, subject, self.who)
 
     def _refresh(self, item: WorkItem, lanes: Sequence[Run], title: str, name: str) -> bool:
-        """Cache the verdict, unless this request has used up its time."""
+        """Give `item` its verdict, unless this request has used up its time. An error may pass, so it is shown but not cached."""
         if self._spent_s >= REPORTS_S:
             return False
         began = time.monotonic()
         try:
             item.verdict, item.severity = self._verdict(item, lanes)
         except Mistake as error:
-            if error.status in (429, 503):  # the job processes are busy, so the next request tries again
+            if isinstance(error, ClientGone) or error.status in (429, 503):  # the next request tries again
                 self._spent_s = REPORTS_S
                 return False
             item.verdict, item.severity = error.say(_), ""
+            return True
+        finally:
+            self._spent_s += time.monotonic() - began
         item.stamp, item.words = self.stamp, "\n".join((title, name, item.verdict)).casefold().replace("\N{NO-BREAK SPACE}", " ")
-        with suppress(DatabaseError):  # the disk is full, or the subject has just been deleted
+        with suppress(DatabaseError), write_turn():  # the disk may be full
             WorkItem.objects.filter(pk=item.pk).update(**{name: getattr(item, name) for name in ("stamp", "verdict", "severity", "words")})
-        self._spent_s += time.monotonic() - began
         return True
 
     def _verdict(self, item: WorkItem, lanes: Sequence[Run]) -> tuple[str, str]:
@@ -164,12 +170,13 @@ class Entries:
             return _("Requests in the log: {count}").format(count=number_format(subject.rows, force_grouping=True)), ""
         if isinstance(subject, Scenario):
             return _("Open it to configure and run it."), ""
-        report = shown.Visitor(who).report(lanes) if lanes else _report(subject, who)
+        # A visitor's own method would first simulate a run of an earlier release again, which may take minutes.
+        report = Viewer.report(shown.Visitor(who), lanes) if lanes else _report(subject, who)
         if report:
             return str(report["headline"]).replace("\0", ""), str(report["severity"])
         stopped = next((part for part in lanes or [subject] if part.state != State.DONE), None)
         if stopped is None:
-            return _("The results cannot be read any more."), ""
+            raise Mistake("", N_("The results cannot be read at the moment."))
         return service.redact(told(stopped.error), stopped, who) or _("Cancelled before there was a result."), ""
 
 

@@ -1,8 +1,8 @@
 """The page /runs/?q=WORDS&only=CATEGORY&page=N&open=ROW&older=N. Its script requests it again to expand or to update a row."""
 
 from collections import Counter
-from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 
 from django.conf import settings
 from django.core.paginator import Paginator
@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import access, service
 from simulator.runs.access import Who
+from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Comparison, Recording, Run
 from simulator.runs.my_work import listing
 from simulator.runs.my_work.grouping import group
@@ -30,6 +31,7 @@ from simulator.web.who import remembered
 
 ROWS_A_PAGE = 20
 MAX_PART = 1_000_000
+SKETCHED_NODES = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,8 +58,7 @@ class ShownRow:
 def my_work(request: HttpRequest) -> HttpResponse:
     """One row for each thing that the user has worked on, newest first."""
     who, words, only = remembered(request), request.GET.get("q", ""), request.GET.get("only")
-    with suppress(DatabaseError):  # on a full disk, the rows that exist can still be deleted
-        group(who)
+    is_complete = _grouped(who)
     if isinstance(left := referring(request), Run | Comparison):  # the stage changes branches without loading a page
         listing.mark_opened(left, who)
     entries = Entries(who)
@@ -74,6 +75,7 @@ def my_work(request: HttpRequest) -> HttpResponse:
         "rows": rows,
         "words": words,
         "filters": _filters(found, only),
+        "is_complete": is_complete,
         "unsearched": unsearched,
         "is_pending": entries.is_pending,
         "keep_days": settings.DISTVIZ_KEEP_DAYS,
@@ -84,6 +86,15 @@ def my_work(request: HttpRequest) -> HttpResponse:
         "page_data": data_of(request, cards=cards),
     }
     return render(request, "runs.html", context)
+
+
+def _grouped(who: Who) -> bool:
+    """Whether all work has its row. This may use the disk reserve, because users free space through this page."""
+    try:
+        with_reserve(partial(group, who))
+    except DatabaseError:
+        return False
+    return True
 
 
 def _shown(rows: list[listing.Row], request: HttpRequest, entries: Entries, who: Who) -> list[ShownRow]:
@@ -122,7 +133,7 @@ def _card(lead: Entry, who: Who) -> dict[str, object]:
     document = subject.document
     card = {
         "key": str(lead.item.row),
-        "nodes": nodes_of(document),
+        "nodes": (nodes_of(document) or [])[:SKETCHED_NODES],
         "actions": [*document["actions"], *getattr(subject, "journal", ())],
         **{name: document[name] for name in ("system", "config", "duration_s")},
     }

@@ -17,10 +17,10 @@ export function csrf() {
 }
 
 /** The JSON answer (null for none). Throws Refusal, or AbortError when `signal` is aborted. `key`: see `keyOf`. */
-export async function ask(method, url, body, { signal, key } = {}) {
+export async function ask(method, url, body, { signal, key, referrer } = {}) {
   const headers = { Accept: "application/json", "X-CSRFToken": csrf(), ...(key && { "Idempotency-Key": key }) };
   if (body !== undefined) headers["Content-Type"] = "application/json";
-  const options = { method, headers, signal, credentials: "same-origin", body: body === undefined ? undefined : JSON.stringify(body) };
+  const options = { method, headers, signal, referrer, credentials: "same-origin", body: body === undefined ? undefined : JSON.stringify(body) };
   const answer = await fetch(url, options).catch((error) => {
     throw error.name === "AbortError" ? error : unreachable();
   });

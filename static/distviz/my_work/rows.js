@@ -5,6 +5,7 @@ import { drawSketches } from "../gallery/thumbnail.js";
 import { prepare } from "../lib/visit.js";
 
 const POLL_MS = 1000;
+const SEARCH_POLL_MS = 200;
 const MAX_POLL_MS = 15000;
 
 export class Rows {
@@ -43,6 +44,8 @@ export class Rows {
   #take(page) {
     if (this.list.querySelector("dialog[open]")) return this.#poll(false);
     const list = page.querySelector("[data-part=rows]");
+    const sheets = new Set([...document.querySelectorAll("link[rel=stylesheet]")].map((link) => link.getAttribute("href")));
+    document.head.append(...[...page.querySelectorAll("link[rel=stylesheet]")].filter((link) => !sheets.has(link.getAttribute("href"))));
     const focused = document.activeElement.id;
     const known = new Map([...this.list.children].map((element) => [this.#sent.get(element), element]));
     const wanted = [...list.children].map((element) => known.get(element.outerHTML) ?? this.#adopted(element));
@@ -66,6 +69,7 @@ export class Rows {
       time.textContent = ago(time.dateTime);
     }
     drawSketches(this.list, cards);
+    if (this.list.querySelector("#unsearched")) this.#wait_ms = SEARCH_POLL_MS;
     this.#poll(false, this.list.hasAttribute("data-pending"));
   }
 

@@ -69,7 +69,8 @@ async function importAndOpen(file, fields, signal) {
 }
 
 async function open(source, signal) {
-  location.assign((await ask("POST", "/api/runs/", source, { signal })).url);
+  // From the empty canvas, it gets a row of its own in My work instead of joining that of the open diagram.
+  location.assign((await ask("POST", "/api/runs/", source, { signal, referrer: "/draw/" })).url);
   return { busy: true };
 }
 
