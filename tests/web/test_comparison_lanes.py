@@ -69,7 +69,7 @@ def test_only_a_shared_comparison_can_be_copied_by_others_and_the_copy_is_privat
 def test_the_strategy_in_a_lanes_title_follows_the_readers_language(visitor):
     lanes = [{"title": title} for title in ("Round robin", "Five, Round robin", "轮询", "Random")]
     path = f"/api/comparisons/{post(visitor, '', {'document': DOCUMENT, 'lanes': lanes}).json()['id']}/"
-    titles = [
-        [run["lane_title"] for run in visitor.get(path, headers={"Accept-Language": code}).json()["runs"]] for code in ("zh-hans", "en")
-    ]
+    read = [visitor.get(path, headers={"Accept-Language": code}).json()["runs"] for code in ("zh-hans", "en")]
+    assert all([{"title": run["lane_title"]} for run in runs] == lanes for runs in read)
+    titles = [[run.get("lane_label", run["lane_title"]) for run in runs] for runs in read]
     assert titles == [["轮询", "Five, 轮询", "轮询", "Random"], ["Round robin", "Five, Round robin", "Round robin", "Random"]]

@@ -28,7 +28,7 @@ IN_TITLES = 100
 REPLAY_TITLE = re.compile(r"(.+)(?:: traffic replay|: keep-alive policies|, as recorded|, and how long to keep what is idle)")
 """The English titles of such scenarios (replay.json, functions.json), in their current form and as earlier releases stored them."""
 
-TEXT_KEYS = ("title", "text", "watch_for", "beats", "lane_title")
+TEXT_KEYS = ("title", "text", "watch_for", "beats", "lane_title", "lane_label")
 """The JSON keys that hold user-written text."""
 
 HIDDEN_BUG = "hidden"

@@ -27,7 +27,7 @@ CHANGE = "change"
 
 def run_json(run: RunData) -> dict:
     """A RUN, as REST, sockets and page data have it."""
-    facts = find_system(run.document["system"])
+    facts, label = find_system(run.document["system"]), lane_title(run.lane_title, run.document["config"])
     return {
         "id": str(run.id), "state": run.state, "compiled": None, "unattended": False,
         "title": in_language(run.document["title"]),
@@ -39,7 +39,7 @@ def run_json(run: RunData) -> dict:
         "positions": run.document.get("positions"), "calibration": calibration_of(run.document),
         "nodes": nodes_of(run.document), "chosen": told_each(chosen_of(run.document)),
         "comparison": run.comparison_id and str(run.comparison_id), "lane": run.lane,
-        "lane_title": lane_title(run.lane_title, run.document["config"]),
+        "lane_title": run.lane_title, **({"lane_label": label} if label != run.lane_title else {}),
         "digest": run.digest or None, "summary": summary(run), "error": told(run.error) or None,
         "engine_version": run.engine_version, "outdated": run.engine_version != engine_of(run.document), "older": older(run), "change": change(run),
         **NOBODYS, "recorded": facts is not None and facts.replays_program, "created": run.created.isoformat(),
@@ -52,7 +52,7 @@ def comparison_json(comparison: ComparisonData, runs: Sequence[dict]) -> dict:
         "id": str(comparison.id), "title": in_language(comparison.title),
         "parent": comparison.parent_id and str(comparison.parent_id), "branch_at_ns": comparison.branch_at_ns,
         **NOBODYS, "created": comparison.created.isoformat(),
-        "warnings": lane_warnings([(run["lane_title"], run["summary"].get("warnings", [])) for run in runs if run["summary"]]),
+        "warnings": lane_warnings([(run.get("lane_label", run["lane_title"]), run["summary"].get("warnings", [])) for run in runs if run["summary"]]),
     }
 
 

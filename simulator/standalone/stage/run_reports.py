@@ -39,7 +39,11 @@ def corrections(run: RunData) -> dict[str, str]:
 def lanes_of(runs: Sequence[RunData], shown: Sequence[JsonObject]) -> Lanes | None:
     """shown: the RUN of each. None unless all have a result."""
     results = [result_of(run, cast(JsonObject | None, seen["summary"])) for run, seen in zip(runs, shown, strict=True)]
-    return Lanes([str(seen["lane_title"]) for seen in shown], cast(list[Result], results)) if None not in results else None
+    return (
+        Lanes([str(seen.get("lane_label", seen["lane_title"])) for seen in shown], cast(list[Result], results))
+        if None not in results
+        else None
+    )
 
 
 def report_of(runs: Sequence[RunData], shown: Sequence[JsonObject]) -> Report | None:

@@ -235,6 +235,7 @@ class RunShape(s.Serializer):
     comparison = s.UUIDField(allow_null=True)
     lane = s.IntegerField()
     lane_title = s.CharField(allow_blank=True)
+    lane_label = s.CharField(required=False, help_text=N_("The lane's title with its strategy named in the reader's language, if that differs."))
     digest = s.CharField(allow_null=True)
     summary = Free(allow_null=True)
     engine_version = s.CharField(help_text=N_("The engine version that computed the run. Other versions may produce a different trace."))

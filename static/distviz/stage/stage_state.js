@@ -20,7 +20,7 @@ export function lanesOf(runs, system, storeFor = (run) => Object.assign(new Trac
   const strategies = runs.map(({ config }) => strategyOf(config));
   const colours = runs.length > 1 || strategies[0] ? seriesColours(strategies) : ["--hue-0"];
   return runs.map((run, index) => ({
-    run, store: storeFor(run, index), colour: colours[index], title: run.lane_title || run.title,
+    run, store: storeFor(run, index), colour: colours[index], title: run.lane_label || run.lane_title || run.title,
   }));
 }
 
