@@ -8,15 +8,18 @@ const TOKENS = {
 };
 
 const HUES = Array.from({ length: 8 }, (_, hue) => `--hue-${hue}`);
+const SERIES = Array.from({ length: 8 }, (_, index) => `--series-${index + 1}`);
 const AGES = Array.from({ length: 4 }, (_, grade) => `--age-${grade}`);
 
-/** The colours and fonts of the page as it stands; `hues` are the eight of ballots and terms, `ages` the four of the age of data. Read once per change of theme: it is slow. */
+/** The colours and fonts of the page as it stands; `hues` are the eight of ballots and terms, `ages` the four of the age of data,
+ *  `lanes` the colours of lanes by their CSS variable. Read once per change of theme: it is slow. */
 export function readTheme(element = document.documentElement) {
   const style = getComputedStyle(element);
   const theme = {};
   for (const [name, token] of Object.entries(TOKENS)) theme[name] = style.getPropertyValue(token).trim();
   theme.hues = HUES.map((token) => style.getPropertyValue(token).trim());
   theme.ages = AGES.map((token) => style.getPropertyValue(token).trim());
+  theme.lanes = Object.fromEntries(SERIES.map((token) => [token, style.getPropertyValue(token).trim()]));
   theme.font ||= "system-ui, sans-serif";
   theme.mono ||= "ui-monospace, monospace";
   return theme;

@@ -46,7 +46,7 @@ export class Slide {
       context.lineWidth = 1;
       context.fill();
       context.stroke();
-      if (lanes.length > 1) this.#title(context, lane.title, box, theme[`lane${index + 1}`]);
+      if (lanes.length > 1) this.#title(context, lane.title, box, theme.lanes[lane.colour]);
       if (this.#paint(lane, index, t_ns, pace_ns)) lay(this.pictures[index].canvases, box);
       else this.#missing(context, box);
     });

@@ -31,7 +31,7 @@ export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system,
   const y = (value) => foot - 1 - (HEADROOM * (foot - top) * value) / maximum;
   courses.forEach((course, lane) => {
     const steps = stepsOf(course, span.peek(), x, y);
-    const colour = lanes.length > 1 ? theme[`lane${lane + 1}`] : theme.accent;
+    const colour = lanes.length > 1 ? theme.lanes[lanes[lane].colour] : theme.accent;
     if (lanes.length === 1) fill(context, steps, foot, colour);
     line(context, steps, colour);
   });
