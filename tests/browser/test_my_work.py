@@ -32,7 +32,7 @@ def test_a_row_is_searched_renamed_shared_and_deleted(page):
     page.get_by_role("button", name="Rename…").click()
     dialog.get_by_label("Title").fill("Duel <i>")
     page.keyboard.press("Enter")
-    expect(rows.get_by_role("heading", level=2)).to_have_text("Duel <i>")
+    expect(rows.get_by_role("heading", name="Duel <i>", exact=True)).to_be_visible()
     page.get_by_role("button", name="Share…").click()
     dialog.get_by_role("button", name="Save").click()
     expect(rows).to_contain_text("Anyone with a link can see this.")

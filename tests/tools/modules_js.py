@@ -7,7 +7,7 @@ from pathlib import Path
 from simulator.standalone.stage.browser_modules import DYNAMIC_IMPORT, IMPORT, without_comments
 
 SCREENS = (
-    "stage", "spacetime", "inspector", "history", "experiment", "hunt", "setup", "authoring", "results", "gallery", "home", "player", "recordings", "story",
+    "stage", "spacetime", "inspector", "history", "experiment", "hunt", "setup", "authoring", "results", "gallery", "my_work", "home", "player", "recordings", "story",
     "challenge", "course", "lesson", "sharing", "live")
 FLOORS = {name: number for number, floor in enumerate((
     ("lib",), ("trace",), ("marks",), ("layouts",), ("pictures",), ("controls",), SCREENS, ("systems",), ("main.js",),

@@ -189,7 +189,7 @@ def test_rename_share_and_keep_apply_to_the_whole_row(visitor, scenario_of, clie
     assert stranger.get(f"/api/runs/{run['id']}/").json()["kept"] and stranger.get(other["url"]).status_code == 404
     assert Scenario.objects.get(key=key).visibility == "private" and "Others can see 3 of its 4 entries." in expanded(visitor, 1)
     post(visitor, "runs", {"scenario": key})
-    assert [title for title, *_ in listed(visitor)] == ["Ten servers", "Three acceptors", "Checkout"]
+    assert [title for title, *_ in listed(visitor)] == ["Checkout", "Three acceptors"]
     assert len(rows(visitor, q="checkout")) == 1
 
 
@@ -236,6 +236,14 @@ def test_an_error_is_not_kept_as_the_verdict(visitor, monkeypatch):
         page = visitor.get("/runs/", {"q": "three"}).content.decode()
     assert "cannot be read" in page and "data-pending" not in page
     assert rows(visitor)[0].lead.verdict == visitor.get(f"/api/runs/{run['id']}/report/").json()["headline"]
+
+
+def test_a_renamed_row_leaves_the_built_in_scenario_to_later_runs(visitor):
+    Scenario.objects.create(key="ten", builtin=True, document=service.parsed(DOCUMENT).document())
+    post(visitor, "runs", {"scenario": "ten"})
+    visitor.patch(f"/runs/rows/{rows(visitor)[0].key}/", {"title": "Checkout"}, content_type=JSON)
+    post(visitor, "runs", {"scenario": "ten"})
+    assert listed(visitor) == [("Ten servers", "scenario", "1 run"), ("Checkout", "scenario", "1 run")]
 
 
 def test_work_follows_its_owner(visitor, person, client_of):

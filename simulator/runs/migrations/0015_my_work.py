@@ -16,8 +16,8 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('row', models.UUIDField(db_index=True)),
-                ('category', models.CharField(choices=[('diagram', 'diagram'), ('scenario', 'scenario'), ('log', 'imported log'), ('program', 'tested program')], max_length=8)),
-                ('role', models.CharField(choices=[('run', 'Run'), ('comparison', 'Comparison'), ('branch', 'Branch'), ('question', 'Question'), ('experiment', 'Experiment'), ('hunt', 'Hunt'), ('scenario', 'Scenario'), ('recording', 'Recording')], max_length=10)),
+                ('category', models.CharField(max_length=8)),
+                ('role', models.CharField(max_length=10)),
                 ('touched', models.DateTimeField()),
                 ('stamp', models.CharField(blank=True, default='', max_length=40)),
                 ('severity', models.CharField(blank=True, default='', max_length=10)),

@@ -24,10 +24,11 @@ from simulator.runs.owners.retention import last_days
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.runs.creation import cancel
 from simulator.runs.runs.layout import checked_title
+from simulator.runs.shelf import change_scenario
 from simulator.standalone.told import said
 
 RESULTS = {"run": Run, "comparison": Comparison, "experiment": Experiment, "hunt": Hunt}
-"""A saved scenario and a recording have a name and a visibility of their own, which a row does not change."""
+"""A saved scenario and a recording have a visibility of their own, which a row does not change."""
 
 BATCH_SIZE = 50
 DELETE_S = 2.0
@@ -54,7 +55,7 @@ def standing(key: UUID, who: Who) -> Standing:
 
 
 def rename(key: UUID, title: object, who: Who) -> UUID:
-    """Retitle all results of a row. Returns its key from now on.
+    """Retitle all results of a row, and its saved scenario. Returns its key from now on.
 
     A later run of a built-in scenario has the old title, so the row moves out of its way. The row of a saved scenario or a log stays.
     """
@@ -69,6 +70,8 @@ def rename(key: UUID, title: object, who: Who) -> UUID:
                 for pk, document in list(batch.order_by("pk").values_list("pk", "document")):
                     rows.model.objects.filter(pk=pk).update(document=document | {"title": title})
     results["comparison"].update(title=title)
+    for scenario in mine(who, Scenario.objects.filter(work_item__row=key)):
+        change_scenario(scenario, who, scenario.document | {"title": title})
     in_row(key, who).update(row=renamed, stamp="", words=title.casefold())
     return renamed
 

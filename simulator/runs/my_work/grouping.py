@@ -189,14 +189,14 @@ class _Grouping:
             return loose(origin, _named(Category.SCENARIO, "built-in", self._builtin[scenario]))
         if scenario and not origin and not isinstance(subject, Scenario):
             origin = "scenario", scenario
+        if (facts := find_system(system)) and facts.replays_program:
+            return loose(origin, _named(Category.PROGRAM, title))
         if recordings := recording_keys(subject):
             return loose(origin, _named(Category.LOG, recordings[0]))
         if system == DIAGRAMS:
             place = _named(Category.DIAGRAM, "scenario", scenario) if scenario else Place(uuid4(), Category.DIAGRAM)
             return loose(origin, place, _version(subject.document))
-        facts = find_system(system)
-        category = Category.PROGRAM if facts and facts.replays_program else Category.SCENARIO
-        return loose(origin, _named(category, system, title))
+        return loose(origin, _named(Category.SCENARIO, system, title))
 
     def _of_origin(self, origin: Key | None) -> Place | None:
         if origin and origin not in self.places:

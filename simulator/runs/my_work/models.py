@@ -1,5 +1,6 @@
 """The index behind My work. An item has no owner of its own: it belongs to its subject, and is deleted with it."""
 
+from enum import StrEnum
 from typing import cast
 
 from django.db import models
@@ -11,16 +12,16 @@ SUBJECTS = ("run", "comparison", "experiment", "hunt", "scenario", "recording")
 """The fields of a WorkItem of which exactly one is set."""
 
 
-class Category(models.TextChoices):
+class Category(StrEnum):
     """What a row is about."""
 
-    DIAGRAM = "diagram", _("diagram")
-    SCENARIO = "scenario", _("scenario")
-    LOG = "log", _("imported log")
-    PROGRAM = "program", _("tested program")
+    DIAGRAM = "diagram"
+    SCENARIO = "scenario"
+    LOG = "log"
+    PROGRAM = "program"
 
 
-class Role(models.TextChoices):
+class Role(StrEnum):
     """What an item is within its row. A branch is one of a run or of a comparison."""
 
     RUN = "run"
@@ -44,8 +45,8 @@ class WorkItem(models.Model):
     """
 
     row = models.UUIDField(db_index=True)
-    category = models.CharField(max_length=8, choices=Category)
-    role = models.CharField(max_length=10, choices=Role)
+    category = models.CharField(max_length=8)
+    role = models.CharField(max_length=10)
     touched = models.DateTimeField()
 
     run = models.OneToOneField("runs.Run", models.CASCADE, null=True, related_name="work_item")

@@ -31,4 +31,4 @@ def set_layout(run: Run, changes: Mapping[str, object], who: Who) -> None:
 
 def checked_title(title: object) -> str:
     """`title` as a document stores it. Raises Mistake if it is invalid."""
-    return str(checked(_Layout, {"title": tidied(title, "title", 1)}).title)
+    return str(checked(_Layout, {"title": tidied(title, "title", 1)}).model_dump()["title"])

@@ -117,7 +117,7 @@ def _tree(entries: Sequence[Entry]) -> Iterator[Line]:
     children: dict[int | None, list[Entry]] = {}
     for entry in entries:
         parent = by_key.get(entry.item.subject.parent_id) if entry.lanes else None
-        children.setdefault(parent and parent.item.pk, []).append(entry)
+        children.setdefault(parent.item.pk if parent else None, []).append(entry)
 
     def lines(entry: Entry, rails: tuple[bool, ...]) -> Iterator[Line]:
         below = sorted(children.get(entry.item.pk, []), key=lambda child: child.item.subject.created)

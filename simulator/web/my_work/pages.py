@@ -51,7 +51,13 @@ class ShownRow:
     @property
     def category(self) -> str:
         """In words."""
-        return str(Category(self.row.category).label)
+        titles = {
+            Category.DIAGRAM: _("diagram"),
+            Category.SCENARIO: _("scenario"),
+            Category.LOG: _("imported log"),
+            Category.PROGRAM: _("tested program"),
+        }
+        return str(titles[Category(self.row.category)])
 
 
 @page("GET")
@@ -64,7 +70,7 @@ def my_work(request: HttpRequest) -> HttpResponse:
     entries = Entries(who)
     unsearched = entries.index() if words.strip() else 0
     found = listing.rows_of(who, words)
-    listed = Paginator([row for row in found if only not in Category.values or row.category == only], ROWS_A_PAGE).get_page(
+    listed = Paginator([row for row in found if only not in list(Category) or row.category == only], ROWS_A_PAGE).get_page(
         request.GET.get("page")
     )
     rows = _shown(list(listed), request, entries, who)
