@@ -14,7 +14,7 @@ from tests.front.hands import choose_from
 PHONE, EMBED = {"width": 390, "height": 844}, {"width": 800, "height": 500}
 SUBJECTS = {
     "raft-figure-8": (3.2, ["log index", "≠ 2", *(f"server-{number}" for number in range(5))]),
-    "mapreduce-slow-disk": (30, ["r3", "m1", "30 s", *(f"worker-{number}" for number in range(8))]),
+    "mapreduce-slow-disk": (30, ["r3: straggler", "m1", "30 s", *(f"worker-{number}" for number in range(8))]),
     "log-first-records": (5, ["t0-0", "t0-2", "Leader", "ISR", "15", *(f"broker-{number}" for number in range(3))]),
 }
 """Scenario -> (a moment in s, texts of its logs or its Gantt chart)."""

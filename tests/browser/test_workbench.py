@@ -23,7 +23,7 @@ def status(page):
 
 def saved(page) -> dict:
     """The run on the stage, once it is that of the diagram and has finished."""
-    expect(page.get_by_text("· saved")).to_be_attached()
+    expect(page.locator(".trail-note", has_text="saved")).to_be_attached()
     return wait_until_done(page, f"/api/runs/{run_id(page)}/")
 
 

@@ -110,7 +110,7 @@ def test_next_job_shows_nothing_of_the_previous_one(picture):
         document | {"actions": [*actions, {"at_ns": 100 * 10**9, "kind": "submit", "target": "client-0"}]},
         {"failures": {"lost_master_s": 5, "lost_worker_s": 5, "answer_s": 5}},
     )
-    texts = look(DESK, 102)["texts"]
+    texts = look((2400, 500), 102)["texts"]  # wide enough for the state of each map task beside the timeline
     assert "queued" in texts and "0 s" not in texts and not [text for text in texts if text.startswith(("re-executing", "lost with"))]
 
 

@@ -70,7 +70,8 @@ def test_public_run_keeps_its_visibility(page, lead):
 @pytest.mark.parametrize("yes", [False, True])
 def test_sharing_private_recording_needs_confirmation(page, lead, yes):
     page.once("dialog", lambda dialog: dialog.accept() if yes else dialog.dismiss())
-    fake = lead(refusal="Sharing this reveals the requests of a private recording.")
+    with page.expect_event("dialog"):  # or the listener would be left for the next test on this page
+        fake = lead(refusal="Sharing this reveals the requests of a private recording.")
     if yes:
         expect(page.get_by_role("dialog", name="Follow me")).to_be_visible()
     else:

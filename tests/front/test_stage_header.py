@@ -9,6 +9,7 @@ from tests.front.hands import choose_from
 from tests.front.synthetic import S
 from tests.front.test_stage import PLAIN, box_of
 from tests.front.test_stage_branches import CHANGE, SLOWER
+from tests.stack import wait_until
 
 pytestmark = pytest.mark.proof
 
@@ -39,16 +40,24 @@ def test_a_long_title_stays_on_one_line_beside_labelled_buttons(page, site):
     expect(page.get_by_role("menu")).to_have_count(0)
 
 
-@pytest.mark.parametrize("size", [(1280, 720), (390, 844)])
+@pytest.mark.parametrize("size", [(1440, 900), (390, 844)])
 def test_the_hint_leads_to_a_crash_in_one_click(page, site, size):
     fake = FakeStage([("", PLAIN)])
     show(page, site, size, fake)
     expect(page.locator(".fault-hint:visible")).to_have_text("Inject a fault: click a server, then Crash.")
+    expect(page.locator(".verdict-strip")).to_contain_text("Healthy")
+
+    def is_drawn():
+        page.mouse.move(0, 0)
+        page.mouse.move(*box_of(page, "server-3"))
+        return page.locator(".on-thing").count()
+
+    wait_until(is_drawn, what="the picture")
     page.mouse.click(*box_of(page, "server-3"))
     crash = page.locator(".inspector").get_by_role("button", name="Crash server-3")
     expect(crash).to_be_in_viewport(ratio=1)
     crash.click()
-    expect(page.get_by_role("button", name="Restart server-3")).to_be_focused()
+    expect(page.locator(".inspector").get_by_role("button", name="Restart server-3")).to_be_focused()
     assert fake.acts() == [{"kind": "crash", "target": "server-3", "params": {}}]
     page.get_by_role("button", name="Overview").click()
     expect(page.locator(".fault-hint")).to_have_count(0)

@@ -222,7 +222,7 @@ def test_the_palette_knows_what_can_be_done_to_every_node(stage):
 @pytest.mark.parametrize(("state", "scope"), [("done", "Over the whole run:"), ("cancelled", "In the part simulated so far:")])
 def test_invariants_are_claimed_only_for_what_was_simulated(stage, state, scope):
     page, _ = stage(FakeCluster("paxos-lost-disk", state=state))
-    expect(page.locator(".promises-rest summary")).to_contain_text(scope)
+    expect(page.locator(".promises-rest > summary")).to_contain_text(scope)
     expect(page.locator(".promises-rest .held b").first).to_have_text("Holds:" if state == "done" else "Holds so far:")
 
 

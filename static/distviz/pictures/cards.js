@@ -31,7 +31,7 @@ export class Picture {
   resize(width, height) {
     if (width === this.width && height === this.canvasHeight && devicePixelRatio === this.ratio) return;
     this.strip = new Legend(this.legendLines(width, height), width, height);
-    this.strip.folded = Boolean(this.canvases[0].isConnected);
+    this.strip.folded = Boolean(this.canvases[0]?.isConnected);
     // `height` excludes the legend, so that every layout leaves it free.
     Object.assign(this, { width, height: this.strip.y, canvasHeight: height, ratio: devicePixelRatio, nodes: null });
     this.contexts = this.canvases.map((canvas) => sizeCanvas(canvas, width, height));

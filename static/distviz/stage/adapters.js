@@ -49,7 +49,7 @@
 //   ExtraCharts                   optional: {lanes}, shown before the time series
 // A workbench (systems/<key>/workbench.js), on which the setup is edited while it runs
 //   prepare(data)                 the page's data, with a stand-in for the run if there is none yet
-//   attach(desk, acting, pictures)   sets `desk.workbench`: {news(run), stored(), target(), faults(), commands()}
+//   attach(desk, acting, pictures)   sets `desk.workbench`: {news(run), stored(), target(), commands(), optionally faults()}
 //   panels                        replacements for Trail, VerdictStrip, Lane and Inspector
 // Inspector of actors, all optional
 //   nodeNotes(frame)              a function from a node's id to a short note on its state, such as "declared dead"; "" for none

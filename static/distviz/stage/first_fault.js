@@ -18,7 +18,7 @@ export function faultCommands(desk, acting) {
   desk.readout.value; // a node's state changes with the cursor, and with the data that arrives
   for (const { store } of desk.lanes.value) store.revision.value;
   const selection = desk.selection.value;
-  if (!selection) return desk.workbench?.faults() ?? [];
+  if (!selection) return desk.workbench?.faults?.() ?? [];
   if (selection.node === undefined) return [];
   return possible(desk, selection).filter(({ spec, reason }) => !reason && ["crash", "restart"].includes(spec.kind))
     .map(({ spec: { kind }, target }) => ({ title: faultTitle(kind, target), run: () => acting.act({ kind, target }) }));
@@ -37,6 +37,6 @@ export function FaultButtons({ commands }) {
 function hintText({ workbench, system }) {
   const isTouch = matchMedia("(pointer: coarse)").matches;
   if (workbench) return isTouch ? t("Inject a fault: tap a card, then Crash.") : t("Inject a fault: click a card, then Crash.");
-  if (system.kernel === "traffic") return isTouch ? t("Inject a fault: tap a server, then Crash.") : t("Inject a fault: click a server, then Crash.");
+  if (system.kernel !== "actors") return isTouch ? t("Inject a fault: tap a server, then Crash.") : t("Inject a fault: click a server, then Crash.");
   return isTouch ? t("Inject a fault: tap a node, then Crash.") : t("Inject a fault: click a node, then Crash.");
 }

@@ -59,7 +59,7 @@ function moreCommands(desk, acting) {
   ];
   return [
     ...(isFolded ? [compareCommand(desk), configure] : []), experiment, hunt,
-    cutAllowed(desk) && { title: desk.cutting.value ? t("Stop drawing the partition") : t("Draw a network partition"), shortcut: "P", run: () => partition(desk, acting, []) },
+    cutAllowed(desk) && { title: desk.cutting.value ? t("Cancel the network partition tool") : t("Draw a network partition"), shortcut: "P", run: () => partition(desk, acting, []) },
     ...view.filter(Boolean).map((command) => ({ ...command, about: t("View") })),
     ...(isFolded && !desk.reader ? shareCommands(desk).map((command) => ({ ...command, about: t("Share") })) : []),
   ].filter(Boolean);
