@@ -166,6 +166,10 @@ class Visitor(Viewer):
         """See Viewer."""
         for row in rows:
             timelines.complete(row)
+        return self.stored_report(rows)
+
+    def stored_report(self, rows: Sequence[Run]) -> dict | None:
+        """The report from what is stored. `report` first simulates a run of an earlier release again, which may take minutes."""
         return super().report(rows)
 
     def redact(self, value, item):

@@ -232,7 +232,7 @@ def test_a_built_in_diagram_that_is_given_a_name_gets_its_own_row(visitor):
 def test_an_error_is_not_kept_as_the_verdict(visitor, monkeypatch):
     run = computed(post(visitor, "runs", {"document": PAXOS}))
     with monkeypatch.context() as patch:
-        patch.setattr(entries.Viewer, "report", lambda *_: None)
+        patch.setattr(entries.shown.Visitor, "stored_report", lambda *_: None)
         page = visitor.get("/runs/", {"q": "three"}).content.decode()
     assert "cannot be read" in page and "data-pending" not in page
     assert rows(visitor)[0].lead.verdict == visitor.get(f"/api/runs/{run['id']}/report/").json()["headline"]

@@ -62,7 +62,7 @@ def rename(key: UUID, title: object, who: Who) -> UUID:
     needs_create(who)
     title, results = checked_title(title), _results(key, who)
     renamed = key if in_row(key, who).filter(role__in=SAVED).exists() else uuid4()
-    for rows in (*results.values(), Run.objects.filter(comparison__in=results["comparison"])):
+    for rows in _with_lanes(results):
         keys = list(rows.values_list("pk", flat=True))
         for first in range(0, len(keys), BATCH_SIZE):
             with transaction.atomic():
@@ -85,7 +85,7 @@ def share(key: UUID, visibility: str, who: Who, confirmed: bool) -> None:
         warnings = {said(warning) for subject in subjects if (warning := sharing_warning(subject, visibility))}
         needs_consent(Phrase("{text}", text=" ".join(sorted(warnings))) if warnings else None, confirmed)
     with transaction.atomic():
-        for rows in (*results.values(), Run.objects.filter(comparison__in=results["comparison"])):
+        for rows in _with_lanes(results):
             rows.update(visibility=visibility)
 
 
@@ -100,7 +100,7 @@ def delete(key: UUID, who: Who) -> int:
     """Cancel and delete items of a row for about DELETE_S. Returns how many remain."""
     needs_create(who)
     until = time.monotonic() + DELETE_S
-    # Branches go before their parents, which then have no segments to hand over. The scenario and the recording go last.
+    # Newest first: branches go before their parents, which then have no segments to hand over.
     while batch := loaded(in_row(key, who).order_by("-pk")[:BATCH_SIZE]):
         for item in batch:
             _cancel(item.subject, who)
@@ -112,6 +112,10 @@ def delete(key: UUID, who: Who) -> int:
 
 def _results(key: UUID, who: Who) -> dict[str, QuerySet]:
     return {kind: mine(who, model.objects.filter(work_item__row=key)).order_by() for kind, model in RESULTS.items()}
+
+
+def _with_lanes(results: dict[str, QuerySet]) -> list[QuerySet]:
+    return [*results.values(), Run.objects.filter(comparison__in=results["comparison"])]
 
 
 def _with_recordings(rows: QuerySet) -> QuerySet:

@@ -41,7 +41,8 @@ SAVED = (Role.SCENARIO, Role.RECORDING)
 class WorkItem(models.Model):
     """`row` is unique only among one owner's items. `touched`: when the subject was created or last opened.
 
-    `verdict`, `severity` and `words` (what search matches) are a cache of the subject's report, valid for the language and code in `stamp`.
+    `verdict`, `severity`, `chart` and `words` (what search matches) are a cache of the subject's report, valid for the language and code
+    in `stamp`.
     """
 
     row = models.UUIDField(db_index=True)
@@ -59,6 +60,7 @@ class WorkItem(models.Model):
     stamp = models.CharField(max_length=40, blank=True, default="")
     severity = models.CharField(max_length=10, blank=True, default="")
     verdict = models.TextField(blank=True, default="")
+    chart = models.JSONField(null=True)
     words = models.TextField(blank=True, default="")
 
     class Meta:

@@ -2,7 +2,7 @@
 
 import re
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -30,19 +30,18 @@ from simulator.runs.my_work.names import name_of
 from simulator.runs.write_turns import write_turn
 from simulator.standalone.series_colours import series_colours, strategy_of
 from simulator.standalone.stage.lane_titles import lane_title
-from simulator.standalone.stage.page_data import Viewer
 from simulator.standalone.told import in_language, told
 from simulator.web import shown
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
+from simulator.web.my_work.chart import Chart, Json, experiment_chart, repeats_chart
 
 REPORTS_S = 1.0
 """One request makes reports for about this long. The page asks again for the rest."""
 BATCH_SIZE = 20
 UNIT = re.compile(r"(?<=\d) (?=(?:%|ns|µs|ms|s|min|h)(?![a-z]))")
 PAGES = {"comparison": "compare"}
-
-Json = Mapping[str, object]
+CACHED = ("stamp", "verdict", "severity", "chart", "words")
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +79,11 @@ class Entry:
         names = "|".join(map(re.escape, sorted(filter(None, colours), key=len, reverse=True)))
         pattern = f"(?<=“)({names})(?=”)" if "“" in text else rf"(?<![\w-])({names})(?![\w-])"
         return [(piece, colours.get(piece, "")) for piece in re.split(pattern, text, flags=re.ASCII)] if names else [(text, "")]
+
+    @property
+    def chart(self) -> Chart | None:
+        """That of a finished experiment."""
+        return None if self.severity == "pending" else cast(Chart | None, self.item.chart)
 
     @property
     def touched(self) -> datetime:
@@ -150,42 +154,47 @@ class Entries:
             return False
         began = time.monotonic()
         try:
-            item.verdict, item.severity = self._verdict(item, lanes)
+            item.verdict, item.severity, item.chart = self._verdict(item, lanes)
         except Mistake as error:
             if isinstance(error, ClientGone) or error.status in (429, 503):  # the next request tries again
                 self._spent_s = REPORTS_S
                 return False
-            item.verdict, item.severity = error.say(_), ""
+            item.verdict, item.severity, item.chart = error.say(_), "", None
             return True
         finally:
             self._spent_s += time.monotonic() - began
         item.stamp, item.words = self.stamp, "\n".join((title, name, item.verdict)).casefold().replace("\N{NO-BREAK SPACE}", " ")
         with suppress(DatabaseError), write_turn():  # the disk may be full
-            WorkItem.objects.filter(pk=item.pk).update(**{name: getattr(item, name) for name in ("stamp", "verdict", "severity", "words")})
+            WorkItem.objects.filter(pk=item.pk).update(**{name: getattr(item, name) for name in CACHED})
         return True
 
-    def _verdict(self, item: WorkItem, lanes: Sequence[Run]) -> tuple[str, str]:
+    def _verdict(self, item: WorkItem, lanes: Sequence[Run]) -> tuple[str, str, Chart | None]:
         subject, who = item.subject, self.who
         if isinstance(subject, Recording):
-            return _("Requests in the log: {count}").format(count=number_format(subject.rows, force_grouping=True)), ""
+            return _("Requests in the log: {count}").format(count=number_format(subject.rows, force_grouping=True)), "", None
         if isinstance(subject, Scenario):
-            return _("Open it to configure and run it."), ""
-        # A visitor's own method would first simulate a run of an earlier release again, which may take minutes.
-        report = Viewer.report(shown.Visitor(who), lanes) if lanes else _report(subject, who)
+            return _("Open it to configure and run it."), "", None
+        report, chart = (shown.Visitor(who).stored_report(lanes), None) if lanes else _results(subject, who)
         if report:
-            return str(report["headline"]).replace("\0", ""), str(report["severity"])
+            return str(report["headline"]).replace("\0", ""), str(report["severity"]), chart
         stopped = next((part for part in lanes or [subject] if part.state != State.DONE), None)
         if stopped is None:
             raise Mistake("", N_("The results cannot be read at the moment."))
-        return service.redact(told(stopped.error), stopped, who) or _("Cancelled before there was a result."), ""
+        return service.redact(told(stopped.error), stopped, who) or _("Cancelled before there was a result."), "", None
 
 
-def _report(subject: Experiment | Hunt, who: Who) -> Json | None:
+def _results(subject: Experiment | Hunt, who: Who) -> tuple[Json | None, Chart | None]:
+    """The report, and the chart of an experiment."""
     if isinstance(subject, Hunt):
-        found = service.redact(service.hunt_json(subject, who), subject, who)
-    else:
-        found = {"question": shown_question, "repeats": shown_repeats}.get(subject.plan["kind"], service.experiment_json)(subject, who)
-    return cast(Json | None, found["report"])
+        return service.redact(service.hunt_json(subject, who), subject, who)["report"], None
+    if subject.plan["kind"] == "question":
+        return cast(Json | None, shown_question(subject, who)["report"]), None
+    if subject.plan["kind"] == "repeats":
+        report = cast(Json | None, shown_repeats(subject, who)["report"])
+        strategies = [strategy_of(lane["document"]["config"]) for lane in subject.plan["lanes"]]
+        return report, repeats_chart(report, strategies) if report else None
+    found = service.experiment_json(subject, who)
+    return found["report"], experiment_chart(found)
 
 
 def _progress(parts: Sequence[Run | Experiment | Hunt]) -> str:
