@@ -53,7 +53,7 @@ def question_report(document: ScenarioDocument, question: Question, found: Resul
         setup = cast(Setup, found[Task()])
         report = recovery.recovery_report(document, setup, rows(setup, found, False), rows(setup, found, True), guessed)
     else:
-        report = _answer_report(document, cast(Answer, found[Task()]), guessed)
+        report = _answer_report(document, cast(Answer, found[Task()]), guessed, question["key"] in plan.FAULTS)
     return replace(report, warnings=(warning,)) if report and warning else report
 
 
@@ -77,8 +77,9 @@ def _included(document: ScenarioDocument, answer: Answer) -> list[str]:
     return fault_names(document, [fault for fault in lasting if fault.document() in applied or fault.kind in faults.IN_CONFIG])
 
 
-def _answer_report(document: ScenarioDocument, answer: Answer, guessed: list[Phrase]) -> Report:
-    none = N_("temporary faults left out") if recovery.leaves_out(document, lasting_faults(document)) else N_("no faults")
+def _answer_report(document: ScenarioDocument, answer: Answer, guessed: list[Phrase], adds_fault: bool) -> Report:
+    none = N_("no other faults") if adds_fault else N_("no faults")
+    none = N_("temporary faults left out") if recovery.leaves_out(document, lasting_faults(document)) else none
     none = Phrase(N_("no other faults") if lasting_faults(document) else none)
     assumed = [*(_included(document, answer) or [none]), *guessed]
     is_priced = any(case["cost_per_h"] for case in answer["cases"])

@@ -62,7 +62,7 @@ def test_each_case_of_an_answer_opens_the_run_that_it_measured(visitor):
 @pytest.mark.proof
 def test_an_answer_with_guesses_has_a_range(visitor):
     _url, question = answered(visitor, single(70, options={"guessed": ["cores"]}), "slower", component="api")
-    headline = "With no faults and guessed values, if api is 2× slower, the system is overloaded: a queue grows without bound."
+    headline = "With no other faults and guessed values, if api is 2× slower, the system is overloaded: a queue grows without bound."
     assert question["answer"]["sentence"] == question["report"]["headline"] == headline
     assert question["answer"]["guesses"].startswith("The answer depends on guessed values: the cores of api. With 4× the cores: p99 ")
 

@@ -20,6 +20,8 @@ from simulator.systems.architecture.config import Config
 forward(__name__, "simulator.former.questions")
 
 RECOVERY = "recovery"
+FAULTS = ("slower", "down")
+"""The questions that add a fault of their own."""
 TITLES = {
     "slower": N_("What if {name} is 2× slower?"),
     "down": N_("What if {name} is down?"),
