@@ -1,4 +1,4 @@
-"""The documents of the course. docs/guides/course.md says how to add one."""
+"""The documents of the course. docs/guides/extend-the-course.md says how to add one."""
 
 from typing import Annotated, Self
 

@@ -1,4 +1,4 @@
-"""The page of an exercise. docs/guides/course.md says how to add one."""
+"""The page of an exercise. docs/guides/extend-the-course.md says how to add one."""
 
 from typing import Literal, Self
 
