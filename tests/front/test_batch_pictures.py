@@ -17,7 +17,7 @@ DESK, LESSON, EMBED, PHONE = SIZES = (1406, 500), (660, 330), (782, 308), (372, 
 COUNTS = Counter(GETTYSBURG.lower().translate(str.maketrans(",.-", "   ")).split())
 MOMENTS = {
     "mapreduce-slow-disk": (33, "r3: straggler", "m11: straggler, killed", "slow disk"),
-    "mapreduce-skewed-key": (35, "straggler: hot key “1”"),
+    "mapreduce-skewed-key": (41, "straggler: hot key “the”"),
     "mapreduce-lost-output": (20, "output lost with worker-2", "lost with worker-2", "crashed"),
     "mapreduce-crashing-record": (20, "crashed 4× on record 13", "job failed"),
     "mapreduce-mean-combiner": (13, "wrong result", ": sum 2, count 1"),

@@ -92,13 +92,28 @@ class DrawnKeys(Option, title=N_("Random numbers")):
     records: int = quantity(1000, N_("Records per split"), ge=1, le=100_000)
 
 
+class DrawnWords(Option, title=N_("Random words")):
+    __doc__ = N_("Each record is one of 100 common English words, from a Zipf distribution. “the” is the most frequent.")
+
+    name: Literal["words"] = "words"
+    exponent: float = quantity(
+        1.0,
+        N_("Exponent"),
+        ge=0,
+        le=5,
+        about=N_("The probability of the word of rank i is proportional to 1 / i^s, where s is this exponent. 0: uniform distribution."),
+    )
+    records: int = quantity(1000, N_("Records per split"), ge=1, le=100_000)
+
+
 class NoRecords(Option, title=N_("Sizes only")):
     __doc__ = N_("Simulates task times and data transfers without actual records. Use it for large clusters.")
 
     name: Literal["sizes"] = "sizes"
 
 
-Input = Annotated[GettysburgAddress | OwnText | DrawnKeys | NoRecords, Field(discriminator="name")]
+Drawn = DrawnKeys | DrawnWords
+Input = Annotated[GettysburgAddress | OwnText | DrawnWords | DrawnKeys | NoRecords, Field(discriminator="name")]
 
 
 class Backups(Option, title=N_("Speculative attempts")):

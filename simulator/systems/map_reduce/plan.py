@@ -5,7 +5,7 @@ It depends only on the config and the seed, so all lanes of a comparison run the
 
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property, lru_cache
 from itertools import accumulate, chain
 from typing import NamedTuple
@@ -14,7 +14,7 @@ from simulator.engine.chance import Stream, dice, exp, key, log, uniform
 from simulator.engine.world import World
 from simulator.parts.options import drawn
 from simulator.parts.replicas import Topology, choose
-from simulator.systems.map_reduce.config import Config, DrawnKeys, OwnText
+from simulator.systems.map_reduce.config import Config, Drawn, DrawnKeys, OwnText
 from simulator.systems.map_reduce.jobs import (
     FIRST,
     JOBS,
@@ -27,7 +27,7 @@ from simulator.systems.map_reduce.jobs import (
     run_sequentially,
     split_points,
 )
-from simulator.systems.map_reduce.texts import GETTYSBURG
+from simulator.systems.map_reduce.texts import COMMON_WORDS, GETTYSBURG
 
 CACHED_RECORDS = 50_000
 
@@ -81,24 +81,30 @@ class Plan:
         return [Record(number, line) for number, line in enumerate(text.splitlines(), 1)]
 
     @cached_property
+    def _keys(self) -> Sequence[str]:
+        """The random keys, the most frequent first."""
+        source = self.config.input
+        return [str(number) for number in range(1, source.keys + 1)] if isinstance(source, DrawnKeys) else COMMON_WORDS
+
+    @cached_property
     def _cdf(self) -> list[float]:
         """The cumulative distribution of the random keys."""
-        assert isinstance(self.config.input, DrawnKeys)
+        assert isinstance(self.config.input, Drawn)
         exponent = self.config.input.exponent
-        weights = [exp(-exponent * log(number)) for number in range(1, self.config.input.keys + 1)]
+        weights = [exp(-exponent * log(rank)) for rank in range(1, len(self._keys) + 1)]
         total = sum(weights)
         return [so_far / total for so_far in accumulate(weights)]
 
     def records(self, split: int) -> list[Record]:
         """The records of a split."""
-        if not isinstance(self.config.input, DrawnKeys):
+        if not isinstance(self.config.input, Drawn):
             count, splits = len(self.lines), self.config.splits
             return self.lines[split * count // splits : (split + 1) * count // splits]
         if split in self._drawn:
             return self._drawn[split]
-        stream, count, last, cdf = key(self.seed, f"input/{split}"), self.config.input.records, self.config.input.keys - 1, self._cdf
-        first, new = split * count + 1, tuple.__new__
-        records = [new(Record, (first + nth, f"{bisect_left(cdf, uniform(stream, nth), 0, last) + 1}")) for nth in range(count)]
+        stream, count, keys, cdf = key(self.seed, f"input/{split}"), self.config.input.records, self._keys, self._cdf
+        first, last, new = split * count + 1, len(keys) - 1, tuple.__new__
+        records = [new(Record, (first + nth, keys[bisect_left(cdf, uniform(stream, nth), 0, last)])) for nth in range(count)]
         if count * self.config.splits <= CACHED_RECORDS:
             self._drawn[split] = records
         return records
@@ -128,7 +134,7 @@ class Plan:
             return {}
         if self._known_distribution:
             shares = [upto - before for upto, before in zip(self._cdf, (0.0, *self._cdf), strict=False)]
-            return {str(number): share for number, share in enumerate(shares, 1)}
+            return dict(zip(self._keys, shares, strict=True))
         return Counter(map(FIRST, map_records(self.job, self.all_records(), self.config.key)))
 
     @cached_property
@@ -138,10 +144,10 @@ class Plan:
         return self.config.splits * drawn_keys.records if drawn_keys else sum(self.weights.values())
 
     @property
-    def _known_distribution(self) -> DrawnKeys | None:
+    def _known_distribution(self) -> Drawn | None:
         """The random input, if key frequencies follow from its distribution without reading the records."""
         source = self.config.input
-        return source if isinstance(source, DrawnKeys) and self.config.job in ("word_count", "inverted_index") else None
+        return source if isinstance(source, Drawn) and self.config.job in ("word_count", "inverted_index") else None
 
     @cached_property
     def shares(self) -> list[float]:

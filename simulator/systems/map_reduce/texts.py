@@ -1,4 +1,4 @@
-"""Sample input: Abraham Lincoln's Gettysburg Address, 19 November 1863 (the Bliss copy), which is in the public domain."""
+"""Sample inputs. Abraham Lincoln's Gettysburg Address of 19 November 1863 (the Bliss copy) is in the public domain."""
 
 GETTYSBURG = """\
 Four score and seven years ago our fathers brought forth
@@ -32,3 +32,13 @@ that this nation, under God, shall have a new birth of freedom,
 and that government of the people, by the people, for the people,
 shall not perish from the earth.
 """
+
+_BY_RANK = """
+the of and to a in is that it was for on with he as you be at by this
+have from or had not are but they his she we which an her were all been there their has
+will would if can more when so no said who out up what about them some into time only could
+new other then two than now like people its these may first any over very also after most made should
+way many well just where years even back how much before good work world through down between day long life
+"""
+COMMON_WORDS = tuple(_BY_RANK.split())
+"""100 common English words, roughly by frequency."""

@@ -91,9 +91,9 @@ def speculative_execution(run):
 
 def hot_key(more_reducers, combined):
     original_s = metric(simulate(builtin()["mapreduce-skewed-key"]), "job_s")
-    assert [round(duration) for duration in (original_s, _job_s(more_reducers), _job_s(combined))] == [43, 38, 18]
-    assert max(group["records"] for group in _groups(more_reducers, "1").values()) == metric(combined.summary, "value") == 2713
-    assert [group["records"] for group in _groups(combined, "1").values()] == [20] and metric(combined.summary, "pairs") == 20_000
+    assert [round(duration) for duration in (original_s, _job_s(more_reducers), _job_s(combined))] == [48, 46, 15]
+    assert max(group["records"] for group in _groups(more_reducers, "the").values()) == metric(combined.summary, "value") == 3880
+    assert [group["records"] for group in _groups(combined, "the").values()] == [20] and metric(combined.summary, "pairs") == 20_000
     halved = [_job_s(run) <= original_s / 2 for run in (more_reducers, combined)]
     return {"reducers": halved == [True, False], "both": all(halved), "combiner": halved == [False, True]}
 

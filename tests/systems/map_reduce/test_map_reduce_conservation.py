@@ -33,7 +33,7 @@ def assert_conserved(scenario, seed: int) -> bool:
             assert task.waiting + bool(task.running) + task.done == 1, (seed, task.kind, task.number)
     if cluster.of("client")[0].outcome != "done":
         return False
-    words = config.splits * config.input.records if config.input.name == "drawn" else sum(LINES)
+    words = config.splits * config.input.records if config.input.name in ("drawn", "words") else sum(LINES)
     if config.crashing_record:
         words -= LINES[config.crashing_record - 1]
     assert (metrics["maps"], metrics["reduces"], metrics["skipped"]) == (config.splits, config.reducers, bool(config.crashing_record)), seed

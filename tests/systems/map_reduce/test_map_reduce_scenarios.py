@@ -23,10 +23,12 @@ def test_one_slow_disk():
 @pytest.mark.proof
 def test_the_skewed_key():
     ten, forty, combined = lanes("skewed-key")
-    assert (ten["copies"], ten["won"], ten["pairs"]) == (1, 0, 20_000), "a copy has the same records"
-    assert ten["largest"] == pytest.approx(0.198, abs=0.002) and round(ten["job_s"]) == 43
+    assert (ten["copies"], ten["won"], ten["pairs"]) == (2, 0, 20_000), "a copy has the same records"
+    assert ten["largest"] == pytest.approx(0.291, abs=0.0005) and round(ten["job_s"]) == 48
+    assert ten["value"] / ten["pairs"] == 0.194 < forty["largest"]
+    assert ten["top_key"] == pytest.approx(1 / sum(1 / rank for rank in range(1, 101)))
     assert ten["job_s"] > forty["job_s"] > 1.5 * combined["job_s"]
-    assert combined["records"] == pytest.approx(20_000 / 3, rel=0.01)
+    assert combined["records"] == pytest.approx(20 * sum(1 - (1 - ten["top_key"] / rank) ** 1000 for rank in range(1, 101)), rel=0.01)
 
 
 def test_lost_map_output():
