@@ -15,12 +15,10 @@ SIZES = [(1440, 900), (1280, 720), (390, 844)]
 S = 1_000_000_000
 
 PHONE_EXCEPTIONS = [
-    # A row of buttons that is swiped: the filters of the home page, and the palette of the workbench.
-    {"selector": ".catalogue-systems, .diagram-palette", "kinds": ["scrolled"]},
+    # A row of buttons that is swiped: the filters of the home page.
+    {"selector": ".catalogue-systems", "kinds": ["scrolled"]},
     # A page-wide table with many columns of numbers cannot fit 390 px; WCAG 1.4.10 exempts such tables from reflow.
     {"selector": ".experiment-table, .report-table.wide", "kinds": ["scrolled"]},
-    # The title of a stage has one line, which leaves the height to the picture. The browser's tab has all of it.
-    {"selector": ".stage-head h1", "kinds": ["ellipsis"]},
 ]
 """The faults that are accepted on a phone. Larger windows have no exceptions."""
 

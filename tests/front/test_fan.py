@@ -251,3 +251,15 @@ def test_comparison_table_adds_up_and_the_story_continues_after_a_crash(page, si
         p99 = f"{percentile(ok, 99) / S:.3g} s" if lane == 0 else f"{percentile(ok, 99) / 1e6:.0f} ms"
         expect(page.locator(".latency-p99").nth(lane)).to_have_text(f"p99 {p99}")
         expect(page.locator(".story li p")).to_contain_text(f"{p99} in “{LANES[lane][0]}”")
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("strategy", ["round_robin", "peak_ewma"])
+def test_a_narrow_lane_cuts_no_word_of_a_crash_note(probe, strategy):
+    slow = library.builtin()["one-slow-server"].document()
+    crash = {"at_ns": 19 * S, "kind": "crash", "target": "server-2"}
+    config = slow["config"] | {"strategy": {"name": strategy}}
+    call, _payloads = probe(slow | {"duration_s": 22, "beats": None, "config": config, "actions": [*slow.get("actions", []), crash]})
+    drawings = [call("draw", tenths * S // 10, 180, 230)["texts"] for tenths in range(191, 220, 2)]
+    assert "detected" in drawings[0]
+    assert [text for texts in drawings for text in texts if text.endswith(("…", "-"))] == []

@@ -37,8 +37,10 @@ export function block(context, paragraphs, { width, height = Infinity }, theme) 
   for (const { text, ...style } of paragraphs.filter(Boolean)) {
     style.size = Math.max(SMALLEST_TEXT, style.size);
     setFont(context, style, theme);
-    const lines = [""];
-    for (const word of (text.match(WORDS) ?? []).flatMap((whole) => piecesOf(context, whole, width))) {
+    const [words, lines] = [text.match(WORDS) ?? [], [""]];
+    // Regular type is narrower than bold.
+    if (words.some((word) => !unbroken(context, word, width))) setFont(context, Object.assign(style, { weight: 400 }), theme);
+    for (const word of words.flatMap((whole) => unbroken(context, whole, width) ?? whole.split(/(?<=-)/))) {
       if (lines.at(-1) && textWidth(context, lines.at(-1) + word) > width) lines.push(word.trimStart());
       else lines[lines.length - 1] += word;
     }
@@ -49,10 +51,9 @@ export function block(context, paragraphs, { width, height = Infinity }, theme) 
   return result;
 }
 
-/** A word that is wider than a line loses its colon or comma, or else may break after its hyphens: "server-12" must keep its number. */
-function piecesOf(context, word, width) {
-  const whole = [word, word.replace(/[:,：，]$/, "")].find((text) => textWidth(context, text.trimStart()) <= width);
-  return whole ? [whole] : word.split(/(?<=-)/);
+/** `word` if it fits a line, if need be without its colon or comma. */
+function unbroken(context, word, width) {
+  return [word, word.replace(/[:,：，]$/, "")].find((text) => textWidth(context, text.trimStart()) <= width);
 }
 
 /** Writes a block with its top at y. */

@@ -84,14 +84,14 @@ function drawRowQueues(context, { servers: rack, yard }, { shown: { queue }, bac
     rows[rowOf(rack, index)].long ||= backlog.isLong(index);
   });
   const most = Math.max(backlog.kind === "many" ? longestElsewhere : 0, ...rows.map(({ count }) => count));
-  const width = yard.width < NARROW && backlog.kind !== "many" ? 8 : yard.width * (backlog.kind === "many" && yard.width > 250 ? 0.45 : 0.26);
+  const width = yard.width < NARROW ? 8 : yard.width * (backlog.kind === "many" && yard.width > 250 ? 0.45 : 0.26);
   const linesAt = (pitch) => Math.max(1, Math.floor((rack.pitch * 0.85) / pitch));
   const capacity = (pitch) => Math.max(1, linesAt(pitch) * Math.floor(width / pitch));
   const pitch = [7, 6, 5].find((apart) => apart <= rack.pitch && capacity(apart) >= most) ?? 4;
   const unit = backlog.kind === "many" ? smallestUnit((size) => most / size <= capacity(pitch)) : 1;
   const ends = rows.map(({ count, long }, row) => {
     const dots = Math.min(Math.ceil(count / unit), capacity(pitch));
-    const lines = Math.min(linesAt(pitch), dots * pitch <= 21 ? 1 : dots);
+    const lines = Math.min(linesAt(pitch), dots * pitch <= Math.min(21, width) ? 1 : dots);
     const colour = long ? theme.failed : theme.unknown;
     context.fillStyle = colour;
     for (let place = 0; place < dots; place += 1) {
