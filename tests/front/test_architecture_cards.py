@@ -60,3 +60,27 @@ def test_function_is_marked_once_busy_and_starting_environments_reach_its_limit(
     page.goto(f"{site}/tests/front/charts/blank.html")
     pools = [{"busy": busy, "starting": 2, "idle": 0, "limit": 10} for busy in (7, 8, 9)]
     assert page.evaluate(ALARMS, pools) == [[], ["10", "limit mark"], ["11", "limit mark"]]
+
+
+NAME_LINES = """async ([name, zoom]) => {
+  const [{ cardOf }, { drawCard, dotsOf }, { drawSmallCard }, { Pen }, { readTheme }, { withDiagramColours }] = await Promise.all(
+    ["card_model", "card", "small_card", "pen", "../../../lib/canvas", "colours"]
+      .map((module) => import(`/static/distviz/systems/architecture/picture/${module}.js`)));
+  const [context, texts] = [new OffscreenCanvas(200, 200).getContext("2d"), []];
+  context.fillText = (text) => texts.push(text);
+  const pen = new Pen(context, withDiagramColours(readTheme()));
+  const components = new Map([[name, { kind: "service", instances: [{ id: `${name}-0`, state: "up" }] }]]);
+  const box = { x: 0, y: 0, width: 176 * zoom, height: 112 * zoom };
+  const card = { ...cardOf({ name, kind: "service" }, { components, links: [] }), box, sections: [] };
+  if (zoom < 1) drawSmallCard(pen, card, box);
+  else drawCard(pen, { ...card, dots: dotsOf(pen, card) }, { nodes: new Set() });
+  return texts;
+}"""
+
+
+def test_names_of_22_characters_are_whole(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    page.add_style_tag(url=f"{site}/static/distviz/style/tokens.css")
+    for name in ("recommendation-service", "my-recommendationstore", "paymentauthorisationdb", "order_management_queue"):
+        for zoom in (1, 0.68, 0.5, 0.38):
+            assert "".join(page.evaluate(NAME_LINES, [name, zoom])).startswith(name), zoom

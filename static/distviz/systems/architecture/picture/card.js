@@ -75,9 +75,12 @@ function drawHead(pen, { name, kind, subtitles, automatic, dots, box }) {
   const hostile = kind === "attacker";
   const width = (box.width > CARD.width ? 190 : box.width) - 49 - 8;
   drawTile(pen, kind, 10, 10, 32);
-  pen.text(name, 49, 23, { size: 13.5, bold: true, colour: hostile ? "onAttack" : "ink", width: dots[0]?.inline ? dots[0].x - box.x - 49 - 6 : width, least: 10.5 });
+  const title = { size: 13.5, bold: true, colour: hostile ? "onAttack" : "ink", width: dots[0]?.inline ? dots[0].x - box.x - 49 - 6 : width, least: 10.5 };
+  const isLong = pen.widthOf([[name, "", true]], title.least) > title.width;
+  if (isLong) pen.lines(name, 49, 20, { ...title, size: 11, least: 9.5 });
+  else pen.text(name, 49, 23, title);
   const subtitle = subtitles.find((text) => pen.widthOf([[text, "", automatic]], 10.5) <= width) ?? subtitles.at(-1);
-  pen.text(subtitle, 49, 39, { colour: hostile ? "onAttack2" : automatic ? "accent" : "ink3", bold: automatic, width, least: 10 });
+  pen.text(subtitle, 49, isLong ? 44 : 39, { colour: hostile ? "onAttack2" : automatic ? "accent" : "ink3", bold: automatic, width, least: 10 });
 }
 
 function drawAttack(pen, card) {

@@ -88,6 +88,15 @@ export class Pen {
     return lines.map((line) => line.trimEnd());
   }
 
+  /** Writes `text` on two lines, the first on the baseline `y`. Where a break at a separator leaves too much for the second, they are halves. */
+  lines(text, x, y, options) {
+    const { size, bold, width, least } = options;
+    const [wrapped, signs] = [this.wrap(text, width, { size, bold }), [...text]];
+    const halves = [signs.slice(0, signs.length >> 1).join(""), signs.slice(signs.length >> 1).join("")];
+    const lines = this.widthOf([[wrapped.at(-1), "", bold]], least) <= width ? wrapped : halves;
+    lines.forEach((line, row) => this.text(line, x, y + 1.08 * size * row, options));
+  }
+
   box({ x, y, width, height }, radius, style) {
     if (!(width > 0 && height > 0)) return;
     roundRect(this.context, x, y, width, height, radius);

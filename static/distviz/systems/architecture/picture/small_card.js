@@ -39,7 +39,7 @@ export function smallBadgeBoxes(pen, { name, badge, tone, box, part }, { x: shif
 function drawName(pen, { name, kind }, { width, height }) {
   if (width < 24) return;
   const size = width < 44 ? 8 : 9;
-  const lines = pen.wrap(name, width - 4, { size, most: height >= 2 * size + 3 ? 2 : 1 });
+  const lines = pen.wrap(name, width - 4, { size, most: Math.floor((height - 3) / size) });
   lines.forEach((line, row) => {
     pen.text(line, width / 2, height / 2 + size * (0.36 + 1.05 * (row - (lines.length - 1) / 2)), { size, least: size, colour: kind === "attacker" ? "onAttack" : "ink", align: "center", width: width - 3 });
   });
@@ -54,16 +54,20 @@ function drawSummary(pen, card, { width, height }) {
   const top = height >= 60 ? 7 : 3.5;
   if (withTile) drawTile(pen, kind, edge - 1, top, tile);
   const title = { size: width < 70 ? 10 : width < 90 ? 11 : 12, least: 8.5, colour: kind === "attacker" ? "onAttack" : "ink", width: width - left - edge + 3 };
-  pen.text(name, left, top + tile / 2 + 3.5, { ...title, bold: pen.widthOf([[name, "", true]], 9) <= title.width });
-  const room = height - top - tile - (kind === "attacker" ? 3 : 10);
-  const count = Math.max(1, Math.floor(room / 12));
+  const isLong = pen.widthOf([[name]], title.least) > title.width;
+  const size = width < 90 ? 8.5 : 9.5;
+  if (isLong) pen.lines(name, left, top + size - 1, { ...title, size, least: 8, bold: width >= 110 });
+  else pen.text(name, left, top + tile / 2 + 3.5, { ...title, bold: pen.widthOf([[name, "", true]], 9) <= title.width });
+  const below = top + (isLong ? Math.max(tile, 2 * size + 1) : tile);
+  const room = height - below - (kind === "attacker" ? 3 : 10);
+  const count = Math.max(room < 8 ? 0 : 1, Math.floor(room / 12));
   const rows = rowsOf(pen, card, width - 2 * edge, count).slice(0, count);
-  const step = Math.min(15, room / rows.length);
-  rows.forEach((spans, row) => pen.spans(spans, edge, top + tile + step * (row + 0.5) + 4, { size: width < 70 ? 9.5 : 10.5, least: 9, width: width - 2 * edge + 1 }));
+  const step = Math.min(15, room / (rows.length || 1));
+  rows.forEach((spans, row) => pen.spans(spans, edge, below + step * (row + 0.5) + 4, { size: width < 70 ? 9.5 : 10.5, least: 9, width: width - 2 * edge + 1 }));
   if (kind === "attacker") return;
   const { share, colour } = gaugeOf(card);
   pen.bar({ x: edge, y: height - (height >= 60 ? 10 : 7), width: width - 2 * edge, height: height >= 60 ? 4 : 3 }, [[Math.min(1, share ?? 0), colour]]);
-  card.drawSmallBody?.(pen, { x: edge, y: top + tile + step * rows.length + 6, width: width - 2 * edge, height: room - step * rows.length - 10 });
+  card.drawSmallBody?.(pen, { x: edge, y: below + step * rows.length + 6, width: width - 2 * edge, height: room - step * rows.length - 10 });
 }
 
 /** Rows of spans, the most urgent first. Each has the first of its wordings that fits. */
