@@ -159,6 +159,11 @@ def test_layout_has_no_overlaps_up_to_ten_thousand_devices(page, ask):
         assert all(within(seat, plan["fields"][-1]) for seat in plan["seats"]), (fleet, width)
 
 
+def test_the_only_device_is_twice_as_high_as_its_site(page, ask):
+    plan = page.evaluate(PLACED, [1, 1, 1, *DESK])
+    assert plan["seats"][0]["height"] >= 2 * plan["sites"][0]["height"]
+
+
 def within(inner, outer):
     """Whether the inner box is non-empty and lies inside the outer box."""
     ways = (("x", "width"), ("y", "height"))

@@ -8,6 +8,7 @@ const FOOT = 4;
 const KEY_LINE = 18;
 const SITE_WIDEST = 250;
 const SEAT_WIDEST = 104;
+const LONE_SEAT_WIDEST = 200; // the only device of a system is the subject of its picture
 const FIELD_WIDEST = 760;
 const LINE_BESIDE_FROM = 230;
 const STEPS = 24; // segments of a path; see layouts/ways.js
@@ -23,7 +24,9 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   const middle = left + (column * sites) / 2;
   const top = roomy ? MARGIN : 6 + KEY_LINE * (width < 700 && height >= 260 ? 2 : 1);
   const stacked = roomy || height >= 500;
-  const rows = heightsOf({ column, stacked, scale, devices: seats * size }, height - top - FOOT);
+  const lone = sites * seats * size === 1;
+  const widest = (lone ? LONE_SEAT_WIDEST : SEAT_WIDEST) * scale;
+  const rows = heightsOf({ column, stacked, scale, lone, devices: seats * size }, height - top - FOOT);
   const hub = Math.min(214 * scale, stacked ? width - 2 * MARGIN : (width - 2 * MARGIN) * 0.44);
   const box = (x, y, across, down) => ({ x: Math.round(x - across / 2), y: Math.round(y), width: Math.floor(across), height: Math.floor(down) });
   const under = stacked ? top + rows.hub + rows.backbone : top;
@@ -33,18 +36,18 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   const y = under + rows.hub + rows.uplink;
   const each = (make) => Array.from({ length: sites }, (_, nth) => make(left + (nth + 0.5) * column));
   const gap = Math.min(14, Math.max(1, Math.round(column * 0.07)));
-  const across = Math.min(column - gap, FIELD_WIDEST * scale, seats * size * SEAT_WIDEST * scale + 90 * scale);
+  const across = Math.min(column - gap, FIELD_WIDEST * scale, seats * size * widest + 90 * scale);
   const fields = each((x) => box(x, y + rows.site + rows.radio, across, rows.field));
   const plan = { roomy, scale, width, column, cloud, region, fields, sites: each((x) => box(x, y, Math.min(column - gap, SITE_WIDEST * scale), rows.site)) };
-  return { ...plan, ...bandsAndLegends(plan, left, height), grid: gridOf(fields[0], seats, size, scale) };
+  return { ...plan, ...bandsAndLegends(plan, left, height), grid: gridOf(fields[0], seats, size, { scale, widest }) };
 }
 
 /** The heights of the card rows, the gaps and the fields. More devices get a larger share. */
-function heightsOf({ column, stacked, scale, devices }, height) {
+function heightsOf({ column, stacked, scale, lone, devices }, height) {
   const low = height < 300;
   const hub = (height < 230 ? 24 : low ? 38 : 48) * scale;
   const site = (column < 100 ? (low || column < 18 ? 36 : 48) : low ? 44 : 76) * scale;
-  const weights = {
+  const weights = lone ? { backbone: stacked ? 0.5 : 0, uplink: 1.3, radio: 2.3, field: 4.6 } : {
     backbone: stacked ? 0.9 : 0, uplink: 2, radio: devices <= 4 ? 2.4 : column < 100 ? 0.6 : 1.4, field: devices <= 4 ? 2.8 : devices <= 60 ? 4.6 : devices < 500 ? 6 : 8,
   };
   const unit = Math.max(2, (height - hub * (stacked ? 2 : 1) - site) / Object.values(weights).reduce((sum, weight) => sum + weight));
@@ -61,7 +64,7 @@ function bandsAndLegends({ roomy, scale, width, cloud, region, sites: [site], fi
 
 /** The grid of slots in a field that maximises the dot size: {columns, width, height: of a slot, x, y: offset of the first slot,
  *  caption: height reserved for the caption, inset: margin inside a slot}. */
-function gridOf(field, seats, size, scale) {
+function gridOf(field, seats, size, { scale, widest }) {
   const caption = field.width >= 34 && field.height >= 64 ? Math.round(20 * scale) : 0;
   const padding = Math.min(6, Math.floor(field.width * 0.03), Math.floor(field.height * 0.05));
   const [across, down] = [field.width - 2 * padding, field.height - caption - (caption ? 1 : 2) * padding];
@@ -69,7 +72,7 @@ function gridOf(field, seats, size, scale) {
   let best = null;
   for (let columns = 1; columns <= seats; columns += 1) {
     const rows = Math.ceil(seats / columns);
-    const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? SEAT_WIDEST * scale : Infinity))));
+    const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? widest : Infinity))));
     const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
     const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05; // prefer full rows and square slots
     const score = rows > down || columns > across ? 0 : pitch * shapely;
