@@ -148,3 +148,22 @@ export async function staleReads() {
   const rows = store.segments().flatMap(({ tables }) => tables.operations ?? []);
   return rows.filter((row) => operationsOf(store).missedBy(row)).map(({ id }) => id);
 }
+
+/** The legend at each of `times`: {shown: its words when folded, wrapped: whether they take a second line, all: the words of all entries, missing: those without
+ *  room when it is unfolded}. */
+export function legendSurvey(width, height, times) {
+  const picture = newPicture(width, height);
+  const { strip, contexts: [, context] } = picture;
+  const { texts } = record(context);
+  const painted = (folded) => {
+    [texts.length, strip.painted] = [0, null];
+    strip.fold(folded);
+    return [...texts];
+  };
+  return times.map((t_ns) => {
+    picture.draw(viewAt(t_ns));
+    const [folded, unfolded, all] = [painted(true), painted(false), strip.last[1].map(({ words }) => words)];
+    const wrapped = folded.some(({ y }) => y > folded[0].y + folded[0].height);
+    return { shown: folded.map(({ text }) => text), wrapped, all, missing: all.filter((words) => !unfolded.some(({ text }) => text === words)) };
+  });
+}

@@ -23,7 +23,7 @@ function listen(context, texts) {
   };
 }
 
-/** {texts, dots, wires: each with points along it, panels, nodes, canvases}, in CSS pixels. `view`: further members of the picture's view. */
+/** {texts, legend: the texts of that, dots, wires: each with points along it, panels, nodes, canvases}, in CSS pixels. `view`: further members of the picture's view. */
 export async function drawn(t_ns, width, height, view = {}) {
   while (!desk?.lanes.peek().every(({ run, store }) => store.contiguous + 1 === run.segments)) await nextFrame();
   const [{ store, run }] = desk.lanes.peek();
@@ -37,6 +37,7 @@ export async function drawn(t_ns, width, height, view = {}) {
   const { zoom, layout, traffic, wires } = picture;
   const scaled = ({ x, y, width: across, height: down }) => ({ left: x * zoom, top: y * zoom, right: (x + across) * zoom, bottom: (y + down) * zoom });
   return {
+    legend: texts.filter(({ top }) => top >= (layout.body.y + layout.body.height) * zoom),
     texts, canvases, dots: traffic.dots.map(({ x, y }) => scaled({ x: x - 4, y: y - 4, width: 8, height: 8 })),
     wires: wires.drawn.map(({ a, b, line }) => ({ a, b, points: Array.from({ length: 41 }, (_, step) => line.at(step / 40).map((coordinate) => coordinate * zoom)) })),
     panels: layout.panels.map(({ partition, box, rows = [] }) => ({ name: partition.name, ...scaled(box), rows: rows.map(scaled) })),

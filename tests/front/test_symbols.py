@@ -172,7 +172,7 @@ def test_the_legend_is_short_and_unfolds(page, site, key):
     for at_s in (share * MOMENTS[key][0] for share in (0.3, 0.7, 1)):
         folded, unfolded = probe.call("legends", *DESK, round(at_s * 1e9))
         assert len(folded) <= LONGEST_LEGEND and (unfolded or folded) == probe.look(DESK, at_s)["legend"]
-        assert not unfolded or folded[-1] == f"{len(unfolded) - LONGEST_LEGEND + 1} more…"
+        assert not unfolded or folded[-1] == f"{len(unfolded) - len(folded) + 1} more…"
 
 
 @pytest.mark.parametrize("text", ["server-2：已崩溃", "位于 server-2（慢 5 倍）", "server-2: crashed", "at long-server-2"])

@@ -10,6 +10,10 @@ const SAMPLE = 17;
 const GAP = 11;
 /** A folded legend has at most this many entries, the last of which counts the rest. */
 const FOLDED_UP_TO = 10;
+/** From this width on, it also has only one line. */
+const ONE_LINE_FROM = 900;
+/** By key, how soon an entry is folded away: routine marks before the others, and faults after them. */
+const EXPENDABLE = { timer: 1, delivered: 1, cut: -1, one_way: -1, altered: -1, down: -1, lost: -1 };
 /** The width of the note on sampled messages, which the lane shows in the lower left corner. */
 const NOTE = 190;
 
@@ -32,9 +36,9 @@ export class Legend {
   }
 
   /** The positions of those `entries` (see marks/legend_entries.js) that fit: [{entry, x, y}]. Each takes the first line with room. */
-  layout(context, entries, theme) {
+  layout(context, entries, theme, lines = this.lines) {
     context.font = `450 11px ${theme.font}`;
-    const ends = Array.from({ length: this.lines }, (_, line) => (this.indented && line === this.lines - 1 ? NOTE : MARGIN));
+    const ends = Array.from({ length: lines }, (_, line) => (this.indented && line === this.lines - 1 ? NOTE : MARGIN));
     return entries.flatMap((entry) => {
       const width = sampleWidth(entry) + textWidth(context, entry.words);
       const line = ends.findIndex((end) => end + width <= this.width - MARGIN / 2);
@@ -55,11 +59,24 @@ export class Legend {
     if (this.last) this.draw(...this.last);
   }
 
-  /** Paints `all` entries, or the first if it is folded, unless they are on the canvas already. */
+  /** What is left of `all` when folded. The first to go are those that are `labelled` in the picture; of equals, the last. */
+  #shortened(context, all, theme) {
+    const hasOneLine = this.width >= ONE_LINE_FROM && this.lines > 1;
+    const isShort = (entries) => entries.length <= FOLDED_UP_TO && (!hasOneLine || this.layout(context, entries, theme, 1).length === entries.length);
+    const rank = ({ labelled, key }) => (labelled ? 2 : EXPENDABLE[key] ?? 0);
+    const kept = [...all].sort((a, b) => rank(a) - rank(b));
+    let entries = all;
+    while (kept.length && !isShort(entries)) {
+      kept.pop();
+      entries = [...all.filter((entry) => kept.includes(entry)), { key: "more", words: t("{count} more…", { count: all.length - kept.length }) }];
+    }
+    return entries;
+  }
+
+  /** Paints `all` entries, or some if it is folded, unless they are on the canvas already. */
   draw(context, all, theme) {
     this.last = [context, all, theme];
-    const entries = !this.folded || all.length <= FOLDED_UP_TO ? all
-      : [...all.slice(0, FOLDED_UP_TO - 1), { key: "more", words: t("{count} more…", { count: all.length - FOLDED_UP_TO + 1 }) }];
+    const entries = this.folded ? this.#shortened(context, all, theme) : all;
     const signature = `${this.indented}/${entries.map(({ key, words }) => `${key} ${words}`).join()}`;
     if (!this.lines || signature === this.painted) return;
     this.painted = signature;

@@ -118,7 +118,8 @@ export class Couriers {
     const inFlight = families.filter((family) => family.some((number) => current.has(number)));
     const named = [...new Set([...inFlight, ...families])].slice(0, Math.max(NAMED_UP_TO, inFlight.length));
     const entries = () => [
-      ...families.filter((family) => named.includes(family)).map((family) => messageEntry(familyTitle(store, family), family.map((number) => shapes[number]), colour)),
+      ...families.filter((family) => named.includes(family))
+        .map((family) => ({ ...messageEntry(familyTitle(store, family), family.map((number) => shapes[number]), colour), labelled: count <= LARGE_UP_TO })),
       ...others,
       ...([...current].some((number) => !named.flat().includes(number)) ? [messageEntry(named.length ? t("other message") : t("message"), [PLAIN], colour)] : []),
       ...states,
