@@ -78,10 +78,11 @@ function line(context, steps, colour) {
   context.lineWidth = 1.5;
   context.lineJoin = "round";
   context.beginPath();
-  for (const [from, until, y] of steps) {
-    context.lineTo(from, y);
+  steps.forEach(([from, until, y], index) => {
+    if (from === steps[index - 1]?.[1]) context.lineTo(from, y);
+    else context.moveTo(from, y); // a line across unknown values would show an outage as a trend
     context.lineTo(until, y);
-  }
+  });
   context.stroke();
   context.globalAlpha = 1;
 }
