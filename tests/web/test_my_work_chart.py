@@ -53,7 +53,8 @@ def test_a_grid_shows_p99_and_no_value_for_an_unstable_configuration(visitor, mo
 
 
 def test_the_error_rate_is_shown_where_requests_fail(visitor):
-    crashed = DOCUMENT | {"actions": [{"at_ns": 10**9, "kind": "crash", "target": "server-1"}]}
+    actions = [{"at_ns": at_ns, "kind": kind, "target": "server-1"} for at_ns, kind in ((10**9, "crash"), (12 * 10**8, "restart"))]
+    crashed = DOCUMENT | {"config": DOCUMENT["config"] | {"arrivals": {"rate_per_s": 200}}, "actions": actions}
     found = experiment(visitor, crashed, WANTED | {"axes": AXES[:1]})
     shown = rows(visitor)[0].lead.chart
     assert shown["caption"].startswith("Error rate by Strategy") and shown["lines"][0]["has_failed"]
@@ -61,7 +62,9 @@ def test_the_error_rate_is_shown_where_requests_fail(visitor):
 
 
 def test_a_protocol_shows_its_first_metric(visitor):
-    found = experiment(visitor, PAXOS, {"axes": [{"path": "acceptors", "values": [3, 5]}], "seeds": 3})
+    found = experiment(
+        visitor, PAXOS | {"system": "map_reduce", "duration_s": 60}, {"axes": [{"path": "workers", "values": [3, 5]}], "seeds": 3}
+    )
     lines = rows(visitor)[0].lead.chart["lines"]
     assert [line["label"] for line in lines] == ["3", "5"]
     assert_to_scale(lines, [cell["metrics"][found["answer"]["measures"][0]] for cell in found["cells"]])

@@ -71,7 +71,8 @@ def experiment_chart(experiment: Json) -> Chart | None:
         rows = [(name, row) for name, row in rows if row[NUMBER.key]["value"] in numbers]
     if not 0 < len(rows) <= MAX_LINES:
         return None
-    key = _metric(cast(Json, experiment["answer"]), [row[RESULT.key]["value"] for _name, row in rows])
+    has_errors = any(row[RESULT.key]["value"] == "errors" for _name, row in rows)  # then latency says little
+    key = next((key for key in columns if key.startswith("metrics.")), ERRORS.key if has_errors else P99.key)
     if key not in columns:
         return None
     labels = [[name, *(str(cell["text"]) for of, cell in row.items() if of.startswith("axis."))] for name, row in rows]
@@ -100,13 +101,6 @@ def _one_point(answer: Json) -> Sequence[int]:
     """The cells of a large grid that are shown: those of the last point, usually the highest load, that some configuration serves."""
     points = cast(Sequence[LatencyPoint], answer.get("points", ()))
     return next((point["cells"] for point in (*(point for point in points[::-1] if point.get("served")), *points)), ())
-
-
-def _metric(answer: Json, results: Sequence[object]) -> str:
-    """Latency says little where requests fail."""
-    if measures := cast(Sequence[str], answer.get("measures")):
-        return f"metrics.{measures[0]}"
-    return ERRORS.key if "errors" in results else P99.key
 
 
 def _estimate(cell: Json, key: str) -> Estimate | None:
