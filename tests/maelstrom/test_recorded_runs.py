@@ -11,6 +11,7 @@ import distviz
 from simulator.judges.consistency.history import of_rows
 from simulator.maelstrom.definition import NO_PROGRAM
 from simulator.maelstrom.recording import FIXED
+from simulator.scenarios import play
 from simulator.scenarios.program_replay import NOT_INCLUDED
 from simulator.standalone.histories.program_verdicts import program_flags, program_verdicts
 from simulator.standalone.histories.verdicts import verdicts_on
@@ -35,9 +36,10 @@ def test_a_committed_run_replays_to_its_digest_and_verdict_without_a_process(nam
     monkeypatch.setattr(subprocess, "Popen", None)
     monkeypatch.setattr("os.fork", None)
     summary = json.loads(command("simulate", path_of(name), "--json"))
-    assert (summary["digest"], summary["output"]["valid"]) == (exported(name)["digest"], verdict)
     run = distviz.simulate(path_of(name))
-    assert (run.digest, run.ok) == (summary["digest"], verdict == "yes")
+    assert (run.digest, run.ok, verdict) == (summary["digest"], verdict == "yes", summary["output"]["valid"])
+    monkeypatch.setattr(play, "ENGINE_VERSION", exported(name)["engine_version"])  # which the digest includes
+    assert distviz.simulate(path_of(name)).digest == exported(name)["digest"]
 
 
 def test_a_correct_broadcast_is_held_to_its_own_checks_only():

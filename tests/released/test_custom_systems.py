@@ -6,7 +6,7 @@ import warnings
 
 import pytest
 
-from simulator.engine import ENGINE_VERSION, system
+from simulator.engine import system
 from simulator.engine.custom import script_systems
 from simulator.engine.custom.checked_node import NodeError
 from simulator.engine.custom.node_warnings import NodeWarning, strict
@@ -46,7 +46,8 @@ def segments(key: str, window_ns: int):
 
 @pytest.mark.proof_rows("add")
 @pytest.mark.parametrize("name", CASES)
-def test_results_are_those_of_the_releases(loaded, name):
+def test_results_are_those_of_the_releases(loaded, name, monkeypatch):
+    monkeypatch.setattr(play, "ENGINE_VERSION", DIGESTS_OF_ENGINE)  # which the digest includes
     case, key = CASES[name], loaded(name)
     with warnings.catch_warnings(record=True, action="always", category=NodeWarning) as warned:
         now = {mode: result(key, mode) for mode in MODES}
@@ -56,7 +57,7 @@ def test_results_are_those_of_the_releases(loaded, name):
     assert recorded
     for mode, behaviour, *digest in recorded:
         assert now[mode][0] == behaviour
-        if digest and not case.like and ENGINE_VERSION == DIGESTS_OF_ENGINE:
+        if digest and not case.like:
             assert [now[mode][1]] == digest
     assert [str(each.message)[: len(case.warns)] for each in warned if each.category is NodeWarning] == [case.warns] * bool(case.warns)
     rows = [last, *(segment.tables[table] for segment in shown for table in ("changes", "disk", "bodies", "notes", "operations"))]
