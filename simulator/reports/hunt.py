@@ -157,6 +157,8 @@ def action_words(system: System | None, action: Step) -> str:
     for name, value in action["params"].items():
         if isinstance(value, str):
             text = Phrase(points[value]) if value in points else value.replace("|", " | ").replace(",", ", ")
+        elif name == "factor" and not units.get(name):
+            text = f"{number(value, 6)}×"
         else:
             text = f"{number(value, 6)} {units.get(name, '')}".rstrip()
         values = Phrase(N_("{first}, {second}"), first=values, second=text) if values else text

@@ -14,12 +14,13 @@ from simulator.reports.model import Cell, Chart, Column, Report, ReportFinding, 
 from simulator.reports.quantities import Quantity
 from simulator.reports.ranking import figures
 from simulator.reports.run import run_report
-from simulator.reports.sentences import counted
+from simulator.reports.sentences import counted, joined
 from simulator.reports.tables import throughput
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 
 MAX_FIGURES = 3
+MARKS = N_("Each mark is a mean, with its 95 % confidence interval.")
 SKIPPED = N_("In {count} of {all} seeds, an action was skipped because it did not apply at its time.")
 SAME_REQUESTS = N_("Every seed replays the same recorded requests, so the intervals do not show how traffic varies.")
 
@@ -69,7 +70,7 @@ def repeats_report(original: Lanes, repeats: Sequence[Repeat]) -> Report:
         "repeats",
         severity,
         Phrase(N_("The verdict holds in {count} of {all} seeds."), count=number(held), all=total),
-        Phrase(N_("Each mark is a mean, with its 95 % confidence interval.")),
+        joined(Phrase(N_("The original verdict: {verdict}"), verdict=base.headline), Phrase(MARKS)),
         base.assumptions,
         (*([_other_verdict(others, severity)] if others else []), *_estimates(columns, repeats)),
         (_by_seed(base, columns, repeats),),

@@ -151,6 +151,12 @@ def test_the_row_has_the_verdict_of_the_branch_last_opened(visitor):
     assert chinese == visitor.get(f"/api/runs/{branch['id']}/report/", headers={"accept-language": "zh-hans"}).json()["headline"]
 
 
+def test_a_branch_is_named_with_the_unit_of_its_action(visitor):
+    run = post(visitor, "runs", {"document": DOCUMENT})
+    post(visitor, f"runs/{run['id']}/branch", {"at_ns": 10**9, "action": {"kind": "slow", "target": "server-1", "params": {"factor": 5}}})
+    assert rows(visitor)[0].lead.name == "Slow down server-1 (5×) at 1 s"
+
+
 def test_a_strategy_has_its_colour_in_the_verdict(visitor):
     post(visitor, "comparisons", {"document": DOCUMENT, "lanes": LANES[::-1]})
     rows(visitor)

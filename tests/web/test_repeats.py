@@ -47,7 +47,7 @@ def test_the_repeats_of_a_comparison_are_those_of_the_python_api(visitor):
     found = repeated(visitor, service.branch_comparison(parent, 5 * S, {"kind": "crash", "target": "server-2", "params": {}}, who))
     base, *others = (distviz.compare(SLOW_SERVER, LANES, seed=seed, actions=[(5, "crash", "server-2")]) for seed in range(7, 18))
     report, held = found["report"], sum(other.report.outcome == base.report.outcome for other in others)
-    assert report["headline"] == f"The verdict holds in {held} of 10 seeds."
+    assert report["headline"] == f"The verdict holds in {held} of 10 seeds." and base.report.headline in report["basis"]
     assert (report["lanes"], report["assumptions"]) == ([*LANES], ["A slow server", "server-2 down from 5 s"])
     rows = {row["name"]: row["cells"][-1]["text"] for row in report["tables"][0]["rows"]}
     assert rows == {str(seed): other.verdict for seed, other in enumerate(others, 8)}

@@ -55,7 +55,7 @@ class Details:
             total = sum(counts.values())
             return _("Others can see {count} of its {total} entries.").format(count=total - counts.get("private", 0), total=total)
         texts = {
-            "private": _("Only you can see this."),
+            "private": _("This is not shared."),
             "unlisted": _("Anyone with a link can see this."),
             "public": _("Everyone can see this."),
         }

@@ -31,5 +31,5 @@ function show(root, progress) {
   button.href = next?.href ?? root.querySelector(".course-project a").href;
   if (!next) button.textContent = t("Draw your system");
   else if (next.dataset.challenge) button.textContent = next.firstChild.textContent;
-  else if (begun) button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
+  else if (Object.keys(progress.answers).length) button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
 }

@@ -1,7 +1,7 @@
 // My work: search, expanding a row, and the buttons and dialogs that change it.
 
 import { say } from "../controls/page_note.js";
-import { copy } from "../lib/clipboard.js";
+import { copied, copy } from "../lib/clipboard.js";
 import { Refusal, ask, askSure } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { offerImport } from "./run_import.js";
@@ -85,7 +85,8 @@ const CHANGES = {
   async share(form, url) {
     const visibility = form.elements.visibility.value;
     if (!(await askSure("PATCH", url, { visibility })) || visibility === "private") return;
-    say(await copy(new URL(form.dataset.link, location.href).href), "info");
+    const link = new URL(form.dataset.link, location.href).href;
+    say((await copied(link)) ? t("Copied the link {link}", { link }) : await copy(link), "info");
   },
   async delete(form, url) {
     const status = form.querySelector("[data-remaining]");

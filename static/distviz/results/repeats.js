@@ -41,7 +41,7 @@ export function RepeatsCard({ source, colours }) {
     : t("This is one run of each lane. Repeat them with the same actions, but other random seeds.");
   return html`<section class="report-card repeats" aria-label=${t("Does it hold with other seeds?")}>
     <div class="repeats-head">
-      <div role="status"><h3>${report?.headline ?? t("Does it hold with other seeds?")}</h3><p>${report?.basis ?? invitation}</p></div>
+      <div role="status"><h3>${report?.headline ?? t("Does it hold with other seeds?")}</h3><p>${report ? t("Each mark is a mean, with its 95 % confidence interval.") : invitation}</p></div>
       ${report || isGoing(repeats) ? html`<a class="report-link" href=${repeats.url}>${t("Open the experiment")}</a>`
         : html`<button type="button" class="button primary" disabled=${isBusy} onClick=${() => send(ask("POST", REPEATS, source))}>${t("Repeat with 10 seeds")}</button>`}
     </div>
