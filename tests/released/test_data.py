@@ -10,6 +10,8 @@ import pytest
 
 from simulator.engine.system import registered
 from simulator.runs.gallery import home_choice
+from simulator.runs.models import Run
+from simulator.standalone.stage.run_reports import TIMELINE
 from tests.released.asking import PAGES, answer, download, operations, pages
 from tests.released.compare import differences
 from tests.released.conftest import copies
@@ -99,6 +101,16 @@ def test_every_run_keeps_its_digest(server):
     assert {name: server.finished(run["id"])["digest"] for name, run in server.release.runs.items()} == {
         name: run["digest"] for name, run in server.release.runs.items()
     }
+
+
+@pytest.mark.parametrize("system", ["load_balancer", "architecture"])
+@copies(since="6212eb7e", large=False)
+def test_a_run_without_a_timeline_gets_one_for_its_report(server, system):
+    """Today's engine has another version, but computes the same trace."""
+    id = next(run["id"] for run in server.release.runs.values() if run["system"] == system)
+    assert TIMELINE not in Run.objects.get(pk=id).summary
+    assert server.client().get(f"/api/runs/{id}/report/").status_code == 200
+    assert Run.objects.get(pk=id).summary[TIMELINE]
 
 
 @copies(since="fccde2f")

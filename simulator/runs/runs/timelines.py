@@ -12,19 +12,21 @@ from simulator.runs.models import Run, State
 from simulator.runs.my_work.grouping import item_of
 from simulator.runs.runs import worker
 from simulator.scenarios import play
-from simulator.standalone.custom_systems.folder import engine_of
 from simulator.standalone.single_flight import SingleFlight
 from simulator.standalone.stage.run_reports import TIMELINE
+
+FIRST_ENGINE = 7
+"""Earlier engines computed other traces and summaries, so their runs are not tried."""
 
 _timelines: SingleFlight[UUID, Timeline | None] = SingleFlight(4)
 
 
 def complete(run: Run) -> None:
-    """Simulate `run` again if it lacks a timeline, today's engine computed it, and it is short enough. Otherwise its totals must do."""
+    """Simulate `run` again if it lacks a timeline and is short enough. Its totals must do unless that gives the same trace."""
     facts = find_system(run.document["system"])
     if run.state != State.DONE or "events" not in (run.summary or {}) or TIMELINE in run.summary or facts is None or facts.replays_program:
         return
-    if run.engine_version == engine_of(run.document) and run.summary["events"] <= worker.MEASURED_AT_MOST[facts.kernel]:
+    if int(run.engine_version.partition("+")[0]) >= FIRST_ENGINE and run.summary["events"] <= worker.MEASURED_AT_MOST[facts.kernel]:
         with suppress(Mistake, NotCompiled):
             run.summary[TIMELINE] = web_jobs.shared(_timelines, run.pk, _simulated, run.pk)
             Run.objects.filter(pk=run.pk, state=State.DONE, digest=run.digest).update(summary=run.summary)
@@ -34,4 +36,5 @@ def complete(run: Run) -> None:
 def _simulated(run_id: UUID) -> Timeline | None:
     run = Run.objects.get(pk=run_id)
     playing = worker.prepare(run)
-    return playing.timeline() if play.finish(playing)["digest"] == run.digest else None
+    play.finish(playing)
+    return playing.timeline() if playing.digest_of(run.engine_version, run.document["config"]) == run.digest else None
