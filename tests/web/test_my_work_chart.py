@@ -54,7 +54,7 @@ def test_a_grid_shows_p99_and_no_value_for_an_unstable_configuration(visitor, mo
 
 def test_the_error_rate_is_shown_where_requests_fail(visitor):
     actions = [{"at_ns": at_ns, "kind": kind, "target": "server-1"} for at_ns, kind in ((10**9, "crash"), (12 * 10**8, "restart"))]
-    crashed = DOCUMENT | {"config": DOCUMENT["config"] | {"arrivals": {"rate_per_s": 200}}, "actions": actions}
+    crashed = DOCUMENT | {"config": DOCUMENT["config"] | {"arrivals": {"law": "poisson", "rate_per_s": 200}}, "actions": actions}
     found = experiment(visitor, crashed, WANTED | {"axes": AXES[:1]})
     shown = rows(visitor)[0].lead.chart
     assert shown["caption"].startswith("Error rate by Strategy") and shown["lines"][0]["has_failed"]
