@@ -1,11 +1,11 @@
 """Reports: the one place where results become verdicts. Every interface only renders them.
 
-    model.py                 what a report is, and its JSON
-    run.py, comparison.py    the reports of a run and of several lanes
-    *_facts.py               what can be said about a run; each sentence is written once
-    assumptions.py           the faults and guesses that a verdict rests on
-    columns.py, tables.py    each column with its unit and direction, and the tables of a run
-    sentences.py, units.py   clauses, lists and numbers
+1. result.py holds what the report of a run is made from.
+2. The `*_facts.py` modules derive facts (facts.py) from it, each with a severity, a claim and a quantity to chart (quantities.py).
+3. run.py sorts them, worst first, into the findings of a Report (model.py). The headline joins the main claim with the faults and guesses
+   that it rests on (assumptions.py). tables.py adds tables, whose columns have a unit and a direction (columns.py).
+4. comparison.py compares the same facts across lanes, and ranking.py decides whether a difference is large enough to name.
 
-Each other kind of result has a module of its name.
+Each other kind of result has a module of its name. Each sentence is written once, from translatable clauses (sentences.py) and formatted
+numbers (units.py), and language.py translates it without Django.
 """

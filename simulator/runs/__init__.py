@@ -1,4 +1,15 @@
-"""Runs in the database and in worker processes. `service` is the only door for the floor above."""
+"""Storage, access control and workers for runs, hunts, experiments and the other features of the server.
+
+1. The web layer calls service.py, the main facade, or a feature's subpackage, such as runs/, hunts/ or experiments/. access.py decides who
+   may see, change and create what, for pages, REST and sockets alike.
+2. The feature stores the work (models.py), and scheduling/ admits and queues it.
+3. A Celery task (tasks.py) takes a lease, computes and stores the results. jobs/ limits the memory and time of work that depends on
+   user input.
+4. announce.py publishes on Redis that a run has advanced, and reader.py passes that to the viewers in each server process.
+
+The database is the source of truth. Announcements carry no payload and may be lost, tasks are safe to deliver twice, and reconcile.py
+requeues unfinished work that has no worker.
+"""
 
 from simulator.engine.runtime.compiled import NotCompiled
 from simulator.scenarios.mistake import Mistake, Phrase

@@ -1,4 +1,15 @@
-"""Compose importer: reads a Compose file into components and links, and builds a scenario from them."""
+"""Compose importer: reads a Compose file into components and links, and builds a scenario from them.
+
+1. document.py loads the YAML, and services.py resolves merging, `extends` and variables. loader.py and expansion.py bound the expanded
+   size, because a short file can describe a huge one.
+2. naming.py classifies each service and sizes.py reads its replicas and limits. links.py infers dependencies, also from host names in
+   settings (addresses.py, references.py), and traefik.py reads routes. The result is a Composition (composition.py).
+3. topology.py decides where requests enter and who calls whom. diagram.py builds the diagram, load.py chooses a request rate and
+   timeouts that do not overload it, and scenario.py assembles the document.
+
+The Kubernetes importer also produces a Composition, and shares step 3. Neither format describes request handling, so each component
+gets a default service time and calls its dependencies sequentially. The scenario's text lists every guessed call (guesses.py).
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace

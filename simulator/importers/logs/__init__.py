@@ -1,4 +1,14 @@
-"""Recorded traffic: files of real requests, previewed, read exactly, and made into Scenarios."""
+"""Log importer: reads a file of real requests into a recording, and builds a scenario that replays it.
+
+1. lines.py decompresses and decodes the file within limits, and envelopes.py unwraps containers. source.py keeps the first lines.
+2. From those, proposal.py completes a Mapping (mapping.py), which gives columns their roles and units. It uses known formats (known.py),
+   column names (vocabulary.py) and the shape of values (inference.py). The user's own mapping takes precedence.
+3. log.py parses the file: formats.py splits lines, selection.py keeps one row per request, and roles.py converts the cells.
+4. work.py determines each request's service demand, and reading.py assembles the Recording, with warnings from doubts.py.
+5. replay.py builds a load balancer scenario, or functions.py a serverless one.
+
+The file is read in one pass, with times as integer nanoseconds. A preview (preview.py) takes the same path as an import, so they agree.
+"""
 
 from typing import BinaryIO
 

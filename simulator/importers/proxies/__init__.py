@@ -1,6 +1,13 @@
 """Proxy importer: reads the configuration of NGINX, HAProxy or Envoy into load balancer options, and writes changes back.
 
-A file is parsed, the directives of one upstream are selected and redacted, and options are derived from those alone.
+setup.py has source.py read the file and recognise the product, which products.py maps to nginx/, haproxy/ or envoy/. That subpackage
+parses the file, selects and redacts the directives of one upstream (selection.py, redaction.py), and derives options from those alone
+(derivation.py). scenario.py applies the options to a scenario, and report.py lists each directive as used, approximated or ignored.
+
+In the other direction, changes.py turns different options into edits of the user's file (plan.py). It reads the result back and reports
+any remaining difference (comparison.py).
+
+A ProxySetup holds the user's own lines and addresses, so only its redacted `origin` may be stored.
 """
 
 from simulator.importers.proxies.changes import Changes, lines_to_change

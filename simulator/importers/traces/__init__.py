@@ -1,4 +1,15 @@
-"""Trace importer: builds a call graph from Jaeger, Zipkin or OpenTelemetry exports, and a scenario from the graph."""
+"""Trace importer: builds a call graph from Jaeger, Zipkin or OpenTelemetry exports, and a scenario from the graph.
+
+1. reading.py detects the format, and jaeger.py, zipkin.py or otlp.py converts it to tool-independent spans (span.py).
+2. trees.py assembles each trace and corrects clock skew. visits.py splits it into visits: one service's work for one request.
+3. graph.py groups visits by endpoint (names.py), and aggregation.py derives each endpoint's steps.
+4. diagram.py builds components whose steps replay sampled requests (samples.py, replay.py), at the rates from traffic.py.
+5. scenario.py assembles the document. To calibrate it, latencies.py compares simulated latencies with the traced ones.
+
+Traces record neither cores nor CPU time, so capacity.py estimates them unless the user supplies core counts. Calibration keeps cores that
+were inferred from queueing only if they reproduce the traces. Scenarios are shared, so credentials.py masks possible secrets in endpoint
+names.
+"""
 
 from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph
 from simulator.importers.traces.latencies import LatencyComparison

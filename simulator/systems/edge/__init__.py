@@ -2,11 +2,14 @@
 
 MQTT 3.1.1 and 5.0 (OASIS); Eclipse Mosquitto; AWS IoT Greengrass.
 
-mqtt        the protocol, identical on every hop          endpoint    the base class of all four roles
-device, site, region, cloud   the tiers                   payloads    application messages
-register    a multi-writer replicated value               rollout     staged firmware updates
-placement   task offloading                               observer    global state for properties and metrics
-outcomes    the outcome of each reading                   losses      readings lost in crashes and on links
+A reading (payloads.py) goes from device.py to the broker in site.py, whose store-and-forward bridge sends it to region.py for storage.
+cloud.py is a client of the region: it monitors devices and stages firmware updates (rollout.py). register.py resolves conflicting writes
+to a replicated value, and placement.py decides where a task runs. All four roles extend endpoint.py, so the protocol (mqtt/) is identical
+on every hop.
+
+observer.py keeps global state for properties.py and measures.py. Nodes read from it only unique numbers and whether a reading has been
+seen before. Every reading is accounted for: outcomes.py tracks its outcome, and losses.py adds the losses that no handler sees, in crashes
+and on links.
 """
 
 from simulator.engine.actor import Node

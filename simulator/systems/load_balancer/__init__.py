@@ -1,13 +1,14 @@
 """Requests through a load balancer: client, network, balancer, network, a server's queue, and back.
 
-A request is sent at its arrival time and travels to the balancer, which picks one of the servers
-it believes to be up, then to that server's queue, into one of its slots (or all that are there
-share them), and back the same way. Every leg has its own delay. The client may give up after a timeout; the server
-is not told. Open arrivals: a request is sent when its time has come, however the others fare. Closed
-clients send again when they have their answer and have thought.
+The balancer picks a server that it believes is up, where requests queue for slots or share them. Every leg has its own delay.
+Servers are not told of client timeouts. Open arrivals ignore responses; closed clients wait for theirs, then think.
 
-Arrivals and the demand of request k depend on the seed and on k alone, so two strategies meet the
-very same traffic. Sources: L. Kleinrock, Queueing Systems 1, 1975; M. Harchol-Balter, Performance
+simulation.py turns config/ into arrays (layout.py), advances kernel/ and applies actions/. recorder.py samples the state for the viewer,
+judgement.py checks stability and the SLO, and summary.py reports the results. replicate.py runs the same kernel for experiments.
+oracle/ implements the model again, for differential tests.
+
+Arrivals and the demand of request k depend only on the seed and k, so two strategies see the same traffic.
+Sources: L. Kleinrock, Queueing Systems 1, 1975; M. Harchol-Balter, Performance
 Modeling and Design of Computer Systems, 2013; M. Mitzenmacher, IEEE TPDS 12(10), 2001.
 """
 

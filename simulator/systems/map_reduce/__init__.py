@@ -2,14 +2,15 @@
 
 J. Dean, S. Ghemawat, MapReduce: simplified data processing on large clusters, OSDI 2004; Apache Hadoop, MapReduce.
 
-master        the master node                        state              its view of tasks, attempts and workers
-attempts      the task life cycle at the master      rules              its scheduling decisions, one function each
-worker        the worker node                        task_attempt       a worker's state for one attempt
-shuffle       how reducers fetch map output          batched_shuffle    the same in bulk, for large jobs
-heartbeats    a worker's periodic messages           elision            when those are computed instead of sent
-jobs, plan    real jobs, input and expected output   reading, serving   data transfers between workers
-file_system   the job's output and master election   phases             the timing of an attempt
-data_flow     sample records for the picture         output             the output, checked, for the results
+1. client.py submits a job (jobs.py), whose input plan.py splits.
+2. master.py tracks tasks, attempts and workers (state.py). rules.py makes the scheduling decisions without modifying that state, and
+   attempts.py applies them.
+3. worker.py runs attempts (task_attempt.py), timed by phases.py. Map tasks read their splits (reading.py), and reducers fetch map output
+   (shuffle.py, or batched_shuffle.py for large jobs) from other workers' disks (serving.py).
+4. file_system.py holds the output and elects the master. output.py checks the output against a sequential run, and data_flow.py samples
+   records for display.
+
+Heartbeats (heartbeats.py) without news are computed instead of sent (elision.py), which must not change the history.
 """
 
 from simulator.engine.action import ActionSpec, Param

@@ -1,10 +1,14 @@
 """Apache Kafka 4: partitioned logs replicated across brokers, with a KRaft controller quorum that elects the partition leaders.
 
-records      batches, logs, leader epochs      metadata     leader election and ISR changes
-controller/  KRaft and the active controller   broker/      leaders, followers, produce and fetch requests
-clients/     the producer, the metadata cache  groups/      consumers, group coordinators, consumer lag
-fetchers     the client side of a fetch        elision      heartbeat elision, with idle_* and resumption
-bootstrap    the initial cluster state         properties, story, config, messages
+bootstrap.py builds an established cluster from config.py. A producer (clients/) sends batches to a partition's leader (broker/), which
+appends them to its log (records.py). Followers and consumers (groups/) both fetch through fetchers.py, and the followers' progress
+advances the high watermark. The active controller (controller/) changes leaders and the ISR by the rules in metadata.py.
+
+history.py keeps a global view that no node has, for properties.py and measures.py. deliveries.py compares the producers' responses with
+the logs.
+
+The batch is the unit that is stored, sent and traced; records are derived from it. Idle heartbeats and empty fetches are computed instead
+of sent (elision.py, `idle_*.py`), and resumption.py restores them before every action.
 """
 
 from simulator.engine.actor import Node

@@ -2,13 +2,13 @@
 
 Modelled: ABD quorums, a consensus log, local reads in order (sequential), vector clocks (causal), Dynamo (eventual), primary and
 backups (asynchronous, semi-synchronous, synchronous), chain replication, transactions over shards; each under the same faults.
-Left out: shards that are replicated, changes of who takes part but for failures and their mending.
+Left out: replicated shards, and membership changes other than failure and recovery.
 
-designs/    one file a design: its options, replicas, clients, promises
-client      the workload and sessions          replica, member, master, log   what several designs share
-versions    conflicts and their merges         merkle                         hash trees
-transactions/  locks, snapshots and two-phase commit, for the design of that name
-history     what properties and measures know  properties, measures           promises and numbers
+config.py selects a file in designs/, which supplies options, replicas, clients and invariants. client.py issues one operation at a time,
+and the design carries it out. Replicas extend replica.py: through log.py with an elected leader, or member.py with views from master.py.
+versions.py merges conflicts, merkle.py finds differing keys, and transactions/ has locks, snapshots and two-phase commit.
+
+history.py records operations for properties.py and measures.py. Written values are unique, so a read identifies its write.
 """
 
 from simulator.engine.action import ActionSpec, Param

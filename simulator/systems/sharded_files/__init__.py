@@ -1,7 +1,12 @@
 """A distributed file system: files cut into pieces, each on several nodes in several racks, by a design that is chosen.
 
-A design is a package in this folder (hdfs: a name node, blocks, pipelines). Shared: config (options), files (racks and
-sizes), workload (what clients want), designs (how a design is found).
+A design is a subpackage that exports DESIGN: hdfs/ (a NameNode, blocks and pipelines), gfs/ (a master, chunks and leases) or hashed/
+(placement computed from the node list). designs.py finds them and merges their declarations into one system. config.py selects the design
+that builds a run's nodes, with racks and file sizes from files.py.
+
+workload.py decides which operation a client starts and when. The design's client carries it out and calls `over` when it ends, so all
+designs share one workload model. Invariants, gauges and metrics apply only to runs of their own design. tally.py keeps the counts that must
+survive a node's restart.
 """
 
 from simulator.engine.action import ActionSpec, Param

@@ -1,4 +1,15 @@
-"""HDFS: K. Shvachko, H. Kuang, S. Radia, R. Chansler, The Hadoop Distributed File System, IEEE MSST 2010; and its documentation."""
+"""HDFS: a NameNode maps files to blocks, and clients write them through pipelines of DataNodes.
+
+K. Shvachko, H. Kuang, S. Radia, R. Chansler, The Hadoop Distributed File System, IEEE MSST 2010; and its documentation.
+
+client.py requests a block from the NameNode (serving.py), which places its replicas (policy.py). writing.py sends packets down the
+pipeline, where storing.py stores and acknowledges them. data_node.py reports replicas to name_node.py, which tracks them in block_map.py.
+repairing.py and balancing.py schedule re-replication and moves, which DataNodes receive in heartbeat responses. quiet.py elides idle
+heartbeats. history.py records acknowledged data for properties.py and measures.py.
+
+Data never passes through the NameNode. A change to namespace.py is durable in edit_log.py before the client gets its response: on disk or,
+with a standby (standby.py), on a majority of JournalNodes (journal_node.py). Replica locations are not logged, but rebuilt from reports.
+"""
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
