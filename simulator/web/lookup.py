@@ -1,5 +1,6 @@
 """Looks things up for pages, REST and sockets alike: what one may not see is not there."""
 
+from django.core.exceptions import ValidationError
 from django.http import Http404
 
 from simulator.runs import access, service
@@ -8,10 +9,18 @@ from simulator.runs.models import Assignment, Challenge, Comparison, Experiment,
 
 def found(queryset, who, **key):
     """The one thing with this key; Http404 where there is none that `who` may see."""
-    for thing in queryset.filter(**key):
+    for thing in _with_key(queryset, **key):
         if access.can_see(who, thing):
             return thing
     raise Http404(f"no visible {queryset.model.__name__}")
+
+
+def _with_key(queryset, **key):
+    """A key from a query string need not be a uuid."""
+    try:
+        return queryset.filter(**key)
+    except ValidationError:
+        return queryset.none()
 
 
 def scenario(key: str, who) -> Scenario:
@@ -21,7 +30,7 @@ def scenario(key: str, who) -> Scenario:
 
 def run(key, who) -> Run:
     """The Run with this uuid, its Comparison with it. A teacher finds what was handed in to them."""
-    row = Run.objects.select_related("scenario", "comparison").filter(pk=key).first()
+    row = _with_key(Run.objects.select_related("scenario", "comparison"), pk=key).first()
     if row is None or not (access.can_see(who, row) or access.can_see(who, service.with_teachers(row))):
         raise Http404("no visible Run")
     return row

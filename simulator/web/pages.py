@@ -16,7 +16,7 @@ scenario.html       GET /scenarios/<key>/        the set-up form; the script pos
     scenario    CARD
     system      SYSTEM
     page_data   {"who", "socket", "scenario": CARD + "document" (whole, see scenarios/document.py),
-                 "system": SYSTEM, "recordings": [RECORDING, ...],
+                 "system": SYSTEM, "recordings": [RECORDING, ...], "edited": with ?run=<uuid>, that run's document | null,
                  "urls": {"runs": "/api/runs/", "scenarios": "/api/scenarios/"}}
     POST: starts the scenario as it is, redirects to its stage; a script that shows the stage in place gets it at once,
           under the address in Content-Location. Fields: seed (optional).
@@ -30,7 +30,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
     page_data   {"who", "socket", "runs": [RUN, ...] (by lane), "comparison": null | COMPARISON,
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
-                 "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
+                 "configure_url": see runs/configure.py | null, "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
                  "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see standalone/stage/concept_links.py,
                  and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
@@ -113,6 +113,7 @@ from simulator.web.context import describe
 from simulator.web.course import next_step
 from simulator.web.page import page, start_ns
 from simulator.web.runs.comparison_lanes import LANES_AT_MOST, proposed, trial
+from simulator.web.runs.configure import configure_url, edited_document
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters
 from simulator.web.system_modules import system_module
@@ -143,7 +144,8 @@ def scenario(request: HttpRequest, key: str):
     system = shown.system(card["system"])
     return render(request, "scenario.html", {
         "scenario": card, "system": system, "tags": card["document"].get("concepts", []),
-        "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who)),
+        "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who),
+                             edited=edited_document(request.GET.get("run"), card["system"], who)),
     })
 
 
@@ -199,6 +201,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "page_data": with_concepts(rows[0], data_of(
             request, **data, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
+            configure_url=None if scenario else configure_url(rows[0], who),
             challenge=challenge, **next_step.stage_data(request, scenario, who),
             scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else description(rows[0], visitor))),
     })

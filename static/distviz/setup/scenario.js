@@ -128,7 +128,8 @@ export function start(root, data) {
     root: data.system.schema, document: whole(data.scenario.document, data.system), recordings: data.recordings,
     check: (now) => documentProblems(now, data.system, data.scenario.nodes),
   });
-  keepDraft(form, data.scenario.key);
+  if (data.edited) form.document.value = whole(data.edited, data.system);
+  keepDraft(form, `${data.scenario.key}${location.search}`);
   const own = root.querySelector("#own");
   if (own) render(html`<${OwnScenario} scenario=${data.scenario} url=${`${data.urls.scenarios}${data.scenario.key}/`} />`, own);
   const place = root.querySelector("#form");

@@ -60,10 +60,10 @@ export function commands(desk, acting) {
 }
 
 /** The pages that start from what is shown: {configure, experiment, hunt}, each {title, hint, href} if it applies. */
-export function pagesOf({ system, scenario, lanes, reader, challenge, workbench }) {
+export function pagesOf({ system, scenario, configureUrl, lanes, reader, challenge, workbench }) {
   const page = (href, title, hint) => (href && !reader ? { title, hint, href } : null);
   return {
-    configure: page(!challenge && !workbench && scenario?.url, t("Configure"), t("Change the scenario's options and run it again")),
+    configure: page(!challenge && !workbench && (scenario?.url ?? configureUrl), t("Configure"), t("Change the scenario's options and run it again")),
     experiment: page(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
     hunt: page(scenario?.hunt_url, t("Hunt"), t("Search other seeds for violations")),
   };

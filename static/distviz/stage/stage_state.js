@@ -26,7 +26,7 @@ export function lanesOf(runs, system, storeFor = (run) => Object.assign(new Trac
 
 export class Desk {
   /** `kernel`: see adapters.js. */
-  constructor({ runs, comparison, system, t_ns, who, scenario, trial, challenge, loopback, read_only, ...more }, kernel) {
+  constructor({ runs, comparison, system, t_ns, who, scenario, configure_url, trial, challenge, loopback, read_only, ...more }, kernel) {
     this.system = system;
     /** On a stage that only shows, in a frame or in a file: {original: the address of the real one, or null; languages, language: of a file}; else null. */
     this.reader = read_only ? { original: more.original, languages: more.languages, language: more.language, serverless: more.serverless, inline: more.inline } : null;
@@ -34,6 +34,7 @@ export class Desk {
     this.local = more.local ?? null;
     /** Whether no other computer can reach the server. */
     this.loopback = loopback === true;
+    this.configureUrl = configure_url;
     learnTimes(system);
     this.kernel = kernel;
     this.who = who;
