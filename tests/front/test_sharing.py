@@ -78,6 +78,8 @@ def test_loopback_server_offers_html_export(page, site, stage, sure):
         return told({"error": "Too long.", "field": "run"}, 413)
 
     site.answer("/api/.*file.html", answer)
+    choose_from(page, "Share", "Copy a link to this moment")
+    expect(page.locator(".toast")).to_contain_text("link")
     choose_from(page, "Share", "Save as a file")
     expect(page.get_by_text("This server is only reachable from this computer")).to_be_visible()
     expect(page.get_by_role("textbox", name="Embed code")).to_have_count(0)

@@ -9,7 +9,7 @@ import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";
 import { savePage } from "../controls/file_transfer.js";
-import { apiOf, makePrivate, isOwn, share, setVisibility, visibilityOf } from "./link.js";
+import { apiOf, copyLink, makePrivate, isOwn, share, setVisibility, visibilityOf } from "./link.js";
 
 /** The file formats in display order: {key, title, about, save(desk), early: available while the run is being computed}. save()
  *  resolves to an error message or "". */
@@ -24,11 +24,12 @@ async function picture(desk, wanted) {
   return "";
 }
 
-/** The entries of the Share menu. A link to a loopback server is of no use to anyone else. */
+/** The entries of the Share menu. A link to a loopback server is of no use to anyone else, so copying it shares nothing. */
 export function shareCommands(desk) {
   const canLead = desk.who?.may_create && desk.lesson.state.value?.role !== "follows";
   return [
-    !desk.loopback && { title: t("Share a link to this moment"), shortcut: "Shift+Y", run: () => share(desk) },
+    desk.loopback ? { title: t("Copy a link to this moment"), hint: t("Opens only on this computer"), shortcut: "Y", run: () => copyLink(desk) }
+      : { title: t("Share a link to this moment"), shortcut: "Shift+Y", run: () => share(desk) },
     { title: desk.loopback ? t("Save as a file…") : t("Embed or save as a file…"), hint: t("HTML, SVG or GIF"), run: () => (desk.dialog.value = "share") },
     canLead && { title: t("Present to a class (Follow me)"), hint: t("Students see your view live"), run: () => desk.lesson.lead() },
   ].filter(Boolean);
