@@ -34,6 +34,7 @@ PAGES = {
 STAGES = {
     "load-balancer": ("one-slow-server", "server-2", 19, 36),
     "comparison": ("one-slow-server", "server-2", 19, 36),
+    "comparison-of-three": ("one-slow-server", "server-2", 19, 19.1),
     "protocol": ("raft-first-election", "server-2", 1, 2),
     "workbench": ("architecture-cache-flushed", "cache-0", 5, 15),
 }
@@ -54,7 +55,8 @@ def crashed(page: Page, name: str) -> str:
     """The path of a finished branch of the stage `name`, in which its node has crashed."""
     scenario, node, crash_s, shown_s = STAGES[name]
     lanes = [{"title": title, "config": {"strategy": {"name": key}}} for key, title in STRATEGIES.items()]
-    api, path, more = ("comparisons", "compare", {"lanes": lanes}) if name == "comparison" else ("runs", "runs", {})
+    lanes += [{"title": "Random", "config": {"strategy": {"name": "random"}}}] * (name == "comparison-of-three")
+    api, path, more = ("comparisons", "compare", {"lanes": lanes}) if name.startswith("comparison") else ("runs", "runs", {})
     parent = posted(page, f"/api/{api}/", {"scenario": scenario, **more})["id"]
     wait_until_done(page, f"/api/{api}/{parent}/")
     branch = posted(page, f"/api/{api}/{parent}/branch/", {"at_ns": crash_s * S, "action": {"kind": "crash", "target": node}})["id"]

@@ -89,7 +89,6 @@ function Cell({ map, rows, row, column, large, own, chosen, choose, open }) {
       onFocus=${() => choose(place)} onMouseMove=${() => isChosen || choose(place)} onClick=${() => cell && open(place)}>
       ${large && cell?.state === "recovers" && html`<small>${t("recovers in")}</small>`}<b>${text}${split && "*"}</b>
     </button>
-    ${large && isOwn && isChosen && column < map.lengths_s.length - 1 && html`<span class="recovery-point" aria-hidden="true"><b>${t("Your operating point")}</b>${placeText(map, place)}</span>`}
   </td>`;
 }
 
@@ -110,6 +109,7 @@ export function Legend({ map }) {
     <li>${t("Recovers in")}</li>
     ${limits.map((limit, shade) => html`<li><i class=${`shade-${shade}`}></i>${range(limit, shade)}</li>`)}
     <li><i class="shade-4"></i>${`>\u00a0${seconds(limits.at(-1))}`}</li>
+    <li><i class="own"></i>${t("Your operating point")}</li>
     <li><i class="never"></i>${t("Never recovers: metastable failure")}</li>
     ${cells.some(({ state }) => state === "unstable") && html`<li><i class="unstable"></i>${t("Unstable even without a disturbance")}</li>`}
     ${cells.some(({ never_seeds }) => never_seeds > 0 && never_seeds < map.seeds) && html`<li>${t("* Seeds disagree")}</li>`}

@@ -52,7 +52,7 @@ function Strategy({ lanes }) {
 function Balancers({ desk, lane, frame, many }) {
   return html`<section><h3>${many ? t("Balancers: {lane}", { lane: lane.title }) : t("Balancers")}</h3>
     <ul class="plain pick">${frontsOf(lane.store, frame).map((front) => html`<li key=${front.balancer.id}><button type="button" onClick=${() => desk.select({ node: front.balancer.id })}>
-      <span>${front.balancer.id}</span><span class="quiet-text">${frontCondition(front.balancer)}</span><b>${carriedText(front)}</b></button></li>`)}</ul></section>`;
+      <span>${front.balancer.id}</span><span class="quiet-text condition">${frontCondition(front.balancer)}</span><b>${carriedText(front)}</b></button></li>`)}</ul></section>`;
 }
 
 /** The servers in trouble and those with the longest queues. */
@@ -63,5 +63,5 @@ function StandingOut({ desk, lane, frame, many }) {
   const title = shown.length === rank.length ? t("Servers") : t("Notable servers");
   return html`<section><h3>${many ? t("{title}: {lane}", { title, lane: lane.title }) : title}</h3>
     <ul class="plain pick">${shown.map(({ server, queue }) => html`<li key=${server.id}><button type="button" onClick=${() => desk.select({ node: server.id })}>
-      <span>${server.id}</span><span class="quiet-text">${condition(server)}</span><b>${t("{count} queued", { count: number(Math.round(queue)) })}</b></button></li>`)}</ul></section>`;
+      <span>${server.id}</span><span class="quiet-text condition">${condition(server)}</span><b>${t("{count} queued", { count: number(Math.round(queue)) })}</b></button></li>`)}</ul></section>`;
 }
