@@ -18,3 +18,4 @@ def test_configure_continues_from_the_edited_options(page):
         assert page.request.get(f"/api/runs/{run_id(page)}/").json()["config"]["strategy"]["name"] == name
         page.get_by_role("link", name="Configure").click()
         expect(page.get_by_role("combobox", name="Strategy", exact=True).locator(":checked")).to_have_text(strategy)
+        expect(page.locator("#form").get_by_text(re.compile(r"^\d+ changes?$"))).to_have_text("1 change")

@@ -8,7 +8,7 @@ import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { Changes } from "./changes.js";
-import { documentProblems, inOrder, ownStory, whole } from "./scenario_document.js";
+import { documentProblems, inOrder, ownStory, whole, withStoryOf } from "./scenario_document.js";
 import { download, readJson } from "../controls/file_transfer.js";
 import { FormState } from "./form_state.js";
 import { formOf } from "./adapters.js";
@@ -128,7 +128,7 @@ export function start(root, data) {
     root: data.system.schema, document: whole(data.scenario.document, data.system), recordings: data.recordings,
     check: (now) => documentProblems(now, data.system, data.scenario.nodes),
   });
-  if (data.edited) form.document.value = whole(data.edited, data.system);
+  if (data.edited) form.document.value = withStoryOf(form.base.value, whole(data.edited, data.system));
   keepDraft(form, `${data.scenario.key}${location.search}`);
   const own = root.querySelector("#own");
   if (own) render(html`<${OwnScenario} scenario=${data.scenario} url=${`${data.urls.scenarios}${data.scenario.key}/`} />`, own);

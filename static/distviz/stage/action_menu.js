@@ -71,6 +71,7 @@ function Params({ system, spec, run, back }) {
   return html`<form class="menu-form" ref=${form} onSubmit=${submit} aria-label=${spec.title}>
     <strong>${spec.title}</strong>
     ${spec.params.map((param) => html`<label key=${param.name} class="field"><span>${param.title}${param.unit ? ` (${param.unit})` : ""}</span><${ParamInput} system=${system} param=${param} /></label>`)}
+    ${spec.kind.startsWith("slow") && spec.params.some(({ name }) => name === "factor") && html`<small class="quiet-text">${t("A factor of 1 restores the normal speed.")}</small>`}
     <div class="row"><button class="button primary small">${t("Apply")}</button>
       <button type="button" class="button small" onClick=${back}>${t("Back")}</button></div>
   </form>`;
