@@ -23,6 +23,7 @@ from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.jobs.web_jobs import ClientGone
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario, State
+from simulator.runs.my_work.chart import Chart, Json, experiment_chart, repeats_chart
 from simulator.runs.my_work.grouping import items_of
 from simulator.runs.my_work.listing import loaded
 from simulator.runs.my_work.models import WorkItem
@@ -34,7 +35,6 @@ from simulator.standalone.told import in_language, told
 from simulator.web import shown
 from simulator.web.experiments.questions_api import shown_question
 from simulator.web.experiments.repeats_api import shown_repeats
-from simulator.web.my_work.chart import Chart, Json, experiment_chart, repeats_chart
 
 REPORTS_S = 1.0
 """One request makes reports for about this long. The page asks again for the rest."""
@@ -42,6 +42,7 @@ BATCH_SIZE = 20
 UNIT = re.compile(r"(?<=\d) (?=(?:%|ns|µs|ms|s|min|h)(?![a-z]))")
 PAGES = {"comparison": "compare"}
 CACHED = ("stamp", "verdict", "severity", "chart", "words")
+WORDED_BY = ("simulator.reports", "simulator.runs.my_work", __package__)
 
 
 @dataclass(frozen=True, slots=True)
@@ -212,6 +213,6 @@ def _share(part: Run | Experiment | Hunt) -> float:
 @cache
 def _code() -> int:
     """A checksum of the code and the translations that make verdicts, so that an upgrade leaves none in its former words."""
-    sources = [file for package in ("simulator.reports", __package__) for file in files(package).iterdir() if file.name.endswith(".py")]
+    sources = [file for package in WORDED_BY for file in files(package).iterdir() if file.name.endswith(".py")]
     catalogue = files("simulator.web").joinpath("locale/zh_Hans/LC_MESSAGES/django.mo")
     return crc32(b"".join(file.read_bytes() for file in (*sorted(sources, key=str), catalogue)))
