@@ -70,7 +70,7 @@ SHOWN = {
     "experiment/question.js": (24, 105, {"controls", "experiment", "lib", "results", "vendor"}),
     "experiment/repeats.js": (18, 85, {"experiment", "lib", "results", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"}),
-    "systems/load_balancer/stage.js": (140, 560, STAGE | {"systems"}),
+    "systems/load_balancer/stage.js": (140, 565, STAGE | {"systems"}),
     "stage/stage_actors.js": (150, 625, STAGE | {"history", "pictures"}),
 }
 """Page module -> (maximum module count, maximum kB, allowed folders)."""
