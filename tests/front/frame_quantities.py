@@ -46,7 +46,7 @@ SENTENCES = {
         rf"(?:: |; )({NUMBER}) requests? (?:is|are) queued(?! at| there)",
     ],
     "in_system": [rf"({NUMBER}) in the system"],
-    "oldest": [rf"(?:at most|up to|newest reading is) ({NUMBER} (?:s|min|h)) old"],
+    "oldest": [rf"(?:at most|(?<!was )up to|newest reading is) ({NUMBER} (?:s|min|h)) old"],  # "was" tells of a past peak
     "connected": [rf"({NUMBER}) of {NUMBER} devices are connected"],
     "dropped": [rf"({NUMBER}) readings? ha\w+ been dropped"],
     "twice": [rf"({NUMBER}) readings? ha\w+ arrived twice"],
