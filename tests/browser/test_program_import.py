@@ -5,10 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-import distviz
 from tests.browser.conftest import wait_until_done
 from tests.browser.test_accessibility import barriers
-from tests.maelstrom.recorded_runs import path_of
+from tests.maelstrom.recorded_runs import digest_today, path_of
 
 
 @pytest.mark.proof
@@ -21,7 +20,7 @@ def test_a_run_is_imported_submitted_and_shown_as_unverified(page):
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
     expect(page.get_by_text("Unverified recording")).to_be_visible()
     imported = wait_until_done(page, "/api" + re.search("/runs/[0-9a-f-]{36}/", page.url)[0])
-    assert imported["digest"] == distviz.simulate(path_of("lost_element")).digest
+    assert imported["digest"] == digest_today("lost_element")
 
     page.goto("/classes/new/")
     page.get_by_label("Title").fill("Spring")

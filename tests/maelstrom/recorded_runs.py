@@ -11,6 +11,7 @@ import zlib
 from collections.abc import Callable
 from pathlib import Path
 
+import distviz
 from simulator.maelstrom.recording import ProgramRecording
 
 FOLDER = Path(__file__).parent / "recorded"
@@ -23,6 +24,11 @@ def path_of(name: str) -> str:
 
 def exported(name: str) -> dict:
     return json.loads(Path(path_of(name)).read_bytes())
+
+
+def digest_today(name: str) -> str:
+    """The file has that of the engine that recorded it."""
+    return distviz.simulate(path_of(name)).digest
 
 
 def recording_in(document: dict) -> ProgramRecording:

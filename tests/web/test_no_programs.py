@@ -17,7 +17,7 @@ from simulator.maelstrom.recording import FIXED, MAGIC
 from simulator.runs import Mistake
 from simulator.runs.models import Run
 from simulator.web.socket import actions, messages
-from tests.maelstrom.recorded_runs import exported, path_of, recording_in
+from tests.maelstrom.recorded_runs import digest_today, exported, path_of, recording_in
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 
@@ -127,5 +127,5 @@ def test_a_server_replays_without_the_host_and_without_a_process(tmp_path):
     )
     assert done.returncode == 0, done.stderr
     digest, started, refusal, loaded = json.loads(done.stdout)
-    assert (digest, started, loaded) == (GOOD["digest"], [], [])
+    assert (digest, started, loaded) == (digest_today("lost_element"), [], [])
     assert refusal.startswith("The system maelstrom_program is neither built in nor loaded")

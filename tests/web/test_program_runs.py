@@ -22,7 +22,7 @@ from simulator.runs.owners.retention import delete_expired
 from simulator.runs.runs import worker
 from simulator.scenarios.program_replay import NOT_INCLUDED
 from simulator.web.runs import document_import
-from tests.maelstrom.recorded_runs import exported, forged, recording_in, with_recording
+from tests.maelstrom.recorded_runs import digest_today, exported, forged, recording_in, with_recording
 from tests.web import every_route
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
@@ -53,7 +53,8 @@ def test_the_server_computes_the_verdict_and_ignores_the_files(visitor, imported
     lie = GOOD | {"engine_version": "1", "digest": "0" * 64, "summary": exported("real_time")["summary"]}
     run = imported(visitor, lie)
     shown = visitor.get(f"/api/runs/{run.pk}/").json()
-    assert (shown["digest"], shown["summary"]["output"]["valid"], shown["older"], shown["recorded"]) == (GOOD["digest"], "no", None, True)
+    assert shown["digest"] == digest_today("lost_element")
+    assert (shown["summary"]["output"]["valid"], shown["older"], shown["recorded"]) == ("no", None, True)
     verdicts = visitor.get(f"/api/runs/{run.pk}/verdicts/").json()
     assert (verdicts["verdict"], verdicts["verdicts"][0]["title"], shown["summary"]["flags"]) == ("no", "No lost elements", [])
     why = visitor.get(f"/api/runs/{run.pk}/why/?event={run.summary['breaches'][0]['event']}").json()
@@ -70,7 +71,7 @@ def test_an_export_is_imported_by_another_user_with_the_same_digest(visitor, imp
     again = other.post(f"/api/runs/{run.pk}/anew/").json()["id"]
     assert other.delete(f"/api/runs/{run.pk}/").status_code == 204
     worker.execute(again, "here")
-    assert run.digest == exported("real_time")["digest"] == json.loads(downloaded(other, f"/api/runs/{again}/document.json"))["digest"]
+    assert run.digest == digest_today("real_time") == json.loads(downloaded(other, f"/api/runs/{again}/document.json"))["digest"]
 
 
 @pytest.mark.proof
