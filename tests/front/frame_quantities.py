@@ -142,7 +142,8 @@ def _architecture(lane):
     goodput = [text for title, text in pairwise(texts) if title.startswith("Goodput") and re.fullmatch(r"\d+ %", text)]
     for share in re.findall(r"(\d\d) % of (?:user )?requests failed", lane["status"]):
         yield "failing", "status", share
-        yield from (("failing", "transport", 100 - int(text.split()[0])) for title, text in lane["transport"].items() if "Goodput" in title)
+        shares = (float(text.split()[0]) for title, text in lane["transport"].items() if "Goodput" in title)  # below 10, with a decimal
+        yield from (("failing", "transport", 100 - round(share)) for share in shares)
         yield from (("failing", "goodput panel", 100 - int(text.split()[0])) for text in goodput)
 
 
