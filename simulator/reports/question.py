@@ -77,11 +77,16 @@ def _included(document: ScenarioDocument, answer: Answer) -> list[str]:
     return fault_names(document, [fault for fault in lasting if fault.document() in applied or fault.kind in faults.IN_CONFIG])
 
 
+def _no_faults(document: ScenarioDocument, adds_fault: bool) -> Phrase:
+    """The assumption of an answer that includes none of the scenario's faults."""
+    lasting = lasting_faults(document)
+    if not lasting and recovery.leaves_out(document, lasting):
+        return Phrase(N_("temporary faults left out"))
+    return Phrase(N_("no other faults") if lasting or adds_fault else N_("no faults"))
+
+
 def _answer_report(document: ScenarioDocument, answer: Answer, guessed: list[Phrase], adds_fault: bool) -> Report:
-    none = N_("no other faults") if adds_fault else N_("no faults")
-    none = N_("temporary faults left out") if recovery.leaves_out(document, lasting_faults(document)) else none
-    none = Phrase(N_("no other faults") if lasting_faults(document) else none)
-    assumed = [*(_included(document, answer) or [none]), *guessed]
+    assumed = [*(_included(document, answer) or [_no_faults(document, adds_fault)]), *guessed]
     is_priced = any(case["cost_per_h"] for case in answer["cases"])
     if answer["result"]["kind"] == "load":
         slo = Objective.model_validate(answer["cases"][0]["trial"]["objective"])
