@@ -25,9 +25,9 @@ class _Parser(HTMLParser):
         self.pieces, self.attributes, self.is_hidden = [], [], False
 
     def handle_starttag(self, tag, attrs):
-        self.is_hidden = tag in HIDDEN
+        self.is_hidden = tag in HIDDEN or tag == "time"  # usually the day of the test
         self.pieces.append("\n" if tag in BLOCKS else " | " if tag in CELLS else " ")
-        if not self.is_hidden and tag != "meta" and ("name", "csrfmiddlewaretoken") not in attrs:
+        if tag not in HIDDEN and tag != "meta" and ("name", "csrfmiddlewaretoken") not in attrs:
             self.attributes += [f"{name}={value}" for name, value in attrs if name != "datetime"]
 
     def handle_endtag(self, tag):
