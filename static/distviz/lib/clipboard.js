@@ -14,6 +14,6 @@ export async function copied(text) {
 }
 
 /** Copies the text and resolves to a status message. */
-export async function copy(text) {
-  return (await copied(text)) ? t("Copied.") : t("The browser blocked clipboard access. Copy this manually: {text}", { text });
+export async function copy(text, success = t("Copied.")) {
+  return (await copied(text)) ? success : t("The browser blocked clipboard access. Copy this manually: {text}", { text });
 }

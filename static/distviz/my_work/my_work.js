@@ -1,7 +1,7 @@
 // My work: search, expanding a row, and the buttons and dialogs that change it.
 
 import { say } from "../controls/page_note.js";
-import { copied, copy } from "../lib/clipboard.js";
+import { copy } from "../lib/clipboard.js";
 import { Refusal, ask, askSure } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { offerImport } from "./run_import.js";
@@ -86,7 +86,7 @@ const CHANGES = {
     const visibility = form.elements.visibility.value;
     if (!(await askSure("PATCH", url, { visibility })) || visibility === "private") return;
     const link = new URL(form.dataset.link, location.href).href;
-    say((await copied(link)) ? t("Copied the link {link}", { link }) : await copy(link), "info");
+    say(await copy(link, t("Copied the link {link}", { link })), "info");
   },
   async delete(form, url) {
     const status = form.querySelector("[data-remaining]");

@@ -3,7 +3,7 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { keyLabel } from "../lib/keys.js";
 import { t } from "../lib/text.js";
-import { choiceText, fitsPattern, isText, possible } from "./actions.js";
+import { choiceText, fitsPattern, isSlowdown, isText, possible } from "./actions.js";
 
 /** Shown while desk.menu holds {target, x, y, kind}; with `kind` it begins with what that Action takes. A workbench adds a `title` and
  *  `commands`, [{title, about, hint, reason, shortcut, run or href}], which come first; its `target` may be null. `button`: the one that
@@ -71,7 +71,7 @@ function Params({ system, spec, run, back }) {
   return html`<form class="menu-form" ref=${form} onSubmit=${submit} aria-label=${spec.title}>
     <strong>${spec.title}</strong>
     ${spec.params.map((param) => html`<label key=${param.name} class="field"><span>${param.title}${param.unit ? ` (${param.unit})` : ""}</span><${ParamInput} system=${system} param=${param} /></label>`)}
-    ${spec.kind.startsWith("slow") && spec.params.some(({ name }) => name === "factor") && html`<small class="quiet-text">${t("A factor of 1 restores the normal speed.")}</small>`}
+    ${spec.params.some((param) => isSlowdown(spec, param)) && html`<small class="quiet-text">${t("A factor of 1 restores the normal speed.")}</small>`}
     <div class="row"><button class="button primary small">${t("Apply")}</button>
       <button type="button" class="button small" onClick=${back}>${t("Back")}</button></div>
   </form>`;

@@ -74,7 +74,12 @@ function withMeaning(spec, name, text) {
   const param = spec?.params.find((one) => one.name === name);
   if (!param || !/^[-−]?\d/.test(text)) return text;
   if (param.unit) return `${text} ${param.unit}`;
-  return name === "factor" && spec.kind.startsWith("slow") ? `${text}×` : t("{what}: {value}", { what: param.title, value: text });
+  return isSlowdown(spec, param) ? `${text}×` : t("{what}: {value}", { what: param.title, value: text });
+}
+
+/** Whether `param` is the factor by which the action slows its target. */
+export function isSlowdown(spec, param) {
+  return param.name === "factor" && spec.kind.startsWith("slow");
 }
 
 /** A link's id as people read it: "a → b"; any other id as it is. */
