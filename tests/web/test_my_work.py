@@ -10,12 +10,14 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from simulator.runs import service
-from simulator.runs.models import Comparison, Experiment, Recording, Run, Scenario, WorkItem
+from simulator.runs.challenges import repository
+from simulator.runs.models import Challenge, Comparison, Experiment, Recording, Run, Scenario, WorkItem
 from simulator.runs.my_work import changes
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
 from simulator.standalone.series_colours import series_colours
 from simulator.web.my_work import entries
+from tests.runs.test_challenges import SOLVES
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
 
@@ -250,6 +252,22 @@ def test_a_renamed_row_leaves_the_built_in_scenario_to_later_runs(visitor):
     visitor.patch(f"/runs/rows/{rows(visitor)[0].key}/", {"title": "Checkout"}, content_type=JSON)
     post(visitor, "runs", {"scenario": "ten"})
     assert listed(visitor) == [("Ten servers", "scenario", "1 run"), ("Checkout", "scenario", "1 run")]
+
+
+def test_a_solved_challenge_is_marked_on_its_row_and_its_solution(visitor):
+    key = "commit-in-doubt"
+    Challenge.objects.create(key=key, document=repository.challenges()[key].document(), builtin=True, visibility="public")
+    start = computed({"id": visitor.post(f"/challenges/{key}/").url.split("/")[2]})
+    solution = computed(post(visitor, f"runs/{start['id']}/branch", {"at_ns": 2 * 10**9, "action": SOLVES}))
+    post(visitor, "runs", {"document": DOCUMENT})
+
+    def marks_after_checking(run: dict) -> int:
+        visitor.post(f"/api/challenges/{key}/judge/", {"run": run["id"]}, content_type=JSON)
+        return visitor.get("/runs/", {"open": rows(visitor)[1].key}).content.count(b">solved</span>")
+
+    assert marks_after_checking(start) == 0
+    assert marks_after_checking(solution) == 2
+    assert [row.solutions for row in rows(visitor)] == [set(), {WorkItem.objects.get(run=solution["id"]).pk}]
 
 
 def test_work_follows_its_owner(visitor, person, client_of):

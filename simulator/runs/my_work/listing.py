@@ -63,6 +63,11 @@ def leads(rows: Sequence[Row], who: Who) -> dict[UUID, WorkItem]:
     return {item.row: item for item in loaded(items_of(who).filter(wanted).order_by("pk"))} if rows else {}
 
 
+def solutions(rows: Sequence[Row], who: Who) -> dict[int, UUID]:
+    """The items in `rows` that were checked and solve a challenge: the row of each, by its primary key."""
+    return dict(items_of(who).filter(row__in=[row.key for row in rows], run__attempt__met=True).values_list("pk", "row"))
+
+
 def loaded(items: Iterable[WorkItem]) -> list[WorkItem]:
     """`items` with their subjects, except for results and arrays, which load on first use. Those deleted meanwhile are left out."""
     found, gone = list(items), set()

@@ -36,12 +36,13 @@ SKETCHED_NODES = 100
 
 @dataclass(frozen=True, slots=True)
 class ShownRow:
-    """lead: the entry that Open returns to. details: only if the row is expanded."""
+    """lead: the entry that Open returns to. details: only if the row is expanded. solutions: the items that solve a challenge."""
 
     row: listing.Row
     lead: Entry
     contents: list[str]
     details: Details | None
+    solutions: set[int]
 
     @property
     def key(self) -> str:
@@ -106,6 +107,7 @@ def _grouped(who: Who) -> bool:
 def _shown(rows: list[listing.Row], request: HttpRequest, entries: Entries, who: Who) -> list[ShownRow]:
     items, older = listing.leads(rows, who), request.GET.get("older", "")
     leads = {entry.item.row: entry for entry in entries.of([items[row.key] for row in rows if row.key in items])}
+    solutions = listing.solutions(rows, who)
     part = min(int(older[:7]), MAX_PART) if older.isascii() and older.isdecimal() else 0
     return [
         ShownRow(
@@ -113,6 +115,7 @@ def _shown(rows: list[listing.Row], request: HttpRequest, entries: Entries, who:
             leads[row.key],
             contents(row.counts),
             details_of(row, part, request.GET.get("q", ""), entries, who) if str(row.key) == request.GET.get("open") else None,
+            {item for item, key in solutions.items() if key == row.key},
         )
         for row in rows
         if row.key in leads
