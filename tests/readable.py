@@ -21,6 +21,7 @@ VARYING_KEYS = {"engine_version", "engine", "distviz", "distviz_version"}
 VARYING = (
     (re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"), "<id>"),
     (re.compile(r"\b(?=\d*[a-f])[0-9a-f]{10,64}\b"), "<hash>"),
+    (re.compile(r"(?<=\?v=)\d{10,64}\b"), "<hash>"),  # a hash of the code can lack letters
     (re.compile(r"/static/[0-9a-f]{8}/"), "/static/<hash>/"),
     (re.compile(r"\b(distviz|[Ee]ngine(?:[ _]version)?:?)(?: \.+)? \d[\w+]*(?:\.\w+)*"), r"\1 <version>"),
 )
