@@ -134,6 +134,17 @@ def test_stage_has_no_clipped_text_after_a_fault(reader, work, name):
     assert not found, "\n".join(found)
 
 
+@pytest.mark.proof
+def test_challenge_has_no_clipped_text(reader):
+    visit(reader, "/challenges/raft-two-leaders/", "main form")
+    found = list(faults(reader, "before the start"))
+    reader.locator("main form .primary").click()
+    expect(reader.locator(".challenge-panel summary small").first).to_contain_text("0")
+    reader.wait_for_function("() => performance.getEntriesByName('first picture').length > 0")
+    found += faults(reader, "on the stage")
+    assert not found, "\n".join(found)
+
+
 # The detector itself
 
 LONG = "Requests that failed with the action"

@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.test_architecture_answers import posted
+from tests.browser.test_clipped_text import DETECTOR, faults
 from tests.scenarios.questions import shop, storm
 
 COMPUTING_MS = 300_000
@@ -36,10 +37,12 @@ def test_the_database_is_sized_in_the_inspector(page):
 
 @pytest.mark.proof
 def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
+    page.add_init_script(DETECTOR)
     open_run(page, storm())
     page.get_by_role("button", name="Will it recover?").click()
     expect(page.locator(".report-verdict h2")).to_contain_text("a retry storm keeps", timeout=COMPUTING_MS)
     expect(page.locator(".recovery-mitigated .recovery-tally")).to_have_text(re.compile(r"all \d+ recover"), timeout=COMPUTING_MS)
+    assert not list(faults(page))
     address = page.url
     page.locator(".recovery-drawn button.own").focus()
     page.keyboard.press("ArrowLeft")

@@ -208,6 +208,7 @@ def test_the_menu_lists_only_what_can_be_done_and_takes_numbers(stage):
     expect(menu.get_by_role("menuitem", name=re.compile("^Crash"))).to_be_visible()
     expect(menu.get_by_role("menuitem", name=re.compile("^Restart"))).to_have_count(0)
     menu.get_by_role("menuitem", name=re.compile("^Slow down")).click()
+    expect(page.get_by_text("A factor of 1 restores the normal speed.")).to_be_visible()
     page.get_by_label("Slowdown factor").fill("7")
     page.get_by_role("button", name="Apply").click()
     expect(page.locator(".toast.bad")).to_contain_text("Only crashes here.")
