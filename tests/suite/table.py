@@ -22,8 +22,8 @@ REFERENCE_PER_S = 30_000
 CHEAP_S = 0.3
 """A case that takes less belongs in `make test`."""
 
-QUICK_BUDGET_S = 810
-"""`make test` in nine tenths of 8 minutes: 864 CPU-seconds, less start-up, collection and idle time."""
+QUICK_BUDGET_S = 915
+"""`make test` in nine tenths of 9 minutes: 972 CPU-seconds, less start-up, collection and idle time."""
 
 SHARE_BUDGET_S = 1200
 """One share in about 10 minutes, which leaves most of PROOF_BUDGET_S to the affected proofs."""
@@ -31,8 +31,8 @@ SHARE_BUDGET_S = 1200
 PROOF_BUDGET_S = 2700
 """The part of the 40 minutes of `.ci/run` left for `make proof` after installing, compiling, lint and `make test`."""
 
-SUBJECT_BUDGET_S = 2200
-"""`make proof ONLY=subject` in 20 minutes."""
+SUBJECT_BUDGET_S = 2640
+"""`make proof ONLY=subject` in 24 minutes."""
 
 UNRECORDED_S = 1.0
 """The cost assumed for a case of an unrecorded proof."""
