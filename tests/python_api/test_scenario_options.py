@@ -62,7 +62,6 @@ def test_yaml_dumps_it_as_a_plain_dictionary():
     assert yaml.safe_dump(options) == yaml.dump(options) == yaml.safe_dump(dict(options))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("system", system_keys())
 def test_every_option_that_the_command_line_lists_can_be_read(system):
     scenario = distviz.load_scenario(system)

@@ -50,7 +50,6 @@ def test_a_comparison_names_the_trade_off():
     assert "has 69 failed operations" in comparison.verdict and "p99" not in comparison.verdict
 
 
-@pytest.mark.proof_rows("log-group-slow-handler")
 @pytest.mark.parametrize(
     ("key", "words"),
     [

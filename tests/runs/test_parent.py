@@ -67,7 +67,6 @@ def test_child_can_shut_down_cleanly(before):
     assert last_words(child, "lambda: start_watchdog(signal.SIGTERM)", before) == b"saved\n"
 
 
-@pytest.mark.proof
 def test_child_that_ignores_sigterm_is_killed():
     assert last_words(["sh", "-c", "trap '' TERM; echo ready; sleep 600"], "lambda: start_watchdog(signal.SIGTERM)") == b""
 

@@ -142,7 +142,6 @@ def resampled(document, journal, at_ns) -> list[tuple[int, int, int]]:
     return found
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("slow", [[], [{"count": 1, "speed": 0.2}]], ids=["stable", "one slow server"])
 def test_recovery_after_a_random_fault_matches_a_recount(seed, slow):

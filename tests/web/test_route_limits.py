@@ -129,7 +129,6 @@ def test_cached_verdicts_are_not_heavy(settings, visitor, run_of, monkeypatch):
     assert visitor.get(f"/api/runs/{run.pk}/verdicts/").status_code == 409  # admitted; a load balancer has no history
 
 
-@pytest.mark.proof
 def test_tables_of_a_class_and_saving_a_challenge_are_heavy(settings, client_of, person):
     teacher, learner = client_of(user := person()), client_of(other := person())
     key = CourseClass.objects.create(title="Monday", owner=user, visibility="unlisted").pk

@@ -74,7 +74,6 @@ def test_highest_load_meeting_the_slo_matches_theory():
         assert abs(within["mean"] - (1 - late(load, 100, 3, 0.06))) <= within["half"], "theory lies within the interval"
 
 
-@pytest.mark.proof
 def test_a_violated_invariant_is_reported():
     document = builtin()["architecture-outbox"]
     plan, cells = grid(document, axes=[{"path": "parts.0.arrivals.rate_per_s", "values": [10]}], seeds=2)
