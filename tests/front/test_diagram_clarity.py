@@ -8,8 +8,6 @@ from tests.front.canvas import add, connect
 from tests.front.test_architecture_picture import KEYS, PICTURE, call, evaluate, service
 from tests.front.test_drawing import clear, sheet  # noqa: F401  a fixture
 
-pytestmark = pytest.mark.proof
-
 ENTRY = [
     {"kind": "clients", "name": "users", "asks": [{"part": "gateway"}]},
     {"kind": "gateway", "name": "gateway", "routes": [{"target": "booking"}, {"target": "search"}]},
@@ -42,6 +40,7 @@ MISPLACED_CACHES = f"""
   }}));"""
 
 
+@pytest.mark.proof
 def test_tidy_up_puts_no_cache_in_line_with_a_card_that_does_not_call_it(page, site):
     diagrams = {key: builtin()[key].document()["config"]["parts"] for key in KEYS}
     diagrams |= {"tickets": TICKETS, "reversed": TICKETS[::-1], "small": [*ENTRY, service("booking", call("seats"))]}
@@ -57,6 +56,7 @@ def test_notes_of_a_card_keep_clear_of_the_panel_below_it(page, site):
     assert evaluate(page, site, None, body, [below, beside]) == [207, 107]
 
 
+@pytest.mark.proof
 def test_the_hinted_handle_is_visible_and_a_card_says_that_its_cores_are_automatic(sheet):  # noqa: F811
     page, _posted = sheet()
     page.evaluate("""() => {

@@ -8,9 +8,8 @@ from tests.front import pages
 from tests.front.test_proxy_options import STARTED, submitted
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
 
-pytestmark = pytest.mark.proof
 
-
+@pytest.mark.proof
 def test_strategy_servers_and_load_come_first_and_retries_are_not_folded(shown):  # noqa: F811
     page, _asked = form(shown, document=library.builtin()["one-slow-server"].document())
     expect(page.locator(".setup-sheet > .group h2").first).to_have_text("Strategy")
@@ -19,6 +18,7 @@ def test_strategy_servers_and_load_come_first_and_retries_are_not_folded(shown):
         expect(page.locator(f"#field-config-{path}")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_an_option_appears_with_its_condition_and_keeps_its_value_while_hidden(shown):  # noqa: F811
     page, asked = form(shown, STARTED)
     field = lambda path: page.locator(f"#field-config-{path}")  # noqa: E731
@@ -36,6 +36,7 @@ def test_an_option_appears_with_its_condition_and_keeps_its_value_while_hidden(s
     assert submitted(page, asked).health.rise == 7
 
 
+@pytest.mark.proof
 def test_a_hidden_option_is_shown_for_its_error_and_stays_while_it_is_corrected(shown):  # noqa: F811
     refusal = {"error": "Not this interval.", "field": "document.config.health.interval_ms"}
     page, _asked = form(shown, {"/api/runs/": (400, refusal)})
