@@ -27,6 +27,8 @@ MIN_FAILURES = 3
 """Fewer failures in a row may be chance."""
 MISSING_SUCCESSES = 30
 """A period in which this many successes are expected, and none occurs, is no chance."""
+MIN_LATENCIES = 5
+"""The median of fewer successes does not show that a fault has delayed one."""
 CRASH_REASONS = {"crashed", "refused", "lost", "no_server", "no_instance"}
 LONG_OPERATIONS = ("federated_learning", "sharded_files", "edge")
 """In these systems an operation may take far longer than the others, so only failures show that there is no progress."""
@@ -100,7 +102,8 @@ def _stalls(result: Result) -> list[Stall]:
                 result.totals.pending or (stall["failed"] and not has_client_fault(result, stall["until_ns"]))
             )
             return stall["failed"] >= MIN_FAILURES or bool(is_faulty and is_waiting and length_ns >= min(3 * limit_ns, result.end_ns / 3))
-        least_ns = limit_ns if is_faulty else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
+        is_evident = is_faulty and (not stall["ended"] or result.totals.ok >= MIN_LATENCIES)
+        least_ns = limit_ns if is_evident else min(3 * limit_ns, max(limit_ns, result.end_ns / 5))
         return stall["failed"] >= MIN_FAILURES or stall["pending_ns"] >= max(least_ns, 0.8 * length_ns)
 
     stalls = filter(counts, result.timeline["stalls"] if result.timeline else ())

@@ -11,6 +11,7 @@ from simulator.reports.language import translator
 from simulator.reports.model import Severity
 from simulator.reports.run import run_report
 from simulator.scenarios import library
+from simulator.scenarios.challenges.library import challenges
 from tests.reports.claims import false_claims
 from tests.reports.claims_trace import Trace
 from tests.reports.recorded_branch import record
@@ -124,6 +125,15 @@ def test_a_second_outage_is_named():
     branch = record(library.builtin()["architecture-zone"], 1, [Action(15 * S, "crash", "database-1")])
     report = run_report(branch.result())
     assert report.findings[0].detail.endswith(" either.") and not false_claims(report, [Trace(branch)])
+
+
+@pytest.mark.parametrize("at_ns", [0, S // 10])
+def test_the_usual_latency_of_a_few_operations_is_no_outage_beside_a_harmless_crash(at_ns):
+    document = challenges()["paxos-stop-the-vote"].with_options({})
+    plain, crashed = (
+        run_report(record(document, document.seed, journal).result()) for journal in ([], [Action(at_ns, "crash", "acceptor-0")])
+    )
+    assert crashed.severity is plain.severity is Severity.OK and "a value was chosen after 1.5 s" in crashed.headline
 
 
 def test_an_invariant_that_the_design_does_not_promise_does_not_hold_beside_its_counterexamples():
