@@ -135,6 +135,25 @@ def test_stage_has_no_clipped_text_after_a_fault(reader, work, name):
 
 
 @pytest.mark.proof
+def test_expanded_row_with_deep_shared_branches_has_no_clipped_text(reader):
+    visit(reader, "/runs/", "main h1")
+    run = posted(reader, "/api/runs/", {"scenario": "raft-first-election", "seed": 9})["id"]
+    for server in range(4):
+        wait_until_done(reader, f"/api/runs/{run}/")
+        action = {"kind": "crash", "target": f"server-{server}"}
+        run = posted(reader, f"/api/runs/{run}/branch/", {"at_ns": S + server, "action": action})["id"]
+    wait_until_done(reader, f"/api/runs/{run}/")
+    visit(reader, "/runs/", ".work-toggle")
+    reader.locator(".work-toggle").first.click()
+    reader.locator("#share-row").click()
+    reader.locator("dialog[open] [value=unlisted]").check()
+    reader.locator("dialog[open] .primary").click()
+    expect(reader.locator(".work-entry.is-last .tag")).to_be_visible()
+    found = list(faults(reader))
+    assert not found, "\n".join(found)
+
+
+@pytest.mark.proof
 def test_challenge_has_no_clipped_text(reader):
     visit(reader, "/challenges/raft-two-leaders/", "main form")
     found = list(faults(reader, "before the start"))

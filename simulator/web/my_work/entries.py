@@ -200,7 +200,7 @@ def _results(subject: Experiment | Hunt, who: Who) -> tuple[Json | None, Chart |
 
 def _progress(parts: Sequence[Run | Experiment | Hunt]) -> str:
     if all(part.state == State.QUEUED for part in parts):
-        return _("Waiting for a worker…")
+        return _("Waiting to start…")
     return _("Simulating: {percent} %").format(percent=int(100 * min(map(_share, parts))))
 
 
