@@ -190,9 +190,9 @@ def main_assumptions(general: Sequence[str], faults: Sequence[Fault], worst: Rep
     latest = [fault for fault in faults if fault.by_user][-1 if suspects else -MAX_IN_HEADLINE :]
     named = [fault for fault in faults if fault in (*suspects[-MAX_IN_HEADLINE:], *latest)] or lasting(faults)[:1]
     named = named or [next((fault for fault in faults if fault.kind in STATES), faults[0])]
-    others = [fault.text for fault in faults if fault not in named]
-    rest = [Phrase(N_("{count} other faults or changes"), count=number(len(others)))] if others[1:] else others
-    return [*general, *(fault.text for fault in named), *rest]
+    if (others := sum(fault not in named for fault in faults)) <= 1:
+        return [*general, *(fault.text for fault in faults)]
+    return [*general, *(fault.text for fault in named), Phrase(N_("{count} other faults or changes"), count=number(others))]
 
 
 def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str]:

@@ -136,6 +136,14 @@ def test_the_usual_latency_of_a_few_operations_is_no_outage_beside_a_harmless_cr
     assert crashed.severity is plain.severity is Severity.OK and "a value was chosen after 1.5 s" in crashed.headline
 
 
+def test_three_faults_are_named_in_order_of_time():
+    document = challenges()["paxos-stop-the-vote"].with_options({})
+    crashes = [Action((index + 1) * S // 10, "crash", f"acceptor-{index}") for index in range(3)]
+    assert run_report(record(document, document.seed, crashes).result()).headline == (
+        "With acceptor-0 down from 100 ms, acceptor-1 down from 200 ms and acceptor-2 down from 300 ms, no value was chosen."
+    )
+
+
 def test_an_invariant_that_the_design_does_not_promise_does_not_hold_beside_its_counterexamples():
     report = distviz.simulate("store-sequential").report
     names = [row.name for row in report.table("invariants").rows]
