@@ -27,8 +27,8 @@ MIN_FAILURES = 3
 """Fewer failures in a row may be chance."""
 MISSING_SUCCESSES = 30
 """A period in which this many successes are expected, and none occurs, is no chance."""
-MIN_LATENCIES = 5
-"""The median of fewer successes does not show that a fault has delayed one."""
+MIN_LATENCIES = 3
+"""The median of fewer successes is the fastest, so it does not show that a fault has delayed the other."""
 CRASH_REASONS = {"crashed", "refused", "lost", "no_server", "no_instance"}
 LONG_OPERATIONS = ("federated_learning", "sharded_files", "edge")
 """In these systems an operation may take far longer than the others, so only failures show that there is no progress."""
