@@ -25,7 +25,7 @@ from simulator.systems.architecture.options.diagram import (
 )
 from simulator.systems.architecture.options.steps import Call, Work
 from simulator.systems.architecture.options.threats import Threats, check_threats, is_default
-from simulator.systems.architecture.options.validation import check_calls, check_links, check_names, check_total
+from simulator.systems.architecture.options.validation import check_calls, check_links, check_names, check_pools, check_total
 
 BUGS = {
     "fresh_timeouts": N_(
@@ -196,6 +196,7 @@ class Config(Option, title=N_("Architecture")):
     def _check_link_ends(cls, links: list[Link], info: ValidationInfo) -> list[Link]:
         if "parts" in info.data:
             check_links(links, {part.name for part in info.data["parts"]})
+            check_pools(links, info.data["parts"])
         return links
 
     @field_validator("threats")

@@ -107,7 +107,7 @@ def applicable_invariants(run: Run) -> list[str]:
     config, functions = run.config, run.config.functions
     codes, kinds = {op.code for op in run.program.ops}, {part.kind for part in config.parts}
     applies = {
-        Invariant.NO_LATE_WORK: any(client.patience_ms for client in config.clients),
+        Invariant.NO_LATE_WORK: any(client.patience_ms and client.propagates_deadline for client in config.clients),
         Invariant.AT_MOST_ONCE: Opcode.APPLY_EFFECT in codes,
         Invariant.ATOMICITY: bool(config.agreements),
         Invariant.READ_YOUR_WRITES: "store" in kinds,

@@ -127,7 +127,8 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
     failures = {
         OUTCOME_NAMES[outcome]: int(requests.outcomes[outcome])
         for outcome in FAILURES
-        if outcome != Outcome.CIRCUIT_OPEN or len(run.state.breakers)
+        if (outcome != Outcome.CIRCUIT_OPEN or len(run.state.breakers))
+        and (outcome != Outcome.POOL_TIMEOUT or len(run.state.connection_pools))
     }
     return Replication(
         scalars,

@@ -21,7 +21,7 @@ Files
     data          enums.py, records.py, feature_records.py, layout.py (all arrays)
     core          loop.py, operations.py, events.py, clients.py, calls.py, instances.py, network.py, draws.py, faults.py, counters.py
     empirical     samples.py
-    balancing     connections.py, strategy_calls.py, instance_load.py, branching.py (routes), breakers.py
+    balancing     connections.py, strategy_calls.py, instance_load.py, branching.py (routes), breakers.py, connection_pools.py
     storage       caches.py, databases.py, redelivery.py (queues), side_effects.py (idempotency and sagas)
     gateways      gateways.py, rate_limits.py
     serverless    admission.py, environments.py, available_environments.py, keep_alive_policy.py, autoscaler.py, function_timeouts.py

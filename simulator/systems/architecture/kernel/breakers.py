@@ -13,6 +13,15 @@ from simulator.systems.architecture.kernel.records import Cells
 
 
 @plain
+def would_permit(s: View, c: Cells, link_id: int) -> bool:
+    """Whether the breaker would let an attempt through now."""
+    breaker = s.breakers[link_id]
+    if breaker.state == BreakerState.OPEN:
+        return c.now - breaker.since > breaker.open_duration
+    return breaker.state == BreakerState.CLOSED or breaker.permits > 0
+
+
+@plain
 def acquire_permit(s: View, c: Cells, attempt_row: int) -> bool:
     """Whether the breaker lets an attempt through."""
     attempt = s.tasks[attempt_row]

@@ -1,4 +1,4 @@
-"""Caches: lookup, LRU eviction, expiry and single-flight fetches.
+"""Caches: lookup, LRU eviction, expiry, stale-while-revalidate and single-flight fetches.
 
 Keys are small integers, so a key is the index of its entry. A doubly linked list from the newest entry to the oldest gives the eviction
 order. An expired entry takes up capacity until it is fetched again or evicted.
@@ -7,6 +7,7 @@ order. An expired entry takes up capacity until it is fetched again or evicted.
 from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import plain
+from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.enums import NodeState, Stage, TimeUse
 from simulator.systems.architecture.kernel.events import add_time, make_ready
 from simulator.systems.architecture.kernel.layout import View
@@ -29,6 +30,10 @@ def cache_get(s: View, c: Cells, row: int) -> None:
         hit = entry.expires > c.now
         if hit:
             task.version_read = entry.version
+            if entry.expires - cache.stale <= c.now:
+                cache.stale_hits += 1
+                task.must_refresh = not entry.is_refreshing
+                entry.is_refreshing = True
             if cache.lru:
                 expires = entry.expires
                 remove_entry(s, cache_id, task.key)
@@ -74,12 +79,23 @@ def cache_put(s: View, c: Cells, cache_id: int, key: int, version: int) -> None:
     cache = s.caches[cache_id]
     if cache.hit_ratio >= 0.0:
         return
-    expires = NEVER if cache.ttl < 0 else c.now + cache.ttl
+    expires = NEVER if cache.ttl < 0 else c.now + cache.ttl + cache.stale
+    if cache.ttl >= 0 and cache.ttl_jitter > 0.0:
+        spread = cache.ttl * cache.ttl_jitter
+        expires += laws.whole(2.0 * spread * uniform(cache.jitter_key, cache.puts)) - laws.whole(spread)
+        cache.puts += 1
+    end_refresh(s, cache_id, key)
     if s.cache_entries[cache_id, key].expires >= 0:
         remove_entry(s, cache_id, key)
     elif cache.entry_count == cache.capacity:
         remove_entry(s, cache_id, cache.oldest)
     insert_entry(s, cache_id, key, expires, version)
+
+
+@plain
+def end_refresh(s: View, cache_id: int, key: int) -> None:
+    """Let the next stale hit of a key start a refresh."""
+    s.cache_entries[cache_id, key].is_refreshing = False
 
 
 @plain

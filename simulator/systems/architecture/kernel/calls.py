@@ -12,11 +12,12 @@ from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.branching import choose_route
-from simulator.systems.architecture.kernel.breakers import acquire_permit, record_outcome, release_permit
+from simulator.systems.architecture.kernel.breakers import acquire_permit, record_outcome, release_permit, would_permit
+from simulator.systems.architecture.kernel.connection_pools import acquire_connection, leave_connection_queue, pool_of, release_connection
 from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
 from simulator.systems.architecture.kernel.draws import call_draw
-from simulator.systems.architecture.kernel.enums import EventKind, Outcome, RetryMode, Routing, Stage, TimeUse
+from simulator.systems.architecture.kernel.enums import EventKind, NodeState, Outcome, RetryMode, Routing, Stage, TimeUse
 from simulator.systems.architecture.kernel.events import (
     add_path,
     add_time,
@@ -46,6 +47,9 @@ def start_call(s: View, c: Cells, row: int) -> None:
     """Execute a CALL, unless it is skipped at random or the deadline has expired."""
     task = s.tasks[row]
     op = s.ops[task.pc]
+    if task.holds_connection:
+        use_connection(s, c, row)
+        return
     task.found = False
     skipped = op.probability < 1.0 and uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) >= op.probability
     if skipped or calls_in_sample(s, row) == 0:
@@ -59,7 +63,40 @@ def start_call(s: View, c: Cells, row: int) -> None:
 
 @plain
 def start_attempt(s: View, c: Cells, row: int) -> None:
-    """Create the task for one attempt of the current CALL, start its timeout, and send it."""
+    """Make an attempt of the current CALL. One that a breaker will reject does not wait for a connection first."""
+    link_id = s.ops[s.tasks[row].pc].link
+    link = s.links[link_id]
+    if link.first_pool >= 0 and (not link.has_breaker or would_permit(s, c, link_id)):
+        acquire_connection(s, c, row)
+    else:
+        send_attempt(s, c, row, False)
+
+
+@plain
+def use_connection(s: View, c: Cells, row: int) -> None:
+    """Send the attempt for which a task has got a connection, unless the deadline expired first."""
+    task = s.tasks[row]
+    if c.now >= task.deadline and s.ops[task.pc].retry == RetryMode.LINK_POLICY:
+        release_connection(s, c, row)
+        fail_call(s, c, row, Outcome.TIMEOUT)
+    else:
+        send_attempt(s, c, row, False)
+
+
+@plain
+def time_out_acquisition(s: View, c: Cells, row: int) -> None:
+    """Stop waiting for a connection. This is a failed attempt like any other, for retries, breakers and the trace."""
+    leave_connection_queue(s, c, row)
+    if s.nodes[s.tasks[row].node].state == NodeState.PAUSED:
+        suspend(s, c, row)
+    else:
+        s.connection_pools[pool_of(s, row)].timeouts += 1
+        send_attempt(s, c, row, True)
+
+
+@plain
+def send_attempt(s: View, c: Cells, row: int, lacks_connection: bool) -> None:
+    """Create the task for one attempt of the current CALL, start its timeout, and send it or let it fail at once."""
     attempt_row = allocate_task(s, c)
     task, attempt = s.tasks[row], s.tasks[attempt_row]
     op = s.ops[task.pc]
@@ -97,16 +134,25 @@ def start_attempt(s: View, c: Cells, row: int) -> None:
     timeout_at = attempt.deadline if link.timeout < 0 else min(attempt.deadline, c.now + link.timeout)
     if timeout_at < NEVER:
         set_timer(s, c, row, timeout_at, Stage.AWAITING_RESPONSE)
+    if link.drops_deadline:
+        attempt.deadline = attempt.client_deadline = NEVER
 
     is_permitted = not link.has_breaker or acquire_permit(s, c, attempt_row)
-    attempt.node = route(s, c, attempt_row) if is_permitted else -1
-    if attempt.node < 0:
-        attempt.outcome = Outcome.NO_INSTANCE if is_permitted else Outcome.CIRCUIT_OPEN
-        make_ready(s, c, attempt_row, Stage.RETURNING)
+    attempt.node = route(s, c, attempt_row) if is_permitted and not lacks_connection else -1
+    if attempt.node >= 0:
+        transmit_attempt(s, c, attempt_row)
         return
+    attempt.outcome = Outcome.POOL_TIMEOUT if lacks_connection else Outcome.NO_INSTANCE if is_permitted else Outcome.CIRCUIT_OPEN
+    make_ready(s, c, attempt_row, Stage.RETURNING)
+
+
+@inline
+def transmit_attempt(s: View, c: Cells, attempt_row: int) -> None:
+    """Put an attempt on the network."""
+    attempt = s.tasks[attempt_row]
     attempt.in_flight = True
-    s.in_flight[op.link, attempt.node] += 1
-    delay = transmit(s, c, attempt_row, task.node, attempt.node, False)
+    s.in_flight[attempt.link, attempt.node] += 1
+    delay = transmit(s, c, attempt_row, attempt.caller, attempt.node, False)
     if delay == 0:
         make_ready(s, c, attempt_row, Stage.ARRIVING)
     elif delay < 0:
@@ -155,13 +201,15 @@ def receive_response(s: View, c: Cells, attempt_row: int) -> None:
     if task.id == attempt.parent_id and task.awaited_id == attempt.id:
         c.event = task.event = attempt.response_message
         task.awaited_id = task.timer = -1
+        if task.holds_connection:
+            release_connection(s, c, row)
         count_response(s, attempt_row)
         if attempt.holds_permit:
             record_outcome(s, c, attempt_row, attempt.outcome != Outcome.OK)
         if attempt.outcome == Outcome.OK:
             if link.max_retry_tokens > 0.0:
                 link.retry_tokens = min(link.max_retry_tokens, link.retry_tokens + link.token_ratio)
-            task.found = not attempt.cache_miss
+            task.found, task.must_refresh = not attempt.cache_miss, attempt.must_refresh
             add_path(s, row, attempt_row)
             add_time(s, row, attempt.component, TimeUse.NETWORK, (c.now - attempt.sent) - (attempt.left - attempt.arrived))
             if attempt.version_read >= 0:
@@ -204,6 +252,8 @@ def stop_waiting(s: View, c: Cells, row: int) -> None:
         end_in_flight(s, task.awaited_row)
         if s.tasks[task.awaited_row].stage == Stage.LOST:
             discard_lost_call(s, c, task.awaited_row)
+    if task.holds_connection:
+        release_connection(s, c, row)
     task.awaited_id = task.timer = -1
 
 

@@ -19,13 +19,14 @@ class Opcode(KernelEnum):
     FAIL = 6  # respond with an error, with `probability`; flag: it counts as an error of this endpoint
     CACHE_GET = 7  # look up the key; on a hit, jump to `target`; flag: the response reports a miss
     CACHE_PUT = 8  # store the key with the version that was read
-    CACHE_INVALIDATE = 9  # remove the key
+    CACHE_INVALIDATE = 9  # remove the key; flag: only note that its refresh has failed
     READ = 10  # read the key's version from this replica
     WRITE = 11  # write a new version, and replicate it with a lag drawn from `distribution`
     APPLY_EFFECT = 12  # apply side effect `operand`; flag: it is idempotent, for `duration` (0: forever)
     UNDO_EFFECT = 13  # compensate side effect `operand`
     AUDIT = 14  # `duration` after the last fault, check that all or none of `count` side effects from `operand` on are applied
-    SPAWN = 15  # start a background task at `endpoint` of this instance; with `flag`, it begins at `target` with the same sample
+    SPAWN = 15  # start a background task at `endpoint` of this instance; with `flag`, it begins at `target` with the same sample;
+    #             with `operand` 1, only if the task has to refresh a stale entry
     RATE_LIMIT = 16  # pass rate limiter `operand`, be delayed by it, or be refused
     DEAD_LETTER = 17  # mark the message as a dead letter
     JUMP = 18  # continue at `target`
@@ -129,6 +130,7 @@ class Stage(KernelEnum):
     SUSPENDED = 13  # its instance is paused or down
     FREE = 14  # the row is unused
     QUEUED_FOR_ENVIRONMENT = 15
+    QUEUED_FOR_CONNECTION = 16  # of the pool of its current CALL
 
 
 class Outcome(KernelEnum):
@@ -145,6 +147,7 @@ class Outcome(KernelEnum):
     LIMITED = 8  # throttled by a rate or concurrency limit
     FAILED = 9  # an application error
     CIRCUIT_OPEN = 10  # a circuit breaker did not let the call through
+    POOL_TIMEOUT = 11  # the caller got no connection from its pool in time, so the call was never sent
 
 
 OUTCOME_NAMES = tuple(outcome.name.lower() for outcome in Outcome)

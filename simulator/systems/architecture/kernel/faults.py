@@ -4,6 +4,7 @@ from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.admission import clear_call_queue
 from simulator.systems.architecture.kernel.calls import end_in_flight
+from simulator.systems.architecture.kernel.connection_pools import close_pools, fill_pools
 from simulator.systems.architecture.kernel.draws import derive_draw
 from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Phase, Recovery, RetryMode, Stage, ThreadUse
 from simulator.systems.architecture.kernel.events import free_task, make_ready
@@ -42,7 +43,7 @@ def crash(s: View, c: Cells, node_id: int) -> None:
             continue
         if task.awaited_id >= 0 and s.tasks[task.awaited_row].stage == Stage.LOST:
             discard_lost_call(s, c, task.awaited_row)
-        task.holds_thread = False
+        task.holds_thread = task.holds_connection = False
         task.timer = task.awaited_id = -1
         if task.frame != row:
             free_task(s, c, row)
@@ -50,6 +51,8 @@ def crash(s: View, c: Cells, node_id: int) -> None:
             task.stage = Stage.SUSPENDED
         else:
             respond(s, c, row, Outcome.CRASHED)
+    close_pools(s, c, node_id)
+    fill_pools(s, c)
 
 
 @plain
@@ -72,6 +75,7 @@ def recover(s: View, c: Cells, node_id: int) -> None:
             set_cancellable_timer(s, c, row, c.now + task.due, Stage.WORKING)
     dispatch_cores(s, c, node_id)
     dispatch_threads(s, c, node_id)
+    fill_pools(s, c)
 
 
 @plain

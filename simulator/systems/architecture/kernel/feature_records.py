@@ -29,10 +29,35 @@ class Breaker(Record):
     time_not_closed: int = 0  # before `since`
 
 
+class ConnectionPool(Record):
+    """The connections of one instance over one link (connection_pools.py)."""
+
+    link: int = 0
+    node: int = 0  # the calling instance
+    limit: int = 0  # its size
+    timeout: int = -1  # of the wait for a connection; -1: none
+    is_lazy: bool = False  # it opens a connection only for a call
+    opened: int = 0  # below `limit` while tasks are queued only if the database has no connections left
+    busy: int = 0
+    queued: int = 0  # tasks, linked through `Task.next` and `Task.previous`
+    head: int = -1
+    tail: int = -1
+    busy_area: int = 0
+    queue_area: int = 0
+    acquired: int = 0
+    waits: int = 0  # attempts that did not get a connection at once
+    refusals: int = 0  # of those: because the database refused another connection
+    timeouts: int = 0
+
+
 class Cache(Record):
     """An instance of a cache."""
 
     ttl: int = -1  # -1: entries do not expire
+    ttl_jitter: float = 0.0
+    jitter_key: StreamKey = 0
+    puts: int = 0  # so far: the index of the next draw
+    stale: int = 0  # an entry is served for this long after its TTL
     capacity: int = -1  # -1: no limit
     lru: bool = True  # a hit makes its entry the newest
     single_flight: bool = False  # concurrent misses of a key share one fetch
@@ -41,13 +66,15 @@ class Cache(Record):
     oldest: int = -1  # key at its tail
     entry_count: int = 0
     hits: int = 0
+    stale_hits: int = 0  # of those
     misses: int = 0
 
 
 class CacheEntry(Record):
     """A key in a cache."""
 
-    expires: int = -1  # -1: the key is not cached
+    expires: int = -1  # the end of its TTL and of the time in which it is stale; -1: the key is not cached
+    is_refreshing: bool = False
     version: int = 0
     newer: int = 0  # its neighbours in the eviction list
     older: int = 0

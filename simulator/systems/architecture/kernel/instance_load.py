@@ -65,7 +65,8 @@ def track_dropped_work(s: View, c: Cells, row: int) -> None:
 def track_cancelled_work(s: View, c: Cells, row: int) -> None:
     """Remove the remainder of work that was cancelled while running."""
     task = s.tasks[row]
-    set_busy_until(s, task.node, remove_work(s.slots, s.nodes[task.node], c.now, task.due - c.now))
+    node = s.nodes[task.node]
+    set_busy_until(s, task.node, remove_work(s.slots, node, c.now, task.due - c.now + laws.whole(task.later_demand * node.slowdown)))
 
 
 @plain

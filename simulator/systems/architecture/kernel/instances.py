@@ -1,7 +1,8 @@
 """The callee's side of a call: threads and cores, each with a FIFO queue.
 
 A task holds a core only while it works, not while it waits for a response. If threads are limited, a call holds one from its beginning to
-its response. No work starts after its deadline, and running work is cancelled at the deadline if `cancels_late_work` is set.
+its response. No work starts after its deadline, and running work is cancelled at the deadline if `cancels_late_work` is set. With a time
+slice, work returns to the end of the queue after each slice (round robin), which approaches processor sharing.
 """
 
 from simulator.parts.jit.inner import inline, plain
@@ -51,9 +52,11 @@ def arrive(s: View, c: Cells, row: int) -> None:
     elif node.pool >= 0:
         if not admit_function_call(s, c, row):
             throttle_function_call(s, c, row)
-    elif node.threads < 0 or s.endpoints[call.endpoint].thread_use == ThreadUse.NONE:
+    elif node.threads < 0 or s.endpoints[call.endpoint].thread_use == ThreadUse.NONE or (node.counts_pooled and is_pooled(s, row)):
         track_arrival(s, row)
         begin(s, c, row)
+    elif node.counts_pooled and node.free_threads <= s.components[call.component].pooled:
+        refuse(s, c, row, Outcome.REJECTED)
     elif node.free_threads == 0 and 0 <= node.backlog <= node.thread_queue:
         if s.endpoints[call.endpoint].thread_use == ThreadUse.OPTIONAL:
             begin(s, c, row)
@@ -63,6 +66,12 @@ def arrive(s: View, c: Cells, row: int) -> None:
         track_arrival(s, row)
         queue_for_thread(s, c, row)
         dispatch_threads(s, c, call.node)
+
+
+@plain
+def is_pooled(s: View, row: int) -> bool:
+    """Whether a call came over a connection of a pool."""
+    return s.tasks[row].link >= 0 and s.links[s.tasks[row].link].first_pool >= 0
 
 
 @plain
@@ -211,10 +220,18 @@ def draw_duration(s: View, row: int) -> float:
 def request_core(s: View, c: Cells, row: int) -> None:
     """Execute a WORK: draw its duration and queue the task for a core."""
     task = s.tasks[row]
-    node = s.nodes[task.node]
-    task.demand = draw_duration(s, row)
-    if node.slots:
+    task.demand, task.later_demand = draw_duration(s, row), 0.0
+    if s.nodes[task.node].slots:
         track_work(s, c, row)
+    queue_for_core(s, c, row)
+    dispatch_cores(s, c, task.node)
+
+
+@inline
+def queue_for_core(s: View, c: Cells, row: int) -> None:
+    """Append a task to its instance's core queue."""
+    task = s.tasks[row]
+    node = s.nodes[task.node]
     task.since = c.now
     task.stage = Stage.QUEUED_FOR_CORE
     task.next = -1
@@ -225,7 +242,6 @@ def request_core(s: View, c: Cells, row: int) -> None:
     node.core_queue_tail = row
     node.core_queue += 1
     node.core_queue_area -= c.now
-    dispatch_cores(s, c, task.node)
 
 
 @plain
@@ -238,7 +254,8 @@ def dispatch_cores(s: View, c: Cells, node_id: int) -> None:
         node.core_queue_head = task.next
         node.core_queue -= 1
         node.core_queue_area += c.now
-        orphaned, late = is_orphan(s, row), c.now > task.deadline
+        resumes = task.later_demand > 0.0
+        orphaned, late = is_orphan(s, row), c.now > task.deadline and (c.cancels_late_work or not resumes)
         if node.slots and (orphaned or late):
             track_dropped_work(s, c, row)
         if orphaned:
@@ -248,12 +265,16 @@ def dispatch_cores(s: View, c: Cells, node_id: int) -> None:
         if late:
             refuse(s, c, row, Outcome.LATE)
             continue
-        if c.now > task.client_deadline:
+        if c.now > task.client_deadline and not resumes:
             report_violation(s, c, Invariant.NO_LATE_WORK, row, task.endpoint)
         node.free_cores -= 1
         node.busy_area -= c.now
         task.since = c.now
-        set_cancellable_timer(s, c, row, c.now + laws.whole(task.demand * node.slowdown), Stage.WORKING)
+        duration = laws.whole(task.demand * node.slowdown)
+        task.later_demand = 0.0
+        if 0 < node.time_slice < duration:
+            task.later_demand, duration = (duration - node.time_slice) / node.slowdown, node.time_slice
+        set_cancellable_timer(s, c, row, c.now + duration, Stage.WORKING)
     node.longest_queue = max(node.longest_queue, node.core_queue + node.thread_queue)
 
 
@@ -267,7 +288,7 @@ def set_cancellable_timer(s: View, c: Cells, row: int, end: int, stage: Stage) -
 
 @plain
 def finish_work(s: View, c: Cells, row: int) -> None:
-    """Release the core of a task whose work is complete or cancelled."""
+    """Release the core of a task whose work is complete or cancelled, or whose time slice has ended."""
     task = s.tasks[row]
     node_id = task.node
     node = s.nodes[node_id]
@@ -275,14 +296,19 @@ def finish_work(s: View, c: Cells, row: int) -> None:
     node.busy_area += c.now
     task.timer = -1
     cancelled = c.now < task.due
-    if cancelled and node.slots:
+    orphaned = is_orphan(s, row)
+    if node.slots and (cancelled or (orphaned and task.later_demand > 0.0)):
         track_cancelled_work(s, c, row)
-    if is_orphan(s, row):
+    if orphaned:
         free_task(s, c, row)
     elif cancelled:
         refuse(s, c, row, Outcome.LATE)
     else:
         add_time(s, row, task.component, TimeUse.WORK, c.now - task.since)
-        task.pc += 1
-        make_ready(s, c, row, Stage.RUNNABLE)
+        if task.later_demand > 0.0:
+            task.demand = task.later_demand
+            queue_for_core(s, c, row)
+        else:
+            task.pc += 1
+            make_ready(s, c, row, Stage.RUNNABLE)
     dispatch_cores(s, c, node_id)

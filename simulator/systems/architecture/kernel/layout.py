@@ -10,6 +10,7 @@ from simulator.systems.architecture.kernel.feature_records import (
     Cache,
     CacheEntry,
     Connection,
+    ConnectionPool,
     CoreSlot,
     Environment,
     Function,
@@ -90,6 +91,7 @@ class State(NamedTuple):
     links: Table[Link]
     breakers: Table[Breaker]  # [link], or empty if no link has one
     breaker_windows: Ints  # the ring buffers of all breakers: 1 for a failure, 0 for a success
+    connection_pools: Table[ConnectionPool]  # see `Link.first_pool`
 
     # Load
     clients: Table[Client]

@@ -7,8 +7,9 @@ from simulator.parts.jit.inner import inline, plain
 from simulator.parts.jit.priority_queues import heap_drop
 from simulator.systems.architecture.kernel.admission import drop_first_queued_call, handle_admit_timer
 from simulator.systems.architecture.kernel.autoscaler import handle_autoscaler_tick, scale_up
-from simulator.systems.architecture.kernel.calls import finish_backoff, receive_response, suspend, time_out_attempt
+from simulator.systems.architecture.kernel.calls import finish_backoff, receive_response, suspend, time_out_acquisition, time_out_attempt
 from simulator.systems.architecture.kernel.clients import draw_next_arrival, finish_request, send_request, set_load, start_closed_loop
+from simulator.systems.architecture.kernel.connection_pools import fill_pools
 from simulator.systems.architecture.kernel.databases import apply_replicated_write
 from simulator.systems.architecture.kernel.enums import TIME_USES, Command, EventKind, NodeState, Opcode, Outcome, Stage, Status, TimeUse
 from simulator.systems.architecture.kernel.environments import handle_keep_alive_expiry, handle_prewarm, provision
@@ -54,6 +55,7 @@ def execute_command(s: View, c: Cells, command: int, target: int, factor: float)
     """Start the run, inject a fault or change the load."""
     if command == Command.START:
         provision(s, c)
+        fill_pools(s, c)
         for client_id in range(len(s.clients)):
             draw_next_arrival(s, c, client_id)
             start_closed_loop(s, c, client_id)
@@ -138,6 +140,8 @@ def handle_task_timer(s: View, c: Cells, row: int) -> None:
     elif task.stage == Stage.QUEUED_FOR_ENVIRONMENT:
         drop_first_queued_call(s, c, s.nodes[task.node].pool)
         throttle_function_call(s, c, row)
+    elif task.stage == Stage.QUEUED_FOR_CONNECTION:
+        time_out_acquisition(s, c, row)
     elif s.nodes[task.node].state == NodeState.PAUSED:
         suspend(s, c, row)
     elif task.stage == Stage.AWAITING_RESPONSE:

@@ -5,8 +5,9 @@ from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.branching import execute_branch
-from simulator.systems.architecture.kernel.caches import cache_get, cache_invalidate, cache_put
+from simulator.systems.architecture.kernel.caches import cache_get, cache_invalidate, cache_put, end_refresh
 from simulator.systems.architecture.kernel.calls import start_call
+from simulator.systems.architecture.kernel.connection_pools import release_connection
 from simulator.systems.architecture.kernel.counters import count_error
 from simulator.systems.architecture.kernel.databases import flush, write
 from simulator.systems.architecture.kernel.draws import derive_draw
@@ -37,6 +38,8 @@ def execute(s: View, c: Cells, row: int) -> None:
     task = s.tasks[row]
     c.event = task.event
     if task.frame != row and is_orphan(s, row):
+        if task.holds_connection:
+            release_connection(s, c, row)
         free_task(s, c, row)
         return
     if s.nodes[task.node].state == NodeState.PAUSED:
@@ -92,6 +95,8 @@ def execute_immediate(s: View, c: Cells, row: int, code: Opcode) -> None:
     task = s.tasks[row]
     if code == Opcode.CACHE_PUT:
         cache_put(s, c, s.nodes[task.node].cache, task.key, task.version_read)
+    elif code == Opcode.CACHE_INVALIDATE and s.ops[task.pc].flag:
+        end_refresh(s, s.nodes[task.node].cache, task.key)
     elif code == Opcode.CACHE_INVALIDATE:
         cache_invalidate(s, s.nodes[task.node].cache, task.key)
     elif code == Opcode.READ:
@@ -102,7 +107,8 @@ def execute_immediate(s: View, c: Cells, row: int, code: Opcode) -> None:
         apply_effect(s, c, row)
     elif code == Opcode.UNDO_EFFECT:
         undo_effect(s, row)
-    elif code == Opcode.SPAWN:
+    elif code == Opcode.SPAWN and (task.must_refresh or not s.ops[task.pc].operand):
+        task.must_refresh = False
         spawn(s, c, row)
     elif code == Opcode.END_SAGA:
         end_saga(s, row)

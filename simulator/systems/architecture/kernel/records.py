@@ -92,11 +92,13 @@ class Task(Record):
     pc: int = 0  # index of its current operation in `ops`; -1: it has not begun
     repetition: int = 0  # completed repetitions of that operation
     next: int = 0  # the next row in whichever queue or list it is in
+    previous: int = 0  # the row before it in the queue of a connection pool, which it may leave early
     event: int = 0  # sequence number of the event that last advanced it
     since: int = 0  # start of its current wait or work
     due: int = 0  # end of that, or arrival of its message; while its instance is paused, the remaining work
     timer: int = 0  # sequence number of its TASK_TIMER
     demand: float = 0.0  # its current work, at normal speed
+    later_demand: float = 0.0  # the part of that which is left after the current time slice
     open_branches: int = 0  # branches that have not joined
 
     # The call that it is making
@@ -110,6 +112,7 @@ class Task(Record):
     # Resources that it holds
     in_flight: bool = False  # it is counted in `State.in_flight`
     holds_thread: bool = False
+    holds_connection: bool = False  # of the pool of its current CALL
     holds_permit: bool = False  # a circuit breaker let it through and has not seen its outcome
     holds_stream: bool = False  # it counts against the streams of its connection
     single_flight: bool = False  # it fetches a key for which other tasks may wait
@@ -125,6 +128,7 @@ class Task(Record):
     true_votes: int = 0
     dead_letter: bool = False
     cache_miss: bool = False  # it is a lookup in a look-aside cache that does not have the key
+    must_refresh: bool = False  # it was the first to get a stale entry, and has to start its refresh
     found: bool = False  # its last CALL succeeded, and was not such a miss
 
     # Trace
@@ -183,6 +187,7 @@ class Component(Record):
     eligible_count: int = 0  # instances that may be called: the used length of its row of `eligible`
     leader: int = 0  # the node that takes writes; -1: none at present
     connection_row: int = 0  # its row of `connections`, if it tracks them
+    pooled: int = 0  # connections to it that its callers' pools have open
 
 
 class Node(Record):
@@ -201,6 +206,7 @@ class Node(Record):
     off_area: int = 0  # of being OFF
 
     cores: int = 1
+    time_slice: int = 0  # 0: work runs to its end
     free_cores: int = 0
     core_queue: int = 0  # tasks queued for a core
     core_queue_head: int = 0
@@ -211,6 +217,7 @@ class Node(Record):
     slots: int = 0  # one for each core if a strategy needs to know when they become free, else 0
 
     threads: int = -1  # calls that it serves at once; -1: no limit
+    counts_pooled: bool = False  # its threads are a database's connections, of which `Component.pooled` are taken too
     free_threads: int = 0
     thread_queue: int = 0  # calls queued for a thread
     thread_queue_head: int = 0
@@ -262,6 +269,8 @@ class Link(Record):
     max_retry_tokens: float = 0.0  # 0: there is no budget
     token_ratio: float = 0.0  # tokens that a success returns
     has_breaker: bool = False
+    first_pool: int = -1  # the row of `connection_pools` of its source's first instance; -1: it has no pool
+    drops_deadline: bool = False  # its source is a client that does not propagate its deadline
     connection_lifetime: int = 0  # layer 4: how long a connection stays with its instance; 0: every call is balanced
     calls_observe: bool = False  # its strategy has an `observe`, to learn from responses
     calls_served: bool = False  # its strategy has a `served`, which runs at the instances

@@ -28,6 +28,20 @@ def cores_option(default: int = 1) -> int:
     return quantity(default, N_("Cores"), ge=1, le=1000, about=N_("CPU cores per instance. Each core processes one call at a time."))
 
 
+def time_slice_option() -> float | None:
+    """The option that makes calls share the cores."""
+    field: float | None = quantity(
+        None,
+        N_("Time slice"),
+        "ms",
+        ge=0.01,
+        le=60_000,
+        only_set=True,
+        about=N_("Calls take turns on the cores for this long, as threads and processes do. Empty: work runs to its end, in FIFO order."),
+    )
+    return field
+
+
 def price_option() -> float:
     """The option for the hourly price of one instance."""
     return quantity(0.0, N_("Price"), "1/h", ge=0, le=1_000_000, about=N_("Per instance, in any currency."))

@@ -1,4 +1,4 @@
-"""The options of a diagram's components and links. Field and class names are released: the JSON Schema contains them."""
+"""The options of a diagram's components. Field and class names are released: the JSON Schema contains them."""
 
 from typing import Annotated, Literal
 
@@ -7,25 +7,32 @@ from pydantic import Field
 from simulator.engine.words import N_
 from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import strategies
-from simulator.parts.load.options import Arrivals, Delay, DeterministicService, Exponential, NoDelay, Poisson, Service
+from simulator.parts.load.options import Arrivals, DeterministicService, Exponential, Poisson, Service
 from simulator.parts.options import Option, quantity
 from simulator.systems.architecture.options.common_options import MAX_INSTANCES as MAX_INSTANCES
-from simulator.systems.architecture.options.common_options import cores_option, guessed_option, instances_option, name_option, price_option
+from simulator.systems.architecture.options.common_options import (
+    cores_option,
+    guessed_option,
+    instances_option,
+    name_option,
+    price_option,
+    time_slice_option,
+)
 from simulator.systems.architecture.options.empirical import MAX_REQUEST_SAMPLES, Time, first_sample
 from simulator.systems.architecture.options.function_options import LAMBDA as LAMBDA
 from simulator.systems.architecture.options.function_options import FunctionPart
 from simulator.systems.architecture.options.gateway_options import GatewayPart
-from simulator.systems.architecture.options.policies import Autoscaling, CircuitBreaker, Rollout
+from simulator.systems.architecture.options.links import GRPC as GRPC
+from simulator.systems.architecture.options.links import Link as Link
+from simulator.systems.architecture.options.policies import Autoscaling, Rollout
 from simulator.systems.architecture.options.queue_options import ASYNCHRONOUS as ASYNCHRONOUS
 from simulator.systems.architecture.options.queue_options import QueuePart
 from simulator.systems.architecture.options.route_options import Route, routes_option
 from simulator.systems.architecture.options.steps import MAX_STEPS, Steps
+from simulator.systems.architecture.options.traced_limits import inferred_option, lower_bound_option, min_cores_option
 
-GRPC = "gRPC, proposal A6"
 NAME = "^[a-z][a-z0-9_]{0,30}$"  # released; names.py has today's rule
 MAX_COMPONENTS, MAX_USERS = 100, 2_000_000
-RETRIED = "tries>1 | /parts.*.kind=queue"
-"""When a link may retry: a queue redelivers with the backoff of its link."""
 
 
 class Ask(Option, title=N_("Request")):
@@ -60,7 +67,17 @@ class Clients(Option, title=N_("Clients")):
         "ms",
         ge=0.001,
         le=86_400_000,
-        about=N_("A request fails if it takes longer than this. The deadline is propagated to all downstream calls. Empty: no timeout."),
+        about=N_("A request fails if it takes longer than this. Empty: no timeout."),
+    )
+    propagates_deadline: bool = quantity(
+        True,
+        N_("Propagate the deadline"),
+        when="patience_ms",
+        omit_default=True,
+        about=N_(
+            "All downstream components drop a request once its client has timed out, as with gRPC deadlines. Off: they finish "
+            "abandoned requests, as ordinary HTTP services do."
+        ),
     )
     stalls: bool = quantity(
         False, N_("Stall connections"), about=N_("The clients open connections but never complete a request, as in a Slowloris attack.")
@@ -123,6 +140,7 @@ class ServicePart(Option, title=N_("Service")):
     name: str = name_option("service")
     instances: int = instances_option()
     cores: int = cores_option()
+    time_slice_ms: float | None = time_slice_option()
     threads: int | None = quantity(
         None,
         N_("Threads"),
@@ -173,6 +191,9 @@ class ServicePart(Option, title=N_("Service")):
     rollout: Rollout | None = quantity(None, N_("Rolling deploys"), only_set=True, about=N_("Empty: the service cannot be deployed."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    inferred: list[str] = inferred_option()
+    min_threads: int | None = lower_bound_option(N_("Lower bound of threads"), "!threads")
+    min_cores: int | None = min_cores_option()
 
     @property
     def calls_in_memory(self) -> int | None:
@@ -235,6 +256,36 @@ class CachePart(Option, title=N_("Cache")):
     ttl_s: float | None = quantity(
         60.0, N_("Time to live"), "s", ge=0.001, le=86_400, about=N_("Empty: entries never expire."), when="hit_share=null"
     )
+    ttl_jitter: float = quantity(
+        0.0,
+        N_("TTL jitter"),
+        when="hit_share=null & ttl_s",
+        ge=0,
+        le=1,
+        only_set=True,
+        about=N_("Each entry lives longer or shorter by a random fraction of the TTL, up to this one, so that entries expire apart."),
+    )
+    stale_s: float | None = quantity(
+        None,
+        N_("Stale-while-revalidate"),
+        "s",
+        when="hit_share=null & ttl_s",
+        ge=0.001,
+        le=86_400,
+        only_set=True,
+        source="RFC 5861",
+        about=N_("For this long after its TTL, an entry is still served while one background call refreshes it. Empty: off."),
+    )
+    warm_lookups_per_s: float | None = quantity(
+        None,
+        N_("Start warm"),
+        "1/s",
+        when="hit_share=null",
+        ge=0.001,
+        le=1_000_000_000,
+        only_set=True,
+        about=N_("The cache starts as it would be after a long time at this many lookups per second. Empty: it starts empty."),
+    )
     shared: bool = quantity(
         False,
         N_("Request coalescing (single-flight)"),
@@ -247,6 +298,8 @@ class CachePart(Option, title=N_("Cache")):
     zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    inferred: list[str] = inferred_option()
+    min_cores: int | None = min_cores_option()
 
 
 class StorePart(Option, title=N_("Database")):
@@ -258,6 +311,7 @@ class StorePart(Option, title=N_("Database")):
     name: str = name_option("store")
     instances: int = instances_option()
     cores: int = cores_option(4)
+    time_slice_ms: float | None = time_slice_option()
     read: Time = quantity(Exponential(mean_ms=1.0), N_("CPU time per read"))
     write: Time = quantity(Exponential(mean_ms=2.0), N_("CPU time per write"))
     flush_ms: float | None = quantity(
@@ -276,12 +330,22 @@ class StorePart(Option, title=N_("Database")):
         "leader", N_("Read from"), labels={"leader": N_("Primary only"), "any": N_("Any instance")}, when="instances>1"
     )
     connections: int | None = quantity(
-        None, N_("Connections"), ge=1, le=100_000, about=N_("Connection limit per instance; further calls are rejected. Empty: unlimited.")
+        None,
+        N_("Max connections"),
+        ge=1,
+        le=100_000,
+        source="PostgreSQL, max_connections",
+        about=N_(
+            "Per instance. Every open connection of every caller's pool counts, even if it is idle. A call without a pool takes one "
+            "while it runs, and is rejected if none is left. Empty: unlimited."
+        ),
     )
     failover_s: float = quantity(10.0, N_("Failover time"), "s", ge=0, le=86_400)
     zone: int = quantity(0, N_("Zone"), when="/zones.count>1", ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = price_option()
     guessed: list[str] = guessed_option()
+    inferred: list[str] = inferred_option()
+    min_cores: int | None = min_cores_option()
 
 
 Drawn = Annotated[
@@ -295,46 +359,3 @@ def instance_count(component: Drawn) -> int:
     if component.kind == "service":  # in a deploy, every old instance may still be draining when the last new one starts
         return max(component.instances, component.autoscaling.max_instances if component.autoscaling else 0) * (1 + bool(component.rollout))
     return 1 if component.kind == "clients" or component.kind == "queue" or component.kind == "function" else component.instances
-
-
-class Link(Option, title=N_("Link")):
-    __doc__ = N_("Settings for calls from one component to another. Calls without an explicit link use the defaults.")
-
-    source: str = quantity("", N_("From"), max_length=40)
-    target: str = quantity("", N_("To"), max_length=40)
-    delay: Delay = quantity(NoDelay(), N_("Delay"), about=N_("Applies in each direction."))
-    timeout_ms: float | None = quantity(1000.0, N_("Timeout"), "ms", ge=0.001, le=86_400_000, about=N_("Per attempt. Empty: no timeout."))
-    tries: int = quantity(1, N_("Max attempts"), ge=1, le=100, about=N_("Includes the first attempt. gRPC allows at most 5."))
-    backoff_ms: float = quantity(
-        100.0,
-        N_("Backoff"),
-        "ms",
-        when=RETRIED,
-        ge=0,
-        le=3_600_000,
-        source=f"{GRPC}, initialBackoff",
-        about=N_("The delay before the first retry is uniformly distributed between 0 and this value (full jitter)."),
-    )
-    grpc_jitter: bool = quantity(
-        False,
-        N_("gRPC-style jitter"),
-        when=RETRIED,
-        only_set=True,
-        source=GRPC,
-        about=N_("Each delay is 0.8 to 1.2 times the backoff. Off: full jitter, between 0 and the backoff."),
-    )
-    backoff_most_ms: float = quantity(1000.0, N_("Max backoff"), "ms", when=RETRIED, ge=0, le=3_600_000, source=GRPC)
-    multiplier: float = quantity(
-        2.0, N_("Multiplier"), when=RETRIED, ge=1, le=100, source=GRPC, about=N_("Factor by which the backoff grows with each retry.")
-    )
-    budget: int = quantity(
-        0,
-        N_("Retry budget (tokens)"),
-        when=RETRIED,
-        ge=0,
-        le=1000,
-        source=f"{GRPC}, maxTokens",
-        about=N_("Each failure costs one token. Retries are allowed only while more than half of the tokens remain. 0: no retry budget."),
-    )
-    ratio: float = quantity(0.1, N_("Tokens per success"), when="budget", ge=0, le=1000, source=f"{GRPC}, tokenRatio")
-    circuit_breaker: CircuitBreaker | None = quantity(None, N_("Circuit breaker"), only_set=True, about=N_("Empty: none."))

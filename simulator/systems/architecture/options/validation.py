@@ -9,6 +9,8 @@ from graphlib import CycleError, TopologicalSorter
 from simulator.engine.words import N_
 from simulator.parts.option_error import OptionError, OptionPath
 from simulator.systems.architecture.options.diagram import BalancerPart, Drawn, GatewayPart, Link, QueuePart
+from simulator.systems.architecture.options.empirical import numbers
+from simulator.systems.architecture.options.links import POOLING_KINDS
 from simulator.systems.architecture.options.names import valid_name
 from simulator.systems.architecture.options.steps import Call, Publish
 from simulator.systems.architecture.options.steps import Part as SagaStep
@@ -83,6 +85,15 @@ def check_links(links: Sequence[Link], names: Collection[str]) -> None:
                     target=link.target,
                     name=name,
                 )
+
+
+def check_pools(links: Sequence[Link], components: Sequence[Drawn]) -> None:
+    """Check that only callers with long-lived instances have a connection pool."""
+    kinds = {component.name: component.kind for component in components}
+    for index, link in enumerate(links):
+        if link.pool_size and kinds[link.source] not in POOLING_KINDS:
+            sentence = N_("“{name}” cannot have a connection pool. Only a service, gateway, load balancer or cache can.")
+            raise OptionError((index, "pool_size"), sentence, name=link.source)
 
 
 def check_calls(components: Sequence[Drawn]) -> None:
@@ -185,9 +196,9 @@ class _Checker:
                         ),
                         target=target,
                     )
-        elif step.cache and step.counts:
+        elif step.cache and step.counts and (step.times > 1 or max(numbers(step.counts)) > 1):
             raise self._error(
-                component, (*path, "counts"), N_("“{name}” has a call with both cache-aside and calls per sample. Clear one of the two.")
+                component, (*path, "counts"), N_("“{name}” has a call with cache-aside, which allows at most one call per sample.")
             )
         elif step.cache and not is_look_aside(self._components[step.cache]):
             raise self._error(

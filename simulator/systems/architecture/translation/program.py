@@ -16,7 +16,7 @@ from simulator.systems.architecture.kernel.records import Endpoint, Op
 from simulator.systems.architecture.options.diagram import Clients, Drawn, QueuePart, ServicePart, StorePart
 from simulator.systems.architecture.options.empirical import Time
 from simulator.systems.architecture.options.steps import Call, Saga, Step
-from simulator.systems.architecture.options.wiring import Wiring, first_server, is_look_aside
+from simulator.systems.architecture.options.wiring import Wiring, first_server
 from simulator.systems.architecture.translation import attacks, caching, gateways, outbox, sample_tables
 from simulator.systems.architecture.translation.forwarding import emit_forward
 
@@ -122,9 +122,14 @@ class Program:
             own = [str(number) for number in range(max(1, len(component.asks)))] + ([AUDIT] if self.is_audited else [])
         else:
             own = [*self.wiring.endpoints(component.name), *{"queue": [DELIVER], "gateway": [gateways.STALL]}.get(component.kind, [])]
-            own += [caching.FILL, caching.INVALIDATE] if is_look_aside(component) else []
+            own += caching.internal_endpoints(component)
         published = [name for publication in self.publications for owner, name in publication.endpoints if owner == component.name]
-        return [*own, *attacks.extra_endpoints(self, component), *published, *sample_tables.background_endpoints(component)]
+        return [
+            *own,
+            *attacks.extra_endpoints(self, component),
+            *published,
+            *sample_tables.background_endpoints(component, self.config.parts),
+        ]
 
     def _emit_endpoint(self, component: Drawn, name: str) -> None:
         self.current, self._position = (component.name, name), 0

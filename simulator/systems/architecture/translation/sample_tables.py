@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Container, Iterable
 from itertools import accumulate
 from typing import TYPE_CHECKING
 
@@ -55,11 +55,20 @@ def decks(program: Program, request_types: Table[RequestType]) -> Ints:
     return np.array([*found, 0], np.int64)
 
 
-def background_endpoints(component: Drawn) -> list[str]:
-    """[BACKGROUND] if the component makes an asynchronous call."""
+def background_endpoints(component: Drawn, parts: Iterable[Drawn] = ()) -> list[str]:
+    """[BACKGROUND] if the component makes an asynchronous call, or refreshes the stale entries of a cache among `parts`."""
     programs = [endpoint.steps for endpoint in component.endpoints] if component.kind == "service" else []
     programs += [component.steps] if component.kind == "function" else []
-    return [BACKGROUND] if any(map(has_async_call, programs)) else []
+    stale = {part.name: part for part in parts if part.kind == "cache" and part.stale_s}
+    refreshes = (component.name in stale and stale[component.name].target) or any(_uses_cache(steps, stale) for steps in programs)
+    return [BACKGROUND] if refreshes or any(map(has_async_call, programs)) else []
+
+
+def _uses_cache(steps: Iterable[Step], names: Container[str]) -> bool:
+    return any(
+        any(_uses_cache(branch, names) for branch in step.branches) if step.do == "together" else step.do == "call" and step.cache in names
+        for step in steps
+    )
 
 
 def has_async_call(steps: Iterable[Step]) -> bool:
@@ -68,11 +77,17 @@ def has_async_call(steps: Iterable[Step]) -> bool:
 
 
 def emit_async_call(program: Program, call: Call) -> None:
-    """A SPAWN of a task that makes the call, a JUMP over that task's operations, and then those operations."""
+    """A background task that makes the call."""
+    emit_background(program, lambda: program.emit_steps([call.model_copy(update={"wait": True, "needed": False})]))
+
+
+def emit_background(program: Program, emit_task: Callable[[], None], only_to_refresh: bool = False) -> None:
+    """A SPAWN of a task, a JUMP over that task's operations, and then those operations."""
     background = program.current[0], BACKGROUND
     program.endpoints[background].thread_use = ThreadUse.NONE
-    program.emit(Op(code=Opcode.SPAWN, endpoint=program.endpoint_id(*background), flag=True, target=program.next_pc + 2))
+    endpoint = program.endpoint_id(*background)
+    program.emit(Op(code=Opcode.SPAWN, endpoint=endpoint, flag=True, target=program.next_pc + 2, operand=int(only_to_refresh)))
     jump = program.emit(Op(code=Opcode.JUMP))
-    program.emit_steps([call.model_copy(update={"wait": True, "needed": False})])
+    emit_task()
     program.emit(Op(code=Opcode.RETURN))
     program.ops[jump].target = program.next_pc

@@ -15,7 +15,7 @@ from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES, NodeState, Phase
-from simulator.systems.architecture.kernel.feature_records import Bucket, Cache, CacheEntry, Connection, CoreSlot, SideEffect
+from simulator.systems.architecture.kernel.feature_records import Bucket, Connection, CoreSlot, SideEffect
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, LogColumn, State, nodes_of
 from simulator.systems.architecture.kernel.records import (
     Cells,
@@ -31,9 +31,11 @@ from simulator.systems.architecture.kernel.records import (
     Violation,
 )
 from simulator.systems.architecture.options import diagram
-from simulator.systems.architecture.options.diagram import CachePart, Clients, Drawn, instance_count
+from simulator.systems.architecture.options.diagram import Clients, Drawn, instance_count
 from simulator.systems.architecture.translation.attacks import threat_table
 from simulator.systems.architecture.translation.breakers import breaker_arrays
+from simulator.systems.architecture.translation.cache_contents import cache_arrays
+from simulator.systems.architecture.translation.connection_pools import connection_pools
 from simulator.systems.architecture.translation.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
 from simulator.systems.architecture.translation.gateways import rate_limiter_table, tracks_connections
 from simulator.systems.architecture.translation.program import AUDIT, Program
@@ -52,9 +54,8 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     keys = max([*(client.things for client in config.clients), int(recorded[2].max(initial=0)) + 1])
     users = sum(client.people for client in config.clients)
     addresses, extra_delay = ANONYMOUS + 1 + users, _cross_zone_delays(config, nodes)
-    caches = [_cache(part) for part in config.parts if part.kind == "cache" for _instance in range(part.instances)] or [Cache()]
     has_database = any(part.kind == "store" for part in config.parts)
-    load = _load_arrays(program, seed)
+    load, balancing = _load_arrays(program, seed), _balancing_arrays(program, seed, nodes, users)
     state = State(
         cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
         tasks=_free_tasks(0, INITIAL_TASKS),
@@ -72,8 +73,7 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         cut=np.zeros((len(nodes), len(nodes)), np.int64),
         extra_delay=extra_delay,
         loss=np.zeros((len(nodes), len(nodes))),
-        caches=table_of(Cache, caches),
-        cache_entries=new_grid(CacheEntry, len(caches), keys),
+        connection_pools=connection_pools(program, balancing["links"], components, nodes),
         versions=np.zeros((len(nodes), keys) if has_database else (1, 1), np.int64),
         last_writes=np.full((addresses, 3), -1, np.int64),
         side_effects=new_grid(SideEffect, max(1, len(program.effects)), TRACKED_REQUESTS if program.effects else 1),
@@ -89,7 +89,8 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         violations=new_table(Violation, MAX_VIOLATIONS),
         **load,
         **breaker_arrays(program),
-        **_balancing_arrays(program, seed, nodes, users),
+        **balancing,
+        **cache_arrays(config, seed, keys),
         **function_arrays(config, seed, keys),
     )
     for component_id in range(len(components)):
@@ -204,6 +205,8 @@ def _node(component_id: int, part: Drawn) -> Node:
         node.cores, node.threads = QUEUE_CORES, -1 if part.events else part.at_once
     else:
         node.cores = part.cores
+    if part.kind == "service" or part.kind == "store":
+        node.time_slice = laws.whole((part.time_slice_ms or 0) * MS)
     if part.kind == "service":
         node.slowdown = 1.0 / part.speed
         node.threads = -1 if part.threads is None else part.threads
@@ -215,15 +218,6 @@ def _node(component_id: int, part: Drawn) -> Node:
         node.threads, node.backlog = part.connections, 0
     node.free_cores, node.free_threads = node.cores, node.threads
     return node
-
-
-def _cache(cache: CachePart) -> Cache:
-    return Cache(
-        ttl=-1 if cache.ttl_s is None else laws.whole(cache.ttl_s * S),
-        capacity=-1 if cache.capacity is None else cache.capacity,
-        single_flight=cache.shared,
-        hit_ratio=-1.0 if cache.hit_share is None else cache.hit_share,
-    )
 
 
 def _cross_zone_delays(config: Config, nodes: Table[Node]) -> Ints:
@@ -302,6 +296,7 @@ def _link(program: Program, seed: int, source: str, target: str, options: diagra
     )
     link.delay_distribution, link.delay_a, link.delay_b = laws.delay_law(options.delay)
     caller = program.components[source]
+    link.drops_deadline = caller.kind == "clients" and not caller.propagates_deadline and caller.patience_ms is not None
     if caller.kind == "queue":
         link.max_attempts = caller.tries
         if caller.events:

@@ -1,0 +1,130 @@
+"""The connection pools of links: one for each calling instance, with a FIFO queue of the tasks that wait for a connection.
+
+A task holds a connection for one attempt, until the response arrives or it stops waiting. An open connection stays open while its instance
+lives, and counts against the database's connection limit even when it is idle. A pool that the database refuses tries again with every
+call, and whenever an instance crashes.
+"""
+
+from simulator.engine.clock import NEVER
+from simulator.parts.jit.inner import plain
+from simulator.systems.architecture.kernel.enums import NodeState, RetryMode, Stage, TimeUse
+from simulator.systems.architecture.kernel.events import add_time, make_ready, set_timer
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Cells
+
+
+@plain
+def pool_of(s: View, row: int) -> int:
+    """The pool from which a task's current CALL takes its connection."""
+    task = s.tasks[row]
+    return s.links[s.ops[task.pc].link].first_pool + task.node - s.components[task.component].first_node
+
+
+@plain
+def acquire_connection(s: View, c: Cells, row: int) -> None:
+    """Queue a task for a connection. It executes its CALL again once it holds one."""
+    task, pool_id = s.tasks[row], pool_of(s, row)
+    pool, op = s.connection_pools[pool_id], s.ops[task.pc]
+    task.since = c.now
+    task.stage = Stage.QUEUED_FOR_CONNECTION
+    task.previous, task.next = pool.tail, -1
+    if pool.tail >= 0:
+        s.tasks[pool.tail].next = row
+    else:
+        pool.head = row
+    pool.tail = row
+    pool.queued += 1
+    pool.queue_area -= c.now
+    dispatch_connections(s, c, pool_id)
+    if task.holds_connection:
+        return
+    pool.waits += 1
+    pool.refusals += pool.opened < pool.limit
+    end = task.deadline if op.retry == RetryMode.LINK_POLICY else NEVER
+    if pool.timeout >= 0:
+        end = min(end, c.now + pool.timeout)
+    if end < NEVER:
+        set_timer(s, c, row, end, Stage.QUEUED_FOR_CONNECTION)
+
+
+@plain
+def leave_connection_queue(s: View, c: Cells, row: int) -> None:
+    """Take a task out of its pool's queue, wherever it is in it."""
+    task, pool = s.tasks[row], s.connection_pools[pool_of(s, row)]
+    if task.previous >= 0:
+        s.tasks[task.previous].next = task.next
+    else:
+        pool.head = task.next
+    if task.next >= 0:
+        s.tasks[task.next].previous = task.previous
+    else:
+        pool.tail = task.previous
+    pool.queued -= 1
+    pool.queue_area += c.now
+    task.timer = -1
+    add_time(s, row, task.component, TimeUse.WAITING, c.now - task.since)
+
+
+@plain
+def dispatch_connections(s: View, c: Cells, pool_id: int) -> None:
+    """Give a pool's idle connections, and those that it can open, to queued tasks."""
+    pool = s.connection_pools[pool_id]
+    while pool.queued > 0 and s.nodes[pool.node].state == NodeState.UP and (pool.busy < pool.opened or open_connection(s, pool_id)):
+        row = pool.head
+        leave_connection_queue(s, c, row)
+        pool.busy += 1
+        pool.busy_area -= c.now
+        pool.acquired += 1
+        s.tasks[row].holds_connection = True
+        make_ready(s, c, row, Stage.RUNNABLE)
+
+
+@plain
+def open_connection(s: View, pool_id: int) -> bool:
+    """Open another connection, unless the pool is full or the database has none left."""
+    pool = s.connection_pools[pool_id]
+    if pool.opened == pool.limit:
+        return False
+    target = s.components[s.links[pool.link].target]
+    for node_id in range(target.first_node, target.first_node + target.node_count):
+        node = s.nodes[node_id]
+        if node.counts_pooled and node.free_threads <= target.pooled:
+            return False
+    pool.opened += 1
+    target.pooled += 1
+    return True
+
+
+@plain
+def release_connection(s: View, c: Cells, row: int) -> None:
+    """Return a task's connection to its pool."""
+    pool_id = pool_of(s, row)
+    pool = s.connection_pools[pool_id]
+    s.tasks[row].holds_connection = False
+    pool.busy -= 1
+    pool.busy_area += c.now
+    dispatch_connections(s, c, pool_id)
+
+
+@plain
+def fill_pools(s: View, c: Cells) -> None:
+    """Let the pools of all running instances serve their queues, and open all their connections unless they are lazy."""
+    for pool_id in range(len(s.connection_pools)):
+        pool = s.connection_pools[pool_id]
+        dispatch_connections(s, c, pool_id)
+        opens = not pool.is_lazy and s.nodes[pool.node].state == NodeState.UP
+        while opens:
+            opens = open_connection(s, pool_id)
+
+
+@plain
+def close_pools(s: View, c: Cells, node_id: int) -> None:
+    """Close the connections of an instance that has crashed. Its tasks are dealt with separately."""
+    for pool_id in range(len(s.connection_pools)):
+        pool = s.connection_pools[pool_id]
+        if pool.node == node_id:
+            s.components[s.links[pool.link].target].pooled -= pool.opened
+            pool.busy_area += pool.busy * c.now
+            pool.queue_area += pool.queued * c.now
+            pool.opened = pool.busy = pool.queued = 0
+            pool.head = pool.tail = -1

@@ -1,0 +1,35 @@
+"""The options in which an import from traces records what it knows about a limit. They do not affect a run."""
+
+from simulator.engine.words import N_
+from simulator.parts.options import quantity
+
+
+def inferred_option() -> list[str]:
+    """The option that lists the limits which an import inferred from queueing."""
+    field: list[str] = quantity(
+        [],
+        N_("Inferred values"),
+        max_length=20,
+        only_set=True,
+        about=N_("Names of the options whose values an import inferred from queueing in the traces, such as “threads”."),
+    )
+    return field
+
+
+def lower_bound_option(title: str, when: str) -> int | None:
+    """The option that marks a limit as unknown."""
+    field: int | None = quantity(
+        None,
+        title,
+        when=when,
+        ge=1,
+        le=100_000,
+        only_set=True,
+        about=N_("The real limit is unknown, but the traces show that it is at least this. Results that depend on it say so."),
+    )
+    return field
+
+
+def min_cores_option() -> int | None:
+    """The lower bound of cores, which counts while they are guessed."""
+    return lower_bound_option(N_("Lower bound of cores"), "guessed")
