@@ -2,7 +2,7 @@
 
 from collections import deque
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 import numpy as np
@@ -12,9 +12,9 @@ from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
 from simulator.engine.runtime import compiled
 from simulator.engine.simulation import Plan
-from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck
 from simulator.systems.architecture.bottlenecks.diagnosis import describe, diagnose
-from simulator.systems.architecture.bottlenecks.usage import Usage, snapshot
+from simulator.systems.architecture.bottlenecks.pool_usage import PoolUsage, pool_usage
+from simulator.systems.architecture.bottlenecks.usage import Snapshot, Usage, calls, snapshot
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.facts import ARCHITECTURE
 from simulator.systems.architecture.results.backlog import current_backlog
@@ -33,6 +33,7 @@ class Limiter:
     saturated: bool
     template: str
     values: dict[str, str]
+    target: str | None = None  # of the link, if the resource is a connection pool; `component` is then the caller
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +54,8 @@ class Measurement:
     cold_share: dict[str, float]  # of each function's invocations, including the warm-up
     unprocessed: int  # messages that are dead letters, lost or pending
     limiter: Limiter | None
+    pools: dict[tuple[str, str], PoolUsage] = field(default_factory=dict)  # by the ends of each pooled link
+    in_progress: dict[tuple[str, str], float] = field(default_factory=dict)  # the mean calls on each link; see also `Usage.present`
 
 
 class Sample(NamedTuple):
@@ -109,7 +112,7 @@ class Probe:
         """Advance to a time and read the counters. Actions that do not apply are skipped. The order must have no warm-up."""
         self._advance(min(round(at_s * S), self._order.duration_ns), self.accepts)
         state, requests = self._run.state, Requests(self._run)
-        calls = np.bincount(state.links["target"], state.links["attempts"], len(state.components))
+        attempts = np.bincount(state.links["target"], state.links["attempts"], len(state.components))
         return Sample(
             at_s,
             int(current_backlog(state).length.sum()),
@@ -117,7 +120,7 @@ class Probe:
             requests.ok,
             requests.failed + int(state.nodes["dead_letters"].sum()),
             int(state.links["retries"].sum()),
-            tuple(map(int, calls)),
+            tuple(map(int, attempts)),
             int(state.nodes["dead_letters"].sum()),
         )
 
@@ -131,20 +134,19 @@ class Probe:
             run.evidence.observe(stop, run.state)
             if stop == order.warm_ns:
                 before = snapshot(run.state, current_backlog(run.state))
-        usage, diagnosis = diagnose(run, before, snapshot(run.state, current_backlog(run.state)))
-        return self._measurement(usage, diagnosis.bottleneck())
+        return self._measurement(before, snapshot(run.state, current_backlog(run.state)))
 
-    def _measurement(self, usage: list[Usage], found: Bottleneck | None) -> Measurement:
+    def _measurement(self, before: Snapshot, now: Snapshot) -> Measurement:
         run, nodes = self._run, self._run.state.nodes
+        usage, diagnosis = diagnose(run, before, now)
         result, requests, span_s = verdicts(run), Requests(run), (run.now_ns - run.warm_ns) / S
         ended, latencies, names = requests.ok + requests.failed, requests.latencies(), [part.name for part in run.config.parts]
         missed = requests.failed + (result["overdue"] if result["stable"] or not requests.ok else 0)
         p99_ns = latencies.quantile(0.99) if latencies.count and result["stable"] else None
-        limiter = (
-            None
-            if found is None
-            else Limiter(names[found.component], found.resource, found.utilisation, found.saturated, *describe(run, found))
-        )
+        limiter = None
+        if found := diagnosis.bottleneck():
+            target = names[found.target] if found.target >= 0 else None
+            limiter = Limiter(names[found.component], found.resource, found.utilisation, found.saturated, *describe(run, found), target)
         return Measurement(
             stable=result["stable"],
             meets_slo=result["served"] and (result["objective"] is None or bool(result["objective"]["met"])),
@@ -160,4 +162,8 @@ class Probe:
             },
             unprocessed=int((nodes["accepted"] - nodes["processed"]).sum()),
             limiter=limiter,
+            pools={(names[pool.source], names[pool.target]): pool for pool in pool_usage(run.state, before, now)},
+            in_progress={
+                (names[call.source], names[call.target]): call.awaited for call in calls(run.state, run.config.parts, before, now)
+            },
         )

@@ -12,6 +12,7 @@ STORY: dict[str, tuple[Line, ...]] = {
         ({"outcome": "limited"}, N_("{src} throttles the call from {node}: too many requests.")),
         ({"outcome": "refused"}, N_("{node} cannot reach {src}, which is down.")),
         ({"outcome": "circuit_open"}, N_("The call from {node} fails at {src} because a circuit breaker is open.")),
+        ({"outcome": "pool_timeout"}, N_("The call from {node} fails at {src} because no pooled connection was free in time.")),
         ({"outcome": "crashed"}, N_("The call from {node} fails because {src} crashed.")),
         N_("{src} returns an error to {node}."),
     ),

@@ -33,6 +33,8 @@ RESOURCES = (
     "errors",
     "network",
     "deadlock",
+    "connection_pool",
+    "max_connections",
 )
 """The resources that can limit a component. Traces store the index, so new ones are appended."""
 FAULTS = ("paused", "unreachable", "down", "deadlock")
@@ -47,13 +49,22 @@ TIE = 0.02
 """Between a pool and what it waits for, a difference in utilisation this small is decided against the pool."""
 
 
+class PoolTimeouts(NamedTuple):
+    """A link, and the share of its attempts that get no connection in time."""
+
+    source: int
+    target: int
+    share: float
+
+
 @dataclass(frozen=True, slots=True)
 class Bottleneck:
     """component, queued_at, refused_at: numbers of components, or -1. saturated: it limits throughput now.
 
     queued: requests or messages that wait at `queued_at`, the component with most; blocked: all that wait because of it.
     refused_share: of the calls of `refused_at`. failing_share: of the calls to `failing_at`, those that time out or fail because it is
-    slow or returns errors.
+    slow or returns errors. target: of the link, if it is a connection pool of `component`.
+    queued_for: the target of a link, if most of those at `queued_at` wait for one of its connections.
     """
 
     component: int
@@ -67,6 +78,9 @@ class Bottleneck:
     refused_share: float = 0.0
     failing_at: int = -1
     failing_share: float = 0.0
+    target: int = -1
+    queued_for: int = -1
+    pool_timeouts: PoolTimeouts | None = None
 
 
 class Cause(NamedTuple):

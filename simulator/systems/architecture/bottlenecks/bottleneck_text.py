@@ -113,13 +113,13 @@ def sentence(bottleneck: Bottleneck, parts: Sequence[Drawn], cut_off: str = "") 
     if not bottleneck.saturated:
         is_replicated = bottleneck.resource == "cores" and named.kind == "store" and named.instances > 1
         template = FULLY_USED if bottleneck.utilisation >= FULL else BUSIEST_INSTANCE if is_replicated else UNSATURATED[bottleneck.resource]
-        return template, part | {"share": _percent(bottleneck.utilisation)}
+        return template, part | {"share": percent(bottleneck.utilisation)}
     has_queue = bottleneck.queued > 1
     queue = part | {"where": names[bottleneck.queued_at], "count": f"{bottleneck.queued:,}"}
     wait_for_cores = bottleneck.queued_at == bottleneck.component and bottleneck.resource == "cores"
     holds_messages = has_queue and kinds[bottleneck.queued_at] == "queue" and not wait_for_cores
     if bottleneck.resource in FAILING:
-        failures = {"failing": names[bottleneck.failing_at], "share": _percent(bottleneck.failing_share)}
+        failures = {"failing": names[bottleneck.failing_at], "share": percent(bottleneck.failing_share)}
         if has_queue:
             return FAILING_WITH_QUEUE[bottleneck.resource][holds_messages], queue | failures
         return FAILING[bottleneck.resource], part | failures
@@ -131,7 +131,7 @@ def sentence(bottleneck: Bottleneck, parts: Sequence[Drawn], cut_off: str = "") 
             return messages, queue
         return (requests, part | {"count": f"{bottleneck.blocked:,}"}) if bottleneck.blocked > 1 else (alone, part)
     if bottleneck.refused_share >= 0.01 and not holds_messages:
-        refusals = part | {"where": names[bottleneck.refused_at], "share": _percent(bottleneck.refused_share)}
+        refusals = part | {"where": names[bottleneck.refused_at], "share": percent(bottleneck.refused_share)}
         if bottleneck.resource == "account":
             return ACCOUNT_FULL, refusals
         if bottleneck.refused_at != bottleneck.component:
@@ -144,5 +144,6 @@ def sentence(bottleneck: Bottleneck, parts: Sequence[Drawn], cut_off: str = "") 
     return MESSAGES_QUEUED if holds_messages else QUEUED_FOR_THREADS if kinds[bottleneck.queued_at] == "service" else QUEUED_UPSTREAM, queue
 
 
-def _percent(share: float) -> str:
+def percent(share: float) -> str:
+    """A share in a sentence, without the sign."""
     return f"{100 * share:.0f}" if share >= 0.1 else f"{100 * share:.2g}" if share >= 1e-4 else "< 0.01"

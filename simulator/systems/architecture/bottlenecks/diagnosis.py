@@ -7,11 +7,14 @@ import numpy as np
 from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck, Diagnosis
 from simulator.systems.architecture.bottlenecks.bottleneck_text import sentence
 from simulator.systems.architecture.bottlenecks.deadlock import deadlocked_components
+from simulator.systems.architecture.bottlenecks.pool_text import pool_sentence
+from simulator.systems.architecture.bottlenecks.pool_usage import pool_usage, spare_connections, wanted_connections
+from simulator.systems.architecture.bottlenecks.pooled_diagnosis import PooledDiagnosis
 from simulator.systems.architecture.bottlenecks.usage import Snapshot, Usage, calls, snapshot, usage
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.options.wiring import is_look_aside
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
-from simulator.systems.architecture.results.result_types import BottleneckReport
+from simulator.systems.architecture.results.result_types import BottleneckDetails, BottleneckReport
 from simulator.systems.architecture.run import Run
 
 
@@ -19,7 +22,10 @@ def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Di
     """The usage of each component in the window that ends now, and its diagnosis."""
     components, links = usage(run.state, run.config.parts, before, now), calls(run.state, run.config.parts, before, now)
     deadlocked = deadlocked_components(run.state, {link.target for link in links if 2 * (link.failures + link.timeouts) > link.ended})
-    return components, Diagnosis(components, links, _down(run, components), now.failed - before.failed, run.optional, deadlocked)
+    circumstances = _down(run, components), now.failed - before.failed, run.optional, deadlocked
+    if pools := pool_usage(run.state, before, now):
+        return components, PooledDiagnosis(components, links, pools, spare_connections(run.state), *circumstances)
+    return components, Diagnosis(components, links, *circumstances)
 
 
 def bottleneck(run: Run, backlog: Backlog, growing: Collection[int] = ()) -> Bottleneck | None:
@@ -28,7 +34,7 @@ def bottleneck(run: Run, backlog: Backlog, growing: Collection[int] = ()) -> Bot
     if growing:
         return recent
     whole = _since(run, backlog, 0).bottleneck()
-    is_same = whole and recent and whole.saturated and (whole.component, whole.resource) == (recent.component, recent.resource)
+    is_same = whole and recent and whole.saturated and _cause(whole) == _cause(recent)
     return recent if recent and recent.saturated and not is_same else whole
 
 
@@ -39,6 +45,8 @@ def last_quarter(run: Run, backlog: Backlog) -> Diagnosis:
 
 def describe(run: Run, found: Bottleneck) -> tuple[str, dict[str, str]]:
     """(template, values) of the sentence that names a bottleneck."""
+    if about_pool := pool_sentence(found, run.config.parts, wanted_connections(run.state, found.component)):
+        return about_pool
     template, values = sentence(found, run.config.parts, _cut_off(run) if found.resource == "unreachable" else "")
     return template, values | {"part": _stalled_instance(run, found) or values["part"]}
 
@@ -48,24 +56,31 @@ def bottleneck_report(run: Run, found: Bottleneck | None) -> BottleneckReport:
     if found is None:
         return {"bottleneck": None, "bottleneck_details": None, "bottleneck_sentence": None}
     names, (template, values) = [*run.program.names, None], describe(run, found)
+    details: BottleneckDetails = {
+        "component": names[found.component],
+        "resource": found.resource,
+        "utilisation": found.utilisation,
+        "saturated": found.saturated,
+        "queued_at": names[found.queued_at],
+        "queued": found.queued,
+        "refused_at": names[found.refused_at],
+        "refused_share": found.refused_share,
+        "failing_at": names[found.failing_at],
+        "failing_share": found.failing_share,
+    }
+    if len(run.state.connection_pools):
+        details["target"] = names[found.target]
     return {
         "bottleneck": names[found.component],
-        "bottleneck_details": {
-            "component": names[found.component],
-            "resource": found.resource,
-            "utilisation": found.utilisation,
-            "saturated": found.saturated,
-            "queued_at": names[found.queued_at],
-            "queued": found.queued,
-            "refused_at": names[found.refused_at],
-            "refused_share": found.refused_share,
-            "failing_at": names[found.failing_at],
-            "failing_share": found.failing_share,
-        },
+        "bottleneck_details": details,
         "bottleneck_sentence": template.format(**values),
         "bottleneck_sentence_template": template,
         "bottleneck_sentence_values": values,
     }
+
+
+def _cause(found: Bottleneck) -> tuple[int, str, int]:
+    return found.component, found.resource, found.target
 
 
 def _stalled_instance(run: Run, found: Bottleneck) -> str:

@@ -17,6 +17,7 @@ REASONS = {
     "timeouts": ((Outcome.TIMEOUT, Outcome.LATE), N_("{share} % of the failures are timeouts while waiting for {part}.")),
     "refusals": ((Outcome.REJECTED, Outcome.LIMITED), N_("{share} % of the failures are calls that {part} rejected or throttled.")),
     "circuit_open": ((Outcome.CIRCUIT_OPEN,), N_("{share} % of the failures are calls to {part} that an open circuit breaker rejected.")),
+    "pool_timeout": ((Outcome.POOL_TIMEOUT,), N_("{share} % of the failures are calls to {part} that got no pooled connection in time.")),
 }
 
 
@@ -48,4 +49,7 @@ def _is_explained(component_id: int, reason: str, found: Bottleneck | None) -> b
         return False
     if reason in ("errors", "down"):
         return (found.component, found.resource) == (component_id, reason)
+    if reason == "pool_timeout":
+        timed_out = found.pool_timeouts.target if found.pool_timeouts else -1
+        return component_id in (found.component, found.target, found.queued_for, timed_out)
     return component_id in (found.component, found.queued_at, found.refused_at, found.failing_at)

@@ -28,8 +28,12 @@ COUNTS = (
 """The fields of Node that are rows of `Snapshot.counts`."""
 LINK_COUNTS = ("attempts", "retries", "ended", "failures", "timeouts", "wait_time", "wasted_time", "network_time")
 """The fields of Link that are rows of `Snapshot.links`."""
+POOL_COUNTS = ("queued", "acquired", "waits", "refusals", "timeouts")
+"""The fields of ConnectionPool that are rows of `Snapshot.connection_pools`, after the two of `connection_pools_ns`."""
+NO_POOLS = np.zeros((2 + len(POOL_COUNTS), 0))
 FAILED_ATTEMPTS = [LINK_COUNTS.index(name) for name in ("failures", "timeouts")]
 POOLS = {"service": "threads", "store": "connections", "gateway": "connections", "function": "concurrency", "queue": "deliveries"}
+POOLS["link"] = "connection_pool"  # see pooled_diagnosis.py
 EARLIER_CALLS = 1e-6
 """The weight of a call before the window."""
 HOT, HOT_QUEUE = 0.99, 10
@@ -48,7 +52,7 @@ class Area(IntEnum):
 
 
 class Snapshot(NamedTuple):
-    """The kernel's counters at a moment. The arrays have a column for each node or link.
+    """The kernel's counters at a moment. The arrays have a column for each node, link or connection pool.
 
     failed: requests of non-hostile clients that have failed, and dead letters.
     """
@@ -57,6 +61,7 @@ class Snapshot(NamedTuple):
     areas: Floats
     counts: Floats
     links: Floats
+    connection_pools: Floats
     failed: int
     backlog: Backlog
 
@@ -165,6 +170,12 @@ def functions_ns(state: State) -> Floats:
     return np.array([pools["busy_area"] + pools["busy"] * now, pools["calls_area"] + pools["calls"] * now], float)
 
 
+def connection_pools_ns(state: State) -> Floats:
+    """[2, connection pool]: the total time so far for which its connections were in use, and for which tasks waited for one."""
+    pools, now = state.connection_pools, state.cells["now"][0]
+    return np.array([pools["busy_area"] + pools["busy"] * now, pools["queue_area"] + pools["queued"] * now], float)
+
+
 def billed(state: State) -> Floats:
     """[3, pool]: the busy seconds of all environments so far, those of the provisioned ones, and the number of calls."""
     pools, now = state.pools, state.cells["now"][0]
@@ -192,7 +203,9 @@ def snapshot(state: State, backlog: Backlog) -> Snapshot:
         areas[Area.THREAD_QUEUE, functions] = pools["queue_area"] + pools["queued_calls"] * now
     counts, links = np.array([nodes[name] for name in COUNTS], float), np.array([state.links[name] for name in LINK_COUNTS], float)
     failed = state.clients["failed"][state.clients["hostile"] == 0].sum() + nodes["dead_letters"].sum()
-    return Snapshot(int(now), areas, counts, links, int(failed), backlog)
+    pooled = state.connection_pools
+    connections = np.array([*connection_pools_ns(state), *(pooled[name] for name in POOL_COUNTS)]) if len(pooled) else NO_POOLS
+    return Snapshot(int(now), areas, counts, links, connections, int(failed), backlog)
 
 
 def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Call]:
@@ -264,6 +277,7 @@ def calm_utilisations(state: State, parts: Sequence[Drawn], before: Snapshot, no
     queued = np.add.reduceat(mean[Area.CORE_QUEUE] + mean[Area.THREAD_QUEUE], state.components["first_node"])
     if (
         queued.max() >= 1
+        or (now.connection_pools[1] - before.connection_pools[1]).sum() >= max(1, now.at_ns - before.at_ns)
         or state.cells["degraded"][0]
         or (backlog.deferred + backlog.unreachable).any()
         or (now.links[FAILED_ATTEMPTS] != before.links[FAILED_ATTEMPTS]).any()

@@ -14,7 +14,9 @@ from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outco
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Task
 
-IS_QUEUED = np.isin(np.arange(len(Stage)), (Stage.QUEUED_FOR_CORE, Stage.QUEUED_FOR_THREAD, Stage.QUEUED_FOR_ENVIRONMENT))
+IS_QUEUED = np.isin(
+    np.arange(len(Stage)), (Stage.QUEUED_FOR_CORE, Stage.QUEUED_FOR_THREAD, Stage.QUEUED_FOR_ENVIRONMENT, Stage.QUEUED_FOR_CONNECTION)
+)
 """By stage: whether a task is in a queue whose length the kernel maintains."""
 IS_HELD = np.isin(np.arange(len(Stage)), (Stage.SLEEPING, Stage.BLOCKED))
 _OPEN, _PAUSED, _LOST = Outcome.OPEN.value, NodeState.PAUSED.value, Stage.LOST.value
@@ -25,6 +27,7 @@ class Backlog(NamedTuple):
 
     cores: Ints  # queued for a core
     threads: Ints  # queued for a thread, or at a function for an environment
+    connections: Ints  # queued there for a connection of one of its pools
     deferred: Ints  # throttled events awaiting redelivery, honest calls that a rate limit delays, and waiters of a single-flight fetch
     paused: Ints  # at a paused instance, and still awaited by their callers
     unreachable: Ints  # lost on the way there or back, and still awaited
@@ -42,7 +45,7 @@ class Unfinished(NamedTuple):
 
     backlog: Backlog
     open: Ints  # the rows of open_requests()
-    hanging: Ints  # those of them that wait, without any timeout, for a paused instance, a lost message or a deadlocked pool
+    hanging: Ints  # those of them that wait, without any timeout, for a paused instance, a lost message or a pool that is stuck
 
 
 def current_backlog(state: State) -> Backlog:
@@ -52,7 +55,9 @@ def current_backlog(state: State) -> Backlog:
     if len(state.pools):
         threads[nodes["pool"] >= 0] = state.pools["queued_calls"]
     deferred = paused = unreachable = np.zeros(len(nodes), np.int64)
-    frozen = abandoned = deferred  # frozen: the paused calls that are in no queue
+    connections = frozen = abandoned = deferred  # frozen: the paused calls that are in no queue
+    if len(pooled := state.connection_pools):
+        connections = np.bincount(pooled["node"], pooled["queued"], len(nodes)).astype(np.int64)
     if cells["may_defer"][0]:
         deferred = _count_by_node(state, _deferred(state))
     if cells["degraded"][0] or cells["lost"][0] or cells["cut"][0]:
@@ -64,7 +69,8 @@ def current_backlog(state: State) -> Backlog:
             unreachable = _count_by_node(state, lost)
         if (nodes["state"] == _PAUSED).any():
             abandoned = _count_by_node(state, _frozen(state)) - frozen
-    return Backlog(cores, threads, deferred, paused, unreachable, cores + threads + deferred + frozen + unreachable, abandoned)
+    total = cores + threads + connections + deferred + frozen + unreachable
+    return Backlog(cores, threads, connections, deferred, paused, unreachable, total, abandoned)
 
 
 def unfinished(state: State) -> Unfinished:

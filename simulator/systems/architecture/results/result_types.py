@@ -62,6 +62,29 @@ class QueueSummary(TypedDict):
     pending: int
 
 
+class PoolSummary(TypedDict):
+    """The connection pools of one link, for all instances of its source together."""
+
+    source: str
+    target: str
+    size: int  # of each instance's pool
+    wanted: int  # the sum for the running instances
+    open: int  # at the end; fewer if the pools are lazy, or the database refused some
+    utilisation: float
+    mean_in_use: float
+    mean_queued: float
+    mean_wait_ms: float | None  # None without attempts
+    acquired: int
+    waits: int  # attempts that did not get a connection at once
+    timeouts: int  # attempts that got none
+
+
+class PoolsReport(TypedDict, total=False):
+    """Present only if a link has a connection pool."""
+
+    connection_pools: list[PoolSummary]
+
+
 class BottleneckDetails(TypedDict):
     """A bottleneck.Bottleneck with the names of its components."""
 
@@ -75,6 +98,7 @@ class BottleneckDetails(TypedDict):
     refused_share: float
     failing_at: str | None
     failing_share: float
+    target: NotRequired[str | None]  # in a diagram with connection pools: of the link whose pool it is
 
 
 class BottleneckReport(TypedDict):
@@ -156,7 +180,7 @@ class UsersReport(TypedDict, total=False):
     users: UserRequests
 
 
-class Summary(UsersReport, Verdicts):
+class Summary(UsersReport, PoolsReport, Verdicts):
     """The results of a run. Requests count if they were sent after the warm-up."""
 
     events: int

@@ -22,6 +22,7 @@ from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES,
 from simulator.systems.architecture.kernel.feature_records import Pool
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.options.diagram import Drawn, FunctionPart, instance_count
+from simulator.systems.architecture.results.connection_pools import pools_report
 from simulator.systems.architecture.results.queues import queue_summaries
 from simulator.systems.architecture.results.result_types import (
     ComponentSummary,
@@ -71,6 +72,7 @@ def summary(run: Run) -> Summary:
         "engine_version": ENGINE_VERSION,
         "digest": run.trace.digest() if run.keep else None,
         **_users(state),
+        **pools_report(run),
     }
 
 
@@ -204,6 +206,8 @@ def _metrics(run: Run, components: list[ComponentSummary], queues: list[QueueSum
     metrics = [metric("retries", N_("Retries"), int(state.links["retries"].sum()))]
     if hits + misses:
         metrics.append(metric("hits", N_("Cache hit rate"), hits / (hits + misses), "share"))
+    if hits and state.caches["stale"].any():
+        metrics.append(metric("stale_hits", N_("Cache hits that were stale"), int(state.caches["stale_hits"].sum()) / hits, "share"))
     for pool, function in zip(state.pools, run.config.functions, strict=True):
         metrics += _function_metrics(pool, function, run.now_ns)
     for queue in queues:

@@ -54,6 +54,8 @@ class CallTotals:
         self._has_deadline[state.ops["endpoint"][is_unbounded]] = False
         self._link_timeout = np.append(np.where(state.links["timeout"] < 0, NEVER, state.links["timeout"]), NEVER)
         self._is_hostile, self._client_timeout = state.clients["hostile"] > 0, state.clients["timeout"].tolist()
+        self._drops_deadline = np.append(state.links["drops_deadline"] > 0, False)
+        self._propagates = [part.propagates_deadline for part in run.config.clients]
         self._last_expired = [-1] * len(state.clients)  # the latest request of each client that has reached its timeout
         self._warm_ns = run.warm_ns
         self._totals: dict[str, Floats] = {}
@@ -105,6 +107,7 @@ class CallTotals:
         """Whether each response arrived before its link's timeout and its request's deadline.
 
         The log has no deadlines. But those of a client pass in order, so one has passed if that request or a later one has timed out.
+        A deadline that is not propagated applies only to the client's own calls.
         """
         waited_ns = log["done"] - log["sent"]
         is_awaited: Bools = (log["done"] >= 0) & (waited_ns < self._link_timeout[log["link"]])
@@ -113,7 +116,8 @@ class CallTotals:
                 is_own = (client == number) & (log["request_type"] >= 0)
                 expired = np.where(is_own & is_request & (waited_ns >= timeout_ns), log["request"], self._last_expired[number])
                 expired = np.maximum(np.maximum.accumulate(expired), self._last_expired[number])
-                is_awaited &= ~(is_own & (log["request"] <= expired) & self._has_deadline[log["endpoint"]])
+                has_deadline = self._has_deadline[log["endpoint"]] if self._propagates[number] else self._drops_deadline[log["link"]]
+                is_awaited &= ~(is_own & (log["request"] <= expired) & has_deadline)
                 self._last_expired[number] = int(expired.max(initial=self._last_expired[number]))
         return is_awaited
 

@@ -25,10 +25,11 @@ from simulator.systems.architecture.bottlenecks.usage import (
     functions_ns,
     unready_ns,
 )
-from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, OUTCOME_SLOTS, NodeState, Opcode, Phase
+from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, OUTCOME_SLOTS, NodeState, Opcode, Outcome, Phase
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_totals import CallTotals
+from simulator.systems.architecture.tracing.pool_figures import PoolFigures
 from simulator.systems.architecture.tracing.sample_buffer import Samples
 from simulator.systems.architecture.tracing.sliding_window import SlidingWindow, window_for
 
@@ -70,6 +71,9 @@ class Figures:
         self._applied_by[state.ops["operand"][applies], owner[applies]] = 1
         self._is_origin = _awaited_by_users(run).repeat(OUTCOME_SLOTS)
         self._last_diagnosis = {"bottleneck": -1, "bottleneck_resource": 0, "saturated": 0, "queued_at": -1}
+        self._pools = PoolFigures(state) if len(state.connection_pools) else None
+        if self._pools:
+            self._last_diagnosis["bottleneck_target"] = -1
         self._links, self._requests = [list(ends) for ends in run.program.links], _request_labels(run)
 
     def meta(self) -> dict[str, object]:
@@ -78,7 +82,7 @@ class Figures:
         return {
             "links": self._links,
             "requests": self._requests,
-            "outcomes": list(OUTCOME_NAMES),
+            "outcomes": list(OUTCOME_NAMES if self._pools else OUTCOME_NAMES[: Outcome.POOL_TIMEOUT]),
             "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None,
         }
 
@@ -97,6 +101,9 @@ class Figures:
             **self._use(samples, recent, span),
             **self._functions(samples, recent, span),
         }
+        if self._pools:
+            counts |= self._pools.counts(samples.state, recent)
+            means |= self._pools.means(samples.state, recent, span)
         figures: Columns = {"t_ns": samples.t_ns.astype("f8"), "span_ns": span_ns.astype("f8")}
         for values, dtype in ((counts, "i4"), (means, "f4")):
             figures |= {name: column.astype(dtype).reshape(-1) for name, column in values.items() if column.any()}
@@ -148,6 +155,7 @@ class Figures:
             "billed_s": busy_s,
             "provisioned_s": provisioned_s,
             "invocations": invocations,
+            **(self._pools.counters(state) if self._pools else {}),
         }
 
     def _traffic(self, samples: Samples, totals: dict[str, Floats], recent: dict[str, Floats]) -> Values:
@@ -208,10 +216,16 @@ class Figures:
         cpu = np.minimum(mean - entry, _ratio(self._sum(recent["busy_ns"]), recent["all_admitted"]))
         cores = _ratio(self._sum(recent["core_queue_ns"]), recent["all_admitted"])
         links = _ratio(recent["wait_ns"] * self._is_awaited, calls[:, self._source])
-        waits = cores + links @ self._outgoing
+        pools = _ratio(self._pools.wait_ns(recent), calls[:, self._source]) if self._pools else np.zeros_like(links)
+        waits = cores + (links + pools) @ self._outgoing
         scale = _ratio(mean - entry - cpu, waits)
         scale = np.where(self._waits, np.minimum(scale, 1.0), scale)
-        return {"mean_ms": mean / MS, "queue_ms": (entry + cores * scale) / MS, "link_wait_ms": links * scale[:, self._source] / MS}
+        return {
+            "mean_ms": mean / MS,
+            "queue_ms": (entry + cores * scale) / MS,
+            "link_wait_ms": links * scale[:, self._source] / MS,
+            "link_connection_ms": pools * scale[:, self._source] / MS,
+        }
 
     def _use(self, samples: Samples, recent: dict[str, Floats], span: Ints) -> Values:
         """Utilisation, and `completed`: the calls of all clients that its work in the window amounts to, per second.

@@ -28,6 +28,7 @@ COLUMNS = {
     "queued": "u4",
     "refused_at": "i4",
     "refused_share": "f4",
+    "bottleneck_target": "i4",  # only in diagrams with connection pools
 }
 NONE = Bottleneck(-1, RESOURCES[0], nan, False)
 
@@ -65,6 +66,7 @@ class Recent:
                 queued,
                 bottleneck.refused_at,
                 bottleneck.refused_share,
+                bottleneck.target,
             )
         )
         self._utilisations.append(self.utilisation)
@@ -73,7 +75,10 @@ class Recent:
         """The columns of the samples since the last call; `utilisation` has a value for each sample and component."""
         rows, utilisations = np.array(self._rows, float).reshape(-1, len(COLUMNS)), np.array(self._utilisations, "f4").reshape(-1)
         self._rows, self._utilisations = [], []
-        return {name: rows[:, column].astype(kind) for column, (name, kind) in enumerate(COLUMNS.items())} | {"utilisation": utilisations}
+        columns = {name: rows[:, column].astype(kind) for column, (name, kind) in enumerate(COLUMNS.items())}
+        if not len(self._run.state.connection_pools):
+            del columns["bottleneck_target"]
+        return columns | {"utilisation": utilisations}
 
     def _diagnose(self) -> None:
         now, earlier = snapshot(self._run.state, self.backlog), self._snapshots

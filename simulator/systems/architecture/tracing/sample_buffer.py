@@ -15,6 +15,7 @@ COPIED = (
     "components",
     "links",
     "breakers",
+    "connection_pools",
     "clients",
     "pools",
     "caches",
