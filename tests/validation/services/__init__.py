@@ -1,0 +1,1 @@
+"""Validates what-if answers from traces against real services."""

@@ -1,0 +1,1 @@
+"""Runs the real services and measures them."""
