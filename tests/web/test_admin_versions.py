@@ -95,3 +95,8 @@ def test_input_is_preserved_on_validation_error(boss, scenario_of):
     scenario = scenario_of(Who(boss.user))
     page = save(boss, scenario, {**DOCUMENT, "seed": 5}, key="not a key")
     assert json.loads(page.context["text"])["seed"] == 5 and "id_key-error" in page.content.decode()
+
+
+def test_clients_of_a_new_diagram_do_not_propagate_their_deadline(boss):
+    text = boss.get("/admin/runs/scenario/add/?system=architecture").context["text"]
+    assert [clients.propagates_deadline for clients in service.parsed(json.loads(text)).options.clients] == [False]

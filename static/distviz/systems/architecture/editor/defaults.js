@@ -12,9 +12,11 @@ const poisson = (rate_per_s) => ({ law: "poisson", rate_per_s });
 const DATABASE_PRICE_PER_CORE = 0.09;
 const TARGET_UTILISATION = 0.7;
 const MAX_CORES = 64;
+/** Ordinary services finish abandoned requests. The schema's default is the opposite, for the sake of stored diagrams. */
+const TIMEOUT = { patience_ms: 1000, propagates_deadline: false };
 
 const SETTINGS = {
-  clients: () => ({ name: t("users"), arrivals: poisson(400), patience_ms: 1000 }),
+  clients: () => ({ name: t("users"), arrivals: poisson(400), ...TIMEOUT }),
   balancer: () => ({ name: t("balancer"), price: 0.03 }),
   gateway: () => ({ name: t("gateway"), price: 0.05 }),
   service: () => ({ name: t("service"), instances: 2, cores: 2, threads: 32, backlog: 100, price: 0.08, endpoints: [{ steps: [{ do: "work", time: time(4) }] }] }),
@@ -22,7 +24,7 @@ const SETTINGS = {
   store: () => ({ name: t("database"), cores: 8, read: time(12), write: time(12), reads: "any", connections: 100, price: 8 * DATABASE_PRICE_PER_CORE }),
   queue: () => ({ name: t("queue"), at_once: 50, price: 0.05 }),
   function: () => ({ name: t("function"), limit: 100, steps: [{ do: "work", time: time(50) }] }),
-  attacker: () => ({ kind: "clients", name: t("attacker"), hostile: true, arrivals: poisson(1500), people: 200, patience_ms: 1000 }),
+  attacker: () => ({ kind: "clients", name: t("attacker"), hostile: true, arrivals: poisson(1500), people: 200, ...TIMEOUT }),
 };
 
 /** [{kind, title}] in the order of the palette. */
