@@ -38,7 +38,7 @@ export function faults(picture) {
   const shapes = [
     { owner: "the goodput panel", ...panel }, ...(picture.key ? [{ owner: "the key", ...picture.key.box }] : []),
     ...cards.flatMap((card) => owned(card.name, [card, ...card.panels])),
-    ...scene.links.flatMap(({ arrow, label, intruder }) => owned(`${arrow.source} -> ${arrow.target}`, [label, intruder])),
+    ...scene.links.flatMap(({ arrow, label, intruder, meter, query }) => owned(`${arrow.source} -> ${arrow.target}`, [label, intruder, meter, query])),
   ];
   const frames = [...shapes, ...cards.flatMap(({ badges }) => badges.map(screen))];
   const copy = new OffscreenCanvas(picture.width, picture.height).getContext("2d"); // reading one canvas repeatedly logs a warning

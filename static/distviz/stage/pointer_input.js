@@ -111,7 +111,12 @@ function hover({ desk, wrap, setTip }, event, { x, y, hit, entry }) {
 function tipOf(desk, entry, hit, x, y, element) {
   const text = hit && entry?.shown ? desk.kernel.tip(entry, hit, desk) : "";
   const left = Math.max(4, Math.min(x + 14, element.clientWidth - 190));
-  return text ? { text, x: left, y: Math.min(y + 16, element.clientHeight - 34), room: element.clientWidth - 4 - left } : null;
+  return text ? { text, x: left, y: tipTop(text, y, element.clientHeight), room: element.clientWidth - 4 - left } : null;
+}
+
+/** Where a tip of one or more lines starts: below the pointer at `y`, but within `height`. */
+export function tipTop(text, y, height) {
+  return Math.min(y + 16, height - 16 - 18 * text.split("\n").length);
 }
 
 function besideNode({ node }, entry, element) {

@@ -7,6 +7,7 @@ import { withLevels } from "./levels.js";
 import { workload } from "./clients.js";
 import { keyMeasureOf } from "./key_measure.js";
 import { signNotes, signs } from "./picture/legend.js";
+import { withLimits } from "./screen_reader_text.js";
 import { findings, standingOf } from "./status.js";
 import { Waterfall } from "./waterfall.js";
 
@@ -29,7 +30,7 @@ export const headline = () => [];
 /** See stage/adapters.js. */
 export function adapt(kernel) {
   return {
-    findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, OperationDetails: Waterfall, selectionOf,
+    findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, OperationDetails: Waterfall, selectionOf, Told: withLimits(kernel.Told),
     signs, hands: () => ({ ...kernel.hands(), signs: signNotes() }), slowedMessages: false,
     offers: (desk, target) => kernel.offers(desk, target).flatMap((offer) => (offer.spec.kind === "deploy" ? deployOffers(desk, offer) : applies(desk, offer) ? [offer] : [])),
   };

@@ -8,16 +8,19 @@ import { icon } from "../../../lib/icons.js";
 import { ObjectiveFields } from "../../../setup/objective.js";
 import { PartPreset } from "../../../setup/preset_choice.js";
 import { Options } from "../../../setup/schema_form.js";
+import { BOUNDS } from "../origins.js";
 import { CallFields } from "./call_fields.js";
 import { removeEndpoint, renameEndpoint } from "./edits.js";
 import { hasError } from "./errors.js";
 import { NameField } from "./name_field.js";
+import { limitOrigin } from "./origin_notes.js";
 import { Toggle } from "./setting.js";
 import { AddButton, Calls, Steps } from "./steps.js";
 import { Threats } from "./threats.js";
 
-/** Options that have fields of their own, or are edited on the canvas. */
-const DEDICATED_FIELDS = ["name", "source", "target", "routes", "endpoint", "asks", "endpoints", "steps", "instances", "guessed", "parts", "links", "threats"];
+/** Options that have fields of their own, are edited on the canvas, or only record what an import knew. */
+const DEDICATED_FIELDS = ["name", "source", "target", "routes", "endpoint", "asks", "endpoints", "steps", "instances", "parts", "links", "threats",
+  "pool_size", "pool_timeout_ms", "guessed", "inferred", ...Object.values(BOUNDS)];
 
 /** `form`, `path`: from `componentForm`. `node`: the schema of the component. */
 export function ComponentOptions({ editor, form, node, path }) {
@@ -71,8 +74,10 @@ function Switches({ form, node, path }) {
   </div>`);
 }
 
+/** A limit that an import has marked appears only among the main settings, which show its origin. */
 function Remaining({ form, node, path }) {
-  return html`<${Options} form=${form} node=${node} path=${path} only=${entriesOf(form, node).filter(({ isSwitch }) => !isSwitch).map(({ key }) => key)} />`;
+  const only = entriesOf(form, node).filter(({ key, isSwitch }) => !isSwitch && !limitOrigin(form.get(path), key)).map(({ key }) => key);
+  return html`<${Options} form=${form} node=${node} path=${path} only=${only} />`;
 }
 
 function Endpoints({ editor, form, node, path, shared }) {

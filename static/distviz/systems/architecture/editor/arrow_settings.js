@@ -1,4 +1,4 @@
-// The main settings of an arrow: which calls take it, and its timeout and retries.
+// The main settings of an arrow: which calls take it, its connection pool, and its timeout and retries.
 
 import { html, useState } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
@@ -8,13 +8,18 @@ import { mainSteps, withMainSteps } from "./edits.js";
 import { componentForm } from "./form_views.js";
 import { Select, Setting, Toggle } from "./setting.js";
 
+/** The callers that can have a connection pool, as in options/links.py. */
+const POOLING_KINDS = ["service", "gateway", "balancer", "cache"];
+
 /** `link`: from `linkForm`. */
 export function ArrowSettings({ editor, source, target, link }) {
   const caller = { ...componentForm(editor, source), node: editor.node.items };
   const component = editor.component(source);
   const Calls = component.kind === "clients" ? Requests : component.routes?.length ? Routes : "target" in component ? null : Call;
   const breaker = `${link.path}.circuit_breaker`;
+  const hasPool = POOLING_KINDS.includes(component.kind) || Boolean(link.form.get(`${link.path}.pool_size`)); // one that is an error can be removed
   return html`${Calls && html`<${Calls} ...${{ editor, caller, component, target }} />`}
+    ${hasPool && html`<${Setting} ...${link} field="pool_size" empty=${t("no pool")} /><${Setting} ...${link} field="pool_timeout_ms" />`}
     <${Setting} ...${link} field="timeout_ms" />
     ${component.kind !== "queue" && html`<${Setting} ...${link} field="tries" step />`}
     ${link.form.get(`${link.path}.tries`) > 1 && html`<${Setting} ...${link} field="budget" title=${t("Retry budget")} />`}

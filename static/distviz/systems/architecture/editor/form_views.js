@@ -5,8 +5,9 @@ import { complete, get, same, set, unwrap } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { withCores } from "./defaults.js";
 import { update } from "./edits.js";
+import { settled } from "./origin_notes.js";
 
-/** {form, path} for the component `name`. A value that the user sets is no longer a guess. */
+/** {form, path} for the component `name`. A value that the user sets is no longer guessed, inferred or unknown. */
 export function componentForm(editor, name) {
   const { form, paths } = editor;
   const component = editor.component(name);
@@ -19,8 +20,7 @@ export function componentForm(editor, name) {
   view.set = (at, value) => {
     const field = at.slice(path.length + 1);
     const changed = field === "cores" ? withCores(component, value) : field ? set(component, field, value) : value;
-    const guessed = (changed.guessed ?? []).filter((option) => option !== field.split(".")[0]);
-    editor.apply(update(editor.current, name, () => ({ ...changed, guessed })), undefined, at);
+    editor.apply(update(editor.current, name, () => settled(changed, field.split(".")[0])), undefined, at);
     if (field === "cores" && changed.price !== component.price) editor.say(t("The price follows the cores: {price} per instance and hour.", { price: number(changed.price, 6) }));
   };
   return { form: view, path };
@@ -38,7 +38,10 @@ export function linkForm(editor, source, target) {
   const inside = (fieldPath) => fieldPath.slice(path.length + 1);
   const before = form.baseAt(path)?.find(between) ?? defaults;
   view.get = (fieldPath) => (fieldPath.startsWith(`${path}.`) ? get(links(), inside(fieldPath)) : form.get(fieldPath));
-  view.set = (fieldPath, value) => editor.apply({ ...editor.current, links: set(links(), inside(fieldPath), value).map(whole).filter((link) => !same(link, defaults)) }, undefined, fieldPath);
+  view.set = (fieldPath, value) => {
+    const changed = set(links(), inside(fieldPath), value).map((link) => whole(between(link) ? settled(link, inside(fieldPath).split(".")[1]) : link));
+    editor.apply({ ...editor.current, links: changed.filter((link) => !same(link, defaults)) }, undefined, fieldPath);
+  };
   view.baseAt = (fieldPath) => get({ before }, ["before", ...inside(fieldPath).split(".").slice(1)].join("."));
   return { form: view, path: `${path}.${links().findIndex(between)}`, node: unwrap(items, form.root).node };
 }

@@ -12,12 +12,12 @@ const cores = () => ({ field: "cores", step: true, title: t("Cores each") });
 const rate = () => ({ field: "arrivals.rate_per_s", title: t("Request rate") });
 
 const FIELDS = {
-  clients: () => [rate(), { field: "arrivals.clients" }, { field: "patience_ms" }],
+  clients: () => [rate(), { field: "arrivals.clients" }, { field: "patience_ms" }, { field: "propagates_deadline" }],
   attacker: () => [rate(), { field: "people", title: t("IP addresses") }],
   balancer: () => [instances],
   gateway: () => [instances, { field: "connections" }, { field: "header_s" }, { field: "rate_per_s", title: t("Limit per IP") }, { field: "cookies" }],
   service: (service) => [instances, cores(), { field: "threads", title: t("Threads each") }, { field: "backlog", title: t("Queue limit each") }, ...work(service, "endpoints.0.steps", t("CPU per request"))],
-  cache: () => [instances, { field: "hit_share" }, { field: "capacity" }, { field: "ttl_s" }],
+  cache: () => [instances, cores(), { field: "hit_share", empty: t("by key") }, { field: "capacity" }, { field: "ttl_s" }, { field: "ttl_jitter" }, { field: "stale_s", empty: t("off") }],
   store: () => [instances, { field: "reads" }, cores(), { field: "read.mean_ms", title: t("CPU per read") },
     { field: "write.mean_ms", title: t("CPU per write") }, { field: "connections" }],
   queue: () => [{ field: "at_once", title: t("Deliveries at once") }, { field: "tries", step: true }],
@@ -42,8 +42,15 @@ export function MainSettings({ form, node, path }) {
   return html`${kind === "attacker" && html`<${AttackType} form=${form} path=${path} />`}
     ${kind === "balancer" && html`<${Strategy} form=${form} node=${node.properties.strategy} path="${path}.strategy" />`}
     ${FIELDS[kind](component).map((setting) => html`<${Setting} key=${setting.field} ...${{ form, node, path, ...setting }} />`)}
+    ${kind === "cache" && component.hit_share !== null && html`<${Expiry} form=${form} path=${path} />`}
     ${isSimple && calls.filter(([step]) => step.do === "call").length > 1
       && html`<${Toggle} title=${t("Call in parallel (fan-out)")} checked=${parallel} toggle=${(on) => form.set(path, withParallelCalls(component, on))} />`}`;
+}
+
+/** A fixed hit rate hides the options of expiry, on which it does not depend. */
+function Expiry({ form, path }) {
+  return html`<p class="field-help">${t("A fixed hit rate has no TTL, TTL jitter or stale-while-revalidate.")}${" "}
+    <button type="button" class="link-button" onClick=${() => form.set(`${path}.hit_share`, null)}>${t("Simulate expiry")}</button></p>`;
 }
 
 function Strategy({ form, node, path }) {

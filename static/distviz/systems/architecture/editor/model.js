@@ -35,6 +35,8 @@ export class Editor {
   geometry = signal({ transform: { x: 0, y: 0, zoom: 1 }, cards: new Map(), positions: {}, width: 1000, height: 560 });
   /** name -> cores of the new databases that are still sized automatically. */
   autoSized = new Map();
+  /** name -> the component as an import from traces wrote it, where that is known. */
+  imported = new Map();
   #ownPositions = signal({}); // a lane of a comparison has no place for them in the document
 
   /** `path`: of the components in the form; the links and threats are its siblings. */
@@ -169,7 +171,7 @@ export class Editor {
   }
 
   rename(name, newName, field = null) {
-    if (this.autoSized.has(name)) this.autoSized.set(newName, this.autoSized.get(name));
+    for (const byName of [this.autoSized, this.imported]) if (byName.has(name)) byName.set(newName, byName.get(name));
     this.apply(rename(this.current, name, newName), { components: [newName] }, field);
   }
 

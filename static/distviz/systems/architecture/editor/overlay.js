@@ -3,6 +3,7 @@
 import { html, useLayoutEffect, useRef, useState } from "../../../lib/html.js";
 import { icon } from "../../../lib/icons.js";
 import { t } from "../../../lib/text.js";
+import { originTexts, originsOf } from "../origins.js";
 import { encloses } from "../picture/geometry.js";
 import { kindOf, kindTitle } from "../picture/icons.js";
 import { hintedCallers } from "./completeness.js";
@@ -36,7 +37,7 @@ function CardButton({ editor, component, box }) {
     else editor.choose({ components: [name] });
   };
   return html`<button type="button" class="diagram-card" data-part=${name} style=${inPixels(box)} aria-label="${kindTitle(kindOf(component))}: ${name}"
-    aria-pressed=${editor.selected.includes(name)} onFocus=${focus} onClick=${press}></button>`;
+    aria-description=${originTexts(originsOf(component, editor.imported.get(name))).join(t("; ")) || undefined} aria-pressed=${editor.selected.includes(name)} onFocus=${focus} onClick=${press}></button>`;
 }
 
 function inPixels(box) {

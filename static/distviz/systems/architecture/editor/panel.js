@@ -6,11 +6,13 @@ import { chosen, union, unwrap } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";
+import { guessesOf } from "../origins.js";
 import { kindOf, kindTitle } from "../picture/icons.js";
 import { ArrowSettings } from "./arrow_settings.js";
 import { calleesOf } from "./calls.js";
 import { componentForm, linkForm } from "./form_views.js";
 import { MainSettings } from "./main_settings.js";
+import { Measured } from "./origin_notes.js";
 import { Tile } from "./palette.js";
 
 const options = new LazyModule(() => import("./all_options.js"));
@@ -54,9 +56,10 @@ function ComponentSettings({ editor, name }) {
   const component = editor.component(name);
   const { form, path } = componentForm(editor, name);
   const { node } = chosen(union(unwrap(editor.node.items, form.root).node, form.root), component);
-  const guessed = (component.guessed ?? []).map((option) => node.properties[option]?.title ?? option).join(t(", "));
+  const guessed = guessesOf(component).map((option) => node.properties[option]?.title ?? option).join(t(", "));
   return html`<section class="diagram-settings" key=${path} aria-label=${t("Settings")}>
     ${guessed && html`<p class="note warning">${t("Guessed by the import: {options}. Enter the real values.", { options: guessed })}</p>`}
+    <${Measured} component=${component} imported=${editor.imported.get(name)} />
     <${MainSettings} form=${form} node=${node} path=${path} />
     ${editor.isAutoSized(component) && html`<p class="field-help">${t("Automatic cores: each new connection resizes it for its load, until you set them or add a fault.")}</p>`}
     ${component.kind !== "store" && html`<${Callees} editor=${editor} component=${component} />`}
@@ -68,7 +71,7 @@ function ComponentSettings({ editor, name }) {
 function Callees({ editor, component }) {
   const { name: from } = component;
   return html`<div class="diagram-connections" role="group" aria-label=${t("Connections")}>
-    ${calleesOf(component, editor.diagram.value.parts).map((to) => html`<button type="button" class="button small" key=${to} title=${t("Timeout, retries and circuit breaker")}
+    ${calleesOf(component, editor.diagram.value.parts).map((to) => html`<button type="button" class="button small" key=${to} title=${t("Connection pool, timeout, retries and circuit breaker")}
       aria-label=${t("{from} calls {to}", { from, to })} onClick=${() => editor.choose({ arrow: [from, to] })}>→ ${to}</button>`)}
     <button type="button" class="button quiet small" aria-pressed=${editor.connecting.value === from} onClick=${(event) => startConnecting(editor, from, event.target)}>${t("Connect to…")}</button>
   </div>`;

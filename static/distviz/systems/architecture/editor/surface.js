@@ -95,7 +95,8 @@ function follow(editor, picture, redraw) {
   const idle = computed(() => idleNames(editor.diagram.value));
   const errors = computed(() => errorsByComponent(editor));
   const draft = computed(() => ({
-    parts: editor.diagram.value.parts, positions: editor.dragged.value ?? editor.diagram.value.positions, selected: new Set(editor.selected),
+    parts: editor.diagram.value.parts, links: editor.diagram.value.links, imported: editor.imported,
+    positions: editor.dragged.value ?? editor.diagram.value.positions, selected: new Set(editor.selected),
     selectedArrow: editor.selection.value?.arrow ?? null, errors: errors.value, idle: idle.value,
     autoSized: new Set(editor.diagram.value.parts.filter((component) => editor.isAutoSized(component)).map(({ name }) => name)),
   }));

@@ -4,6 +4,7 @@ import { CARD } from "./auto_layout.js";
 import { attackText, figuresOf, gaugeOf, guessedText, isUnreachable } from "./card_model.js";
 import { padded } from "./geometry.js";
 import { KINDS } from "./icons.js";
+import { originPills } from "./origin_marks.js";
 
 export const RADIUS = 10;
 const DOT = { radius: 3.6, step: 9.5 };
@@ -50,16 +51,23 @@ export function drawCard(pen, card, marks) {
   });
 }
 
-/** [{pill, size, x, y, width, height}]: the badge on the top edge of a card, the mark of guessed values, and notes on its bottom edge,
- *  or on that of a panel below it. */
-export function badgeBoxes(pen, { box, badge, notes, panels, part }) {
+/** [{pill, size, x, y, width, height}]: the badge on the top edge of a card, the marks of its values' origins, and notes on its bottom
+ *  edge, or on that of a panel below it. */
+export function badgeBoxes(pen, { box, badge, notes, panels, part, origins = [] }) {
   const place = (pill, size, x, y) => ({ pill, size, x, y: y - size * 0.85, width: Math.min(pen.pillWidth(pill, size), box.width - 16), height: size * 1.7 });
   const placed = badge ? [place(badge, 12, box.x + 8, box.y - 6)] : [];
   const guessed = guessedText(part);
   const mark = guessed && { text: guessed, fill: "raised", ink: "unknown", stroke: "wireWarn" };
-  const onTop = mark && (placed[0]?.width ?? 0) + pen.pillWidth(mark, 10) <= box.width - 20;
-  if (onTop) placed.push(place(mark, 10, box.x + box.width - 8 - pen.pillWidth(mark, 10), box.y - 5));
-  const below = [...notes, ...(mark && !onTop ? [mark] : [])].slice(0, 2);
+  const rest = [];
+  let right = box.x + box.width - 8;
+  const left = box.x + 12 + (placed[0]?.width ?? 0);
+  for (const forms of [mark ? [mark] : [], originPills(origins)]) {
+    const fitting = forms.find((pill) => left + pen.pillWidth(pill, 10) <= right);
+    if (fitting) placed.push(place(fitting, 10, right - pen.pillWidth(fitting, 10), box.y - 5));
+    if (fitting) right -= pen.pillWidth(fitting, 10) + 4;
+    else rest.push(...forms.slice(0, 1));
+  }
+  const below = [...notes, ...rest].slice(0, 2);
   const under = panels.map((panel) => panel.box).filter(({ x, width }) => x < box.x + box.width / 2 && x + width > box.x + box.width / 2);
   const bottom = Math.max(...[box, ...under].map(({ y, height }) => y + height));
   return [...placed, ...below.map((note, row) => place(note, 10.5, box.x + 8, bottom + 4 + 20 * row))];

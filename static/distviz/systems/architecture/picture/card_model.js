@@ -3,6 +3,7 @@
 import { number, short } from "../../../lib/format.js";
 import { t, tn } from "../../../lib/text.js";
 import { ratio, total } from "../figures.js";
+import { guessesOf } from "../origins.js";
 import { TONES, durationText, errorTone, known, rateText, shareText } from "./figures.js";
 import { SIGNS, kindOf, kindTitle } from "./icons.js";
 
@@ -10,7 +11,7 @@ const NO_READING = { instances: [] };
 const SLOW_MS = 1000;
 
 /** {name, part, kind, reading, instances, subtitles, tone: "bad" | "warn" | "down" | null, badge, bottleneck, error, idle,
- *  automatic: whether the editor chooses its cores, harms: those that are not in the badge}.
+ *  automatic: whether the editor chooses its cores, harms: those that are not in the badge, pools: its links that calls queue for}.
  *  `shown`: the frame, whose instance states are more recent than the last sample. */
 export function cardOf(part, readings, shown, draft) {
   const idle = draft?.idle?.has(part.name) ?? false;
@@ -21,6 +22,7 @@ export function cardOf(part, readings, shown, draft) {
   const card = {
     name: part.name, part, kind: kindOf(part), reading, instances, idle, error: draft?.errors?.get(part.name) ?? null,
     bottleneck: bottleneck?.saturated && bottleneck.component === part.name ? bottleneck : null,
+    pools: reading === NO_READING ? [] : readings.links.filter(({ source, pool }) => source === part.name && pool?.queued > 0),
     threat: threats.find(({ component, active }) => active && component === part.name) ?? null,
   };
   if (card.threat?.type === "stolen_tokens" && part.kind === "clients") card.kind = "attacker";
@@ -84,6 +86,7 @@ function conditionOf({ reading, instances, bottleneck, threat, error, idle, kind
   if (threat?.type === "byzantine") return attack(t("Byzantine replicas"));
   if (reading.function?.throttled_per_s > 0) return badge("bad", t("Throttled"), SIGNS.bottleneck);
   if (isUnreachable({ bottleneck })) return badge("bad", known(reading.p99_ms) ? t("Calls lost") : t("Unreachable"), SIGNS.down); // a p99 means that some succeed
+  if (bottleneck?.resource === "connection_pool") return badge("bad", t("Pool exhausted"), SIGNS.bottleneck);
   if (bottleneck) return badge("bad", t("Bottleneck"), SIGNS.bottleneck);
   if (reading.stalled && kind !== "attacker" && kind !== "clients") return badge("warn", t("Stalled"), SIGNS.waiting);
   if (count("down")) return badge("warn", t("{count} of {all} down", { count: count("down"), all: instances.length }), SIGNS.down);
@@ -116,9 +119,10 @@ export function gaugeOf({ part, reading: { errors, utilisation, of_busiest, reso
   };
 }
 
-/** The number of requests or messages that wait at the component. Those that are being processed do not count. */
+/** The number of requests or messages that wait at the component. Those that are being processed do not count, and neither do
+ *  those that wait for a connection, which appear with their pool. */
 export function queuedOf({ reading }) {
-  return Math.round(reading.queued ?? 0);
+  return Math.max(0, Math.round((reading.queued ?? 0) - (reading.queued_for_connection ?? 0)));
 }
 
 /** Whether calls to the component are lost in the network. They hang at their callers and are in none of its queues. */
@@ -131,7 +135,8 @@ export function queuedText(card) {
 }
 
 /** "cores guessed", or "" if nothing is. */
-export function guessedText({ guessed = [] }) {
+export function guessedText(part) {
+  const guessed = guessesOf(part);
   if (!guessed.length) return "";
   const single = { cores: t("cores guessed"), instances: t("instances guessed"), arrivals: t("load guessed"), endpoints: t("work guessed") }[guessed[0]];
   return guessed.length > 1 ? t("{count} values guessed", { count: guessed.length }) : single ?? t("1 value guessed");

@@ -26,7 +26,9 @@ export function explanationsOf(pen, card) {
   const { demand, capacity } = card.bottleneck ?? {};
   return [
     reading.exhausted?.limit > 0 && exhaustedOf(card),
-    !reading.exhausted && !reading.function && (reading.blocked_on || reading.threads?.used >= 0.8 * reading.threads?.limit) && blockedOf(card),
+    !reading.exhausted && reading.connections && connectionsOf(card),
+    !reading.exhausted && !reading.function && !reading.connections && (reading.blocked_on || reading.threads?.used >= 0.8 * reading.threads?.limit) && blockedOf(card),
+    ...card.pools.map((link) => poolQueueOf(card, link)),
     !reading.exhausted && !reading.function && known(demand) && known(capacity) && demandOf(card),
     queuedOf(card) > 0 && queueOf(card),
   ].filter(Boolean);
@@ -77,6 +79,48 @@ function blockedOf(card) {
   if (!title) return { forms: [form(true, 0)], otherwise: () => card.notes.push(note(`${gauge.caption} ${gauge.value}`, "unknown")) };
   const otherwise = () => (card.badge ? card.notes.push(note(title, "unknown")) : (card.badge = { text: title, fill: "unknown" }));
   return { forms: [form(gauge, 50), ...(gauge ? [form(gauge, 26)] : []), form(false, 26)], otherwise };
+}
+
+/** The colour of a database's open connections. */
+export function connectionsInk({ bottleneck, reading: { connections: { open, limit } } }) {
+  return bottleneck?.resource === "max_connections" ? "failed" : open >= limit ? "unknown" : "ink";
+}
+
+/** A database's open connections against its maximum, and how many the pools want if that is more. */
+function connectionsOf(card) {
+  const { open, limit, wanted } = card.reading.connections;
+  const ink = connectionsInk(card);
+  const [title, value] = [t("connections"), `${number(open)}/${number(limit)}`];
+  const form = (footer) => ({
+    height: 30 + footer,
+    draw(pen, size) {
+      drawRow(pen, size, 8, [[title, "ink3"]], [[value, ink, true]]);
+      pen.bar({ x: 12, y: 14, width: size.width - 24, height: 6 }, [[Math.min(1, open / limit), { failed: "failed", unknown: "queued" }[ink] ?? "accent"]]);
+      if (!footer) return;
+      drawFooter(pen, size, 30, ink === "failed" ? "failedSoft" : "unknownSoft");
+      pen.text(t("Pools want {count}", { count: number(wanted) }), 12, 47, { size: 13, bold: true, colour: ink === "failed" ? ink : "unknown", width: size.width - 22 });
+    },
+  });
+  return { forms: [...(wanted > limit ? [form(26)] : []), form(0)], otherwise: () => card.notes.push(note(`${title} ${value}`, ink)) };
+}
+
+/** The calls that wait in `card` for a connection of one of its pools. */
+function poolQueueOf(card, { target, pool: { queued } }) {
+  const isCause = card.bottleneck?.resource === "connection_pool" && card.bottleneck.target === target;
+  const [ink, soft, fill] = isCause ? ["failed", "failedSoft", "failed"] : ["unknown", "unknownSoft", "queued"];
+  const values = { count: number(queued), name: target };
+  const form = (rows) => ({
+    height: 40 + 14 * rows,
+    draw(pen, size) {
+      drawFooter(pen, size, 0, soft);
+      pen.text(t("{count} queued for pool", values), 12, 17, { size: 13, bold: true, colour: ink, width: size.width - 24, least: 10 });
+      pen.text(`→ ${target}`, 12, 32, { colour: "ink2", width: size.width - 24 });
+      drawCells(pen, { x: 12, y: 38, width: size.width - 24, height: 8 }, { columns: 20, rows }, [[Math.ceil(queued / perCell(queued, 20)), { fill, round: true }]]);
+    },
+  });
+  // A short queue comes and goes with every sample, and the card must not grow and shrink with it. The link's label has it.
+  const isLasting = isCause || queued >= LONG_QUEUE;
+  return { forms: isLasting ? [form(1), form(0)] : [], otherwise: () => isLasting && card.notes.push(note(t("{count} queued for pool", values), ink)) };
 }
 
 function demandOf(card) {

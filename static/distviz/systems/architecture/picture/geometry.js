@@ -73,6 +73,17 @@ export function pointAt({ points, reached }, distance) {
   return { x: from[0] + dx * (distance - reached[at - 1]), y: from[1] + dy * (distance - reached[at - 1]), dx, dy };
 }
 
+/** {box, distance} of the first box of this size that is centred on a measured polyline and clear of the boxes `taken`, or null. */
+export function firstFreeBox(route, width, height, taken) {
+  const near = taken.filter((other) => overlap(padded(route.bounds, width, height), other));
+  for (let distance = 0; distance < route.length; distance += 2) {
+    const { x, y } = pointAt(route, distance);
+    const box = { x: x - width / 2, y: y - height / 2, width, height };
+    if (!near.some((other) => overlap(padded(box, 1), other))) return { box, distance };
+  }
+  return null;
+}
+
 /** The first `length` of a measured polyline, as points. */
 export function shortenedTo(route, length) {
   const { x, y } = pointAt(route, Math.max(0, length));

@@ -14,7 +14,9 @@ export function threatTitle(type) {
 export function placeIntruders(links, { room, taken, scale, unit }) {
   const boxes = [];
   for (const link of links) {
-    const { x, y, dx, dy } = pointAt(link.route, Math.max(0, link.route.length - 12) / 2);
+    const { distance: start = 0, box: meter } = link.meter ?? {};
+    const pastMeter = meter ? start + Math.max(meter.width, meter.height) / 2 + 11 * unit : 0;
+    const { x, y, dx, dy } = pointAt(link.route, Math.min(link.route.length, Math.max(pastMeter, (link.route.length - 12) / 2)));
     const look = link.cut > 0 ? [SIGNS.cut, link.cut === 1 ? "failed" : "unknown"] : link.open ? [SIGNS.breaker, "failed"]
       : link.reading.breaker === "half_open" ? [SIGNS.breaker, "unknown"] : link.threats.length ? [SIGNS.attack, "attack"] : link.altered && [SIGNS.error, "unknown"];
     if (!look) continue;

@@ -1,10 +1,11 @@
 // The labels of links. Each takes its fullest form that fits beside its link without touching a card, a link or another label.
 
-import { percent } from "../../../lib/format.js";
+import { number, percent } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { TONES, errorTone, failedText, perSecond, shareText } from "./figures.js";
 import { encloses, overlap, padded, passesThrough, pointAt } from "./geometry.js";
 import { threatTitle } from "./intruders.js";
+import { poolInk } from "./pools.js";
 
 const [SIZE, LINE, DISC] = [12, 15, 19];
 const ALONG = [0.5, 0.36, 0.64, 0.22, 0.78];
@@ -29,7 +30,7 @@ export function placeLabels(pen, links, { room, taken, scale, brief }) {
 }
 
 /** {names, rate, troubles}: what a label can say, each as a span [text, colour, bold]. */
-function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder, refusal, misses }) {
+function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder, refusal, misses, pool }) {
   const { rate, errors, retries, rejected, attack_rate, breaker } = reading;
   const paths = arrow.paths.length > 2 ? [arrow.paths[0], t("and {count} more", { count: arrow.paths.length - 1 })] : arrow.paths;
   const onMiss = misses === null ? t("on a cache miss") : t("cache miss ({share})", { share: shareText(misses) });
@@ -41,6 +42,7 @@ function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder, 
     altered && [t("degraded link"), "unknown", true],
     ...(intruder ? [] : threats).map(({ type }) => [threatTitle(type), "attack", true]),
     attack_rate > 0 && [tone === "attack" ? perSecond(attack_rate) : t("{rate} attack", { rate: perSecond(attack_rate) }), "attack", true],
+    pool?.queued > 0 && [t("{count} queued", { count: number(pool.queued) }), poolInk(pool), true],
     errorTone(errors) !== "ok" && [failedText(shareText(errors), rejected >= 0.8 * errors * rate && refusal), TONES[errorTone(errors)].text, true],
     retries > 0 && retries >= 0.01 * rate && [t("{rate} retries", { rate: perSecond(retries) }), "unknown", true],
   ];

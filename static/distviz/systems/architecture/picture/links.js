@@ -1,11 +1,14 @@
 // Links: their width shows the rate, and their colour the share of errors.
 
+import { originsOf } from "../origins.js";
 import { TONES, errorTone, known } from "./figures.js";
 import { clamp, pointAt, shortenedTo } from "./geometry.js";
+import { poolOf } from "./pools.js";
 
-/** One {arrow, reading, tone, width, cut, altered, threat, open} for each arrow. `cut`: the share of instance pairs that are partitioned. */
-export function linksOf(arrows, cards, readings, shown) {
-  const byEnds = new Map((readings?.links ?? []).map((link) => [keyOf(link.source, link.target), link]));
+/** One {arrow, reading, tone, width, cut, altered, threat, open, pool, origins} for each arrow. `cut`: the share of instance pairs that are
+ *  partitioned. `settings`: the options of the links. */
+export function linksOf(arrows, cards, readings, shown, settings) {
+  const [byEnds, options] = [readings?.links ?? [], settings].map((links) => new Map(links.map((link) => [keyOf(link.source, link.target), link])));
   const { cuts, altered } = faultsOf(shown);
   return arrows.map((arrow) => {
     const [source, target] = [cards.get(arrow.source), cards.get(arrow.target)];
@@ -21,7 +24,7 @@ export function linksOf(arrows, cards, readings, shown) {
     const hits = arrow.onMiss ? cards.get(arrow.cache)?.reading.hit_share : null;
     return {
       arrow, reading, tone, misses: known(hits) ? 1 - hits : null, width: tone === "attack" && total > 0 ? 13 : width,
-      cut, open, altered: altered.get(key), threats, refusal: refusalOf(target),
+      cut, open, altered: altered.get(key), threats, refusal: refusalOf(target), pool: poolOf(options.get(key) ?? {}, found, source), origins: originsOf(options.get(key) ?? {}),
     };
   });
 }

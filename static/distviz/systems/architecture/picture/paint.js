@@ -7,8 +7,10 @@ import { drawGoodput } from "./goodput.js";
 import { drawPanel } from "./growth.js";
 import { drawIntrusion } from "./intruders.js";
 import { drawLabel } from "./labels.js";
-import { drawInstanceKey } from "./legend.js";
+import { drawKey } from "./legend.js";
 import { drawLink } from "./links.js";
+import { drawOrigin } from "./origin_marks.js";
+import { drawMeter } from "./pools.js";
 import { drawSmallCard } from "./small_card.js";
 
 /** A box in world coordinates, on the screen. */
@@ -34,6 +36,8 @@ export function paintCards(pen, { scene, transform, panel, readings, key }, mark
   pen.within(transform, () => {
     for (const link of scene.links) {
       if (link.label) drawLabel(pen, link.label);
+      if (link.meter) drawMeter(pen, link);
+      if (link.query) drawOrigin(pen, "unknown", link.query.box);
       if (link.sign) drawIntrusion(pen, link);
     }
     for (const attached of cards.flatMap(({ panels }) => panels)) drawPanel(pen, attached);
@@ -47,6 +51,6 @@ export function paintCards(pen, { scene, transform, panel, readings, key }, mark
     const { x, y, width, height } = onScreen(badge, transform);
     pen.pill(badge.pill, x, y + height / 2, { size: badge.size * transform.zoom, width });
   }
-  if (key) drawInstanceKey(pen, key);
+  if (key) drawKey(pen, key);
   if (readings && cards.length) drawGoodput(pen, panel, readings, [...scene.cards.values()].some(({ kind }) => kind === "attacker"));
 }

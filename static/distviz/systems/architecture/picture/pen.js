@@ -158,18 +158,18 @@ export class Pen {
     });
   }
 
-  /** The width of a pill {text, sign}. */
-  pillWidth({ text, sign }, size = 12) {
-    return this.widthOf([[text, "", true]], size) + size * (sign ? 2.9 : 1.4);
+  /** The width of a pill {text, sign, bold}. */
+  pillWidth({ text, sign, bold = true }, size = 12) {
+    return this.widthOf([[text, "", bold]], size) + size * (sign ? 2.9 : 1.4);
   }
 
-  /** A pill {text, sign, fill, ink, stroke} that starts at `x` and is centred on `y`. Returns its width. */
+  /** A pill {text, sign, fill, ink, stroke, bold} that starts at `x` and is centred on `y`. Returns its width. */
   pill(pill, x, y, { size = 12, width = Infinity } = {}) {
-    const { text, sign, fill, ink = "surface", stroke } = pill;
+    const { text, sign, fill, ink = "surface", stroke, bold = true } = pill;
     const [used, height, indent] = [Math.min(width, this.pillWidth(pill, size)), size * 1.7, size * (sign ? 2.1 : 0.7)];
     this.box({ x, y: y - height / 2, width: used, height }, height / 2, { fill, stroke });
     if (sign) this.icon(sign, x + size * 0.65, y - size * 0.55, size * 1.1, ink, 2.2);
-    this.text(text, x + indent, y + size * 0.35, { size, bold: true, colour: ink, width: used - indent - size * 0.5 });
+    this.text(text, x + indent, y + size * 0.35, { size, bold, colour: ink, width: used - indent - size * 0.5 });
     return used;
   }
 }

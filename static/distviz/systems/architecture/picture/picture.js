@@ -1,8 +1,9 @@
 // The live picture of an architecture, on three stacked canvases: links, the dots on them, and cards with all text.
 //
 // It has the interface of pictures/cards.js. An editor also sets:
-//   draft      null, or {parts, positions, selected: Set of names, selectedArrow: [source, target] | null, errors: Map(name -> sentence),
-//              idle, autoSized: Sets of names}, which is drawn instead of the run's diagram. Replace the object to change it.
+//   draft      null, or {parts, links, positions, selected: Set of names, selectedArrow: [source, target] | null, errors: Map(name -> sentence),
+//              idle, autoSized: Sets of names, imported: see ../origins.js}, which is drawn instead of the run's diagram. Replace the
+//              object to change it.
 //   viewport   null to fit the diagram into the canvas, or {x, y, zoom}: screen = world * zoom + x
 //   layers     whether to arrange the components in the bands application, middleware and infrastructure
 // and reads, after a draw: `transform` (the viewport in use), `cards` (Map(name -> box in world coordinates)) and `positions`.
@@ -10,6 +11,7 @@
 import { within } from "../../../layouts/ways.js";
 import { sizeCanvas } from "../../../lib/canvas.js";
 import { clusterFrame } from "../../../trace/cluster.js";
+import { importedComponents } from "../origins.js";
 import { readingsAt } from "../readings.js";
 import { withDiagramColours } from "./colours.js";
 import { Diagram } from "./diagram.js";
@@ -17,7 +19,7 @@ import { dotsAt, drawDots, streamsOf } from "./dots.js";
 import { boundsOf, crosses, distanceTo, holds, middleOf, padded } from "./geometry.js";
 import { onScreen, paintCards, paintLinks } from "./paint.js";
 import { Pen } from "./pen.js";
-import { instanceKey } from "./legend.js";
+import { canvasKey } from "./legend.js";
 import { Scene } from "./scene.js";
 import { tipOf } from "./tips.js";
 
@@ -115,12 +117,13 @@ export class Picture {
   }
 
   /** Rebuilds the scene if anything in it has changed, and returns whether it did. */
-  #compose(pen, moved, { dots_at_most = 2800 }) {
+  #compose(pen, moved, { dots_at_most = 2800, run, store }) {
     const { diagram, transform, space, readings, shown, draft, scene } = this;
     if (this.#changed("frame", [shown?.nodes, shown?.cut, shown?.links])) this.faults = JSON.stringify([shown?.nodes.map(({ state }) => state), shown?.cut, shown?.links]);
     if (!this.#changed("scene", [readings, this.faults]) && !moved) return false;
-    scene.update(pen, { diagram, transform, space, readings, shown, draft });
-    this.key = instanceKey(pen, this);
+    const { links: settings = [] } = draft ?? run?.config ?? store?.config ?? {};
+    scene.update(pen, { diagram, transform, space, readings, shown, draft, settings, imported: draft?.imported ?? importedComponents(run) });
+    this.key = canvasKey(pen, this);
     this.cards = new Map([...scene.cards].map(([name, { box }]) => [name, box]));
     this.streams = streamsOf(scene.links.filter(({ route }) => scene.shows(route.bounds)), scene.unit, dots_at_most / 2);
     return true;
@@ -155,7 +158,7 @@ export class Picture {
     const dot = card?.dots.find((near) => near.instance.id && Math.abs(near.x - x) <= near.radius * 1.35 && Math.abs(near.y - y) <= 7);
     if (card) return dot ? { node: dot.instance.id } : { component: card.name };
     const slack = reach / this.transform.zoom;
-    const distance = ({ label, intruder, route, width }) => ([label, intruder].some((mark) => mark && holds(mark.box, x, y)) ? 0
+    const distance = ({ label, intruder, meter, route, width }) => ([label, intruder, meter].some((mark) => mark && holds(mark.box, x, y)) ? 0
       : holds(padded(route.bounds, slack + width), x, y) ? distanceTo(route.points, x, y) - width / 2 : Infinity);
     const [nearest] = links.filter((link) => distance(link) <= slack).sort((a, b) => distance(a) - distance(b));
     return nearest ? { arrow: [nearest.arrow.source, nearest.arrow.target] } : null;

@@ -1,5 +1,6 @@
 // Everything that the picture shows at one instant, with its geometry: cards, what they grow by, links and labels.
 
+import { originsOf } from "../origins.js";
 import { badgeBoxes, dotsOf } from "./card.js";
 import { cardOf } from "./card_model.js";
 import { clamp, holds, measured, overlap, padded, shortenedTo } from "./geometry.js";
@@ -7,6 +8,8 @@ import { grow } from "./growth.js";
 import { placeIntruders } from "./intruders.js";
 import { placeLabels } from "./labels.js";
 import { linksOf } from "./links.js";
+import { placeQueries } from "./origin_marks.js";
+import { placeMeters } from "./pools.js";
 import { routesOf } from "./routes.js";
 import { smallBadgeBoxes } from "./small_card.js";
 
@@ -18,23 +21,26 @@ export class Scene {
   #routed = [];
 
   /** Sets cards: Map(name -> card), links, detailed, and unit: how much marks are enlarged. All boxes are in world coordinates.
-   *  `space`: {room, reserved}, the box that panels and labels stay in, and boxes that they keep clear. */
-  update(pen, { diagram, transform, space, readings, shown, draft }) {
+   *  `space`: {room, reserved}, the box that panels and labels stay in, and boxes that they keep clear.
+   *  `settings`: the options of the links. `imported`: see ../origins.js. */
+  update(pen, { diagram, transform, space, readings, shown, draft, settings, imported }) {
     const { x, y, zoom } = transform;
     const detailed = zoom >= DETAILED_FROM;
     const scale = zoom < ANNOTATED_FROM ? 0 : detailed ? 1 : SMALLEST_TEXT / zoom;
     Object.assign(this, { detailed, unit: clamp(0.7 / zoom, 1, 3), visible: { x: -x / zoom, y: -y / zoom, width: diagram.width / zoom, height: diagram.height / zoom } });
     const cards = diagram.parts.map((part) => ({
-      ...cardOf(part, readings, shown, draft), box: { ...diagram.boxes.get(part.name) }, sections: [], panels: [], notes: [], dots: [],
+      ...cardOf(part, readings, shown, draft), origins: originsOf(part, imported.get(part.name)), box: { ...diagram.boxes.get(part.name) }, sections: [], panels: [], notes: [], dots: [],
     }));
     this.cards = new Map(cards.map((card) => [card.name, card]));
     grow(pen, cards, { ...space, routes: this.#routes(diagram), arrows: diagram.arrows, scale, detailed });
     const routes = this.#routes(diagram);
     for (const card of cards) card.badges = detailed ? badgeBoxes(pen, card) : smallBadgeBoxes(pen, card, transform, diagram.width);
-    this.links = linksOf(diagram.arrows, this.cards, readings, shown).map((link, index) => ({ ...link, route: endingBefore(this.cards.get(link.arrow.target).badges, routes[index]) }));
+    this.links = linksOf(diagram.arrows, this.cards, readings, shown, settings).map((link, index) => ({ ...link, route: endingBefore(this.cards.get(link.arrow.target).badges, routes[index]) }));
     for (const card of cards) if (detailed && this.shows(card.box)) card.dots = dotsOf(pen, card);
     const links = this.links.filter(({ route }) => this.shows(route.bounds));
     const taken = [...space.reserved, ...cards.flatMap((card) => [padded(card.box, 2), ...card.badges, ...card.panels.map(({ box }) => box)])];
+    placeMeters(pen, links, { taken, scale, unit: this.unit, detailed });
+    if (scale) placeQueries(links, { taken, unit: this.unit });
     taken.push(...placeIntruders(links, { room: space.room, taken, scale, unit: this.unit }));
     if (scale) placeLabels(pen, links, { room: space.room, taken, scale, brief: !detailed });
   }

@@ -1,11 +1,14 @@
 // Draws a card when the diagram is zoomed out. It works in screen coordinates, so that the name and the trouble stay legible.
 
+import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
+import { guessesOf } from "../origins.js";
 import { drawTile, frameStyle } from "./card.js";
 import { attackText, figuresOf, gaugeOf, queuedOf, queuedText } from "./card_model.js";
-import { LONG_QUEUE } from "./explanations.js";
+import { LONG_QUEUE, connectionsInk } from "./explanations.js";
 import { errorTone, perSecond } from "./figures.js";
 import { clamp } from "./geometry.js";
+import { originPills } from "./origin_marks.js";
 
 const TINY = 36; // below this height a card has only its name
 
@@ -23,11 +26,11 @@ export function drawSmallCard(pen, card, box) {
 
 /** The badge of a small card as [{pill, size, x, y, width, height}] in world coordinates, like badgeBoxes. If the card is too small for its
  *  name, the badge has it. */
-export function smallBadgeBoxes(pen, { name, badge, tone, box, part }, { x: shift, zoom }, canvasWidth) {
+export function smallBadgeBoxes(pen, { name, badge, tone, box, part, origins }, { x: shift, zoom }, canvasWidth) {
   const tiny = box.height * zoom < TINY;
-  const guessed = !tiny && part.guessed?.length && { text: t("guessed"), fill: "raised", ink: "unknown", stroke: "wireWarn" };
-  if (!(badge || guessed) || (tiny && !tone)) return [];
-  const full = tiny ? { ...badge, text: `${name}: ${badge.text}` } : badge ?? guessed;
+  const mark = !tiny && (guessesOf(part).length ? { text: t("guessed"), fill: "raised", ink: "unknown", stroke: "wireWarn" } : originPills(origins).at(-1));
+  if (!(badge || mark) || (tiny && !tone)) return [];
+  const full = tiny ? { ...badge, text: `${name}: ${badge.text}` } : badge ?? mark;
   const pill = pen.pillWidth(full, 10) > (box.width + 18) * zoom ? { ...full, sign: null } : full;
   const size = (badge ? 10 : 8.5) / zoom;
   const width = Math.min(pen.pillWidth(pill, size * zoom) / zoom, Math.max(box.width + 18, (tiny ? 220 : 124) / zoom));
@@ -75,12 +78,18 @@ function rowsOf(pen, card, width, count) {
   if (card.kind === "attacker") return pen.wrap(attackText(card)[0], width, { size: 10.5 }).map((line) => [[line, "onAttack"]]);
   const [, [p99, , p99Colour], [errors, , errorColour]] = figuresOf(card);
   const queued = queuedOf(card);
+  const { connections, queued_for_connection: waiting } = card.reading;
+  const open = connections && `${number(connections.open)}/${number(connections.limit)}`;
+  const poolColour = card.bottleneck?.resource === "connection_pool" ? "failed" : "unknown";
+  const boldOrPlain = (text, colour) => [[[text, colour, true]], [[text, colour]]];
   const failing = errorTone(card.reading.errors) !== "ok";
   const [rate, latency] = [[perSecond(card.reading.rate), "ink", true], [p99, p99Colour, true]];
   return [
     ...card.harms.map((text) => [[[text, "failed", true]], [[text, "failed"]]]),
     failing && [[[t("{share} failed", { share: errors }), errorColour, true]], [[t("{share} failed", { share: errors }), errorColour]], [[`× ${errors}`, errorColour, true]]],
     queued >= LONG_QUEUE && [[[queuedText(card), "unknown", true]], [[queuedText(card), "unknown"]]],
+    waiting > 0 && [t("{count} queued for pool", { count: number(waiting) }), t("pool: {count} queued", { count: number(waiting) })].flatMap((text) => boldOrPlain(text, poolColour)),
+    connections && [t("connections {used}", { used: open }), t("conn. {used}", { used: open }), open].flatMap((text) => boldOrPlain(text, connectionsInk(card))),
     card.automatic && [[[card.subtitles.at(-1), "accent"]]],
     [...(count === 1 ? [[[rate[0], "ink2"], [" · ", "ink3"], [p99, p99Colour === "ink" ? "ink2" : p99Colour]]] : []), [rate]],
     count > 1 && [[["p99 ", "ink3"], latency], [latency]],

@@ -1,23 +1,28 @@
-// The tooltip for an instance, and for cards and links that have no room for their figures.
+// The tooltip for an instance, and for cards and links that have no room for their figures, their limits and the origins of these.
 
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
+import { originTexts } from "../origins.js";
 import { isUnreachable } from "./card_model.js";
 import { durationText, perSecond, shareText } from "./figures.js";
+import { connectionsText, poolTexts } from "./pools.js";
+
+const joined = (...texts) => texts.filter(Boolean).join("\n");
 
 export function tipOf({ node, component, arrow }, scene, shown) {
   if (node !== undefined) return instanceTip(node, scene, shown);
   const card = scene.cards?.get(component);
   if (card?.error) return card.error;
   if (card) {
-    const { rate, attack_rate, p99_ms, errors } = card.reading;
+    const { rate, attack_rate, p99_ms, errors, connections } = card.reading;
     const figures = t("{name}: {rate}, p99 {p99}, {errors} failed", { name: card.name, rate: perSecond(card.part.hostile ? attack_rate : rate), p99: durationText(p99_ms), errors: shareText(errors) });
-    return scene.detailed && card.name.length <= 14 ? "" : figures;
+    return joined(!(scene.detailed && card.name.length <= 14) && figures, connections && connectionsText(connections), ...originTexts(card.origins));
   }
   const link = arrow && scene.links?.find(({ arrow: { source, target } }) => source === arrow[0] && target === arrow[1]);
   if (!link) return "";
   const { rate, attack_rate, errors } = link.reading;
-  return t("{name}: {rate}, {errors} failed", { name: arrow.join(" → "), rate: perSecond(link.tone === "attack" ? attack_rate : rate), errors: shareText(errors) });
+  const figures = t("{name}: {rate}, {errors} failed", { name: arrow.join(" → "), rate: perSecond(link.tone === "attack" ? attack_rate : rate), errors: shareText(errors) });
+  return joined(figures, ...(link.pool ? poolTexts(link.pool, arrow[0]) : []), ...originTexts(link.origins));
 }
 
 function instanceTip(node, scene, shown) {

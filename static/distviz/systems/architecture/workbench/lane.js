@@ -7,7 +7,7 @@ import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";
 import { Ahead } from "../../../stage/lane.js";
 import { CutChip, Stroke } from "../../../stage/partition_drawing.js";
-import { useHands } from "../../../stage/pointer_input.js";
+import { tipTop, useHands } from "../../../stage/pointer_input.js";
 import { Mirror } from "../../../stage/screen_reader_text.js";
 import { hintOf } from "../editor/hint.js";
 import { subjectOf } from "../editor/panel.js";
@@ -68,7 +68,7 @@ function Tip({ tip, editor }) {
   if (!tip.value || editor.dragged.value) return null;
   const { text, point: [x, y] } = tip.value;
   const { width, height } = editor.geometry.peek();
-  return html`<div class="lane-tip" style=${{ left: `${x + 14}px`, top: `${Math.min(y + 16, height - 34)}px`, translate: `min(0px, ${width - x - 18}px - 100%)` }} aria-hidden="true">${text}</div>`;
+  return html`<div class="lane-tip" style=${{ left: `${x + 14}px`, top: `${tipTop(text, y, height)}px`, translate: `min(0px, ${width - x - 18}px - 100%)` }} aria-hidden="true">${text}</div>`;
 }
 
 /** At the foot of the canvas: the editor's hint, and a way to the settings where the inspector is closed. */

@@ -10,6 +10,7 @@ import { faultTitle } from "../../../stage/first_fault.js";
 import { withExplicitRequests } from "../editor/calls.js";
 import { editCommands, pressKey, transfer } from "../editor/keys.js";
 import { Editor } from "../editor/model.js";
+import { importedComponents } from "../origins.js";
 import { differOnlyInNames, documentOf, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
 import { Runner } from "./runner.js";
 
@@ -36,6 +37,7 @@ export class Workbench {
     this.form = new FormState({ root: desk.system.schema, document: keptDraft(run.id) ?? this.running.peek(), base: this.running.peek(), check: lastResultOf((document) => this.#problems(document)) });
     this.form.tried.value = true;
     this.editor = new Editor(this.form, "config.parts");
+    this.editor.imported = importedComponents(run);
     /** The part of the draft that can run, or null. */
     this.wanted = computed(() => (this.form.problems().length ? null : runnableDocument(this.form.document.value, this.editor.diagram.value)));
     /** Whether the run on the stage is not that of the draft. */

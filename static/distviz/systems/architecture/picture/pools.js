@@ -1,0 +1,71 @@
+// Connection pools in the picture: a meter at the calling end of a link, the queue at the caller, and a database's open connections.
+
+import { number } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
+import { SYMBOLS } from "../origins.js";
+import { durationText, known, perSecond } from "./figures.js";
+import { firstFreeBox } from "./geometry.js";
+
+const HEIGHT = 32;
+const SMALL_HEIGHT = 21; // without the caption
+const BAR = { width: 18, height: 7 }; // all that is left where text would be too small or has no room
+
+/** The pool of a link, or null: {size, used, queued, ...: see ../readings.js; tone: "bad" | "warn" | null}. Without a run, only its size
+ *  is known. `settings`: the link's options; `source`: the caller's card. */
+export function poolOf(settings, reading, source) {
+  if (!(settings.pool_size > 0)) return null;
+  const pool = reading.pool ?? { size: settings.pool_size * source.instances.length, per_instance: settings.pool_size, used: null, queued: 0 };
+  const isBottleneck = source.bottleneck?.resource === "connection_pool" && source.bottleneck.target === settings.target;
+  return { ...pool, tone: isBottleneck ? "bad" : pool.queued > 0 || pool.timeouts > 0 ? "warn" : null };
+}
+
+export const poolInk = ({ tone }) => ({ bad: "failed", warn: "unknown" })[tone] ?? "ink";
+
+/** "5/5": the connections in use, of the size. */
+const usage = ({ used, size }) => (known(used) ? `${number(used)}/${number(size)}` : number(size));
+
+/** Sets `meter` = {box, distance, scale, captioned} on the links that have a pool, and adds the boxes to `taken`. `scale`: of text, or 0 for none. */
+export function placeMeters(pen, links, { taken, scale, unit, detailed }) {
+  for (const link of links.filter(({ pool }) => pool)) {
+    const { route, pool } = link;
+    const textWidth = Math.max(detailed ? pen.widthOf([[captionOf(link)]], 9.5) : 0, pen.widthOf([[usage({ ...pool, used: pool.size }), "", true]], 11));
+    const full = scale > 0 && firstFreeBox(route, (textWidth + 9) * scale, (detailed ? HEIGHT : SMALL_HEIGHT) * scale, taken);
+    const place = full || firstFreeBox(route, BAR.width * unit, BAR.height * unit, taken);
+    if (!place) continue;
+    link.meter = { ...place, scale: full ? scale : 0, captioned: detailed };
+    taken.push(place.box);
+  }
+}
+
+const captionOf = ({ origins }) => (origins.length ? `${SYMBOLS.inferred} ${t("pool")}` : t("pool"));
+
+export function drawMeter(pen, link) {
+  const { pool, meter: { box, scale, captioned } } = link;
+  const [fill, stroke, bar] = { bad: ["failedSoft", "failed", "failed"], warn: ["unknownSoft", "queued", "queued"] }[pool.tone] ?? ["raised", "line2", "accent"];
+  const share = [[pool.size > 0 ? (pool.used ?? 0) / pool.size : 0, bar]];
+  if (!scale) return pen.bar(box, share, { radius: 2, track: "line2" });
+  const [width, height] = [box.width / scale, box.height / scale];
+  return pen.within({ ...box, zoom: scale }, () => {
+    pen.box({ x: 0, y: 0, width, height }, 5, { fill, stroke, weight: pool.tone === "bad" ? 1.8 : 1.2 });
+    if (captioned) pen.text(captionOf(link), width / 2, 10.5, { size: 9.5, colour: "ink2", align: "center" });
+    pen.text(usage(pool), width / 2, height - 9, { size: 11, bold: true, colour: poolInk(pool), align: "center" });
+    pen.bar({ x: 4, y: height - 6.5, width: width - 8, height: 3.5 }, share, { track: "line2" });
+  });
+}
+
+/** Clauses about a pool, for tooltips and screen readers. */
+export function poolTexts({ size, per_instance, used, queued, wait_ms, timeouts, starved }, source) {
+  const values = { used: number(used), size: number(size), each: number(per_instance), count: number(queued), name: source };
+  return [
+    known(used) ? t("connection pool: {used} of {size} in use ({each} per instance)", values) : t("connection pool: {each} per instance", values),
+    queued > 0 && t("{count} queued at {name}", values),
+    queued > 0 && known(wait_ms) && t("mean wait {time}", { time: durationText(wait_ms) }),
+    timeouts > 0 && t("{rate} acquisition timeouts", { rate: perSecond(timeouts) }),
+    starved > 0 && t("the database refuses further connections"),
+  ].filter(Boolean);
+}
+
+/** A database's connections in words. */
+export function connectionsText({ open, limit, wanted }) {
+  return t("{open} of at most {limit} connections open; the pools want up to {wanted}", { open: number(open), limit: number(limit), wanted: number(wanted) });
+}

@@ -1,0 +1,111 @@
+"""Connection pools, cache expiry and deadline propagation in the diagram editor, and pools in the picture."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.front.canvas import add, connect, part
+from tests.front.test_architecture_picture import SIZES, call, evaluate, service
+from tests.front.test_diagram_edits import draw  # noqa: F401  a fixture
+from tests.front.test_drawing import clear, more, sent, sheet  # noqa: F401  a fixture
+
+DRAWINGS = """
+  return argument.map(([width, height]) => {
+    const picture = recording(width, height);
+    picture.draw(view(9e9));
+    const link = picture.scene.links.at(-1);
+    const distance = (name) => {
+      const { x, y, width, height } = picture.cards.get(name);
+      const { box } = link.meter;
+      return Math.hypot(Math.max(0, x - box.x - box.width, box.x - x - width), Math.max(0, y - box.y - box.height, box.y - y - height));
+    };
+    return {
+      faults: faults(picture), texts: picture.texts.map(({ text }) => text), pool: link.pool, isAtCaller: distance("api") < distance("db"),
+      tips: [{ arrow: ["api", "db"] }, { component: "db" }].map((hit) => picture.tip(hit, picture.shown)),
+    };
+  });"""
+
+
+def pooled(rate_per_s, instances=2, connections=100):
+    """Each instance of the API has 3 connections, which carry 30 queries a second."""
+    parts = [
+        {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": rate_per_s}},
+        service("api", call("db")) | {"instances": instances},
+        {"kind": "store", "name": "db", "cores": 64, "read": {"law": "deterministic", "mean_ms": 100}, "connections": connections},
+    ]
+    links = [{"source": "users", "target": "api", "timeout_ms": None}, {"source": "api", "target": "db", "pool_size": 3}]
+    return {"format": "distviz-scenario/1", "system": "architecture", "duration_s": 10, "config": {"parts": parts, "links": links}}
+
+
+@pytest.mark.proof
+def test_exhausted_pool_is_red_and_its_queue_is_at_the_caller(page, site):
+    for drawing in evaluate(page, site, pooled(80), DRAWINGS, SIZES):
+        queued = drawing["pool"]["queued"]
+        assert 100 < queued < 260  # 20 a second too many, for 9 s
+        assert drawing["faults"] == [] and drawing["pool"]["tone"] == "bad" and drawing["isAtCaller"]
+        assert {"6/6", "Pool exhausted"} <= set(drawing["texts"]) and any(re.search(rf"\b{queued}\b", text) for text in drawing["texts"])
+        assert f"6 of 6 in use (3 per instance)\n{queued} queued at api" in drawing["tips"][0]
+
+
+@pytest.mark.proof
+def test_idle_pool_is_plain_and_its_database_counts_idle_connections(page, site):
+    for drawing in evaluate(page, site, pooled(2), DRAWINGS, SIZES):
+        assert drawing["faults"] == [] and drawing["pool"]["tone"] is None and any("6/100" in text for text in drawing["texts"])
+        assert not any("queued" in text for text in drawing["texts"])
+
+
+@pytest.mark.proof
+def test_database_shows_that_the_pools_want_more_than_its_maximum(page, site):
+    drawings = evaluate(page, site, pooled(100, instances=8, connections=12), DRAWINGS, SIZES)
+    assert {"12/12", "Pools want 24"} <= set(drawings[0]["texts"])
+    for drawing in drawings:
+        assert drawing["faults"] == [] and "12 of at most 12 connections open; the pools want up to 24" in drawing["tips"][1]
+
+
+def test_new_clients_do_not_propagate_their_deadline(draw):  # noqa: F811
+    added = draw(("add", "service"), ("add", "clients"), ("add", "attacker"), ("connect", 1, 0), ("connect", 2, 0))[-1:]
+    for step in added + draw(*[("template", index) for index in range(6)]):
+        assert {clients.get("propagates_deadline") for clients in step["config"]["parts"] if clients["kind"] == "clients"} == {False}
+
+
+@pytest.mark.proof
+def test_pool_is_set_on_an_arrow_and_survives_rename_copy_delete_and_undo(sheet):  # noqa: F811
+    page, posted = sheet()
+    clear(page)
+    add(page, "Clients", "Service", "Database")
+    connect(page, "users", "service")
+    connect(page, "service", "database")
+    page.get_by_label("Max connections", exact=True).fill("40")
+    size = page.get_by_label("Connection pool size", exact=True)
+    part(page, "users").click()
+    page.get_by_label("Propagate the deadline", exact=True).check()
+    page.get_by_role("button", name="users calls service").click()
+    more(page, "Delay, backoff and more")
+    expect(page.get_by_role("heading", name="Delay")).to_be_visible()
+    expect(size).to_have_count(0)
+    part(page, "service").click()
+    page.get_by_role("button", name="service calls database").click()
+    size.fill("5")
+    page.get_by_label("Acquisition timeout", exact=True).fill("")
+    part(page, "service").dblclick()
+    page.keyboard.type("api\n")
+    page.keyboard.press("Control+d")
+    part(page, "database").press("Enter")
+    page.keyboard.press("Delete")
+    page.keyboard.press("Control+z")
+    config = sent(page, posted)
+    pools = [(link["source"], link["target"], link["pool_size"], link["pool_timeout_ms"]) for link in config["links"]]
+    assert pools == [("api", "database", 5, None), ("api 2", "database", 5, None)]
+    assert "propagates_deadline" not in config["parts"][0] and config["parts"][2]["connections"] == 40
+
+
+@pytest.mark.proof
+def test_new_cache_leads_to_its_expiry_settings(sheet):  # noqa: F811
+    page, posted = sheet()
+    add(page, "Cache")
+    page.get_by_role("button", name="Simulate expiry").click()
+    page.get_by_label("TTL jitter", exact=True).fill("0.2")
+    page.get_by_label("Stale-while-revalidate", exact=True).fill("30")
+    cache = sent(page, posted)["parts"][-1]
+    assert (cache["hit_share"], cache["ttl_jitter"], cache["stale_s"]) == (None, 0.2, 30)
