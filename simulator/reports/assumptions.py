@@ -1,8 +1,9 @@
 """The faults, changes and guesses that a verdict rests on, as noun phrases for its headline."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
+from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
@@ -15,6 +16,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 
 MAX_IN_HEADLINE, MAX_LISTED, MAX_NAMED = 2, 12, 3
+AMPLE_LIMITS = N_("unknown limits assumed to be high enough")
 STATES = {
     "crash": N_("{target} down"),
     "shut_down": N_("{target} shut down"),
@@ -177,7 +179,8 @@ def conditions(result: Result) -> list[str]:
     if _has_nemesis(result):
         found.append(N_("random faults"))
     if result.raw.get("guess_note"):
-        found.append(N_("guessed values"))
+        named = cast(Container[str], result.raw.get("guess_note_values", ("guesses",)))
+        found += [text for key, text in (("guesses", N_("guessed values")), ("limit", AMPLE_LIMITS)) if key in named]
     stopped = [] if result.stopped_ns is None else [Phrase(N_("the run stopped early at {time}"), time=time(result.stopped_ns))]
     return [*map(Phrase, found), *(stressors(result) if result.is_load else ()), *stopped]
 

@@ -13,6 +13,7 @@ from simulator.reports.experiment_latency import MEASURES, latency_claims
 from simulator.reports.experiment_metrics import metric_claims
 from simulator.reports.experiment_sizing import lost_servers, sizing_claims
 from simulator.reports.experiment_tables import experiment_tables
+from simulator.reports.limits import has_unknown_limits
 from simulator.reports.model import Report, Severity, worst_first
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, counted, joined, listed, quoted
@@ -97,6 +98,7 @@ def _assumptions(grid: Grid) -> tuple[list[str], list[assumptions.Fault]]:
         else:
             config[axis["path"]] = axis["values"][0]
     general = assumptions.conditions(Result(grid.document.model_copy(update={"config": config}), {"guess_note": grid.has_guesses}))
+    general += [Phrase(assumptions.AMPLE_LIMITS)] if has_unknown_limits(grid.document) else []
     return [*general, *lost_servers(grid)], assumptions.faults_of(Result(grid.document, {}))
 
 

@@ -1,29 +1,35 @@
-"""The report of a question about an architecture. Its headline names the faults and guesses that the answer includes."""
+"""The report of a question about an architecture. Its headline names the faults, guesses and unknown limits that the answer includes."""
 
-from collections.abc import Mapping
 from dataclasses import replace
-from functools import reduce
 from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
-from simulator.reports import recovery
+from simulator.reports import answer_range, recovery
+from simulator.reports.answer_range import SEVERITIES as SEVERITIES
 from simulator.reports.assumptions import fault_names, headline
 from simulator.reports.columns import cell, column
+from simulator.reports.doubts import AGREEMENT as AGREEMENT
+from simulator.reports.doubts import GUESSES as GUESSES
+from simulator.reports.doubts import doubts_of
+from simulator.reports.doubts import range_sentence as range_sentence
+from simulator.reports.limits import MAX_NAMED as MAX_NAMED
+from simulator.reports.limits import inferred_assumption, unrecorded_warning
 from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table
-from simulator.reports.sentences import Statement, capitalised, clause_of, joined, listed
+from simulator.reports.recovery_range import RecoveryMap
+from simulator.reports.recovery_range import Results as Results
+from simulator.reports.recovery_range import rows as rows
+from simulator.reports.sentences import Statement, capitalised, joined, listed, sentence
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import faults, plan
-from simulator.scenarios.questions.answers import Answer, Case, Result
-from simulator.scenarios.questions.guesses import AS_DRAWN, KINDS, Guess
+from simulator.scenarios.questions.answers import Answer, Case, Tone
 from simulator.scenarios.questions.plan import Question, Task
-from simulator.scenarios.questions.recovery_setup import Setup
 from simulator.scenarios.questions.trials import lasting_faults
 from simulator.scenarios.questions.wording import slo_text
+from simulator.systems.architecture.config import Config
 
-Results = Mapping[Task, object]
-SEVERITIES = {"good": Severity.OK, "warning": Severity.WARNING, "bad": Severity.FAILURE}
+TONES: dict[Severity, Tone] = {Severity.OK: "good", Severity.WARNING: "warning", Severity.UNDECIDED: "warning", Severity.FAILURE: "bad"}
 COLUMNS = (column("p99_ms", N_("p99"), "ms", -1), column("errors", N_("Errors"), "share", -1), column("cost_per_h", N_("Cost/h"), "", -1))
 THROUGHOUT, LEFT_OUT, NO_FAULTS = ABOUT_FAULTS = (
     N_("Faults throughout: {faults}."),
@@ -31,35 +37,37 @@ THROUGHOUT, LEFT_OUT, NO_FAULTS = ABOUT_FAULTS = (
     N_("No faults from the scenario."),
 )
 """Earlier releases stored these with an answer."""
-GUESSES = {
-    "cores": (N_("the cores of {names}"), N_("half the cores"), N_("4× the cores")),
-    "instances": (N_("the instances of {names}"), N_("half the instances"), N_("4× the instances")),
-    "pool": (N_("the pool size of {names}"), N_("half the pool size"), N_("4× the pool size")),
-    "work": (N_("the service time of {names}"), N_("twice the service time"), N_("half the service time")),
-    "load": (N_("the load from {names}"), N_("twice the load"), N_("half the load")),
-}
-"""By kind: its name, and its change in the WORSE and the BETTER variant."""
-MAX_NAMED, AGREEMENT = 3, 0.1
-"""AGREEMENT: two results that differ by less than this share are the same answer. Counts must be equal."""
 
 
 def question_report(document: ScenarioDocument, question: Question, found: Results) -> Report | None:
-    """The report of the tasks that have finished; None until they decide the verdict."""
+    """The report of the tasks that have finished; None until the diagram's own result is known, and undecided until its variants are."""
     if Task() not in found:
         return None
-    warning = guess_range(document, question, found)
-    guessed = [Phrase(N_("guessed values"))] if warning else []
-    if question["key"] == plan.RECOVERY:
-        setup = cast(Setup, found[Task()])
-        report = recovery.recovery_report(document, setup, rows(setup, found, False), rows(setup, found, True), guessed)
-    else:
-        report = _answer_report(document, cast(Answer, found[Task()]), guessed, question["key"] in plan.FAULTS)
-    return replace(report, warnings=(warning,)) if report and warning else report
+    report = (
+        RecoveryMap(document, question, found).report if question["key"] == plan.RECOVERY else _answer_report(document, question, found)
+    )
+    return report and replace(report, warnings=tuple(filter(None, (unrecorded_warning(document), guess_range(document, question, found)))))
 
 
-def rows(setup: Setup, found: Results, is_mitigated: bool) -> recovery.Rows:
-    """One of the two maps."""
-    return cast(recovery.Rows, [found.get(Task(row=row, is_mitigated=is_mitigated)) for row in range(len(setup["loads"]))])
+def final_answer(document: ScenarioDocument, question: Question, found: Results) -> Answer:
+    """The diagram's own answer as its variants leave it. Only one that is certain recommends a change."""
+    doubts, answers = doubts_of(document, question), _answers(found)
+    answer, concluded = cast(Answer, found[Task()]), answer_range.conclusion(question, doubts, answers)
+    settling = answer_range.settling_note(question, cast(Config, document.options), doubts, answers, concluded)
+    claim = headline(_assumed(document, question, answer, concluded), concluded.claim) if concluded.claim else ""
+    return Answer(
+        sentence=joined(concluded.opening, claim, concluded.closing),
+        tone=TONES[concluded.severity],
+        result=concluded.result,
+        cases=answer_range.cases(doubts, answers),
+        notes=[*filter(None, [settling]), *answer_range.notes(doubts, answers, concluded)],
+        assumptions=method(document, answer),
+        change=answer["change"] if concluded.is_certain else None,
+    )
+
+
+def _answers(found: Results) -> answer_range.Answers:
+    return {task.variant: cast(Answer, answer) for task, answer in found.items()}
 
 
 def method(document: ScenarioDocument, answer: Answer) -> list[str]:
@@ -68,7 +76,8 @@ def method(document: ScenarioDocument, answer: Answer) -> list[str]:
     about = [Phrase(THROUGHOUT, faults=listed(names))] if names else []
     about += [Phrase(LEFT_OUT)] if recovery.leaves_out(document, lasting_faults(document)) else []
     *first, last = (text for text in answer["assumptions"] if cast(Phrase, text).template not in ABOUT_FAULTS)
-    return [*first, *(about or [Phrase(NO_FAULTS)]), last]
+    inferred = inferred_assumption(cast(Config, document.options))
+    return [*first, *(about or [Phrase(NO_FAULTS)]), *([sentence(inferred)] if inferred else []), last]
 
 
 def _included(document: ScenarioDocument, answer: Answer) -> list[str]:
@@ -85,21 +94,30 @@ def _no_faults(document: ScenarioDocument, adds_fault: bool) -> Phrase:
     return Phrase(N_("no other faults") if lasting or adds_fault else N_("no faults"))
 
 
-def _answer_report(document: ScenarioDocument, answer: Answer, guessed: list[Phrase], adds_fault: bool) -> Report:
-    assumed = [*(_included(document, answer) or [_no_faults(document, adds_fault)]), *guessed]
-    is_priced = any(case["cost_per_h"] for case in answer["cases"])
+def _assumed(document: ScenarioDocument, question: Question, answer: Answer, concluded: answer_range.Conclusion) -> list[str]:
+    assumed = [*(_included(document, answer) or [_no_faults(document, question["key"] in plan.FAULTS)]), *concluded.assumed]
     if answer["result"]["kind"] == "load":
         slo = Objective.model_validate(answer["cases"][0]["trial"]["objective"])
         assumed.append(Phrase(N_("the SLO ({slo}) as the limit"), slo=slo_text(slo)))
+    return assumed
+
+
+def _answer_report(document: ScenarioDocument, question: Question, found: Results) -> Report:
+    config, doubts, answers = cast(Config, document.options), doubts_of(document, question), _answers(found)
+    answer, concluded = final_answer(document, question, found), answer_range.conclusion(question, doubts, answers)
+    settling = answer_range.settling_note(question, config, doubts, answers, concluded)
+    assumed = [*_assumed(document, question, cast(Answer, found[Task()]), concluded), *doubts.assumed, inferred_assumption(config)]
+    is_priced = any(case["cost_per_h"] for case in answer["cases"])
+    kinds = {True: ("settle", Severity.UNDECIDED), False: ("note", Severity.NOTE)}
     return Report(
         "question",
-        SEVERITIES[answer["tone"]],
-        headline(assumed, clause_of(cast(Phrase, answer["sentence"]))),
-        joined(*method(document, answer)),
-        tuple(map(capitalised, assumed)),
-        tuple(ReportFinding("note", Severity.NOTE, Statement("{note}", note=note)) for note in answer["notes"]),
+        concluded.severity,
+        answer["sentence"],
+        joined(*answer["assumptions"]),
+        tuple(map(capitalised, dict.fromkeys(filter(None, assumed)))),
+        tuple(ReportFinding(*kinds[note == settling], Statement("{note}", note=note)) for note in answer["notes"]),
         (Table("cases", Phrase(N_("Measured cases")), COLUMNS, tuple(_row(case, is_priced) for case in answer["cases"])),),
-        outcome=answer["result"]["kind"],
+        outcome=concluded.outcome,
     )
 
 
@@ -111,50 +129,12 @@ def _row(case: Case, is_priced: bool) -> Row:
 
 
 def guess_range(document: ScenarioDocument, question: Question, found: Results) -> Phrase | None:
-    """Names the guesses, if there are any. Once all variants are known, it gives their results or says that they agree."""
-    if Task() not in found or not (guessed := plan.guesses_of(document, question)):
+    """Names the guesses and unknown limits, if there are any. Once all variants are known, it gives their results."""
+    doubts = doubts_of(document, question)
+    if Task() not in found or not (doubts.guesses or doubts.limits):
         return None
-    results = _variants(question, found)
-    return range_sentence(guessed, results if len(results) > len(plan.variants(document, question)) else None)
-
-
-def range_sentence(guesses: list[Guess], results: Mapping[int, Result] | None) -> Phrase:
-    """The same from the result of each variant. `results` is None while some are missing."""
-    by_kind = {KINDS[option]: [name for name, other in guesses if KINDS[other] == KINDS[option]] for _, option in guesses}
-    groups = [Phrase(GUESSES[kind][0], names=_some(names)) for kind, names in by_kind.items()]
-    named = reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), groups)
-    if results is None or len(results) == 1:
-        return Phrase(N_("The answer may depend on guessed values: {guesses}."), guesses=named)
-    if all(_agree(results[AS_DRAWN], result) for result in results.values()):
-        return Phrase(N_("The answer does not depend on the guessed values ({guesses})."), guesses=named)
-    ends = [
-        Phrase(
-            N_("With {change}: {result}."),
-            change=listed(Phrase(GUESSES[kind][variant]) for kind in by_kind),
-            result=results[variant]["text"],
-        )
-        for variant in sorted(results.keys() - {AS_DRAWN})
-    ]
-    return Phrase(N_("The answer depends on guessed values: {guesses}. {variants}"), guesses=named, variants=joined(*ends))
-
-
-def _some(names: list[str]) -> str:
-    more = Phrase(N_("{count} more"), count=len(names) - MAX_NAMED)
-    return listed([*names[:MAX_NAMED], more] if names[MAX_NAMED:] else names)
-
-
-def _variants(question: Question, found: Results) -> dict[int, Result]:
-    if question["key"] != plan.RECOVERY:
-        return {task.variant: cast(Answer, answer)["result"] for task, answer in found.items()}
-    setup = cast(Setup, found[Task()])
-    own = setup["loads"].index(setup["load"])
-    return {
-        task.variant: recovery.row_result(setup, cast(recovery.Cells, cells))
-        for task, cells in found.items()
-        if task.row == own and not task.is_mitigated
-    }
-
-
-def _agree(first: Result, second: Result) -> bool:
-    tolerance = 0.0 if first["kind"] == "count" else AGREEMENT * max(first["value"], second["value"])
-    return first["kind"] == second["kind"] and abs(first["value"] - second["value"]) <= tolerance
+    if question["key"] == plan.RECOVERY:
+        results = RecoveryMap(document, question, found).results
+    else:
+        results = {variant: answer["result"] for variant, answer in _answers(found).items()}
+    return range_sentence(doubts.guesses, results if len(results) > len(doubts.variants) else None, doubts.limits)

@@ -2,14 +2,15 @@
 
 from collections.abc import Iterator, Sequence
 from math import ceil
-from typing import cast
+from typing import NamedTuple, cast
 
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
+from simulator.reports import doubts
 from simulator.reports.assumptions import fault_names, headline
 from simulator.reports.model import Report, ReportFinding, Severity, worst_first
-from simulator.reports.sentences import Statement, capitalised, listed
+from simulator.reports.sentences import Statement, capitalised, joined, listed
 from simulator.reports.units import number, percent, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -32,6 +33,9 @@ WORDS = {
     "needs_repair": Phrase(N_("Only after a repair.")),
     "slow": Phrase(N_("Slowly.")),
     **dict.fromkeys(("never", "unstable"), Phrase(N_("No."))),
+    **dict.fromkeys((doubts.UNKNOWN, doubts.PENDING), Phrase(doubts.CANNOT_TELL)),
+    doubts.RANGE: Phrase(N_("Cannot tell how fast.")),
+    doubts.MARGINAL: Phrase(doubts.TOO_CLOSE),
 }
 """The short answer, by the outcome of the report."""
 DISTURBANCES = {
@@ -51,15 +55,39 @@ EFFECTS = {
 }
 
 
-def recovery_report(document: ScenarioDocument, setup: Setup, drawn: Rows, mitigated: Rows, guessed: Sequence[str]) -> Report | None:
-    """None until the row of the diagram's own load is known."""
-    row, load = drawn[setup["loads"].index(setup["load"])], load_text(setup["load"], setup["unit"])
+class Verdict(NamedTuple):
+    """What one row says. `state` is that of a cell, or "needs_repair"."""
+
+    state: str
+    severity: Severity
+    assumed: list[str]
+    claim: str
+
+
+def recovery_report(
+    document: ScenarioDocument, setup: Setup, drawn: Rows, mitigated: Rows, guessed: Sequence[str], ample: Sequence[str] = ()
+) -> Report | None:
+    """Of the diagram as drawn; None until the row of its own load is known. ample: what its capacity assumes."""
+    row = drawn[setup["loads"].index(setup["load"])]
     if row is None:
         return None
+    state, severity, assumed, claim = verdict(document, setup, row)
+    base = [*(_lasting(document, setup) or [Phrase(N_("no faults"))]), *ample]
+    findings = worst_first([*_findings(cast(Config, document.options), setup, drawn, mitigated), *_capacity(setup, base)])
+    assumed, basis = [*assumed, *guessed], Phrase(RECOVERED, share=percent(GOODPUT, 0))
+    return Report("question", severity, headline(assumed, claim), basis, tuple(map(capitalised, assumed)), findings, outcome=state)
+
+
+def _lasting(document: ScenarioDocument, setup: Setup) -> list[str]:
     lasting = fault_names(document, lasting_of(document, setup))
     if leaves_out(document, lasting_of(document, setup)) and not fault_of(setup):
         lasting.append(Phrase(N_("your other faults left out") if lasting else N_("your faults left out")))
-    state, focus = _focus(setup, row)
+    return lasting
+
+
+def verdict(document: ScenarioDocument, setup: Setup, row: Cells, outcome: str = "") -> Verdict:
+    """outcome: replaces the clause that says how the system recovers."""
+    (state, focus), lasting, load = _focus(setup, row), _lasting(document, setup), load_text(setup["load"], setup["unit"])
     base = lasting or [Phrase(N_("no faults"))]
     severity = {"recovers": Severity.OK, "slow": Severity.WARNING}.get(state, Severity.FAILURE)
     if state == "unstable":
@@ -67,10 +95,10 @@ def recovery_report(document: ScenarioDocument, setup: Setup, drawn: Rows, mitig
     elif fault := fault_of(setup):
         name, length_s, during = listed(fault_names(document, fault)), setup["lengths_s"][focus], row[focus]["during"]
         template = N_("{fault} for {length} at {load}") if length_s else N_("{fault} at {load}")
-        assumed = [Phrase(template, fault=name, length=_seconds(length_s), load=load)]
+        assumed = [Phrase(template, fault=name, length=seconds(length_s), load=load)]
         assumed += [Phrase(N_("{faults} throughout"), faults=listed(lasting))] if lasting else []
         assumed += [Phrase(N_("the other faults left out"))] if leaves_out(document, [*lasting_of(document, setup), *fault]) else []
-        claim = _outcome(setup, row[focus : focus + 1])
+        claim = outcome or _outcome(setup, row[focus : focus + 1])
         if length_s:
             then = (
                 N_("{during}; once the load is normal, {claim}")
@@ -82,10 +110,8 @@ def recovery_report(document: ScenarioDocument, setup: Setup, drawn: Rows, mitig
             needs_repair = setup.get("own_length_s") is None and (during["failed_late"] >= SERIOUS or during["backlog"])
             state, severity = ("needs_repair", Severity.FAILURE) if needs_repair else (state, Severity.WARNING)
     else:
-        assumed, claim = lasting, _hypothetical(setup, row, focus)
-    findings = worst_first([*_findings(cast(Config, document.options), setup, drawn, mitigated), *_capacity(setup, base)])
-    assumed, basis = [*assumed, *guessed], Phrase(RECOVERED, share=percent(GOODPUT, 0))
-    return Report("question", severity, headline(assumed, claim), basis, tuple(map(capitalised, assumed)), findings, outcome=state)
+        assumed, claim = lasting, _hypothetical(setup, row, focus, outcome)
+    return Verdict(state, severity, assumed, claim)
 
 
 def leaves_out(document: ScenarioDocument, included: Sequence[Action]) -> bool:
@@ -110,9 +136,19 @@ def row_result(setup: Setup, row: Cells) -> Result:
         return Result(text=Phrase(N_("overloaded")), kind="unstable", value=0)
     if "never" in states:
         length_s = setup["lengths_s"][states.index("never")]
-        text = Phrase(N_("no recovery after a disturbance of {length}"), length=_seconds(length_s))
+        text = Phrase(N_("no recovery after a disturbance of {length}"), length=seconds(length_s))
         return Result(text=text, kind="never", value=length_s)
-    return Result(text=Phrase(N_("it recovers")), kind="recovers", value=0)
+    if "slow" in states:
+        return Result(text=Phrase(N_("recovery may take more than {time}"), time=seconds(setup["horizon_s"])), kind="slow", value=0)
+    return Result(text=Phrase(N_("recovery within {time}"), time=_longest(row)), kind="recovers", value=_longest_s(row))
+
+
+def deciding_result(setup: Setup, row: Cells) -> Result:
+    """The same for the cells that the headline is about."""
+    if not fault_of(setup):
+        return row_result(setup, row)
+    _state, focus = _focus(setup, row)
+    return row_result({**setup, "lengths_s": setup["lengths_s"][focus:]}, row[focus : focus + 1])
 
 
 def _focus(setup: Setup, row: Cells) -> tuple[str, int]:
@@ -122,12 +158,17 @@ def _focus(setup: Setup, row: Cells) -> tuple[str, int]:
     return states[index], index
 
 
-def _seconds(value: float) -> str:
+def seconds(value: float) -> str:
+    """A time with its unit."""
     return time(value * S)
 
 
+def _longest_s(cells: Cells) -> int:
+    return max(1, ceil(max(cell["recovery_s"] or 0 for cell in cells)))
+
+
 def _longest(cells: Cells) -> str:
-    return _seconds(max(1, ceil(max(cell["recovery_s"] or 0 for cell in cells))))
+    return seconds(_longest_s(cells))
 
 
 def _is_storm(cells: Cells) -> bool:
@@ -139,19 +180,19 @@ def _outcome(setup: Setup, cells: Cells) -> Phrase:
     if cells[0]["state"] == "never":
         return Phrase(N_("a retry storm keeps the system from ever recovering") if _is_storm(cells) else N_("the system never recovers"))
     if any(cell["state"] == "slow" for cell in cells):
-        return Phrase(N_("the backlog shrinks, but may take more than {time} to drain"), time=_seconds(setup["horizon_s"]))
+        return Phrase(N_("the backlog shrinks, but may take more than {time} to drain"), time=seconds(setup["horizon_s"]))
     return Phrase(N_("the system recovers within {time}"), time=_longest(cells))
 
 
-def _hypothetical(setup: Setup, row: Cells, focus: int) -> Phrase:
+def _hypothetical(setup: Setup, row: Cells, focus: int, outcome: str) -> Phrase:
     if row[focus]["state"] == "never":
         first = [cell["state"] for cell in row].index("never")
-        row, length = row[first:], _seconds(setup["lengths_s"][first])
+        row, length = row[first:], seconds(setup["lengths_s"][first])
         length = Phrase(N_("{time} or longer"), time=length) if _is_storm(row) else length
     else:
-        length = Phrase(N_("up to {time}"), time=_seconds(setup["lengths_s"][-1]))
+        length = Phrase(N_("up to {time}"), time=seconds(setup["lengths_s"][-1]))
     values = {"name": setup["component"], "share": percent(1 / setup["slowdown"], 0), "load": load_text(setup["load"], setup["unit"])}
-    return Phrase(DISTURBANCES[setup["disturbance"]][0], **values, length=length, claim=_outcome(setup, row))
+    return Phrase(DISTURBANCES[setup["disturbance"]][0], **values, length=length, claim=outcome or _outcome(setup, row))
 
 
 def _effect(during: During) -> Phrase:
@@ -180,7 +221,7 @@ def _findings(config: Config, setup: Setup, drawn: Rows, mitigated: Rows) -> Ite
         cell, severity = row[setup["lengths_s"].index(result["value"])], Severity.FAILURE if state == "never" else Severity.NOTE
         if fault_of(setup) and result["value"]:
             template = N_("If the fault lasts {length}, the outage can go on for ever.")
-            yield _finding("threshold", severity, template, length=_seconds(result["value"]))
+            yield _finding("threshold", severity, template, length=seconds(result["value"]))
         name, factor = cell["amplified"] or ("", 1.0)
         cause = CAUSES[cell["retrying"]] if factor >= 1.2 else N_("Goodput stays low although the load is back to normal.")
         yield _finding("cause", severity, cause, name=name, factor=number(factor))
@@ -239,7 +280,7 @@ def definitions(document: ScenarioDocument, setup: Setup) -> list[tuple[str, str
                     "not within {horizon}, and the backlog is not shrinking; a run stops early once goodput has "
                     "collapsed with no sign of improvement."
                 ),
-                horizon=_seconds(setup["horizon_s"]),
+                horizon=seconds(setup["horizon_s"]),
             ),
         ),
         _mitigation(setup),
@@ -251,10 +292,10 @@ def _mitigation(setup: Setup) -> tuple[str, str]:
     if setup["mitigation"] == mitigations.RETRY_BUDGET:
         text = N_("as in gRPC, {tokens} tokens and {ratio} per success on every link that retries.")
         return Phrase(N_("Retry budget:")), Phrase(text, tokens=mitigations.TOKENS, ratio=number(mitigations.TOKEN_RATIO))
-    limits = [f"{name} {sum(options.values()):,}" for name, options in setup["limits"].items()]
-    text = (
-        Phrase(N_("an instance rejects calls beyond a limit ({limits})."), limits=listed(limits))
-        if limits
-        else Phrase(N_("no service or database needs a lower limit than it has."))
+    limits = [f"{name} {sum(options.values()):,}" for name, options in setup["limits"].items() if mitigations.LINK not in name]
+    waits = [f"{name} {options['pool_timeout_ms']:,} ms" for name, options in setup["limits"].items() if mitigations.LINK in name]
+    text = joined(
+        Phrase(N_("an instance rejects calls beyond a limit ({limits})."), limits=listed(limits)) if limits else "",
+        Phrase(N_("Connection pools get an acquisition timeout ({limits})."), limits=listed(waits)) if waits else "",
     )
-    return Phrase(N_("Load shedding:")), text
+    return Phrase(N_("Load shedding:")), text or Phrase(N_("no service or database needs a lower limit than it has."))

@@ -128,6 +128,20 @@ def planted_bug(when: When) -> None:
     require(when.trace.document.config.get("faulty", "none") != "none", "there is none")
 
 
+@assumption("guessed values")
+def guessed_values(when: When) -> None:
+    """In the options."""
+    require(any(part.guessed for part in when.trace.document.options.parts), "nothing is guessed")
+
+
+@assumption("unknown limits assumed to be high enough")
+def ample_limits(when: When) -> None:
+    """In the options."""
+    config = when.trace.document.config
+    bounds = ("min_threads", "min_cores", "min_pool_size")
+    require(any(owner.get(bound) for owner in (*config["parts"], *config["links"]) for bound in bounds), "no limit has a lower bound")
+
+
 @assumption("a poisoning attack")
 def attackers(when: When) -> None:
     """In the options."""

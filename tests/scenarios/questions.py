@@ -2,7 +2,7 @@
 
 from simulator.reports.model import Report
 from simulator.reports.question import question_report
-from simulator.scenarios.document import parse
+from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.trials import Lab
 
@@ -46,6 +46,22 @@ def storm(rate: float = 70) -> dict:
     return single(rate, {"timeout_ms": 500, "tries": 3}, positions={"users": [10, 20], "api": [400, 20]})
 
 
+def pooled(rate: float = 15, pool: dict | None = None, call: dict | None = None, **options: dict) -> dict:
+    """gateway → orders → db, whose queries take 120 ms on ample cores. The pool of 4 serves 33 requests a second. options: by component."""
+    parts = [
+        users(rate, **options.get("users", {})),
+        service("gateway", 1, {"do": "call", "part": "orders"}, cores=4, **options.get("gateway", {})),
+        service("orders", 2, {"do": "call", "part": "db", "endpoint": "write"}, cores=4, **options.get("orders", {})),
+        {"kind": "store", "name": "db", "cores": 200, "write": {"law": "erlang", "mean_ms": 120}, **options.get("db", {})},
+    ]
+    links = [
+        {"source": "users", "target": "gateway", "timeout_ms": None},
+        {"source": "gateway", "target": "orders", "timeout_ms": None, **(call or {})},
+        {"source": "orders", "target": "db", "timeout_ms": None, **({"pool_size": 4} if pool is None else pool)},
+    ]
+    return scenario(parts, links, objective={"below_ms": 1000, "failure_share": 0.01})
+
+
 def shop() -> dict:
     """Two services behind a balancer, with a look-aside cache that crashes. Without it the database needs 400 x 12 ms = 4.8 cores."""
     call = {"do": "call", "part": "db", "endpoint": "read", "cache": "cache"}
@@ -66,15 +82,23 @@ def answers(raw: dict, key: str, component: str = "") -> list:
     return [plan.perform(Lab(document, {}), question, task) for task in plan.first_tasks(document, question)]
 
 
-def report(raw: dict, key: str, component: str = "", **setup) -> Report:
-    """Of a recovery map, only the diagram's own load is computed, with one seed. `setup` replaces fields of its setup."""
+def finished(raw: dict, key: str, component: str = "", **setup) -> tuple[ScenarioDocument, plan.Question, dict]:
+    """A question with the results of its tasks.
+
+    Of a recovery map, only the diagram's own load is computed, with one seed. `setup` replaces fields of its setup.
+    """
     document = parse(raw)
     question = plan.checked(document, key, component)
     found = dict(zip(plan.first_tasks(document, question), answers(raw, key, component), strict=True))
     if key == plan.RECOVERY:
         own = found[plan.Task()] = found[plan.Task()] | {"seeds": 1, "loads": [found[plan.Task()]["load"]]} | setup
         found |= {task: plan.perform(Lab(document, {}), question, task, own) for task in plan.map_tasks(document, question, own)}
-    return question_report(document, question, found)
+    return document, question, found
+
+
+def report(raw: dict, key: str, component: str = "", **setup) -> Report:
+    """See `finished`."""
+    return question_report(*finished(raw, key, component, **setup))
 
 
 def answer(raw: dict, key: str, component: str = "") -> dict:

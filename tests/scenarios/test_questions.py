@@ -196,7 +196,8 @@ def test_guessed_cores_give_a_range_of_capacities():
 @pytest.mark.proof
 def test_an_answer_says_when_the_guesses_do_not_matter():
     found = report(single(20, options={"cores": 8, "guessed": ["cores"]}), "slower", "api")
-    assert found.warnings == ("The answer does not depend on the guessed values (the cores of api).",)
+    assert found.severity == "ok" and found.headline.endswith("within the SLO.")
+    assert found.warnings[0].startswith("Guessed values: the cores of api. The variants tried give about the same answer. With half the")
 
 
 @pytest.mark.parametrize(

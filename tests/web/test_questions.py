@@ -9,7 +9,7 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.scenarios.questions import recovery_setup, trials
-from tests.scenarios.questions import shop, single, storm
+from tests.scenarios.questions import pooled, shop, single, storm
 from tests.web.conftest import DOCUMENT
 from tests.web.my_work import expanded
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
@@ -62,9 +62,19 @@ def test_each_case_of_an_answer_opens_the_run_that_it_measured(visitor):
 @pytest.mark.proof
 def test_an_answer_with_guesses_has_a_range(visitor):
     _url, question = answered(visitor, single(70, options={"guessed": ["cores"]}), "slower", component="api")
-    headline = "With no other faults and guessed values, if api is 2× slower, the system is overloaded: a queue grows without bound."
+    headline = "Cannot tell. With no other faults, if api is 2× slower, the SLO may be met (p99 91.4 ms) or missed (overloaded)."
+    assert (question["answer"]["tone"], question["answer"]["result"]["kind"]) == ("warning", "unknown")
     assert question["answer"]["sentence"] == question["report"]["headline"] == headline
     assert question["answer"]["guesses"].startswith("The answer depends on guessed values: the cores of api. With 4× the cores: p99 ")
+
+
+@pytest.mark.proof
+def test_an_uncertain_size_cannot_be_applied_but_its_worst_case_can_be_watched(visitor):
+    url, question = answered(visitor, pooled(40, {"min_pool_size": 4}), "size", component="orders")
+    assert question["answer"]["sentence"] == "With no faults, orders needs between 1 and 2 instances."
+    assert question["answer"]["change"] is None and post(visitor, f"{url}apply/", {}).status_code == 409
+    worst = opened(visitor, f"{url}run/", {"case": len(question["answer"]["cases"]) - 1}).document
+    assert worst["config"]["links"][-1]["pool_size"] == 4
 
 
 @pytest.mark.proof

@@ -10,8 +10,10 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.reports import recovery
 from simulator.reports.assumptions import fault_names
-from simulator.reports.model import Report, Severity
-from simulator.reports.question import Results, guess_range, method, question_report, rows
+from simulator.reports.model import Report
+from simulator.reports.question import TONES as TONES
+from simulator.reports.question import final_answer, guess_range, question_report, rows
+from simulator.reports.recovery_range import RecoveryMap
 from simulator.reports.sentences import listed
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
@@ -45,7 +47,6 @@ SETUP_FIELDS = (
     "seeds",
 )
 NOT_YET = N_("This part of the answer has not been computed.")
-TONES = {Severity.OK: "good", Severity.WARNING: "warning", Severity.FAILURE: "bad"}
 
 
 def question_json(row: Experiment, who: Who) -> dict[str, object]:
@@ -54,31 +55,32 @@ def question_json(row: Experiment, who: Who) -> dict[str, object]:
     document, found = parse(row.document), results(row)
     report, is_map = question_report(document, question, found), question["key"] == plan.RECOVERY
     guessed = guess_range(document, question, found)
+    recovery_map = RecoveryMap(document, question, found) if is_map and Task() in found else None
     content = {
         "question": question["key"],
         "component": question["component"] or None,
         "heading": plan.title(question),
         "report": report and report.document(),
-        "answer": _answer(document, cast(Answer, found[Task()]), report) | {"guesses": guessed} if report and not is_map else None,
-        "map": _map(document, found, report) | {"guesses": guessed} if is_map and Task() in found else None,
+        "answer": _answer(final_answer(document, question, found)) | {"guesses": guessed} if report and not is_map else None,
+        "map": _map(document, recovery_map, report) | {"guesses": guessed} if recovery_map else None,
     }
     return {name: entry[name] for name in ENTRY_FIELDS} | redact(map_phrases(content, said), row, who)
 
 
-def _answer(document: ScenarioDocument, answer: Answer, report: Report) -> dict[str, object]:
+def _answer(answer: Answer) -> dict[str, object]:
     cases = [{name: value for name, value in case.items() if name != "trial"} for case in answer["cases"]]
-    return {**answer, "sentence": report.headline, "cases": cases, "assumptions": method(document, answer)}
+    return {**answer, "cases": cases}
 
 
-def _map(document: ScenarioDocument, found: Results, report: Report | None) -> dict[str, object]:
-    config, setup = cast(Config, document.options), cast(Setup, found[Task()])
-    drawn, mitigated, titles = rows(setup, found, False), rows(setup, found, True), recovery.titles(config, setup)
+def _map(document: ScenarioDocument, found: RecoveryMap, report: Report | None) -> dict[str, object]:
+    config, setup = cast(Config, document.options), found.setup
+    drawn, mitigated, titles = found.marked_rows(False), found.marked_rows(True), recovery.titles(config, setup)
     verdict = report and {
         "word": recovery.WORDS[report.outcome],
         "sentence": report.headline,
         "details": [Phrase(N_("{sentence}."), sentence=finding.title) for finding in report.findings],
         "tone": TONES[report.severity],
-        "helps": recovery.helps(drawn, mitigated),
+        "helps": found.helps,
     }
     own_s, names = setup.get("own_length_s"), fault_names(document, on_screen(document).fault) if "fault" in setup else []
     typical_s = setup["lengths_s"][-1] if names else TYPICAL_LENGTH * setup["time_unit_s"]  # the headline is about the longest fault
@@ -96,9 +98,9 @@ def _map(document: ScenarioDocument, found: Results, report: Report | None) -> d
 
 def question_rows(row: Experiment) -> list[dict[str, object]]:
     """A table with a row for each finished cell of a recovery map, or for each case of another answer."""
-    found, setup = results(row), setup_of(row)
+    found, setup, document, question = results(row), setup_of(row), parse(row.document), row.plan["question"]
     if setup is None:
-        cases = cast(Answer, found[Task()])["cases"] if Task() in found else []
+        cases = final_answer(document, question, found)["cases"] if Task() in found else []
         return [map_phrases({name: value for name, value in case.items() if name != "trial"}, said) for case in cases]
     load = "load_per_s" if setup["unit"] == "requests" else "users"
     return [
@@ -112,18 +114,19 @@ def question_rows(row: Experiment) -> list[dict[str, object]]:
             "seed": cell["seed"],
             "seeds": setup["seeds"],
             "never_seeds": cell["never_seeds"],
+            **({"uncertain": cell["uncertain"]} if "uncertain" in cell else {}),
         }
         for is_mitigated in (False, True)
-        for level, cells in zip(setup["loads"], rows(setup, found, is_mitigated), strict=True)
+        for level, cells in zip(setup["loads"], RecoveryMap(document, question, found).marked_rows(is_mitigated), strict=True)
         for length_s, cell in zip(setup["lengths_s"], cells or (), strict=False)
     ]
 
 
 def _main_answer(row: Experiment) -> Answer:
-    answer = results(row).get(Task())
-    if answer is None or row.plan["question"]["key"] == plan.RECOVERY:
+    found, question = results(row), row.plan["question"]
+    if Task() not in found or question["key"] == plan.RECOVERY:
         raise Mistake("case", NOT_YET, status=409)
-    return cast(Answer, answer)
+    return final_answer(parse(row.document), question, found)
 
 
 def run_case(row: Experiment, who: Who, number: int) -> Run:

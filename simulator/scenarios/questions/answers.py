@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Literal, NamedTuple, TypedDict
+from typing import TYPE_CHECKING, Literal, NamedTuple, NotRequired, TypedDict
 
 from pydantic import JsonValue
 
@@ -46,8 +46,24 @@ class Result(TypedDict):
     value: float
 
 
+class Margins(TypedDict):
+    """The results of a case with 5 % more and less service time. flips: it meets the SLO, but not with more."""
+
+    case: str
+    slower: Result
+    faster: Result
+    flips: bool
+
+
+class Lifted(TypedDict):
+    """The result of the worse variant without the unknown limit that holds it back. limit: the fields of a Limit."""
+
+    limit: list[str | int]
+    result: Result
+
+
 class Answer(TypedDict):
-    """All texts are Phrases."""
+    """All texts are Phrases. `deciding` is not stored: plan.py replaces it with `margins` or `lifted`, if they apply."""
 
     sentence: str
     tone: Tone
@@ -56,6 +72,9 @@ class Answer(TypedDict):
     notes: list[str]
     assumptions: list[str]
     change: Change | None
+    deciding: NotRequired[Deciding]
+    margins: NotRequired[Margins]
+    lifted: NotRequired[Lifted]
 
 
 class Tested(NamedTuple):
@@ -81,6 +100,20 @@ class Tested(NamedTuple):
         """The sentence about what is saturated, if anything is."""
         limiter = self.measured.limiter
         return [Phrase(limiter.template, **limiter.values)] if limiter and limiter.saturated else []
+
+
+class Deciding(NamedTuple):
+    """The case on which an answer rests. load_factor: its load as a multiple of the diagram's, if the answer is a capacity."""
+
+    title: str
+    test: Tested
+    load_factor: float | None = None
+
+
+def utilisations(measured: Measurement) -> list[float]:
+    """Of all cores, concurrency limits, threads and connection pools."""
+    threads = [usage.pool.utilisation for usage in measured.usage.values() if usage.kind == "service"]
+    return [*(usage.utilisation for usage in measured.usage.values()), *threads, *(pool.utilisation for pool in measured.pools.values())]
 
 
 def tested(lab: Lab, trial: Trial) -> Tested:

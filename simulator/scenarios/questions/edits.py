@@ -25,6 +25,12 @@ def edited(config: Config, name: str, **options: object) -> Config:
     return config.model_copy(update={"parts": [part.model_copy(update=options) if part.name == name else part for part in config.parts]})
 
 
+def edited_link(config: Config, source: str, target: str, **options: object) -> Config:
+    """`config` with other options for one of its listed links."""
+    links = [link.model_copy(update=options) if (link.source, link.target) == (source, target) else link for link in config.links]
+    return config.model_copy(update={"links": links})
+
+
 def instances(part: Drawn) -> list[str]:
     """The ids of the instances that a component starts with."""
     return [f"{part.name}-{number}" for number in range(getattr(part, "instances", 1))]

@@ -1,11 +1,14 @@
 """The values that an import had to guess, and the trials in which they are wrong."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from simulator.moved import forward
 from simulator.scenarios.questions import edits
+from simulator.scenarios.questions.lower_bounds import at_lower_bounds
 from simulator.scenarios.questions.trials import Trial
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.unknown_limits import Limit
 
 forward(__name__, "simulator.former.questions")
 
@@ -52,11 +55,19 @@ def guessed(config: Config, first: str = "", ignored: tuple[str, ...] = ()) -> l
     return found
 
 
-def varied(trial: Trial, guesses: list[Guess], variant: int) -> Trial:
-    """`trial` with all guesses wrong in the same direction."""
+def unbounded(guesses: list[Guess], limits: Sequence[Limit]) -> list[Guess]:
+    """The guesses that have no lower bound."""
+    bounded = {(limit.name, limit.option) for limit in limits}
+    return [guess for guess in guesses if guess not in bounded]
+
+
+def varied(trial: Trial, guesses: list[Guess], variant: int, limits: Sequence[Limit] = (), lifted: Limit | None = None) -> Trial:
+    """`trial` with all guesses wrong in the same direction. In WORSE, the unknown `limits` other than `lifted` are at their bounds."""
     if variant == AS_DRAWN:
         return trial
     config, faults = trial.config, trial.actions
+    if variant == WORSE:
+        config, guesses = at_lower_bounds(config, (limit for limit in limits if limit != lifted)), unbounded(guesses, limits)
     for name, option in sorted(guesses, key=lambda guess: KINDS[guess[1]] == "work"):  # slow down the final instances
         part, factor = edits.component(config, name), FACTORS[KINDS[option]][variant - 1]
         if KINDS[option] == "work":

@@ -8,18 +8,22 @@ from simulator.engine.words import N_
 from simulator.moved import forward
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.questions import guesses, mitigations, what_if
-from simulator.scenarios.questions.answers import Answer
+from simulator.scenarios.questions import edits, guesses, margins, mitigations, what_if
+from simulator.scenarios.questions.answers import Answer, Lifted, tested
 from simulator.scenarios.questions.capacity import capacity
+from simulator.scenarios.questions.lower_bounds import binding
 from simulator.scenarios.questions.recovery import Cell, recovery_row
-from simulator.scenarios.questions.recovery_setup import Setup, lasting_of, on_screen, set_up
+from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of, on_screen, set_up
 from simulator.scenarios.questions.sizing import size, sized_option
 from simulator.scenarios.questions.trials import Lab, Trial, situation
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.unknown_limits import Limit, unknown_limits
 
 forward(__name__, "simulator.former.questions")
 
 RECOVERY = "recovery"
+LIFTED, SLOWER, FASTER = range(3, 6)
+"""Further variants of a row of a recovery map: the worse one without the limit that holds it back, and those of margins.py."""
 FAULTS = ("slower", "down")
 """The questions that add a fault of their own."""
 TITLES = {
@@ -45,6 +49,13 @@ class Question(TypedDict):
     key: str
     component: str
     mitigation: str
+
+
+class LiftedRow(TypedDict):
+    """The result of LIFTED. Both are empty if nothing queues for an unknown limit. limit: the fields of a Limit."""
+
+    limit: list[str | int]
+    cells: list[Cell]
 
 
 class Task(NamedTuple):
@@ -89,10 +100,17 @@ def guesses_of(document: ScenarioDocument, question: Question) -> list[guesses.G
     return guesses.guessed(config, name, ("arrivals",) if question["key"] == "capacity" else ())
 
 
+def limits_of(document: ScenarioDocument, question: Question) -> list[Limit]:
+    """The same for unknown limits."""
+    config = cast(Config, document.options)
+    asked = [(sized_option(part), part.name) for part in config.parts if question["key"] == "size" and part.name == question["component"]]
+    return [limit for limit in unknown_limits(config) if (limit.option, limit.name) not in asked]
+
+
 def variants(document: ScenarioDocument, question: Question) -> list[int]:
     """The variants that differ from the diagram. A single core, for example, cannot be halved."""
-    trial, found = situation(document), guesses_of(document, question)
-    return [variant for variant in (guesses.WORSE, guesses.BETTER) if guesses.varied(trial, found, variant) != trial]
+    trial, found, limits = situation(document), guesses_of(document, question), limits_of(document, question)
+    return [variant for variant in (guesses.WORSE, guesses.BETTER) if guesses.varied(trial, found, variant, limits) != trial]
 
 
 def first_tasks(document: ScenarioDocument, question: Question) -> list[Task]:
@@ -108,18 +126,61 @@ def map_tasks(document: ScenarioDocument, question: Question, setup: Setup) -> l
         for row in sorted(range(len(setup["loads"])), key=lambda row: abs(row - own))
         for is_mitigated in (False, True)
     ]
-    return [*rows[:2], *(Task(variant, own) for variant in variants(document, question)), *rows[2:]]
+    return [*rows[:2], *checks(document, question, setup), *rows[2:]]
 
 
-def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None) -> Answer | Setup | list[Cell]:
+def checks(document: ScenarioDocument, question: Question, setup: Setup) -> list[Task]:
+    """The variants of the row of the diagram's own load. The verdict is open until they have finished."""
+    own = setup["loads"].index(setup["load"])
+    tasks = [Task(variant, own) for variant in variants(document, question)]
+    if Task(guesses.WORSE, own) in tasks and limits_of(document, question):
+        tasks += [Task(guesses.WORSE, own, True), Task(LIFTED, own)]
+    return tasks + [Task(variant, own) for variant in (SLOWER, FASTER) if setup.get("is_sensitive")]
+
+
+def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None) -> Answer | Setup | list[Cell] | LiftedRow:
     """The result of a task. The rows of a recovery map need its `setup`."""
-    document, found = lab.document, guesses_of(lab.document, question)
+    document = lab.document
     if question["key"] != RECOVERY:
-        trial = situation(document)
-        trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
-        return ANSWERS[question["key"]](lab, guesses.varied(trial, found, task.variant), question["component"])
+        return _answer(lab, question, task.variant)
     if setup is None:
         shown = on_screen(document, question["component"])
         return set_up(lab, situation(document, shown.lasting), question["component"], question["mitigation"], shown)
-    trial = guesses.varied(situation(document, lasting_of(document, setup)), found, task.variant)
+    trial = situation(document, lasting_of(document, setup))
+    if task.variant == LIFTED:
+        return _lifted_row(lab, question, trial, setup)
+    if task.variant in (SLOWER, FASTER):
+        trial = margins.with_service_times(trial, margins.FACTORS[task.variant - SLOWER])
+    else:
+        trial = _varied(document, question, trial, task.variant)
     return recovery_row(lab, trial, setup, setup["loads"][task.row], task.is_mitigated)
+
+
+def _varied(document: ScenarioDocument, question: Question, trial: Trial, variant: int, lifted: Limit | None = None) -> Trial:
+    return guesses.varied(trial, guesses_of(document, question), variant, limits_of(document, question), lifted)
+
+
+def _answer(lab: Lab, question: Question, variant: int) -> Answer:
+    trial = situation(lab.document)
+    trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
+
+    def ask(lifted: Limit | None = None) -> Answer:
+        return ANSWERS[question["key"]](lab, _varied(lab.document, question, trial, variant, lifted), question["component"])
+
+    answer = ask()
+    deciding = answer.pop("deciding", None)
+    if deciding and variant == guesses.AS_DRAWN and (found := margins.margins(lab, deciding)):
+        answer["margins"] = found
+    if deciding and variant == guesses.WORSE and (limit := binding(limits_of(lab.document, question), deciding.test.measured)):
+        answer["lifted"] = Lifted(limit=[*limit], result=ask(limit)["result"])
+    return answer
+
+
+def _lifted_row(lab: Lab, question: Question, trial: Trial, setup: Setup) -> LiftedRow:
+    """A backlog drains as fast as the bottleneck allows, which shows at twice the load."""
+    calm = cell_trial(_varied(lab.document, question, trial, guesses.WORSE), setup, setup["load"], None, False)
+    busy = tested(lab, Trial(edits.with_load(calm.config, 2), calm.actions, calm.seed))
+    if not (limit := binding(limits_of(lab.document, question), busy.measured)):
+        return LiftedRow(limit=[], cells=[])
+    lifted = _varied(lab.document, question, trial, guesses.WORSE, limit)
+    return LiftedRow(limit=[*limit], cells=recovery_row(lab, lifted, setup, setup["load"], False))

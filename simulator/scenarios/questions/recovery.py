@@ -60,6 +60,7 @@ class Cell(TypedDict):
     amplified: tuple[str, float] | None
     retrying: bool
     during: NotRequired[During]
+    uncertain: NotRequired[bool]  # not stored: the report marks the cells that rest on guesses or unknown limits
 
 
 class Normal(NamedTuple):

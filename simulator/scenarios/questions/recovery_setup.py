@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from math import ceil
-from typing import NamedTuple, NotRequired, TypedDict, cast
+from typing import TYPE_CHECKING, NamedTuple, NotRequired, TypedDict, cast
 
 from simulator.engine.action import Action
 from simulator.engine.clock import S
@@ -13,9 +13,13 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.questions import edits, faults, mitigations
 from simulator.scenarios.questions.answers import Tested, tested
 from simulator.scenarios.questions.capacity import find_capacity
-from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, STEADY, Lab, Trial, lasting_faults, load_of, settling_s
+from simulator.scenarios.questions.margins import NEARLY_FULL
+from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, SLO_MARGIN, STEADY, Lab, Trial, lasting_faults, load_of, settling_s
 from simulator.scenarios.questions.wording import round_up, significant
 from simulator.systems.architecture.config import Config
+
+if TYPE_CHECKING:
+    from simulator.systems.architecture.probe import Measurement
 
 TOP = 0.92
 """The highest load of a map, as a share of the capacity. Closer to it, a backlog drains too slowly to be told from one that stays."""
@@ -40,8 +44,9 @@ class Setup(TypedDict):
     rates: the mean rate of each client whose load varies. requests_per_load: requests per second for each unit of load.
     error_share: of the requests that fail at a load that is sustained. busy_cores_per_load: of each autoscaled service.
 
-    Earlier releases left the scenario's faults out, and stored none of the last four. fault, lasting: see OnScreen. own_length_s: that
+    Earlier releases left the scenario's faults out, and stored none of the last five. fault, lasting: see OnScreen. own_length_s: that
     of the fault, if the scenario ends it. saturates: `capacity` is where a component saturates, rather than where the SLO is missed.
+    is_sensitive: the load is near that capacity, or would be with all its retries.
     """
 
     component: str
@@ -66,6 +71,7 @@ class Setup(TypedDict):
     lasting: NotRequired[list[dict[str, object]]]
     own_length_s: NotRequired[float | None]
     saturates: NotRequired[bool]
+    is_sensitive: NotRequired[bool]
 
 
 class OnScreen(NamedTuple):
@@ -139,14 +145,14 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str, shown: OnScr
     trial = replace(trial, slo=lab.default_slo(trial))
     now = tested(lab, trial)
     (load, unit), found = load_of(trial.config, now.measured), find_capacity(lab, trial, now)
-    if found.passed is None or not found.first_to_saturate:
+    if found.passed is None or not found.limiter:
         if trial.actions:
             raise Mistake("question", N_("The other faults last, and the system misses the SLO at any load with them. Repair them first."))
         raise Mistake("question", N_("A recovery map needs a load that the system sustains, but none was found."))
-    busy, component = found.passed.measured, component or found.first_to_saturate
+    busy, component = found.passed.measured, component or found.limiter.target or found.limiter.component
     utilisation = busy.limiter.utilisation if busy.limiter and unit == "requests" else 1.0
     capacity = load * found.factor / (utilisation if utilisation > 0.5 else 1.0)
-    time_unit_s = min(10.0, round_up(max(0.5, *mitigations.timeouts_s(trial.config))))
+    time_unit_s, attempts = _time_unit_s(trial), max((link.tries for link in trial.config.links), default=1)
     events_per_load = lab.events_per_s(found.passed.trial.config) / (load * found.factor)
     loads, lengths, seeds = _grid(load, TOP * capacity, unit, events_per_load * time_unit_s * CELL_UNITS)
     requests_per_load = busy.requests_per_s / (load * found.factor)
@@ -179,7 +185,15 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str, shown: OnScr
         lasting=[action.document() for action in lasting],
         own_length_s=own_length_s,
         saturates=unit == "requests" and utilisation > 0.5,
+        is_sensitive=bool(found.failed) and unit == "requests" and load * attempts > NEARLY_FULL * capacity,
     )
+
+
+def _time_unit_s(trial: Trial) -> float:
+    """About one timeout. Where links have none, it is at least the p99 under light load, or a disturbance would end within a request."""
+    assert trial.slo and trial.slo.below_ms, "it is the default SLO"
+    has_none = bool(trial.config.links) and not any(link.timeout_ms for link in trial.config.links)
+    return min(10.0, round_up(max(0.5, *mitigations.timeouts_s(trial.config), has_none * trial.slo.below_ms / SLO_MARGIN / 1000)))
 
 
 def _with_own_length(lengths_s: list[float], fault: Action, document: ScenarioDocument, unit_s: float) -> tuple[list[float], float | None]:
@@ -198,12 +212,21 @@ def _disturbance(busy: Tested, component: str, own_load: float) -> tuple[str, fl
 
     own_load: the diagram's load as a share of that in `busy`.
     """
-    kind, utilisation = edits.component(busy.trial.config, component).kind, busy.measured.usage[component].cores.utilisation * own_load
+    kind, utilisation = edits.component(busy.trial.config, component).kind, _slowed_share(busy.measured, component) * own_load
     if kind == "cache":
         return "crash", 1.0
     if kind in ("function", "queue") or utilisation < 2 / MAX_SLOWDOWN:
         return "pause", 1.0
     return "slower", MIN_SLOWDOWN if utilisation >= 2 / MIN_SLOWDOWN else round_up(2 / utilisation)
+
+
+def _slowed_share(busy: "Measurement", component: str) -> float:
+    """The utilisation that grows with a slowdown: of its cores, or the part of its threads or its callers' pools that its work holds."""
+    usage = busy.usage[component]
+    pools = [pool.utilisation for (_source, target), pool in busy.pools.items() if target == component]
+    threads = usage.pool.utilisation * usage.cores.used / usage.pool.used if usage.kind == "service" and usage.pool.used > 0 else 0.0
+    working = min(1.0, usage.cores.used / usage.present) if usage.present else 0.0
+    return max(usage.cores.utilisation, threads, *(working * share for share in pools))
 
 
 def _grid(load: float, top: float, unit: str, cell_events_per_load: float) -> tuple[list[float], int, int]:

@@ -1,4 +1,4 @@
-"""How many instances, cores or concurrent calls does a component need?"""
+"""How many instances, cores, connections or concurrent calls does a component need?"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -8,12 +8,14 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import edits
-from simulator.scenarios.questions.answers import NOW, Answer, Change, Result, Tested, assumptions, tested
+from simulator.scenarios.questions.answers import NOW, Answer, Change, Deciding, Result, Tested, assumptions, tested
+from simulator.scenarios.questions.lower_bounds import OPTIONS
 from simulator.scenarios.questions.search import smallest
 from simulator.scenarios.questions.trials import Lab, Trial
 from simulator.scenarios.questions.wording import percent, significant
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import Drawn
+from simulator.systems.architecture.options.unknown_limits import NAMES, unknown_limits
 
 MAX_UTILISATION = 0.85
 """The headroom that a recommendation leaves. A loose SLO alone would accept a component that is almost always saturated."""
@@ -26,14 +28,23 @@ AMOUNTS = {
     "cores": (N_("1 core"), N_("{count} cores")),
     "limit": (N_("a concurrency limit of 1"), N_("a concurrency limit of {count}")),
     "at_once": (N_("1 concurrent delivery"), N_("{count} concurrent deliveries")),
+    "threads": (N_("1 thread per instance"), N_("{count} threads per instance")),
+    "pool_size": (N_("a pool of 1 connection to {target}"), N_("a pool of {count} connections to {target}")),
+    "connections": (N_("a limit of 1 connection"), N_("a limit of {count} connections")),
 }
 HELPED = {
-    "instances": ("cores", "threads", "connections", "memory", "rate_limit", "down"),
+    "instances": ("cores", "threads", "connections", "memory", "rate_limit", "down", "connection_pool"),
     "cores": ("cores",),
     "limit": ("concurrency",),
     "at_once": ("deliveries",),
+    "threads": ("threads",),
+    "pool_size": ("connection_pool",),
+    "connections": ("connections", "max_connections"),
 }
 """The resources of a component that grow with each option."""
+LABELS = {"threads": N_("{count} threads"), "pool_size": N_("Pool size {count}")}
+REPLICAS_WORK = N_("Read replicas also work: {amount} in total, if reads may be stale.")
+LIMIT_WORKS = N_("Without more instances, {name} meets the SLO with {amount}.")
 
 
 def sized_option(part: Drawn) -> str:
@@ -43,7 +54,7 @@ def sized_option(part: Drawn) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Sizer:
-    """One option of one component, and the trials with other values for it."""
+    """One option of one component, or of its link to `target`, and the trials with other values for it."""
 
     name: str
     option: str
@@ -51,10 +62,17 @@ class Sizer:
     low: int
     high: int
     test: Callable[[int], Tested]
+    target: str = ""
 
     def amount(self, count: int) -> Phrase:
         """A value of the option in words."""
-        return Phrase(AMOUNTS[self.option][count != 1], count=f"{count:,}")
+        return Phrase(AMOUNTS[self.option][count != 1], count=f"{count:,}", target=self.target)
+
+    def label(self, count: int) -> Phrase:
+        """The same as the title of a case."""
+        if self.option in ("instances", "cores"):
+            return self.amount(count)
+        return Phrase(LABELS.get(self.option, N_("Limit {count}")), count=f"{count:,}")
 
     def has_headroom(self, count: int) -> bool:
         """Whether the component is neither too busy nor the bottleneck."""
@@ -76,31 +94,44 @@ class Sizer:
         return self.current if self._limits(self.current) else min(self.current, 1 + int(2 * in_use))
 
     def _utilisation(self, count: int) -> float:
-        usage = self.test(count).measured.usage[self.name]
-        return usage.pool.utilisation if self.option == "at_once" else usage.utilisation
+        measured = self.test(count).measured
+        usage, limiter = measured.usage[self.name], measured.limiter
+        if self.option == "pool_size":
+            return measured.pools[self.name, self.target].utilisation
+        if self.option == "instances" and limiter and limiter.component == self.name and limiter.resource in OPTIONS:
+            return max(usage.utilisation, limiter.utilisation)
+        return usage.pool.utilisation if self.option in ("at_once", "threads", "connections") else usage.utilisation
 
     def _limits(self, count: int) -> bool:
         limiter = self.test(count).measured.limiter
-        return bool(limiter and limiter.saturated and limiter.component == self.name and limiter.resource in HELPED[self.option])
+        if not (limiter and limiter.component == self.name):
+            return False
+        if not limiter.saturated and limiter.resource != "max_connections":  # that leaves pools incomplete, however idle they are
+            return False
+        return limiter.resource in HELPED[self.option] and self.target in ("", limiter.target)
 
 
-def _with_size(config: Config, name: str, option: str, count: int) -> Config:
+def _with_size(config: Config, name: str, option: str, count: int, target: str = "") -> Config:
+    if target:
+        return edits.edited_link(config, name, target, pool_size=count)
     part, options = edits.component(config, name), dict[str, object]({option: count})
     if part.kind == "function" and part.reserved:
         options = {"reserved": count, "limit": max(part.limit, count)}
-    elif part.kind == "store":  # as in the editor, the price of an instance is proportional to its cores
+    elif part.kind == "store" and option != "connections":  # as in the editor, the price of an instance is proportional to its cores
         options |= {"price": significant(part.price * count / part.cores, 6)} if option == "cores" else {"reads": "any"}
-    elif scaling := getattr(part, "autoscaling", None):
+    elif option == "instances" and (scaling := getattr(part, "autoscaling", None)):
         options["autoscaling"] = scaling.model_copy(update={"min_instances": count, "max_instances": max(count, scaling.max_instances)})
     return edits.edited(config, name, **options)
 
 
-def _sizer(lab: Lab, trial: Trial, name: str, option: str) -> Sizer:
+def _sizer(lab: Lab, trial: Trial, name: str, option: str, target: str = "") -> Sizer:
     config, part = trial.config, edits.component(trial.config, name)
-    current, low, high = getattr(part, option), 1, MAX_CORES if option == "cores" else MAX_CONCURRENCY
+    owner = next(link for link in config.links if (link.source, link.target) == (name, target)) if target else part
+    current, low, high = getattr(owner, option), 1, MAX_CORES if option == "cores" else MAX_CONCURRENCY
     if option == "instances":
         low, high = edits.fewest_instances(name, lab.document.deeds()), edits.most_instances(config, name)
         high = min(high, max(current, MAX_REPLICAS)) if part.kind == "store" else high
+        high = max(low, min([high, *_room_for_pools(config, name).values()]))
     elif part.kind == "function":
         current, low = min(part.limit, part.reserved or part.limit), max(1, part.provisioned)
         if part.reserved and config.functions_at_work:
@@ -108,12 +139,25 @@ def _sizer(lab: Lab, trial: Trial, name: str, option: str) -> Sizer:
 
     @cache
     def test(count: int) -> Tested:
-        sized = _with_size(config, name, option, count)
-        if getattr(part, "autoscaling", None):  # the answer is a number of instances, so the autoscaler must not add any
+        sized = _with_size(config, name, option, count, target)
+        if option == "instances" and getattr(part, "autoscaling", None):  # the autoscaler must not add any
             sized = edits.edited(sized, name, autoscaling=None)
         return tested(lab, trial.with_config(sized))
 
-    return Sizer(name, option, current, low, high, test)
+    return Sizer(name, option, current, low, high, test, target)
+
+
+def _room_for_pools(config: Config, name: str) -> dict[str, int]:
+    """By database with a connection limit: the number of instances of a caller for whose pools it has connections."""
+    room = {}
+    for part in config.parts:
+        opened = {
+            link.source: link.pool_size for link in config.links if link.target == part.name and link.pool_size and not link.pool_lazy
+        }
+        if part.kind == "store" and part.connections and (own := opened.pop(name, None)):
+            others = sum(size * len(edits.instances(edits.component(config, caller))) for caller, size in opened.items())
+            room[part.name] = max(0, part.connections - others) // own
+    return room
 
 
 def size(lab: Lab, trial: Trial, name: str) -> Answer:
@@ -121,18 +165,64 @@ def size(lab: Lab, trial: Trial, name: str) -> Answer:
     part = edits.component(trial.config, name)
     sizer = _sizer(lab, trial, name, sized_option(part))
     now = tested(lab, trial) if getattr(part, "autoscaling", None) else sizer.test(sizer.current)
+    sizer = _connections_sizer(lab, trial, name, now) or sizer
     count = sizer.fewest()
     answer = _unsolved(sizer, now) if count is None else _solved(sizer, now, count)
     answer["assumptions"] = assumptions(lab, now, [Phrase(N_("Utilisation at most {most} %."), most=percent(MAX_UTILISATION))])
     advised = round(answer["result"]["value"])
+    answer["deciding"] = Deciding(sizer.label(advised), sizer.test(advised)) if advised else Deciding(NOW, now)
     if advised and advised != sizer.current:
-        label = sizer.amount(advised) if sizer.option in ("instances", "cores") else Phrase(N_("Limit {count}"), count=f"{advised:,}")
-        answer["cases"].append(sizer.test(advised).case(label))
-        config = _with_size(cast(Config, lab.document.options), name, sizer.option, advised)
+        answer["cases"].append(sizer.test(advised).case(sizer.label(advised)))
+        config = _with_size(cast(Config, lab.document.options), sizer.name, sizer.option, advised, sizer.target)
         answer["change"] = Change(title=Phrase(N_("Use {amount}"), amount=sizer.amount(advised)), config=config.model_dump(mode="json"))
-    if part.kind == "store" and count and count > sizer.current:
-        _add_replicas(answer, _sizer(lab, trial, name, "instances"))
+    if sizer.option != sized_option(part):
+        answer["notes"].append(Phrase(N_("The bottleneck is the connections to {name}, not its cores."), name=name))
+    elif part.kind == "store" and count:
+        _compare_with_bound(answer, trial.config, sizer, count)
+        if count > sizer.current:
+            _add_replicas(answer, _sizer(lab, trial, name, "instances"))
+    elif count is None or count > sizer.current:
+        _add_larger_limit(answer, lab, trial, name, now)
+        for database, room in _room_for_pools(trial.config, name).items() if count is None else ():
+            template = N_("The connection limit of {database} leaves room for the pools of only {amount}.")
+            answer["notes"].append(Phrase(template, database=database, amount=sizer.amount(room)))
     return answer
+
+
+def _connections_sizer(lab: Lab, trial: Trial, name: str, now: Tested) -> Sizer | None:
+    """For a component whose cores do not matter, because a caller's pool or its own connection limit is too small."""
+    limiter = now.measured.limiter
+    if limiter is None or (now.measured.meets_slo and limiter.utilisation <= MAX_UTILISATION):
+        return None
+    if limiter.target == name:
+        sizer = _sizer(lab, trial, limiter.component, "pool_size", name)
+    elif limiter.component == name and limiter.resource in HELPED["connections"] and edits.component(trial.config, name).kind == "store":
+        sizer = _sizer(lab, trial, name, "connections")
+    else:
+        return None
+    return sizer if (sizer.fewest() or 0) > sizer.current or (limiter.saturated and limiter.target) else None
+
+
+def _compare_with_bound(answer: Answer, config: Config, sizer: Sizer, count: int) -> None:
+    """If the cores are unknown, the number in the diagram says nothing about whether there are enough."""
+    for limit in unknown_limits(config):
+        if (limit.option, limit.name) == (sizer.option, sizer.name):
+            template = N_("{name} needs {amount}; the traces show that it has at least {bound}.")
+            answer["sentence"] = Phrase(template, name=sizer.name, amount=sizer.amount(count), bound=f"{limit.value:,}")
+            answer["tone"] = "good" if count <= limit.value else "warning"
+
+
+def _add_larger_limit(answer: Answer, lab: Lab, trial: Trial, name: str, now: Tested) -> None:
+    """Whether more threads or a larger connection pool would do instead of more instances."""
+    limiter = now.measured.limiter
+    if not limiter or limiter.component != name or limiter.resource not in ("threads", "connection_pool"):
+        return
+    if not limiter.target and not getattr(edits.component(trial.config, name), "threads", None):
+        return
+    sizer = _sizer(lab, trial, name, OPTIONS[limiter.resource], limiter.target or "")
+    if (count := sizer.fewest()) and count > sizer.current:
+        answer["cases"].append(sizer.test(count).case(sizer.label(count)))
+        answer["notes"].append(Phrase(LIMIT_WORKS, name=name, amount=sizer.amount(count)))
 
 
 def _solved(sizer: Sizer, now: Tested, count: int) -> Answer:
@@ -145,7 +235,9 @@ def _solved(sizer: Sizer, now: Tested, count: int) -> Answer:
     return Answer(
         sentence=Phrase(sentence, name=sizer.name, amount=sizer.amount(count), current=f"{sizer.current:,}"),
         tone="warning" if count > sizer.current else "good",
-        result=Result(text=sizer.amount(count), kind="count", value=count),
+        result=Result(
+            text=sizer.amount(count), kind=sizer.option if sizer.option in ("pool_size", "connections") else "count", value=count
+        ),
         cases=[now.case(NOW)],
         notes=[],
         assumptions=[],
@@ -159,6 +251,8 @@ def _unsolved(sizer: Sizer, now: Tested) -> Answer:
     best = sizer.test(count)
     limiter = best.measured.limiter
     other = limiter.component if limiter and limiter.component != sizer.name and (limiter.saturated or limiter.utilisation > IDLE) else ""
+    if other and limiter and limiter.target:
+        other = Phrase(NAMES["pool_size"], name=other, target=limiter.target)
     if count > sizer.current:
         sentence = N_("{name} needs {amount}, but that alone does not meet the SLO.")
     else:
@@ -184,4 +278,4 @@ def _add_replicas(answer: Answer, replicas: Sizer) -> None:
         answer["notes"].append(Phrase(sentence, count=replicas.high))
         return
     answer["cases"].append(replicas.test(count).case(replicas.amount(count)))
-    answer["notes"].append(Phrase(N_("Read replicas also work: {amount} in total, if reads may be stale."), amount=replicas.amount(count)))
+    answer["notes"].append(Phrase(REPLICAS_WORK, amount=replicas.amount(count)))

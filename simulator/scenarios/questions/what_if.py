@@ -8,7 +8,7 @@ from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import edits
-from simulator.scenarios.questions.answers import NOW, Answer, Change, Result, Tested, Tone, assumptions, tested
+from simulator.scenarios.questions.answers import NOW, Answer, Change, Deciding, Result, Tested, Tone, assumptions, tested
 from simulator.scenarios.questions.search import smallest
 from simulator.scenarios.questions.trials import Lab, Trial
 from simulator.scenarios.questions.wording import latency, number, percent
@@ -37,6 +37,10 @@ DOWN = {
     "late": N_("If {name} is down, p99 goes from {before} to {after}, which misses the SLO."),
     "met": N_("If {name} is down, p99 goes from {before} to {after}, within the SLO."),
 }
+ONE_DOWN = {
+    True: N_("With one of its {count} instances down, the SLO is met."),
+    False: N_("With one of its {count} instances down, the SLO is missed."),
+}
 
 
 def slower(lab: Lab, trial: Trial, name: str) -> Answer:
@@ -62,14 +66,9 @@ def down(lab: Lab, trial: Trial, name: str) -> Answer:
     if len(running) > 1:
         single = tested(lab, _crashed(trial, running[:1]))
         answer["cases"].insert(1, single.case(Phrase(N_("One down"))))
-        answer["notes"].append(
-            Phrase(
-                N_("With one of its {count} instances down, the SLO is met.")
-                if single.measured.meets_slo
-                else N_("With one of its {count} instances down, the SLO is missed."),
-                count=len(running),
-            )
-        )
+        answer["notes"].append(Phrase(ONE_DOWN[single.measured.meets_slo], count=len(running)))
+        if answer["result"]["kind"] == "failing":  # no limit or service time changes that
+            answer["deciding"] = Deciding(answer["cases"][1]["title"], single)
     return answer
 
 
@@ -108,6 +107,7 @@ def _compared(lab: Lab, sentences: dict[str, str], name: str, now: Tested, chang
         notes=notes,
         assumptions=assumptions(lab, now),
         change=None,
+        deciding=Deciding(title, changed),
     )
 
 
@@ -147,4 +147,5 @@ def warm(lab: Lab, trial: Trial, name: str) -> Answer:
         notes=provisioned(count).diagnosis(),
         assumptions=assumptions(lab, now),
         change=change if count != function.provisioned else None,
+        deciding=Deciding(Phrase(N_("Warm")), provisioned(count)),
     )

@@ -14,9 +14,11 @@ export function unbroken(text) {
 export function Answer({ question, apply, linked }) {
   const { severity, headline, basis, findings, warnings, tables: [cases] } = question.report;
   const { change } = question.answer;
+  const settles = ({ kind }) => kind === "settle";
   const { open, busy, error } = useOpener();
   return html`<div class=${`question-answer is-${severity}`}>
     <p class="question-sentence">${unbroken(headline)}</p>
+    ${findings.filter(settles).map(({ title }) => html`<p>${unbroken(title)}</p>`)}
     ${change && apply && html`<button type="button" class="button primary" data-apply onClick=${() => apply(change.config)}>${change.title}</button>`}
     <table>
       <thead><tr><td></td>${cases.columns.map(({ title }) => html`<th scope="col">${title}</th>`)}</tr></thead>
@@ -27,7 +29,7 @@ export function Answer({ question, apply, linked }) {
       </tr>`)}</tbody>
     </table>
     ${error && html`<p class="note warning">${error}</p>`}
-    ${findings.map(({ title }) => html`<p>${unbroken(title)}</p>`)}
+    ${findings.filter((finding) => !settles(finding)).map(({ title }) => html`<p>${unbroken(title)}</p>`)}
     ${warnings.map((text) => html`<p class="question-guesses">${unbroken(text)}</p>`)}
     <p class="question-assumptions">${unbroken(basis)} ${linked && html`<a href=${question.url}>${t("Open as a page")}</a>`}</p>
   </div>`;

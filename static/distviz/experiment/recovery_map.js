@@ -82,12 +82,13 @@ function Cell({ map, rows, row, column, large, own, chosen, choose, open }) {
   const split = cell?.never_seeds > 0 && cell.never_seeds < map.seeds;
   const text = cellText(cell, map);
   const label = [`${placeText(map, place)}: ${cell?.state === "recovers" ? t("recovers in {time}", { time: text }) : text}`,
-    isOwn && t("Your operating point"), split && t("{count} of {seeds} seeds never recover", { count: cell.never_seeds, seeds: map.seeds })];
+    isOwn && t("Your operating point"), cell?.uncertain && t("Rests on guessed values or unknown limits"),
+    split && t("{count} of {seeds} seeds never recover", { count: cell.never_seeds, seeds: map.seeds })];
   return html`<td class=${boundary(rows, row, column)}>
-    <button type="button" class=${`${cellClass(cell, map)} ${isOwn ? "own" : ""} ${isChosen ? "chosen" : ""}`} data-row=${row} data-column=${column}
+    <button type="button" class=${`${cellClass(cell, map)} ${cell?.uncertain ? "uncertain" : ""} ${isOwn ? "own" : ""} ${isChosen ? "chosen" : ""}`} data-row=${row} data-column=${column}
       tabindex=${isChosen ? 0 : -1} aria-disabled=${!cell} aria-label=${label.filter(Boolean).join(". ")} title=${label.filter(Boolean).join("\n")}
       onFocus=${() => choose(place)} onMouseMove=${() => isChosen || choose(place)} onClick=${() => cell && open(place)}>
-      ${large && cell?.state === "recovers" && html`<small>${t("recovers in")}</small>`}<b>${text}${split && "*"}</b>
+      ${large && cell?.state === "recovers" && html`<small>${t("recovers in")}</small>`}<b>${text}${cell?.uncertain && "?"}${split && "*"}</b>
     </button>
   </td>`;
 }
@@ -97,6 +98,9 @@ export function Tally({ rows }) {
   const states = rows.flat().map(({ state }) => state);
   const count = (state) => states.filter((other) => other === state).length;
   const [never, recover, total] = [count("never"), count("recovers"), states.length];
+  if (rows.flat().some(({ uncertain }) => uncertain)) {
+    return html`<span class="recovery-tally uncertain">${t("{count} of {total} may recover", { count: recover, total })}</span>`;
+  }
   if (never) return html`<span class="recovery-tally bad">${t("no recovery in {count} of {total} cells", { count: never, total })}</span>`;
   return html`<span class="recovery-tally">${recover === total ? t("all {total} recover", { total }) : t("{count} of {total} recover", { count: recover, total })}</span>`;
 }
@@ -112,6 +116,7 @@ export function Legend({ map }) {
     <li><i class="own"></i>${t("Your operating point")}</li>
     <li><i class="never"></i>${t("Never recovers: metastable failure")}</li>
     ${cells.some(({ state }) => state === "unstable") && html`<li><i class="unstable"></i>${t("Unstable even without a disturbance")}</li>`}
+    ${cells.some(({ uncertain }) => uncertain) && html`<li><i class="uncertain"></i>? ${t("Rests on guessed values or unknown limits")}</li>`}
     ${cells.some(({ never_seeds }) => never_seeds > 0 && never_seeds < map.seeds) && html`<li>${t("* Seeds disagree")}</li>`}
   </ul>`;
 }

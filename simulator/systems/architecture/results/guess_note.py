@@ -1,14 +1,20 @@
-"""Adds a note to each verdict that rests on a value which an import had to guess."""
+"""Adds a note to each verdict that rests on a value which an import had to guess, or on a limit that it could not find."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import cast
 
 from simulator.engine.words import N_
 from simulator.systems.architecture.bottlenecks.bottleneck import FAULTS, Bottleneck
 from simulator.systems.architecture.options.diagram import Drawn
+from simulator.systems.architecture.options.unknown_limits import NAMES, Limit
 from simulator.systems.architecture.results.result_types import Verdicts
 
 NOTE = N_("This rests on guessed values: {guesses}.")
+LIMIT_NOTE = N_("This rests on an unknown limit: {limit}. The traces show at least {bound} per instance, and this run probably needs more.")
+BOTH_NOTES = N_(
+    "This rests on an unknown limit: {limit}. The traces show at least {bound} per instance, and this run probably needs more. It also "
+    "rests on guessed values: {guesses}."
+)
 WITH_NOTE = N_("{verdict} {note}")
 _BOTH = N_("{first}; {rest}")
 _TIME, _POOL = N_("the service time of {names}"), N_("the pool size of {names}")
@@ -26,31 +32,43 @@ Sentence = dict[str, object]
 """{"template", "values"}, where a value is text or another Sentence."""
 
 
-def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottleneck | None) -> Verdicts:
+def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottleneck | None, exceeded: Limit | None = None) -> Verdicts:
     """`verdicts` with the note after the bottleneck and after each negative verdict. A fault, such as a crash, needs no note.
 
     The guesses that count are those of the bottleneck and of the clients. Unless something is saturated, a negative verdict is a matter of
-    latency, to which every component contributes.
+    latency, to which every component contributes. If the run `exceeded` the lower bound of a limit, positive verdicts get the note too.
     """
-    if limit is None or limit.resource in (*FAULTS, "errors"):
-        return verdicts
     objective = verdicts["objective"]
-    failed = {"stability": not verdicts["stable"], "service": not verdicts["served"], "objective": objective and not objective["met"]}
-    is_general = any(failed.values()) and not limit.saturated
-    found = guesses([parts[limit.component], *(part for part in parts if is_general or part.kind == "clients")])
-    if found is None:
+    passed = {"stability": verdicts["stable"], "service": verdicts["served"]} | ({"objective": bool(objective["met"])} if objective else {})
+    values: dict[str, object] = {}
+    noted: set[str] = set()
+    has_cause = limit is not None and limit.resource not in (*FAULTS, "errors")
+    if limit and has_cause:
+        is_general = not all(passed.values()) and not limit.saturated
+        if found := guesses([parts[limit.component], *(part for part in parts if is_general or part.kind == "clients")]):
+            values["guesses"] = found
+            noted |= {name for name, is_positive in passed.items() if not is_positive}
+    if exceeded and (verdicts["served"] or (verdicts["stable"] and has_cause)):
+        named = {"template": NAMES[exceeded.option], "values": {"name": exceeded.name, "target": exceeded.target}}
+        values |= {"limit": named, "bound": f"{exceeded.value:,}"}
+        noted |= {name for name, is_positive in passed.items() if is_positive}
+    if not values:
         return verdicts
-    note = NOTE.format(guesses=_english(found))
-    noted = [name for name, applies in failed.items() if applies] + ["bottleneck_sentence"]
+    return _noted(verdicts, values, [name for name in passed if name in noted] + ["bottleneck_sentence"] * has_cause)
+
+
+def _noted(verdicts: Verdicts, values: dict[str, object], noted: list[str]) -> Verdicts:
+    template = NOTE if "limit" not in values else BOTH_NOTES if "guesses" in values else LIMIT_NOTE
+    note, objective = _english({"template": template, "values": values}), verdicts["objective"]
     changed: dict[str, object] = {
         **verdicts,
         "guess_note": note,
-        "guess_note_template": NOTE,
-        "guess_note_values": {"guesses": found},
+        "guess_note_template": template,
+        "guess_note_values": values,
         "guess_note_on": noted,
     }
     changed |= {name: WITH_NOTE.format(verdict=changed[name], note=note) for name in noted if name != "objective"}
-    if objective and failed["objective"]:
+    if objective and "objective" in noted:
         changed["objective"] = objective | {"sentence": WITH_NOTE.format(verdict=objective["sentence"], note=note)}
     return cast(Verdicts, changed)
 
@@ -61,8 +79,13 @@ def guesses(parts: Sequence[Drawn]) -> Sentence | None:
     for part in parts:
         for option in part.guessed:
             names.setdefault(_OPTIONS.get(option, _OTHER), {})[part.name] = None
+    return grouped(names)
+
+
+def grouped(names: Mapping[str, Collection[str]]) -> Sentence | None:
+    """The first few names in each template, one template after the other."""
     found: Sentence | None = None
-    for template, listed in reversed(names.items()):
+    for template, listed in reversed([*names.items()]):
         shown = [*listed][:_MAX_NAMES] + ["…"] * (len(listed) > _MAX_NAMES)
         first: Sentence = {"template": template, "values": {"names": ", ".join(shown)}}
         found = {"template": _BOTH, "values": {"first": first, "rest": found}} if found else first

@@ -24,6 +24,7 @@ from simulator.systems.architecture.kernel.enums import Outcome, Phase
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.results import queues
 from simulator.systems.architecture.results.backlog import Backlog, Unfinished, open_requests, unfinished
+from simulator.systems.architecture.results.exceeded_limit import exceeded_limit
 from simulator.systems.architecture.results.guess_note import with_guess_note
 from simulator.systems.architecture.results.result_types import Verdicts
 from simulator.systems.architecture.run import Run
@@ -221,4 +222,5 @@ def verdicts(run: Run) -> Verdicts:
         },
         run.config.parts,
         limit,
+        exceeded_limit(run, work.backlog),
     )

@@ -1,0 +1,197 @@
+"""The verdict of a question other than recovery, from its answer and those of its variants: certain, a range, or cannot tell."""
+
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple, cast
+
+from simulator.engine.words import N_
+from simulator.reports import doubts as doubt
+from simulator.reports.doubts import Doubts
+from simulator.reports.model import Severity
+from simulator.reports.sentences import clause_of, joined, listed, quoted
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.questions import sizing, what_if
+from simulator.scenarios.questions.answers import Answer, Case, Result
+from simulator.scenarios.questions.capacity import AT_LEAST
+from simulator.scenarios.questions.guesses import AS_DRAWN, WORSE
+from simulator.scenarios.questions.plan import Question
+from simulator.scenarios.questions.wording import latency, load_text, number, significant
+from simulator.systems.architecture.config import Config
+
+SEVERITIES = {"good": Severity.OK, "warning": Severity.WARNING, "bad": Severity.FAILURE}
+CONDITIONS = {"slower": N_("if {name} is 2× slower, {claim}"), "down": N_("if {name} is down, {claim}")}
+WORST_LAST = ("met", "late", "unprocessed", "failing", "unstable")
+REASSURING = (what_if.ONE_DOWN[True], sizing.REPLICAS_WORK, sizing.LIMIT_WORKS)
+"""Notes that are kept only if every variant has them."""
+
+Answers = Mapping[int, Answer]
+"""By variant."""
+
+
+class Conclusion(NamedTuple):
+    """The headline is `opening`, `claim` under the assumptions, and `closing`. assumed: those that come from the doubts."""
+
+    outcome: str
+    severity: Severity
+    claim: str
+    result: Result
+    assumed: tuple[str, ...] = ()
+    opening: str = ""
+    closing: str = ""
+
+    @property
+    def is_certain(self) -> bool:
+        """Whether the diagram's own answer stands."""
+        return self.outcome not in (doubt.PENDING, doubt.RANGE, doubt.UNKNOWN, doubt.MARGINAL)
+
+
+def conclusion(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:
+    """A positive answer stands only if all variants agree with it, and if it holds with 5 % more service time."""
+    answer, results = answers[AS_DRAWN], _results(answers)
+    claim, result = clause_of(cast(Phrase, answer["sentence"])), answer["result"]
+    if len(answers) <= len(doubts.variants):
+        return _undecided(doubt.PENDING, "", result["value"], opening=Phrase(doubt.NOT_YET))
+    if doubts.is_unrecorded and not _is_negative(answer):
+        return _undecided(doubt.UNKNOWN, claim, result["value"], Phrase(doubt.CANNOT_TELL))._replace(assumed=(Phrase(doubt.IF_UNLIMITED),))
+    if not doubt.all_agree(results) and any(other["kind"] != "none" for other in results.values()):
+        return _range(question, answers)
+    certain = Conclusion(result["kind"], SEVERITIES[answer["tone"]], claim, result, tuple(doubts.assumed))
+    if result["kind"] == "load" and len(first := _first_to_saturate(answers)) > 1:
+        claim = Phrase(N_("the system can take about {load}"), load=result["text"])
+        certain = certain._replace(claim=claim, closing=Phrase(N_("Cannot tell what saturates first: {names}."), names=_either(first)))
+    margins = answer.get("margins")
+    if margins and margins["flips"] and (answer["tone"] == "good" or result["kind"] == "load"):
+        closing = joined(certain.closing, Phrase(doubt.WITH_MORE, result=margins["slower"]["text"]))
+        return certain._replace(outcome=doubt.MARGINAL, severity=Severity.WARNING, opening=Phrase(doubt.TOO_CLOSE), closing=closing)
+    return certain
+
+
+def _results(answers: Answers) -> dict[int, Result]:
+    return {variant: answer["result"] for variant, answer in answers.items()}
+
+
+def _is_negative(answer: Answer) -> bool:
+    return answer["tone"] == "bad" or answer["result"]["kind"] == "late"
+
+
+def _undecided(outcome: str, claim: str, value: float, opening: str = "") -> Conclusion:
+    text = claim if outcome == doubt.RANGE else Phrase(N_("cannot tell"))
+    return Conclusion(outcome, Severity.UNDECIDED, claim, Result(text=text, kind=outcome, value=value), opening=opening)
+
+
+def _range(question: Question, answers: Answers) -> Conclusion:
+    """Its value is the most cautious one. If every variant is bad news, so is the range."""
+    results = [*_results(answers).values()]
+    if question["key"] in CONDITIONS:
+        found = _what_if_range(question, results)
+    elif question["key"] == "capacity":
+        found = _capacity_range(results)
+    else:
+        found = _size_range(cast(Phrase, answers[AS_DRAWN]["sentence"]).values.get("name", question["component"]), results)
+    is_negative = all(map(_is_negative, answers.values()))
+    return found._replace(severity=SEVERITIES[answers[AS_DRAWN]["tone"]]) if is_negative else found
+
+
+def _what_if_range(question: Question, results: list[Result]) -> Conclusion:
+    best, *_others, worst = sorted(results, key=lambda result: (WORST_LAST.index(result["kind"]), result["value"]))
+    is_mixed = best["kind"] == "met" != worst["kind"]
+    if worst["kind"] == "met":
+        template = N_("p99 is between {low} and {high}, and no variant tried misses the SLO")
+    elif is_mixed:
+        template = N_("the SLO may be met ({best}) or missed ({worst})")
+    else:
+        template = N_("the SLO is missed, with results from {best} to {worst}")
+    claim = Phrase(template, best=best["text"], worst=worst["text"], low=latency(best["value"]), high=latency(worst["value"]))
+    claim = Phrase(CONDITIONS[question["key"]], name=question["component"], claim=claim)
+    if is_mixed:
+        return _undecided(doubt.UNKNOWN, claim, worst["value"], Phrase(doubt.CANNOT_TELL))
+    return _undecided(doubt.RANGE, claim, worst["value"])
+
+
+def _capacity_range(results: list[Result]) -> Conclusion:
+    low, *_others, high = sorted(results, key=lambda result: result["value"])
+    top = cast(Phrase, high["text"])
+    if top.template == AT_LEAST:
+        template, top = N_("the system can take between {low} and {high} or more"), top.values["load"]
+    else:
+        template = N_("the system can take between {low} and {high}")
+    return _undecided(doubt.RANGE, Phrase(template, low=number(low["value"], 4), high=top), low["value"])
+
+
+def _size_range(name: str, results: list[Result]) -> Conclusion:
+    low, *_others, high = sorted(results, key=lambda result: (result["kind"] == "none", result["value"]))
+    if len({result["kind"] for result in results}) > 1:
+        texts = {str(result["text"]): quoted(result["text"]) for result in results}
+        claim = Phrase(N_("the variants tried give different answers for {name}: {answers}"), name=name, answers=listed(texts.values()))
+        return _undecided(doubt.UNKNOWN, claim, high["value"], Phrase(doubt.CANNOT_TELL))
+    least = number(low["value"], 6) if cast(Phrase, high["text"]).template.startswith("{count}") else low["text"]
+    return _undecided(
+        doubt.RANGE, Phrase(N_("{name} needs between {low} and {high}"), name=name, low=least, high=high["text"]), high["value"]
+    )
+
+
+def _first_to_saturate(answers: Answers) -> list[str]:
+    sentences = [cast(Phrase, answer["sentence"]) for _variant, answer in sorted(answers.items())]
+    has_limit = [cast(Phrase, answer["result"]["text"]).template != AT_LEAST for _variant, answer in sorted(answers.items())]
+    return [*dict.fromkeys(sentence.values["name"] for sentence, counts in zip(sentences, has_limit, strict=True) if counts)]
+
+
+def _either(names: list[str]) -> str:
+    first, *others = names
+    return Phrase(N_("{first} or {second}"), first=first, second=_either(others)) if others else first
+
+
+def settling_note(question: Question, config: Config, doubts: Doubts, answers: Answers, found: Conclusion) -> Phrase | None:
+    """What would settle an answer, or a part of it, that the unknown limits leave open."""
+    is_open = found.outcome in (doubt.RANGE, doubt.UNKNOWN) or (found.is_certain and bool(found.closing))
+    if not (doubts.limits and WORSE in answers and found.outcome != doubt.PENDING and (is_open or _one_down_differs(answers))):
+        return None
+    drawn, lifted = answers[AS_DRAWN], answers[WORSE].get("lifted")
+    differs = not doubt.agree(drawn["result"], answers[WORSE]["result"])  # otherwise the run without the limit proves nothing
+    limit = doubt.limit_from(lifted["limit"]) if lifted and (differs or _one_down_differs(answers)) else None
+    return doubt.what_settles(_results(answers), limit, lifted["result"] if lifted and differs else None, _traces(question, config, drawn))
+
+
+def _traces(question: Question, config: Config, answer: Answer) -> Phrase:
+    """Twice the load keeps as many calls in progress as twice the service time does (Little's law)."""
+    if question["key"] == "down":
+        return Phrase(N_("traces recorded during such an outage"))
+    rate = sum(getattr(clients.arrivals, "rate_per_s", 0.0) for clients in config.clients if not clients.hostile)
+    rate = answer["result"]["value"] if rate and question["key"] == "capacity" else rate * (2 if question["key"] == "slower" else 1)
+    if not rate:
+        return Phrase(N_("traces recorded at a higher load"))
+    template = N_("traces recorded at up to {load}") if question["key"] == "capacity" else N_("traces recorded at {load} or more")
+    return Phrase(template, load=load_text(significant(rate, 2), "requests"))
+
+
+def _one_down_differs(answers: Answers) -> bool:
+    templates = {cast(Phrase, note).template for answer in answers.values() for note in answer["notes"]}
+    return templates >= {*what_if.ONE_DOWN.values()}
+
+
+def notes(doubts: Doubts, answers: Answers, found: Conclusion) -> Iterator[str]:
+    """The notes of the diagram's own answer that its variants bear out, and its margins."""
+    answer, margins = answers[AS_DRAWN], answers[AS_DRAWN].get("margins")
+    if found.outcome == doubt.PENDING:
+        return
+    for note in answer["notes"]:
+        template = cast(Phrase, note).template
+        is_open = template in REASSURING and (doubts.is_unrecorded or any(note not in other["notes"] for other in answers.values()))
+        if template in what_if.ONE_DOWN.values() and (is_open or _one_down_differs(answers) or (margins and margins["flips"])):
+            yield Phrase(N_("Cannot tell whether the SLO is met with one of its instances down."))
+        elif not is_open:
+            yield note
+    if margins and found.outcome not in (doubt.RANGE, doubt.UNKNOWN):
+        yield joined(
+            Phrase(N_("The case “{case}” is above 80 % utilisation."), case=margins["case"]),
+            Phrase(doubt.WITH_MORE, result=margins["slower"]["text"]),
+            Phrase(doubt.WITH_LESS, result=margins["faster"]["text"]),
+        )
+
+
+def cases(doubts: Doubts, answers: Answers) -> list[Case]:
+    """The diagram's own, and the one that shows what the lower bounds change."""
+    if not doubts.limits or WORSE not in answers:
+        return answers[AS_DRAWN]["cases"]
+    worse = answers[WORSE]["cases"]
+    case = worse[1] if _one_down_differs(answers) and worse[1:] else worse[-1]
+    return [*answers[AS_DRAWN]["cases"], {**case, "title": Phrase(N_("{case}, lower bounds"), case=case["title"])}]

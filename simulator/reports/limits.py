@@ -1,0 +1,79 @@
+"""What reports say about the limits of an architecture: those that are unknown or inferred, and one that is nearly used up."""
+
+from collections.abc import Mapping, Sequence
+from functools import reduce
+from typing import cast
+
+from simulator.engine.words import N_
+from simulator.reports.result import Result
+from simulator.reports.sentences import listed
+from simulator.reports.units import number, percent
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.questions.lower_bounds import OPTIONS
+from simulator.scenarios.questions.margins import MARGIN, NEARLY_FULL
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options import unknown_limits as traced
+from simulator.systems.architecture.options.unknown_limits import Limit
+
+MAX_NAMED = 3
+UTILISED = ("cores", "threads", "connection_pool", "concurrency", "deliveries")
+"""The resources whose utilisation is proportional to the service times."""
+
+
+def limit_name(limit: Limit) -> Phrase:
+    """Such as "the threads of orders"."""
+    return Phrase(traced.NAMES[limit.option], name=limit.name, target=limit.target)
+
+
+def grouped(names: Mapping[str, Sequence[str]]) -> Phrase:
+    """Each template with its first few names, one after the other."""
+    groups = [Phrase(template, names=_some(members)) for template, members in names.items()]
+    return reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), groups)
+
+
+def _some(names: Sequence[str]) -> str:
+    more = Phrase(N_("{count} more"), count=len(names) - MAX_NAMED)
+    return listed([*names[:MAX_NAMED], more] if names[MAX_NAMED:] else names)
+
+
+def is_unrecorded(document: ScenarioDocument) -> bool:
+    """Whether it was imported from traces by a release that did not look for limits."""
+    return isinstance(document.options, Config) and traced.has_unrecorded_limits(document.options, bool(document.calibration))
+
+
+def has_unknown_limits(document: ScenarioDocument) -> bool:
+    """With lower bounds or without."""
+    return isinstance(document.options, Config) and (bool(traced.unknown_limits(document.options)) or is_unrecorded(document))
+
+
+def unrecorded_warning(document: ScenarioDocument) -> Phrase | None:
+    """See `is_unrecorded`."""
+    return Phrase(traced.UNRECORDED) if is_unrecorded(document) else None
+
+
+def inferred_assumption(config: Config) -> Phrase | None:
+    """A clause that names the limits which count as known although nobody stated them."""
+    names = [
+        Phrase(N_("{limit} ({value})"), limit=limit_name(limit), value=number(limit.value)) for limit in traced.inferred_limits(config)
+    ]
+    return Phrase(N_("limits inferred from queueing in the traces: {limits}"), limits=_some(names)) if names else None
+
+
+def utilisation_warning(result: Result) -> Phrase | None:
+    """For a run that sustains an open-loop load with little headroom. In a closed loop, slower responses reduce the load."""
+    config, details = result.document.options, cast(Mapping[str, object] | None, result.raw.get("bottleneck_details"))
+    if not (isinstance(config, Config) and details and details["resource"] in UTILISED and result.raw["stable"] and result.raw["served"]):
+        return None
+    share = cast(float, details["utilisation"])
+    if share <= NEARLY_FULL or any(clients.arrivals.law == "closed" for clients in config.clients):
+        return None
+    template = (
+        N_("At {share} utilisation of {name}, latency is sensitive to small errors: 5 % more service time means {more}, 5 % less {less}.")
+        if share * (1 + MARGIN) < 1
+        else N_("At {share} utilisation of {name}, 5 % more service time would exceed its capacity.")
+    )
+    now, more, less = (percent(share * factor, 0) for factor in (1, 1 + MARGIN, 1 - MARGIN))
+    option = OPTIONS.get(cast(str, details["resource"]))
+    name = Phrase(traced.GROUPS[option], names=details["component"]) if option else details["component"]
+    return Phrase(template, name=name, share=now, more=more, less=less)

@@ -1,0 +1,182 @@
+"""The verdict of a recovery map, from the row of the diagram's own load and its variants: certain, a range, or cannot tell."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from functools import cached_property
+from typing import cast
+
+from simulator.engine.words import N_
+from simulator.reports import doubts as doubt
+from simulator.reports import recovery
+from simulator.reports.assumptions import AMPLE_LIMITS, headline
+from simulator.reports.limits import inferred_assumption
+from simulator.reports.model import Report, ReportFinding, Severity
+from simulator.reports.recovery import Cells, Rows, Verdict
+from simulator.reports.sentences import Statement, capitalised, joined, listed
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.questions import plan
+from simulator.scenarios.questions.answers import Result
+from simulator.scenarios.questions.guesses import AS_DRAWN, WORSE
+from simulator.scenarios.questions.plan import LiftedRow, Question, Task
+from simulator.scenarios.questions.recovery import Cell
+from simulator.scenarios.questions.recovery_setup import Setup
+from simulator.systems.architecture.config import Config
+
+Results = Mapping[Task, object]
+WORST_LAST = ("recovers", "slow", "never", "unstable")
+MAY_NOT_RECOVER = N_(
+    "The clients propagate their deadline, so services drop abandoned requests. Services that finish them, as ordinary HTTP services "
+    "do, may not recover."
+)
+
+
+def rows(setup: Setup, found: Results, is_mitigated: bool) -> Rows:
+    """One of the two maps."""
+    return cast(Rows, [found.get(Task(row=row, is_mitigated=is_mitigated)) for row in range(len(setup["loads"]))])
+
+
+class RecoveryMap:
+    """The finished tasks of a map whose setup is known."""
+
+    def __init__(self, document: ScenarioDocument, question: Question, found: Results) -> None:
+        self._document, self._found, self._config = document, found, cast(Config, document.options)
+        self.setup, self.doubts = cast(Setup, found[Task()]), doubt.doubts_of(document, question)
+        self._own = self.setup["loads"].index(self.setup["load"])
+        self._is_pending = any(task not in found for task in plan.checks(document, question, self.setup))
+
+    def _row(self, variant: int, is_mitigated: bool = False) -> Cells | None:
+        return cast(Cells | None, self._found.get(Task(variant, self._own, is_mitigated)))
+
+    def _result(self, row: Cells) -> Result:
+        return recovery.deciding_result(self.setup, row)
+
+    def _rank(self, row: Cells) -> tuple[int, float]:
+        """Higher is worse."""
+        result = self._result(row)
+        return WORST_LAST.index(result["kind"]), -result["value"] if result["kind"] == "never" else result["value"]
+
+    @cached_property
+    def _variants(self) -> dict[int, Cells]:
+        return {variant: row for variant in (AS_DRAWN, *self.doubts.variants) if (row := self._row(variant))}
+
+    @cached_property
+    def results(self) -> dict[int, Result]:
+        """By variant, as far as they are known."""
+        return {variant: self._result(row) for variant, row in self._variants.items()}
+
+    @cached_property
+    def report(self) -> Report | None:
+        """None until the row of the diagram's own load is known."""
+        drawn, mitigated = rows(self.setup, self._found, False), rows(self.setup, self._found, True)
+        mitigated[self._own] = self._worst_mitigated()
+        ample = [Phrase(AMPLE_LIMITS)] if self.doubts.limits or self.doubts.is_unrecorded else []
+        report = recovery.recovery_report(self._document, self.setup, drawn, mitigated, self.doubts.assumed, ample)
+        if report is None:
+            return None
+        outcome, severity, text = self._conclusion()
+        further = filter(None, (_deadline_assumption(self._config), inferred_assumption(self._config)))
+        return replace(
+            report,
+            severity=severity,
+            headline=text,
+            assumptions=(*report.assumptions, *map(capitalised, further)),
+            findings=() if self._is_pending else (*self._settling(outcome), *report.findings[:-1], *self._caveats(), *report.findings[-1:]),
+            outcome=outcome,
+        )
+
+    def _worst_mitigated(self) -> Cells | None:
+        """What may be said about the mitigation: nothing without lower bounds, and otherwise what holds at them too."""
+        found = [self._row(variant, True) for variant in (AS_DRAWN, WORSE) if variant == AS_DRAWN or self._has_bounds]
+        return None if self.doubts.is_unrecorded or None in found else max(cast(list[Cells], found), key=self._rank)
+
+    @property
+    def _has_bounds(self) -> bool:
+        return bool(self.doubts.limits) and WORSE in self.doubts.variants
+
+    def _conclusion(self) -> tuple[str, Severity, str]:
+        """(outcome, severity, headline). Unless no variant recovers, the headline is about the worst."""
+        if self._is_pending:
+            return doubt.PENDING, Severity.UNDECIDED, Phrase(doubt.NOT_YET)
+        judged = {variant: recovery.verdict(self._document, self.setup, row) for variant, row in self._variants.items()}
+        drawn, kinds = judged[AS_DRAWN], {result["kind"] for result in self.results.values()}
+        if self.doubts.is_unrecorded and drawn.severity is not Severity.FAILURE:
+            text = headline([*drawn.assumed, Phrase(doubt.IF_UNLIMITED)], drawn.claim)
+            return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text)
+        if kinds <= {"never", "unstable"}:
+            return self._certain(drawn)
+        variant = max(judged, key=lambda variant: (-judged[variant].severity.rank, self._rank(self._variants[variant])))
+        worst = judged[variant]
+        if len({verdict.state for verdict in judged.values()}) > 1:
+            claim = Phrase(N_("with {assumptions}, {claim}"), assumptions=listed(worst.assumed), claim=worst.claim)
+            text = Phrase(N_("In the worst case tried, {claim}."), claim=claim if worst.assumed else worst.claim)
+            return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text)
+        if doubt.all_agree(self.results):
+            return self._certain(worst)
+        low, *_others, high = (recovery.seconds(value) for value in sorted(result["value"] for result in self.results.values()))
+        between = Phrase(N_("the system takes between {low} and {high} to recover"), low=low, high=high)
+        worst = recovery.verdict(self._document, self.setup, self._variants[variant], between)
+        return doubt.RANGE, worst.severity if worst.severity.is_problem else Severity.UNDECIDED, headline(worst.assumed, worst.claim)
+
+    def _certain(self, verdict: Verdict) -> tuple[str, Severity, str]:
+        text, slower = headline([*verdict.assumed, *self.doubts.assumed], verdict.claim), self._row(plan.SLOWER)
+        if verdict.state == "recovers" and slower and self._result(slower)["kind"] != "recovers":
+            closing = Phrase(doubt.WITH_MORE, result=self._result(slower)["text"])
+            return doubt.MARGINAL, Severity.WARNING, joined(Phrase(doubt.TOO_CLOSE), text, closing)
+        return verdict.state, verdict.severity, text
+
+    def _settling(self, outcome: str) -> Iterator[ReportFinding]:
+        if self._has_bounds and outcome in (doubt.RANGE, doubt.UNKNOWN):
+            row = cast(LiftedRow, self._found[Task(plan.LIFTED, self._own)])
+            limit = None if doubt.agree(self.results[AS_DRAWN], self.results[WORSE]) else doubt.limit_from(row["limit"])
+            lifted, traces = limit and self._result(row["cells"]), Phrase(N_("traces recorded during an overload"))
+            yield _finding("settle", Severity.UNDECIDED, doubt.what_settles(self.results, limit, lifted, traces))
+
+    def _caveats(self) -> Iterator[ReportFinding]:
+        slower, faster = self._row(plan.SLOWER), self._row(plan.FASTER)
+        if slower and faster:
+            more, less = (self._result(row)["text"] for row in (slower, faster))
+            yield _finding("margins", Severity.NOTE, joined(Phrase(doubt.WITH_MORE, result=more), Phrase(doubt.WITH_LESS, result=less)))
+        if _propagates(self._config) and self.results[AS_DRAWN]["kind"] in ("recovers", "slow"):
+            yield _finding("deadline", Severity.NOTE, Phrase(MAY_NOT_RECOVER))
+
+    @property
+    def helps(self) -> bool:
+        """Whether to recommend the mitigation: it turns a failure into a recovery, and unknown limits do not put that in doubt."""
+        mitigated = self._worst_mitigated()
+        if self._is_pending or self.doubts.is_unrecorded or (self._has_bounds and not (mitigated and self._rank(mitigated)[0] == 0)):
+            return False
+        return recovery.helps(rows(self.setup, self._found, False), rows(self.setup, self._found, True))
+
+    def marked_rows(self, is_mitigated: bool) -> Rows:
+        """One of the two maps. If anything is guessed or unknown, a cell is `uncertain` unless variants of it were run and agree."""
+        found, doubts = rows(self.setup, self._found, is_mitigated), self.doubts
+        if not (doubts.guesses or doubts.limits or doubts.is_unrecorded):
+            return found
+        others = [self._row(variant, is_mitigated) for variant in doubts.variants if variant == WORSE or not is_mitigated]
+
+        def marked(row: int, column: int, cell: Cell) -> Cell:
+            is_checked = row == self._own and bool(others) and not doubts.is_unrecorded
+            return {**cell, "uncertain": not (is_checked and all(other and self._same(cell, other[column]) for other in others))}
+
+        return [cells and [marked(row, column, cell) for column, cell in enumerate(cells)] for row, cells in enumerate(found)]
+
+    def _same(self, first: Cell, second: Cell) -> bool:
+        return doubt.agree(recovery.row_result(self.setup, [first]), recovery.row_result(self.setup, [second]))
+
+
+def _finding(kind: str, severity: Severity, text: str) -> ReportFinding:
+    return ReportFinding(kind, severity, Statement("{note}", note=text))
+
+
+def _propagates(config: Config) -> bool:
+    has_deadline = any(clients.patience_ms and clients.propagates_deadline for clients in config.clients if not clients.hostile)
+    return has_deadline and config.faulty != "fresh_timeouts"
+
+
+def _deadline_assumption(config: Config) -> Phrase:
+    if not _propagates(config):
+        return Phrase(N_("no deadline propagation: services finish abandoned requests"))
+    if config.finishes_late_work:
+        return Phrase(N_("deadline propagation: services drop abandoned requests, but finish work in progress"))
+    return Phrase(N_("deadline propagation: services drop abandoned requests, and cancel work in progress"))

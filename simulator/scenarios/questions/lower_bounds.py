@@ -1,0 +1,43 @@
+"""A diagram with its unknown limits at their lower bounds, and the one of them that then holds it back."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import TYPE_CHECKING
+
+from simulator.scenarios.questions import edits
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.unknown_limits import Limit
+
+if TYPE_CHECKING:
+    from simulator.systems.architecture.probe import Measurement
+
+OPTIONS = {"threads": "threads", "connection_pool": "pool_size", "cores": "cores"}
+"""By the resource of a bottleneck."""
+
+
+def at_lower_bounds(config: Config, limits: Iterable[Limit]) -> Config:
+    """The pools open connections on demand, so that they take no more of a database's than the traced ones did."""
+    for limit in limits:
+        if limit.option == "pool_size":
+            config = edits.edited_link(config, limit.name, limit.target, pool_size=limit.value, pool_lazy=True)
+        else:
+            drawn = getattr(edits.component(config, limit.name), limit.option)
+            config = edits.edited(config, limit.name, **{limit.option: min(limit.value, drawn or limit.value)})
+    return config
+
+
+def binding(limits: Sequence[Limit], measured: Measurement) -> Limit | None:
+    """The limit that is the bottleneck of a trial at the lower bounds, or else has the longest queue. None if none has a queue."""
+    limiter = measured.limiter
+    cause = limiter and (OPTIONS.get(limiter.resource), limiter.component, limiter.target or "")
+    queued = {limit: count for limit in limits if (count := _queued(limit, measured)) > 0}
+    return max(queued, key=lambda limit: ((limit.option, limit.name, limit.target) == cause, queued[limit]), default=None)
+
+
+def _queued(limit: Limit, measured: Measurement) -> float:
+    if limit.option == "pool_size":
+        pool = measured.pools.get((limit.name, limit.target))
+        return pool.queued if pool else 0.0
+    usage = measured.usage[limit.name]
+    return (usage.cores if limit.option == "cores" else usage.pool).queued

@@ -1,0 +1,171 @@
+"""Answers about diagrams with unknown limits, with connection pools, and near saturation."""
+
+import re
+from math import log
+
+import pytest
+
+from simulator.reports.question import final_answer, question_report
+from simulator.reports.recovery_range import RecoveryMap
+from simulator.scenarios.document import parse
+from simulator.scenarios.questions import guesses, plan
+from simulator.scenarios.questions.trials import situation
+from tests.scenarios.questions import answer, finished, pooled, report, scenario, service, single, users
+
+UNKNOWN_POOL = {"min_pool_size": 4}
+RETRIES = {"timeout_ms": 1000, "tries": 3}
+POOL = "the connection pool from orders to db"
+SAMPLED = {"write": {"law": "empirical", "mean_ms": 120, "samples": "60 120 180"}}
+
+
+def titles(found, kind: str) -> list[str]:
+    return [finding.title for finding in found.findings if finding.kind == kind]
+
+
+def figures(pattern: str, text: str) -> list[float]:
+    return [float(figure.replace(",", "")) for figure in re.search(pattern, text).groups()]
+
+
+def test_the_worse_variant_has_the_lower_bounds_of_only_the_unknown_limits():
+    db = {"guessed": ["cores"], "min_cores": 7}
+    raw = pooled(pool=UNKNOWN_POOL, gateway={"min_threads": 9, "min_cores": 2}, orders={"threads": 16, "min_threads": 5}, db=db)
+    document = parse(raw)
+    question = plan.checked(document, "capacity")
+    found = plan.guesses_of(document, question), guesses.WORSE, plan.limits_of(document, question)
+    config = guesses.varied(situation(document), *found).config
+    _users, gateway, orders, database = config.parts
+    assert (gateway.threads, gateway.cores, orders.threads, database.cores, config.links[-1].pool_size) == (9, 4, 16, 7, 4)
+
+
+@pytest.mark.proof
+def test_capacity_is_a_range_from_the_lower_bound_and_names_the_setting():
+    found = report(pooled(pool=UNKNOWN_POOL, gateway={"min_threads": 1000}, db={"cores": 20}), "capacity")
+    low, high = figures(r"can take between ([\d.]+) and ([\d.]+) req/s\.$", found.headline)
+    assert 0.8 * 4 / 0.12 < low < 4 / 0.12 and 0.9 * 20 / 0.12 < high < 20 / 0.12
+    assert (found.severity, found.outcome) == ("undecided", "range")
+    assert titles(found, "settle")[0].startswith(f"One setting would settle it: {POOL}.")
+
+
+@pytest.mark.proof
+def test_no_single_setting_is_promised_if_another_limit_binds_next():
+    found = report(pooled(17, UNKNOWN_POOL, gateway={"min_threads": 4}), "slower", "db")
+    assert found.headline.startswith("Cannot tell. With no other faults, if db is 2× slower, the SLO may be met (p99 ")
+    (settle,) = titles(found, "settle")
+    assert settle.startswith("To settle it, enter the real limits, starting with ") and settle.endswith("recorded at 34 req/s or more")
+
+
+@pytest.mark.proof
+def test_there_is_no_verdict_while_a_variant_is_missing():
+    document, question, found = finished(pooled(2, {"min_pool_size": 10}), "size", "orders")
+    pending, done = (question_report(document, question, tasks) for tasks in ({plan.Task(): found[plan.Task()]}, found))
+    assert (pending.severity, pending.outcome) == ("undecided", "pending") and pending.headline.startswith("Cannot tell until")
+    assert done.severity == "ok" and done.headline.startswith("With no faults and unknown limits, orders needs 1 instance")
+    assert done.warnings == ("Unknown limits: the connection pools of orders. With the limits at their lower bounds: 1 instance.",)
+
+
+@pytest.mark.proof
+def test_losing_one_instance_is_not_called_safe_if_the_other_may_be_too_small():
+    found = report(pooled(40, UNKNOWN_POOL, orders={"instances": 2}), "down", "orders")
+    assert "Cannot tell whether the SLO is met with one of its instances down" in titles(found, "note")
+    assert not any(title.endswith("the SLO is met") for title in titles(found, "note"))
+
+
+@pytest.mark.proof
+def test_equal_capacities_with_other_bottlenecks_do_not_name_one():
+    parts = [users(20), service("front", 19, {"do": "call", "part": "back"}, cores=2), service("back", 10, guessed=["cores"], min_cores=1)]
+    parts[2]["cores"] = 2
+    found = report(scenario(parts, objective={"below_ms": 900}), "capacity")
+    assert found.headline.endswith("Cannot tell what saturates first: front or back.")
+
+
+@pytest.mark.proof
+def test_an_import_of_an_earlier_release_gets_no_confident_yes():
+    raw = pooled(pool={}, db=SAMPLED)
+    for found in (report(raw, "slower", "db"), report(raw, "recovery", lengths_s=[2])):
+        assert found.severity == "undecided" and found.headline.startswith("Cannot tell. With ")
+        assert "Import its traces again" in found.warnings[0]
+    known = report(pooled(5, {"pool_size": 4, "inferred": ["pool_size"]}, db=SAMPLED), "slower", "db")
+    assert known.severity == "ok" and f"Limits inferred from queueing in the traces: {POOL} (4)" in known.assumptions
+
+
+@pytest.mark.proof
+def test_a_storm_that_needs_the_unknown_pool_is_not_denied():
+    tasks = finished(pooled(pool=UNKNOWN_POOL, call=RETRIES), "recovery", lengths_s=[10], disturbance="slower", slowdown=5)
+    found = RecoveryMap(*tasks)
+    assert found.results[guesses.AS_DRAWN]["kind"] == "recovers" and found.report.outcome == "unknown"
+    assert found.report.headline.startswith("Cannot tell. In the worst case tried, if db slows to 20 % for 10 s or longer")
+    assert POOL in titles(found.report, "settle")[0] and found.marked_rows(False)[0][0]["uncertain"]
+
+
+@pytest.mark.proof
+def test_recoveries_of_different_lengths_are_a_range():
+    found = report(pooled(pool=UNKNOWN_POOL), "recovery", lengths_s=[20], disturbance="pause")
+    low, high = figures(r"takes between (\d+) s and (\d+) s to recover", found.headline)
+    assert low <= 2 and high == pytest.approx(20 * 15 / (4 / 0.12 - 15), rel=0.3) and found.severity == "undecided"
+
+
+@pytest.mark.proof
+def test_margins_are_those_of_mm1_and_withhold_a_yes_that_they_flip():
+    document, question, found = finished(single(41.5, objective={"below_ms": 650}), "slower", "api")
+    margins = found[plan.Task()]["margins"]
+    expected = [1000 * log(100) / (50 / factor - 41.5) for factor in (1.05, 0.95)]
+    assert [margins[side]["value"] for side in ("slower", "faster")] == pytest.approx(expected, rel=0.2)
+    final = final_answer(document, question, found)
+    assert final["tone"] == "warning" and re.fullmatch(
+        r"Too close to call\. .* With 5 % more service time: .* SLO missed\.", final["sentence"]
+    )
+    assert "margins" not in answer(single(35), "slower", "api")
+
+
+@pytest.mark.proof
+def test_the_capacity_of_a_pool_and_its_margins():
+    found = answer(pooled(), "capacity")
+    assert found["sentence"].endswith(f"The first to saturate is {POOL}.")
+    slower, faster = (found["margins"][side]["value"] / found["result"]["value"] for side in ("slower", "faster"))
+    assert 0.9 < slower < 0.98 and 1.02 < faster < 1.1
+
+
+@pytest.mark.proof
+def test_a_loose_slo_does_not_accept_a_full_pool():
+    raw = pooled(pool={"pool_size": 4, "pool_timeout_ms": None}) | {"objective": {"below_ms": 100_000}}
+    assert 0.93 < answer(raw, "capacity")["result"]["value"] / (4 / 0.12) <= 0.985
+
+
+@pytest.mark.proof
+def test_sizing_follows_littles_law_where_connections_are_the_limit():
+    pool, orders = (answer(pooled(40), "size", name) for name in ("db", "orders"))
+    assert pool["sentence"] == "orders needs a pool of 6 connections to db; it has 4."  # 4.8 are in use
+    assert pool["change"]["config"]["links"][-1]["pool_size"] == 6
+    assert orders["result"]["value"] == 2 and "a pool of 6 connections" in orders["notes"][0]
+    threads = answer(pooled(40, {}, orders={"threads": 4}), "size", "orders")
+    assert threads["result"]["value"] == 2 and "6 threads per instance" in threads["notes"][0]
+
+
+@pytest.mark.proof
+def test_sizing_knows_that_scaling_out_exhausts_the_database():
+    raw = pooled(40, orders={"instances": 8}, db={"connections": 20})
+    assert answer(raw, "size", "db")["sentence"] == "db needs a limit of 32 connections; it has 20."
+    assert answer(raw, "size", "orders")["sentence"] == "orders needs only 2 instances; it has 8."
+
+
+@pytest.mark.proof
+def test_a_slowdown_overloads_the_pool_and_an_acquisition_timeout_ends_the_storm():
+    raw = pooled(call=RETRIES)
+    setup = answer(raw, "recovery")
+    assert (setup["component"], setup["disturbance"]) == ("db", "slower") and 4 / 0.12 / setup["slowdown"] <= 15 / 2
+    found = report(raw, "recovery", lengths_s=[10], mitigation="load_shedding", limits={"orders → db": setup["limits"]["orders → db"]})
+    assert found.outcome == "never" and titles(found, "mitigation")[0].startswith("With load shedding it recovers")
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("propagates", [True, False])
+def test_a_recovery_names_the_deadline_setting(propagates):
+    found = report(pooled(users={"patience_ms": 1000, "propagates_deadline": propagates}), "recovery", lengths_s=[2])
+    assert found.assumptions[-1].startswith("Deadline propagation:" if propagates else "No deadline propagation:")
+    assert found.outcome == "recovers" and any("may not recover" in title for title in titles(found, "deadline")) == propagates
+
+
+@pytest.mark.proof
+def test_without_timeouts_a_disturbance_outlasts_a_request():
+    raw = scenario([users(5), service("api", 800, cores=10)], [{"source": "users", "target": "api", "timeout_ms": None}])
+    assert answer(raw, "recovery")["time_unit_s"] >= 0.8 * log(100)
