@@ -130,3 +130,16 @@ def test_closed_loop_clients_of_crashed_service_raise_stall_error():
     config = {"parts": [clients(arrivals={"law": "closed", "clients": 2, "think_ms": 0}), service("app", WORK)]}
     with pytest.raises(Mistake, match="Simulated time stalled at"):
         list(prepare(document(config, actions=[{"at_ns": 10**9, "kind": "crash", "target": "app-0"}])).segments())
+
+
+@pytest.mark.parametrize("work_ms", [100, 5000])
+def test_time_slices_count_as_events_up_to_what_the_cores_can_do(work_ms):
+    work = {"do": "work", "time": {"law": "deterministic", "mean_ms": work_ms}}
+    sliced = document({"parts": [clients(arrivals={"law": "deterministic", "rate_per_s": 1}), service("app", work) | {"time_slice_ms": 2}]})
+    assert expected_work(sliced, [], {}) == pytest.approx(simulate(sliced)["events"], rel=0.2)
+
+
+def test_warm_cache_spares_the_first_miss_of_each_key():
+    cache = {"kind": "cache", "name": "cache", "target": "store", "ttl_s": None}
+    assert calls_of_a_request(before_database(cache)) > 1
+    assert calls_of_a_request(before_database(cache | {"warm_lookups_per_s": 1000})) == pytest.approx(1)

@@ -34,9 +34,10 @@ FEWER_SIDE_EFFECTS = N_("use fewer side effects and write-and-publish steps in {
 
 
 def expected_events(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> float:
-    """Events of all requests and of every call and delivery that they cause."""
+    """Events of all requests and of every call and delivery that they cause, and one for each time slice."""
     graph = CallGraph(config, duration_ns / S)
-    return EVENTS_PER_CALL * Flow(graph, _requests(config, graph, duration_ns, inputs), duration_ns / S).calls()
+    flow = Flow(graph, _requests(config, graph, duration_ns, inputs), duration_ns / S)
+    return EVENTS_PER_CALL * flow.calls() + flow.time_slices()
 
 
 def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Iterator[Cost]:

@@ -5,10 +5,11 @@ An endpoint passes on no more calls than its cores, threads and rate limits allo
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from functools import cached_property
 from math import exp, inf, log
 
 from simulator.systems.architecture.estimates.call_graph import DELIVER, HUGE, CallGraph, Profile
-from simulator.systems.architecture.options.diagram import Clients, Drawn
+from simulator.systems.architecture.options.diagram import CachePart, Clients, Drawn
 from simulator.systems.architecture.options.wiring import Key
 
 QUEUE_CORES = 4
@@ -26,7 +27,23 @@ class Flow:
         self._overload: dict[Key, float] = defaultdict(lambda: 1.0)
 
     def calls(self) -> float:
-        """Requests, calls and deliveries in all. A caller of an overloaded endpoint makes fewer of its later calls."""
+        """Requests, calls and deliveries in all."""
+        return min(HUGE, sum(self._arrived.values()))
+
+    def time_slices(self) -> float:
+        """The slices into which work is cut, which a component's cores bound."""
+        work_s: dict[str, float] = defaultdict(float)
+        for key, count in self._arrived.items():
+            work_s[key[0]] += min(count, self._capacity[key]) * self._graph.profiles[key].work_s
+        return sum(
+            min(seconds, _instances(part) * part.cores * self._duration_s) * 1000 / part.time_slice_ms
+            for name, seconds in work_s.items()
+            if ((part := self._graph.parts[name]).kind == "service" or part.kind == "store") and part.time_slice_ms
+        )
+
+    @cached_property
+    def _arrived(self) -> dict[Key, float]:
+        """The calls that reach each endpoint. A caller of an overloaded endpoint makes fewer of its later calls."""
         self._note_overload(self._spread(self._sources)[0])
         closed = {part.name for part in self._clients if part.arrivals.law == "closed"}
         sources = {key: count / (self._overload[key] if key[0] in closed else 1) for key, count in self._sources.items()}
@@ -35,7 +52,7 @@ class Flow:
             again = self._spread(looped)[1]
             laps = _geometric_sum(min(again.get(key, 0.0) / count for key, count in looped.items()), self._duration_s / 2 / self._lap_s())
             arrived = self._spread(sources | {key: min(count * laps, self._capacity[key]) for key, count in looped.items()})[0]
-        return min(HUGE, sum(arrived.values()))
+        return arrived
 
     def _spread(self, sources: Mapping[Key, float]) -> tuple[dict[Key, float], dict[Key, float]]:
         """(calls that reach each endpoint, calls that return through a queue to an endpoint that they have passed)."""
@@ -66,10 +83,7 @@ class Flow:
     def _capacity_of(self, key: Key) -> float:
         """The number of calls that can get as far as calling others, if the endpoint has its component to itself."""
         part, profile = self._graph.parts[key[0]], self._graph.profiles[key]
-        options = vars(part)
-        instances = options.get("instances", 1)
-        if part.kind == "service" and part.autoscaling:
-            instances = max(instances, part.autoscaling.max_instances)
+        options, instances = vars(part), _instances(part)
         cores = QUEUE_CORES if part.kind == "queue" else options.get("cores", inf)
         limits = [
             _served(instances * cores, profile.work_s, self._duration_s),
@@ -79,8 +93,14 @@ class Flow:
         if profile.once:
             limits.append(max(1.0, sum(self._sources.values())))
         if part.kind == "cache" and part.hit_share is None and key[1] != "write":
-            limits.append(_misses(self._clients, part.ttl_s, self._duration_s))
+            limits.append(_misses(self._clients, part, self._duration_s))
         return float(min(limits))
+
+
+def _instances(part: Drawn) -> int:
+    """The most that a component can have."""
+    instances: int = vars(part).get("instances", 1)
+    return max(instances, part.autoscaling.max_instances) if part.kind == "service" and part.autoscaling else instances
 
 
 def _served(at_once: float, each_s: float, duration_s: float) -> float:
@@ -98,9 +118,12 @@ def _concurrency(part: Drawn, endpoint: str) -> float:
     return part.at_once if part.kind == "queue" and endpoint == DELIVER and not part.events else inf
 
 
-def _misses(clients: list[Clients], ttl_s: float | None, duration_s: float) -> float:
-    """The misses of a cache that holds every key: one for each key and TTL."""
-    return max((part.things for part in clients), default=1) * (1 + duration_s / (ttl_s or inf))
+def _misses(clients: list[Clients], cache: CachePart, duration_s: float) -> float:
+    """The misses of a cache that holds every key: one for each key and TTL, and a first one unless it starts warm.
+
+    The refresh of a stale entry takes the place of a miss.
+    """
+    return max((part.things for part in clients), default=1) * ((not cache.warm_lookups_per_s) + duration_s / (cache.ttl_s or inf))
 
 
 def _geometric_sum(ratio: float, terms: float) -> float:
