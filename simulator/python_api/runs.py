@@ -33,6 +33,7 @@ SUMMARY_TABLES = {
     "balancers": "balancers",
     "classes": "classes",
     "components": "parts",
+    "connection_pools": "connection_pools",
     "queues": "queues",
     "endpoints": "requests",
 }

@@ -87,6 +87,7 @@ FAILURE_REASONS = {
     "lost": N_("lost in a balancer crash"),
     "failed": N_("returned an error"),
     "circuit_open": N_("rejected by a circuit breaker"),
+    "pool_timeout": N_("timed out in a connection pool"),
 }
 FAILURE_ORIGINS = {
     "errors": N_("returned errors"),
@@ -94,6 +95,7 @@ FAILURE_ORIGINS = {
     "timeouts": N_("timeouts"),
     "refusals": N_("rejected or throttled"),
     "circuit_open": N_("open circuit breaker"),
+    "pool_timeout": N_("no pooled connection in time"),
 }
 SERVERS = (
     SENT,
@@ -114,6 +116,15 @@ COMPONENTS = (
     column("travelled_ms", N_("Network"), "ms"),
     column("in_vain_ms", N_("Failed attempts"), "ms", -1),
     column("cost_per_h", N_("Cost per hour"), "", -1),
+)
+CONNECTION_POOLS = (
+    column("size", N_("Size per instance")),
+    column("open", N_("Open connections")),
+    UTILISATION,
+    column("mean_queued", N_("Mean queue"), "", -1),
+    column("mean_wait_ms", N_("Mean wait"), "ms", -1),
+    column("waits", N_("Calls that waited"), "", -1),
+    column("timeouts", N_("Acquisition timeouts"), "", -1),
 )
 QUEUES = (
     column("accepted", N_("Accepted")),

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import NamedTuple, TypedDict, cast
+from typing import NamedTuple, NotRequired, TypedDict, cast
 
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
@@ -53,6 +53,7 @@ class Bottleneck(TypedDict):
     saturated: bool
     utilisation: float
     queued_at: str | None
+    target: NotRequired[str | None]  # of the link, if it is a connection pool of `component`
 
 
 class Messages(TypedDict):

@@ -117,11 +117,14 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
         return
     if not found["saturated"] and (result.totals.failed or any(queue["backlogs"] for queue in result.queues)):
         return
-    name = found["component"]
+    name, target = found["component"], found.get("target")
+    subject = Phrase(N_("the connection pool from {source} to {target}"), source=name, target=target) if target else name
+    if found["resource"] == "max_connections":
+        subject = Phrase(N_("the connection limit of {component}"), component=name)
 
     def utilisation(lane: Result) -> float | None:
         other = lane.summary.get("bottleneck_details")
-        return other["utilisation"] if other and other["component"] == name else None
+        return other["utilisation"] if other and (other["component"], other.get("target")) == (name, target) else None
 
     is_pool, share = found["resource"] != "cores", percent(found["utilisation"], 0)
     title = Phrase(N_("Mean pool utilisation of {component}") if is_pool else N_("Mean utilisation of {component}"), component=name)
@@ -129,13 +132,13 @@ def _bottleneck(result: Result) -> Iterator[Fact]:
     period = result.timeline.get("saturated", {}).get(name) if result.timeline else None
     if not found["saturated"]:
         of_pool = N_("{component} would saturate first, with a mean pool utilisation of {share}")
-        template = of_pool if is_pool else N_("{component} would saturate first, with a mean utilisation of {share}")
-        claim, detail = Phrase(template, component=name, share=share), ""
+        template = of_pool if is_pool and subject == name else N_("{component} would saturate first, with a mean utilisation of {share}")
+        claim, detail = Phrase(template, component=subject, share=share), ""
     elif period and period[1] < 0.95 * result.end_ns:
-        claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=name, **interval(*period)), ""
+        claim, detail = Phrase(N_("{component} was the bottleneck between {start} and {end}"), component=subject, **interval(*period)), ""
     else:
         template = N_("{component} is the bottleneck") if diagnosis else N_("{component} is the bottleneck because of a fault")
-        claim, detail, period = Phrase(template, component=name), diagnosis, None
+        claim, detail, period = Phrase(template, component=subject), diagnosis, None
     yield Fact(
         "bottleneck",
         Severity.WARNING if found["saturated"] else Severity.NOTE,

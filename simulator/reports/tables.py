@@ -249,6 +249,8 @@ def _parts(result: Result) -> Iterator[Table]:
         "crash, including retries; calls that only timed out at the caller or found no instance are not counted."
     )
     yield table("components", N_("By component"), N_("Component"), columns.COMPONENTS, components, note)
+    pools = [{**row, "name": f"{row['source']} → {row['target']}"} for row in rows("connection_pools")]
+    yield table("connection_pools", N_("By connection pool"), N_("Connection pool"), columns.CONNECTION_POOLS, pools)
     origins = [
         {"name": row["component"], "reason": Phrase(FAILURE_ORIGINS.get(str(row["reason"]), str(row["reason"]))), "failed": row["count"]}
         for row in rows("failure_origins")

@@ -25,7 +25,8 @@ def as_json(inputs: "Inputs", summary: Summary, advice: "Advice", report: "Repor
 def as_lines(summary: Summary, advice: "Advice", report: "Report | None" = None) -> str:
     """The verdicts and single figures. Tables are only in the JSON. The report comes last, so that released lines keep their places."""
     reported = [f"verdict: {report.headline}", *(f"finding: {finding.title}" for finding in report.findings)] if report else []
-    lines = [*_verdicts(summary), *advice.beside_verdicts(), *_classes(summary), *_found(summary), *_lines(summary), *reported]
+    tables = [*_classes(summary), *_connection_pools(summary)]
+    lines = [*_verdicts(summary), *advice.beside_verdicts(), *tables, *_found(summary), *_lines(summary), *reported]
     return "\n\n".join(["\n".join(lines), *advice.sections])
 
 
@@ -45,6 +46,14 @@ def _classes(summary: Summary) -> Iterator[str]:
         figures = cast(Mapping[str, float | None], row["latency_ms"]).items()
         latency = ", ".join(f"{name} {value:.4g} ms" for name, value in figures if name in ("mean", "p50", "p99") and value is not None)
         yield f"classes.{row['name']}: {row['sent']} sent, {row['failed']} failed{latency and f', {latency}'}"
+
+
+def _connection_pools(summary: Summary) -> Iterator[str]:
+    for row in _rows(summary, "connection_pools"):
+        yield (
+            f"connection_pools.{row['source']}.{row['target']}: size {row['size']}, {row['open']} open, "
+            f"utilisation {row['utilisation']:.3g}, mean queue {row['mean_queued']:.3g}, {row['waits']} waits, {row['timeouts']} timeouts"
+        )
 
 
 def _found(summary: Summary) -> Iterator[str]:

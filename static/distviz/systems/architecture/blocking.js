@@ -4,7 +4,8 @@ import { drainRate, isUneven, startRate } from "./component_readings.js";
 import { ratio, total } from "./figures.js";
 
 /** The values of the column `bottleneck_resource`. */
-export const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors", "network", "deadlock"];
+export const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors", "network", "deadlock",
+  "connection_pool", "max_connections"];
 const POOLS = ["threads", "connections", "concurrency", "deliveries", "memory"];
 const THROTTLES = ["rate_limit", "scaling", "streams", "account"];
 export const FULL = 0.9;
@@ -19,10 +20,13 @@ export function findBottleneck(row, components, readings) {
   for (const component of components) readings.get(component.name).blocked_on = blockedOn(row, component, readings, found, leading);
   if (!found) return null;
   const resource = RESOURCES[row.diagnosis("bottleneck_resource")];
+  const target = components[row.diagnosis("bottleneck_target") ?? -1];
+  const link = row.meta && found.outgoing.find((outgoing) => outgoing.target === target && row.count("link_pool_limit", outgoing.index) > 0);
+  const capacity = () => (link ? poolCapacity(row, link, resource, readings) : capacityOf(row, found, resource, readings.get(found.name)));
   return {
-    component: found.name, resource, saturated, queued_at: components[row.diagnosis("queued_at")]?.name ?? null,
+    component: found.name, resource, saturated, target: link ? target.name : null, queued_at: components[row.diagnosis("queued_at")]?.name ?? null,
     awaited: resource !== "deliveries" && [...callersOf(found)].some(({ kind }) => kind === "clients"),
-    demand: row.window_ns ? demandOf(row, found, readings) : null, capacity: row.window_ns ? capacityOf(row, found, resource, readings.get(found.name)) : null,
+    demand: row.window_ns ? demandOf(row, found, link, readings) : null, capacity: row.window_ns ? capacity() : null,
   };
 }
 
@@ -38,21 +42,24 @@ function blockedOn(row, component, readings, bottleneck, leading) {
   const { stalled, threads, function: pool } = readings.get(component.name);
   if (kind === "clients") return null;
   if (!row.meta) return leading.has(component) && component !== bottleneck && threads && threads.used >= FULL * threads.limit ? bottleneck.name : null;
-  const open = (link) => row.count("link_open", link.index);
+  const open = (link) => row.count("link_open", link.index) + row.count("link_pool_queued", link.index);
   const used = threads?.used ?? pool?.busy ?? 0;
   const isFull = used > 0 && row.value("pool_utilisation", index) >= FULL;
   const isDeadlocked = () => stalled && readings.get(bottleneck.name).stalled && callersOf(component).has(bottleneck);
   const waiting = total(outgoing.filter(({ target }) => leading.has(target) && (target.kind !== "queue" || target === bottleneck)), open);
-  if (component !== bottleneck && (isFull || stalled) && waiting > 0 && waiting >= BLOCKED * used && !isDeadlocked()) return bottleneck.name;
+  const lacksConnections = outgoing.some((link) => leading.has(link.target) && row.count("link_pool_queued", link.index) > 0 && row.value("link_pool_utilisation", link.index) >= FULL);
+  if (component !== bottleneck && (lacksConnections || ((isFull || stalled) && waiting > 0 && waiting >= BLOCKED * used)) && !isDeadlocked()) return bottleneck.name;
   const [longest] = stalled ? outgoing.filter((link) => open(link) > 0 && readings.get(link.target.name).stalled).sort((a, b) => open(b) - open(a)) : [];
   return longest?.target.name ?? null;
 }
 
 /** The calls per second that would reach the bottleneck if the queues before it and the components that are blocked on it passed on
- *  all that they get. */
-function demandOf(row, bottleneck, readings) {
+ *  all that they get. `link`: the one whose connection pool it is, if any. */
+function demandOf(row, bottleneck, link, readings) {
   const factors = new Map();
-  const demand = ({ incoming }, column = "link_sent") => total(incoming, ({ index, source }) => row.rate(column, index) * factor(source));
+  // The growth of a pool's queue and the factor of its caller both estimate the calls that are held back.
+  const wanted = (column, index, times) => Math.max(row.rate(column, index) * times, column === "link_sent" ? row.rate(column, index) + row.rate("link_pool_growth", index) : 0);
+  const demand = ({ incoming }, column = "link_sent") => total(incoming, ({ index, source }) => wanted(column, index, factor(source)));
   const factor = (component) => {
     if (!factors.has(component)) {
       factors.set(component, 1); // for calls back into it
@@ -62,7 +69,14 @@ function demandOf(row, bottleneck, readings) {
     }
     return factors.get(component);
   };
-  return demand(bottleneck) + demand(bottleneck, "link_attack");
+  if (!link) return demand(bottleneck) + demand(bottleneck, "link_attack");
+  const times = Math.max(1, ratio(demand(bottleneck), startRate(row, bottleneck)) ?? 1);
+  return wanted("link_sent", link.index, times) + wanted("link_attack", link.index, times);
+}
+
+function poolCapacity(row, { index, source }, resource, readings) {
+  const isEven = resource === "connection_pool" && !isUneven(row, source, readings.get(source.name).instances);
+  return isEven ? ratio(row.rate("link_pool_acquired", index) || null, row.value("link_pool_utilisation", index)) : null;
 }
 
 /** By the utilisation law: what it completes, divided by the utilisation of the resource. Null for faults and for causes such as errors. */

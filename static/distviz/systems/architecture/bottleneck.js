@@ -42,13 +42,14 @@ function longestQueue(sample, components) {
   return queues.map((queue) => ({ ...queue, depth: queue.count / Math.max(LONG, 3 * queue.at.cores) })).sort((a, b) => b.depth - a.depth)[0];
 }
 
-/** The saturated {component, resource, refused: rejection rate, queuedAt: where requests queue for it}, or null. Older engines did not
- *  record it; for them it is the last component downstream of the queue whose cores were busy in all recent samples. */
+/** The saturated {component, resource, refused: rejection rate, queuedAt: where requests queue for it, target: of a pool}, or
+ *  null. Older engines did not record it; for them it is the last component downstream of the queue whose cores were busy in all
+ *  recent samples. */
 function saturatedAt(store, t_ns, components, queue) {
   const { levels, row } = lastSample(store, t_ns) ?? {};
   if (levels?.saturated) {
     return levels.saturated[row] ? { component: components[levels.bottleneck[row]], resource: RESOURCES[levels.bottleneck_resource[row]], refused: levels.refused_share[row],
-      queuedAt: components[levels.queued_at[row]] } : null;
+      queuedAt: components[levels.queued_at[row]], target: components[levels.bottleneck_target?.[row]] } : null;
   }
   const recent = Array.from({ length: 10 }, (_, back) => lastSample(store, t_ns - (back * windowOf(store)) / 20)).filter(Boolean);
   const behind = new Set([queue.at]);
@@ -108,7 +109,7 @@ function backlog(store, t_ns, at, readings, saturated, depth) {
 }
 
 /** The clause about the bottleneck; none for a fault, which has its own. */
-function limit({ component: { name }, resource, refused }, { bottleneck }, failing) {
+function limit({ component: { name }, resource, refused, target }, { bottleneck, components }, failing) {
   const isKnown = bottleneck?.component === name && bottleneck.capacity !== null;
   const values = { component: name, demand: isKnown && rateText(bottleneck.demand), capacity: isKnown && rateText(bottleneck.capacity) };
   const short = (what) => (isKnown ? t("the bottleneck is {component}: demand {demand} req/s, capacity {capacity} req/s", { ...values, component: what })
@@ -118,6 +119,11 @@ function limit({ component: { name }, resource, refused }, { bottleneck }, faili
     cores: () => short(name),
     threads: () => short(t("the thread pool of {component}", values)),
     connections: () => short(t("the connection limit of {component}", values)),
+    connection_pool: () => short(t("the connection pool from {component} to {target}", { ...values, target: target.name })),
+    max_connections: () => {
+      const { wanted, limit: allowed } = components.get(name).connections;
+      return t("{component} is out of connections: the pools want {wanted}, and max_connections is {limit}", { ...values, wanted: number(wanted), limit: number(allowed) });
+    },
     memory: () => short(t("the memory of {component}", values)),
     deliveries: () => short(t("the delivery concurrency of {component}", values)),
     concurrency: () => (refusing ? t("{component} is at its concurrency limit and is throttling calls", values) : short(t("the concurrency limit of {component}", values))),

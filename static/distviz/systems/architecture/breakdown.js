@@ -37,11 +37,13 @@ function Latency({ readings: { components, bottleneck }, name, choose }) {
   const { kind, latency, blocked_on, stalled } = components.get(name);
   const advice = blocked_on && html`<${Advice} name=${blocked_on} isBottleneck=${bottleneck?.saturated && bottleneck.component === blocked_on} choose=${choose} />`;
   if (!latency) return stalled ? html`<${Parts} title=${t("No call completes")} parts=${[]}>${advice}<//>` : null;
-  const { mean_ms, queue_ms, work_ms, downstream } = latency;
+  const { mean_ms, queue_ms, work_ms, downstream, pools } = latency;
   const named = downstream.filter(({ ms }) => ms >= NAMED_FROM * mean_ms).slice(0, NAMED_CALLEES);
-  const others_ms = downstream.slice(named.length).reduce((sum, { ms }) => sum + ms, 0);
+  const namedPools = pools.filter(({ ms }) => ms >= NAMED_FROM * mean_ms).slice(0, NAMED_CALLEES);
+  const others_ms = [...downstream.slice(named.length), ...pools.slice(namedPools.length)].reduce((sum, { ms }) => sum + ms, 0);
   const parts = [
     { title: kind === "function" ? t("Cold start and queueing") : t("In its own queue"), value: queue_ms, tone: "queued" },
+    ...namedPools.map(({ component, ms }) => ({ title: t("Queued for a connection to {component}", { component }), value: ms, tone: "failed-2" })),
     ...named.map(({ component, ms }, place) => ({
       title: t("Waiting for {component}", { component }), value: ms,
       tone: component === blocked_on || (blocked_on && components.get(component).blocked_on === blocked_on) ? "failed" : `callee-${place}`,
@@ -79,7 +81,7 @@ function Outcomes({ readings: { goodput }, reading: { served, failed, stalled, p
     throttled: (values) => t("Throttled at {component}", values), rejected: (values) => t("Rejected at {component}", values),
     dropped: (values) => t("Dropped at {component}", values), timeout: (values) => t("Timed out at {component}", values),
     error: (values) => t("Errors at {component}", values), down: (values) => t("{component} unavailable", values),
-    circuit_open: (values) => t("Circuit breaker open for {component}", values),
+    circuit_open: (values) => t("Circuit breaker open for {component}", values), pool_timeout: (values) => t("No connection to {component} in time", values),
   };
   const failures = failed > 0 && Math.abs(failed - goodput.failed) < 1e-9 * failed
     ? goodput.reasons.map(({ reason, component, rate }, place) => ({ title: component ? titles[reason]({ component }) : t("Failed"), value: rate, tone: place % 2 ? "failed-2" : "failed" }))

@@ -56,13 +56,29 @@ function inOrder(children, parent, depth) {
   return children.get(parent).flatMap((call) => [{ ...call, critical: call.critical === true, depth }, ...inOrder(children, call, depth + 1)]);
 }
 
+const componentOf = (instance) => instance?.replace(/-\d+$/, "") ?? "";
+
+/** [{source, target, wait_ms}]: the pools of the components that a request reached, if their mean wait is at least `least_ms`. The trace has
+ *  no event for the wait of a single call. `linksAt(t_ns)`: [{source, target, pool}]. */
+export function poolWaitsOf(calls, linksAt, until_ns, least_ms) {
+  const waits = new Map();
+  for (const { at, left_ns } of calls) {
+    for (const { source, target, pool } of linksAt(left_ns ?? until_ns)) {
+      if (!pool || source !== componentOf(at) || !(pool.wait_ms >= least_ms)) continue;
+      const isUsed = calls.some((call) => call.from === at && componentOf(call.at) === target);
+      if (isUsed || calls.some((call) => call.at === at && call.outcome === "pool_timeout")) waits.set(`${source} ${target}`, { source, target, wait_ms: pool.wait_ms });
+    }
+  }
+  return [...waits.values()];
+}
+
 /** {part, ns} of the component with the most self time on the critical path; null without calls. */
 export function slowestOf(calls, until_ns) {
   const spent = new Map();
   calls.forEach((call, index) => {
     if (!call.critical) return;
     const self_ns = (call.done_ns ?? until_ns) - call.sent_ns - criticalChildren(calls, index).reduce((sum, child) => sum + (child.done_ns ?? until_ns) - child.sent_ns, 0);
-    const part = call.at?.replace(/-\d+$/, "") ?? "";
+    const part = componentOf(call.at);
     spent.set(part, (spent.get(part) ?? 0) + self_ns);
   });
   const [most] = [...spent].sort(([, a], [, b]) => b - a);

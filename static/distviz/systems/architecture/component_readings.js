@@ -29,11 +29,21 @@ export function diagramOf({ keyframe, meta }, config) {
   return { components, links };
 }
 
-export function linkReading(row, { index, source, target }) {
+export function linkReading(row, link) {
+  const { index, source, target } = link;
   return {
     source: source.name, target: target.name, rate: row.rate("link_sent", index), retries: row.rate("link_retries", index),
     errors: ratio(row.count("link_failed", index), row.count("link_ended", index)), rejected: row.rate("link_rejected", index),
-    attack_rate: row.rate("link_attack", index), breaker: BREAKER_STATES[row.count("link_breaker", index) ?? 0],
+    attack_rate: row.rate("link_attack", index), breaker: BREAKER_STATES[row.count("link_breaker", index) ?? 0], pool: poolOf(row, link),
+  };
+}
+
+export function poolOf(row, { index }) {
+  const count = (name) => row.count(`link_pool_${name}`, index);
+  if (!count("limit")) return null;
+  return {
+    size: count("size"), per_instance: count("limit"), open: count("open"), used: count("used"), queued: count("queued"), starved: count("starved"),
+    utilisation: count("utilisation"), wait_ms: count("acquired") + count("timeouts") > 0 ? count("wait_ms") : null, timeouts: row.rate("link_pool_timeouts", index),
   };
 }
 
@@ -76,8 +86,10 @@ function clientTraffic(row, component) {
 
 /** Where the queue for threads has a limit, `queued` is that queue: calls that wait for a core already hold a thread. */
 function resources(row, component, instances) {
-  const { index, kind, nodes } = component;
-  if (kind === "clients") return { utilisation: null, resource: null, queued: 0, queue_limit: null, wait_ms: null, threads: null };
+  const { index, kind, nodes, incoming, outgoing } = component;
+  if (kind === "clients") return { utilisation: null, resource: null, queued: 0, queue_limit: null, wait_ms: null, threads: null, queued_for_connection: 0, connections: null };
+  const connections = row.count("connection_limit", index) > 0
+    ? { open: row.count("connections", index), limit: row.count("connection_limit", index), wanted: over(incoming, row.count, "link_pool_size") } : null;
   const queue_limit = row.count("queue_limit", index) || null;
   const queued = (queue_limit && row.count("queued_for_thread", index)) || (row.count("queued", index) ?? levelOf(row, component, "waiting", "outside"));
   const limit = row.count("thread_limit", index) ?? total(nodes, ({ node }) => node.fields.threads ?? 0);
@@ -86,7 +98,8 @@ function resources(row, component, instances) {
     utilisation: row.meta ? row.value("utilisation", index) : recorded !== null && recorded >= 0 ? recorded : null,
     of_busiest: row.count("of_busiest", index) > 0, resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
     wait_ms: queued === 0 ? 0 : instances.some(({ state }) => state === "paused") || isUneven(row, component, instances) ? null : ratio(1000 * queued, drainRate(row, component)),
-    threads: limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
+    queued_for_connection: over(outgoing, row.count, "link_pool_queued") ?? 0, connections,
+    threads: connections ? { used: connections.open, limit: connections.limit } : limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
   };
 }
 
@@ -131,8 +144,9 @@ function instancesOf(row, { index, kind, part, nodes }, changes, stalled) {
 function latencyOf(row, { index, outgoing }) {
   const [mean_ms, queue_ms] = [row.value("mean_ms", index), row.value("queue_ms", index)];
   if (!mean_ms) return null;
-  const downstream = outgoing.map((link) => ({ component: link.target.name, ms: row.value("link_wait_ms", link.index) })).filter(({ ms }) => ms > 0).sort((a, b) => b.ms - a.ms);
-  return { mean_ms, queue_ms, work_ms: Math.max(0, mean_ms - queue_ms - total(downstream, ({ ms }) => ms)), downstream };
+  const [downstream, pools] = ["link_wait_ms", "link_connection_ms"].map((name) => (
+    outgoing.map((link) => ({ component: link.target.name, ms: row.value(name, link.index) })).filter(({ ms }) => ms > 0).sort((a, b) => b.ms - a.ms)));
+  return { mean_ms, queue_ms, work_ms: Math.max(0, mean_ms - queue_ms - total([...downstream, ...pools], ({ ms }) => ms)), downstream, pools };
 }
 
 /** By Little's law, it needs its arrival rate times the duration of an invocation. */

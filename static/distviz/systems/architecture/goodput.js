@@ -2,7 +2,8 @@
 
 import { ratio, total } from "./figures.js";
 
-const REASONS = { timeout: "timeout", late: "timeout", crashed: "down", refused: "down", no_instance: "down", rejected: "rejected", limited: "throttled", circuit_open: "circuit_open" };
+const REASONS = { timeout: "timeout", late: "timeout", crashed: "down", refused: "down", no_instance: "down", rejected: "rejected", limited: "throttled", circuit_open: "circuit_open",
+  pool_timeout: "pool_timeout" };
 
 export function goodputOf(row, components, readings) {
   const users = components.filter(({ kind, part }) => kind === "clients" && !part.hostile);

@@ -9,9 +9,11 @@
 //   goodput: {offered, served, failed, share, p99_ms,          real users only; offered = served + failed: the requests that ended
 //     sent,                    the requests that began; more than `offered` while a queue grows. `share` is 0 while all of them hang
 //     requests: [{name, served, failed}],                      by request type
-//     reasons: [{reason: "throttled" | "rejected" | "dropped" | "timeout" | "error" | "down" | "circuit_open", component, rate}]}    largest first
+//     reasons: [{reason: "throttled" | "rejected" | "dropped" | "timeout" | "error" | "down" | "circuit_open" | "pool_timeout",
+//       component, rate}]}     largest first
 //   cost_per_h,
 //   bottleneck: null | {component, resource, saturated, demand, capacity, queued_at: name | null,     mark it only if `saturated`
+//     target,                  of the link, if `resource` is "connection_pool", or null; demand and capacity are then that link's
 //     awaited},                false if it is behind a queue, so that it cannot be why requests fail
 //   components: Map(name -> {                                  in diagram order
 //     kind, rate: of the calls sent to it, p99_ms: of its successful calls,
@@ -21,9 +23,11 @@
 //     attack_rate, utilisation, resource: "cores" | "concurrency" | null, queued, queue_limit, wait_ms,
 //     of_busiest,              `utilisation` is that of the busiest instance, not the mean
 //     threads: null | {used, limit}, blocked_on: name | null,
+//     queued_for_connection,   the part of `queued` that waits for a connection of one of its pools
+//     connections: null | {open, limit, wanted},               a database with max_connections and pools; idle connections count
 //     stalled,                 it holds calls and completes none (paused, deadlocked): never draw it as healthy
 //     instances: [{id, state: "up" | "paused" | "down" | "starting" | "draining" | "off", slow, primary, full, stalled}],
-//     latency: null | {mean_ms, queue_ms, work_ms, downstream: [{component, ms}]},
+//     latency: null | {mean_ms, queue_ms, work_ms, downstream: [{component, ms}], pools: the same, for waits for a connection},
 //     hit_share (cache), dead_letters (queue), backlog (queue): its unfinished messages, queued or in progress,
 //     function: null | {limit, busy, starting, idle, cold_starts, cold_per_s, warm_per_s, throttled_per_s, cost, cost_per_h, needed,
 //       needed_for: the rate that needs it, duration_ms, waited_per_s},
@@ -35,7 +39,9 @@
 //       values that it got accepted, its requests that a stolen token let in, and side effects that it repeated
 //   }),
 //   links: [{source, target, rate: legitimate attempts, retries: RATE, errors: SHARE, rejected: RATE, attack_rate,
-//     breaker: null | "closed" | "open" | "half_open"}],
+//     breaker: null | "closed" | "open" | "half_open",
+//     pool: null | {size, per_instance, open, used, queued, utilisation, wait_ms, timeouts: RATE,     all running instances together
+//       starved}}],            instances to which the database refuses connections
 //   threats: [{type: "spoofing" | "tampering" | "replay" | "byzantine" | "stolen_tokens", link: null | {source, target},
 //     component: null | name, active}] }
 

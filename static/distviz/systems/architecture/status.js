@@ -64,7 +64,8 @@ function served({ goodput: { served: rate, p99_ms }, window_ns }) {
 }
 
 /** Components that complete nothing because each waits for the next, in a cycle. */
-function deadlock({ components }) {
+function deadlock({ components, bottleneck }) {
+  if (bottleneck?.resource === "deadlock" && bottleneck.target) return cause(t("the connection pool from {component} to {target} is deadlocked", bottleneck));
   const isStuck = (name) => components.get(name)?.stalled && components.get(name).instances.every(({ state }) => state !== "paused");
   for (const start of components.keys()) {
     const chain = [];
@@ -103,6 +104,7 @@ function origin(context, { goodput: { reasons: [main] } }) {
   if (!main?.component) return originByCounters(context);
   if (main.reason === "timeout") return cause(t("calls to {component} time out", main));
   if (main.reason === "circuit_open") return cause(t("the circuit breaker for {component} is open", main));
+  if (main.reason === "pool_timeout") return cause(t("calls get no connection to {component} in time", main));
   if (main.reason === "throttled") return cause(t("{component} is throttling calls", main));
   return cause(main.reason === "rejected" ? t("{component} is rejecting calls", main) : t("calls fail at {component}", main));
 }
