@@ -118,6 +118,7 @@ class System:
     setup: tuple[Instances | Workers | Pool, ...]  # as traced
     bottleneck: Bottleneck
     cases: tuple[Case, ...]
+    core_share: float  # roughly, of the core that runs share, at the traced load
     warm_up_s: int = 5
     keys: int = 300
     skew: float = 0.8

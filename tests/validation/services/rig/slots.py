@@ -13,6 +13,7 @@ from tests.validation.services.cases import Case, System
 from tests.validation.services.rig import environment, run
 
 SLOTS, ATTEMPTS = 3, 4
+MAX_CORE_SHARE = 0.65
 STAGGER_S = 5
 """Between two starts, because starting needs far more CPU than running."""
 ROOT = Path(__file__).resolve().parents[4]
@@ -24,12 +25,6 @@ class Job:
     case: Case
     seed: int
     attempt: int = 1
-
-    def conflicts_with(self, other: "Job") -> bool:
-        systems = self.system, other.system
-        return any(system.needs_own_core for system in systems) and all(
-            system.needs_own_core or system.shares_last_core for system in systems
-        )
 
 
 def jobs_of(cases: Iterable[tuple[System, Case]]) -> list[Job]:
@@ -43,7 +38,7 @@ def measure(jobs: list[Job], slots: int = SLOTS, output: Path = store.FOLDER) ->
     running: dict[subprocess.Popen, Job] = {}
     try:
         while queue or running:
-            ready = next((job for job in queue if not any(map(job.conflicts_with, running.values()))), None)
+            ready = next((job for job in queue if fit_together([job, *running.values()])), None)
             if ready and len(running) < slots:
                 queue.remove(ready)
                 running[_start(ready, output)] = ready
@@ -62,6 +57,14 @@ def measure(jobs: list[Job], slots: int = SLOTS, output: Path = store.FOLDER) ->
             process.wait()
     if failed:
         raise RigError(f"These cases failed, or their generator was late {ATTEMPTS} times: {', '.join(failed)}.")
+
+
+def fit_together(jobs: list[Job]) -> bool:
+    """Whether they can run at once without competing for a core, which would change their capacity."""
+    on_last_core = [job.system for job in jobs if job.system.needs_own_core or job.system.shares_last_core]
+    if len(on_last_core) > 1 and any(system.needs_own_core for system in on_last_core):
+        return False
+    return len(jobs) == 1 or sum(job.system.core_share * job.case.load for job in jobs) <= MAX_CORE_SHARE
 
 
 def _start(job: Job, output: Path) -> subprocess.Popen:

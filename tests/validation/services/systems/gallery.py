@@ -41,5 +41,6 @@ SYSTEM = System(
     setup=(Workers("renderer", 4), Pool("web", DATABASE, 16)),
     bottleneck=Bottleneck("renderer", confirmed_by="less-work"),
     cases=CASES,
+    core_share=0.1,
     needs_own_core=True,
 )

@@ -17,14 +17,14 @@ def slowdown(attempts: int) -> tuple[Slower, Retries]:
 
 
 CASES = (
-    Case(BASELINE, "As traced", seconds=160, runs=1),
+    Case(BASELINE, "As traced", seconds=180, runs=1),
     Case("load-1.5", "Load ×1.5", load=1.5, seconds=70),
-    Case("load-1.9", "Load ×1.9", load=1.9, seconds=70),
+    Case("load-1.8", "Load ×1.8", load=1.8, seconds=70),
     Case("overload", "Load ×2.3", load=2.3, seconds=50, runs=1, overloaded=True),
     Case("overload-impatient", "Load ×2.3, client timeout 1 s", load=2.3, seconds=50, runs=1, overloaded=True, client_timeout_s=1),
     Case("db-slower", "Database 1.5× slower", (Slower(DATABASE, 1.5),), seconds=70),
-    Case("pool-doubled", "Pools of `tickets` doubled, load ×1.9", (Pool("tickets", DATABASE, 6),), load=1.9, seconds=50),
-    Case("tickets-added", "One `tickets` added, load ×1.9", (Instances("tickets", 4),), load=1.9),
+    Case("pool-doubled", "Pools of `tickets` doubled, load ×1.8", (Pool("tickets", DATABASE, 4),), load=1.8, seconds=50),
+    Case("tickets-added", "One `tickets` added, load ×1.8", (Instances("tickets", 4),), load=1.8),
     Case("tickets-killed", "One `tickets` killed", (Kill("tickets"),), seconds=70),
     Case("auth-slower", "`auth` 5× slower", (Slower("auth", 5),)),
     Case("cache-flushed", "Cache flushed every 15 s", (Flush(CACHE, 15),)),
@@ -35,15 +35,16 @@ SYSTEM = System(
     name="helpdesk",
     description=(
         "Express on Node.js. `gateway` calls `auth`, which computes on its event loop and has cache-aside on Redis, and then one of "
-        "three `tickets` instances. Each has a `pg` pool of 3, for parallel queries and transactions."
+        "three `tickets` instances. Each has a `pg` pool of 2, for parallel queries and transactions."
     ),
     start=start,
-    rate_per_s=16,
+    rate_per_s=11,
     mix=("ticket", "ticket", "ticket", "ticket", "reply"),
-    slo_ms=1000,
-    setup=(Instances("tickets", 3), Pool("tickets", DATABASE, 3), Pool("auth", DATABASE, 10)),
+    slo_ms=1300,
+    setup=(Instances("tickets", 3), Pool("tickets", DATABASE, 2), Pool("auth", DATABASE, 10)),
     bottleneck=Bottleneck(DATABASE, confirmed_by="pool-doubled", caller="tickets"),
     cases=CASES,
+    core_share=0.13,
     runtime="node",
     shares_last_core=True,
     held_out=True,

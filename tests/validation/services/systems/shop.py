@@ -53,5 +53,6 @@ SYSTEM = System(
     setup=(Instances("catalog", 2), Instances("orders", 1), pool(4)),
     bottleneck=Bottleneck(DATABASE, confirmed_by="pool-doubled", caller="orders"),
     cases=CASES,
+    core_share=0.25,
     warm_up_s=10,
 )

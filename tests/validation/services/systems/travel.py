@@ -16,14 +16,13 @@ def slowdown(component: str, callee: str, attempts: int) -> tuple[Slower, Retrie
 
 
 CASES = (
-    Case(BASELINE, "As traced", seconds=160, runs=1),
-    Case("load-1.5", "Load ×1.5", load=1.5, seconds=70),
-    Case("load-1.85", "Load ×1.85", load=1.85, seconds=70),
+    Case(BASELINE, "As traced", seconds=180, runs=1),
+    Case("load-1.5", "Load ×1.5", load=1.5, seconds=90),
+    Case("load-1.8", "Load ×1.8", load=1.8, seconds=90),
     Case("overload", "Load ×2.3", load=2.3, seconds=50, runs=1, overloaded=True),
     Case("overload-impatient", "Load ×2.3, client timeout 1 s", load=2.3, seconds=50, runs=1, overloaded=True, client_timeout_s=1),
     Case("flights-slower", "`flights` 1.5× slower", (Slower("flights", 1.5),), seconds=70),
-    Case("connections-doubled", "Connections to `flights` doubled, load ×1.85", (Pool("search", "flights", 12),), load=1.85),
-    Case("flights-added", "One `flights` added, load ×1.5", (Instances("flights", 3),), load=1.5, seconds=70),
+    Case("connections-doubled", "Connections to `flights` doubled, load ×1.8", (Pool("search", "flights", 12),), load=1.8),
     Case("pool-halved", "Database pools halved", (Pool("hotels", DATABASE, 1),), seconds=70),
     Case("hotels-killed", "One `hotels` killed", (Kill("hotels"),), seconds=70),
     Case("cache-flushed", "Cache flushed every 15 s", (Flush(CACHE, 15),)),
@@ -38,10 +37,11 @@ SYSTEM = System(
         "to `flights`. Each `hotels` has an asyncpg pool of 2 and cache-aside on Redis. Work is sleep."
     ),
     start=start,
-    rate_per_s=20,
+    rate_per_s=12,
     mix=("trips",),
-    slo_ms=750,
+    slo_ms=1200,
     setup=(Instances("flights", 2), Instances("hotels", 2), Pool("search", "flights", 6), Pool("hotels", DATABASE, 2)),
     bottleneck=Bottleneck("flights", confirmed_by="connections-doubled", caller="search"),
     cases=CASES,
+    core_share=0.17,
 )

@@ -13,5 +13,5 @@ FastAPIInstrumentor.instrument_app(app, exclude_spans=["receive", "send"])
 
 @app.get("/fares/{key}")
 async def fares(key: int) -> str:
-    await asyncio.sleep(service.lognormal_s(148, sigma=0.4) * service.slowdown())
+    await asyncio.sleep(service.lognormal_s(244, sigma=0.4) * service.slowdown())
     return "ok"

@@ -33,7 +33,7 @@ descriptions = Redis(host=service.HOST, port=service.PORTS["redis"])
 @app.get("/rooms/{key}")
 async def rooms(key: int) -> str:
     if await descriptions.get(f"item:{key}") is None:
-        await app.state.pool.fetch(DESCRIPTION, service.erlang_s(90))
+        await app.state.pool.fetch(DESCRIPTION, service.erlang_s(150))
         await descriptions.set(f"item:{key}", 1, ex=service.TTL_S)
-    await app.state.pool.fetch(VACANCIES, service.erlang_s(68))
+    await app.state.pool.fetch(VACANCIES, service.erlang_s(114))
     return "ok"
