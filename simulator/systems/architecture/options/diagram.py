@@ -301,6 +301,11 @@ class CachePart(Option, title=N_("Cache")):
     inferred: list[str] = inferred_option()
     min_cores: int | None = min_cores_option()
 
+    @property
+    def serves_stale(self) -> bool:
+        """Whether stale-while-revalidate is on and has entries that expire."""
+        return bool(self.stale_s and self.ttl_s and self.hit_share is None)
+
 
 class StorePart(Option, title=N_("Database")):
     __doc__ = N_(

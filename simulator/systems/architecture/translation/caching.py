@@ -22,7 +22,7 @@ def internal_endpoints(component: Drawn) -> list[str]:
     """Those of a look-aside cache; other components have none."""
     if component.kind != "cache" or component.target:
         return []
-    return [FILL, INVALIDATE, *([UNLOCK] if component.stale_s else [])]
+    return [FILL, INVALIDATE, *([UNLOCK] if component.serves_stale else [])]
 
 
 def emit_endpoint(program: Program, cache: CachePart, name: str) -> None:
@@ -47,7 +47,7 @@ def _emit_read_through(program: Program, cache: CachePart, name: str) -> None:
         program.emit_call(cache.target, name)
         program.emit(Op(code=Opcode.CACHE_PUT))
         program.ops[lookup].target = program.next_pc
-        if cache.stale_s:
+        if cache.serves_stale:
             sample_tables.emit_background(program, lambda: _emit_own_refresh(program, cache, name), only_to_refresh=True)
 
 
@@ -94,7 +94,7 @@ def _emit_access(program: Program, step: Call) -> None:
     _emit_call(program, step, cache.name, FILL, False).flag = True
     for pc in exits:
         program.ops[pc].target = program.next_pc
-    if cache.stale_s:
+    if cache.serves_stale:
         sample_tables.emit_background(program, lambda: _emit_refresh(program, step), only_to_refresh=True)
 
 

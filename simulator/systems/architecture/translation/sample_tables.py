@@ -59,7 +59,7 @@ def background_endpoints(component: Drawn, parts: Iterable[Drawn] = ()) -> list[
     """[BACKGROUND] if the component makes an asynchronous call, or refreshes the stale entries of a cache among `parts`."""
     programs = [endpoint.steps for endpoint in component.endpoints] if component.kind == "service" else []
     programs += [component.steps] if component.kind == "function" else []
-    stale = {part.name: part for part in parts if part.kind == "cache" and part.stale_s}
+    stale = {part.name: part for part in parts if part.kind == "cache" and part.serves_stale}
     refreshes = (component.name in stale and stale[component.name].target) or any(_uses_cache(steps, stale) for steps in programs)
     return [BACKGROUND] if refreshes or any(map(has_async_call, programs)) else []
 
