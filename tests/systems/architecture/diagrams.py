@@ -203,3 +203,22 @@ def fortress():
             {"kind": "store", "instances": 2, "flush_ms": 5},
         ]
     }
+
+
+def pooled():
+    """The shop with a pool on most links, too few database connections for them, time slices, a stale cache, scaling and deploys."""
+    config = shop()
+    parts = {part["name"]: part for part in config["parts"]}
+    parts["customers"]["propagates_deadline"] = False
+    scaling = {"max_instances": 5, "target_utilisation": 0.05, "sync_s": 1, "startup_s": 0.5, "stabilisation_s": 2, "metric_window_s": 1}
+    parts["frontend"] |= {"instances": 2, "time_slice_ms": 1, "autoscaling": scaling}
+    parts["frontend"]["endpoints"][0]["steps"].append({"do": "together", "branches": [[_call("products", "read")]] * 3})
+    parts["catalogue"] |= {"ttl_s": 0.5, "ttl_jitter": 0.5, "stale_s": 1, "warm_lookups_per_s": 30}
+    parts["products"] |= {"connections": 7, "time_slice_ms": 0.5}
+    parts["orders"]["rollout"] = {"startup_s": 1, "pre_stop_s": 0.5}
+    parts["payment"]["endpoints"][0]["steps"].append(_call("products", "read", needed=False))
+    config["links"].append({"source": "frontend", "target": "products", "circuit_breaker": {"window": 10, "min_calls": 5, "open_s": 0.3}})
+    for each in config["links"]:
+        if parts[each["source"]]["kind"] in ("service", "cache"):
+            each |= {"pool_size": 2, "pool_timeout_ms": 10, "pool_lazy": each["source"] != "frontend"}
+    return config

@@ -8,6 +8,8 @@ A third of the seeds are *flaky*, with many errors and a retry on every link, an
 
 import random
 
+from simulator.systems.architecture.options.links import POOLING_KINDS
+
 RATE_PER_S = 100
 
 
@@ -262,3 +264,25 @@ def diagram(seed, exact=False, patterns=False):
         "links": list(generator.links.values()),
         **generator.maybe(0.3, {"finishes_late_work": True}, {}),
     }
+
+
+def diagram_with_limits(seed, exact=False):
+    """The diagram of a seed, with what `simpy_limits.py` covers added from a random stream of its own."""
+    config, draw = diagram(seed, exact, patterns=seed % 2 == 0), Generator(seed + 10**6, exact)
+    parts = {part["name"]: part for part in config["parts"]}
+    of_functions = {each["target"] for each in config["links"] if parts[each["source"]]["kind"] == "function"}
+    for name, part in parts.items():
+        if part["kind"] == "clients":
+            part["propagates_deadline"] = draw.maybe(0.5, True, False)
+        elif part["kind"] in ("service", "store"):
+            part["time_slice_ms"] = draw.maybe(0.5, draw.between(1, 6))
+        elif part["kind"] == "cache" and part.get("ttl_s") and name not in of_functions:  # the model's functions have no background tasks
+            part |= {"stale_s": draw.maybe(0.7, draw.between(0.01, 0.3)), "ttl_jitter": 0 if exact else draw.between(0, 1)}
+    pooled = set()
+    for each in config["links"]:
+        if parts[each["source"]]["kind"] in POOLING_KINDS and draw.rng.random() < 0.6:
+            is_contested = each["target"] in pooled  # who connects first at time 0 is a convention
+            pooled.add(each["target"])
+            each["pool_size"], each["pool_timeout_ms"] = draw.rng.randint(1, 4), draw.maybe(0.7, draw.between(3, 40))
+            each["pool_lazy"] = is_contested or draw.maybe(0.4, True, False)
+    return config

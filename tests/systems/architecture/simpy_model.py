@@ -136,12 +136,17 @@ class Model:
                 return False
             target, endpoint = named if named[0] else self.route(self.parts[source], named[1])
             link = self.links[source, target]
-            self.count["retries"] += attempt > 1
-            limit = min(round(link.timeout_ms * MS) if link.timeout_ms else inf, request.deadline - env.now)
-            ok = yield from self.within(limit, self.attempt(source, target, endpoint, request))
-            if not self.may_retry(source, target, ok) or attempt >= (tries or link.tries):
+            ok = yield from self.send(source, target, endpoint, request, attempt > 1)
+            if ok is None or not self.may_retry(source, target, ok) or attempt >= (tries or link.tries):
                 return ok
             yield env.timeout(min(self.back_off(link, attempt), request.deadline - env.now))
+
+    def send(self, source, target, endpoint, request, is_retry):
+        """One attempt with its timeout. A subclass returns None for one that it did not make."""
+        timeout_ms = self.links[source, target].timeout_ms
+        self.count["retries"] += is_retry
+        limit = min(round(timeout_ms * MS) if timeout_ms else inf, request.deadline - self.env.now)
+        return (yield from self.within(limit, self.attempt(source, target, endpoint, request)))
 
     def route(self, part, endpoint):
         routes = [route for route in part.routes if route.path == endpoint] or [route for route in part.routes if not route.path]
@@ -186,7 +191,7 @@ class Model:
         if threads.used >= threads.size and instance.backlog is not None and len(threads.waiting) >= instance.backlog:
             return False
         yield from threads.acquire()
-        request, kind = SimpleNamespace(key=request.key, deadline=request.deadline, over=False), instance.part.kind
+        request, kind = SimpleNamespace(key=request.key, instance=instance, deadline=request.deadline, over=False), instance.part.kind
         ok = (self.env.now <= request.deadline or kind == "function") and (yield from getattr(self, kind)(instance, endpoint, request))
         request.over = True
         threads.release()
@@ -232,7 +237,7 @@ class Model:
         """One call of a step, with cache-aside if it names a cache."""
         cache, is_write = self.parts.get(step.cache), step.endpoint == "write"
         if cache and not is_write:
-            response = yield from self.call(source, cache.name, "get", request)
+            response = yield from self.look_aside(source, step, request)
             if response == HIT or not (response or cache.passed_over or not step.needed):
                 return bool(response)
         ok = yield from self.call(source, step.part, step.endpoint, request)
@@ -241,6 +246,9 @@ class Model:
         elif cache and not is_write and ok:
             yield from self.call(source, cache.name, "set", request)
         return ok
+
+    def look_aside(self, source, step, request):
+        return self.call(source, step.cache, "get", request)
 
     def together(self, instance, branches, request):
         running = [self.env.process(self.steps(instance, branch, request)) for branch in branches]
@@ -277,9 +285,12 @@ class Model:
             instance.fetches[key].append(turn := self.env.event())
             hit = yield turn
         self.count["hits" if hit else "misses"] += 1
-        if not part.target:
-            return HIT if hit else True
-        return hit or (yield from self.fetch(instance, endpoint, request))
+        if hit:
+            return self.respond_to_hit(instance, endpoint, request)
+        return not part.target or (yield from self.fetch(instance, endpoint, request))
+
+    def respond_to_hit(self, instance, endpoint, request):
+        return HIT
 
     def fetch(self, instance, endpoint, request):
         part, key = instance.part, request.key

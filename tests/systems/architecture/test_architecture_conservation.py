@@ -6,8 +6,10 @@ import numpy as np
 import pytest
 
 from simulator.engine.clock import S
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.diagram import instance_count
 from tests.proof import seeds
-from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, fortress, go, service, shop
+from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, fortress, go, pooled, service, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
 SECONDS = 10
@@ -55,7 +57,7 @@ def routed():
     }
 
 
-DIAGRAMS = {"routed": routed, "shop": shop, "fortress": fortress, "serverless": serverless}
+DIAGRAMS = {"routed": routed, "shop": shop, "fortress": fortress, "serverless": serverless, "pooled": pooled}
 
 
 def finished(name, seed):
@@ -130,13 +132,14 @@ def resumed(rows, queue, deliveries):
 @pytest.mark.parametrize("some", seeds(1, 12))
 @pytest.mark.parametrize("name", DIAGRAMS)
 def test_summary_matches_calls_under_faults(name, some):
+    parts = Config.model_validate(DIAGRAMS[name]()).parts
     for seed in some:
         summary, rows, samples, levels, sent = finished(name, seed)
         recount_requests(summary, rows, sent)
         recount_components(summary, rows)
         recount_messages(summary, rows, samples)
         assert (samples["ok"].sum(), samples["failed"].sum()) == (summary["operations"]["ok"], summary["operations"]["fail"])
-        is_server = np.repeat([part["kind"] != "clients" for part in summary["parts"]], [part["instances"] for part in summary["parts"]])
+        is_server = np.repeat([part.kind != "clients" for part in parts], list(map(instance_count, parts)))
         queued = (levels["waiting"] + levels["outside"]).reshape(len(samples["t_ns"]), -1)[:, is_server].sum(axis=1)
         assert queued.tolist() == samples["waiting"].tolist()
 

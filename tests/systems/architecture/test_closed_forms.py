@@ -159,6 +159,43 @@ def deadline(rng):
     return config, {"failed/ok": late / (1 - late), "app.utilisation": RATE * 0.01 * (1 if finishes else 1 - late) / 100}
 
 
+def pooled_app(instances, time, **pool):
+    config = in_a_row(
+        clients(RATE), service("app", None, "db", instances=instances), {"kind": "store", "name": "db", "cores": 99, "read": time}
+    )
+    config["links"][-1] |= pool
+    return config
+
+
+def connection_pool(rng):
+    """A random balancer splits Poisson arrivals, so the pool of each instance is an M/M/c queue."""
+    instances, size = rng.randint(1, 3), rng.randint(1, 5)
+    load = size * rng.uniform(0.4, 0.6)
+    config = pooled_app(instances, at_rate(RATE / instances / load), pool_size=size)
+    config["parts"].insert(1, {"kind": "balancer", "target": "app", "strategy": {"name": "random"}, "work": constant(0.001)})
+    config["links"][:1] = chain(["clients", "balancer", "app"])
+    return config, {"mean_ms": mean_calls(occupancy(load, size, 300)) / (RATE / instances) * 1000}
+
+
+def acquisition_timeout(rng):
+    """Barrer's formula for M/M/c+D, a queue in which nobody waits longer than a constant time."""
+    size, timeout_s = rng.randint(1, 6), rng.uniform(0.01, 0.1)
+    load = size * rng.uniform(1.15, 1.5)
+    drain = size * RATE / load
+    free, tail = 1 / occupancy(load, size - 1, size - 1)[-1], exp((RATE - drain) * timeout_s)
+    lost = RATE / drain * tail / (free + RATE * ((tail - 1) / (RATE - drain) + tail / drain))
+    config = pooled_app(1, at_rate(RATE / load), pool_size=size, pool_timeout_ms=1000 * timeout_s)
+    return config, {"failed/ok": lost / (1 - lost), "db.utilisation": load * (1 - lost) / 99}
+
+
+def processor_sharing(rng):
+    """With short time slices, the mean is S / (1 - utilisation) for any distribution of the work."""
+    busy, law = rng.uniform(0.4, 0.55), rng.choice([{"law": "deterministic"}, {"law": "hyperexponential", "scv": 4}])
+    work_ms = 1000 * busy / RATE
+    app = service("app", law | {"mean_ms": work_ms}, time_slice_ms=work_ms / 40)
+    return in_a_row(clients(RATE), app), {"mean_ms": work_ms / (1 - busy), "app.utilisation": busy}
+
+
 def dead_letters(rng):
     tries, errors = rng.randint(1, 4), rng.uniform(0.6, 0.8)
     config = in_a_row(clients(RATE), {"kind": "queue", "target": "app", "tries": tries}, service("app", errors=errors), backoff_ms=1)
@@ -190,6 +227,15 @@ def ttl(rng):
     return cached(keys, skew, ttl_s=ttl_s), {"hit_share": hits}
 
 
+def stale_while_revalidate(rng):
+    """After each TTL, whatever its jitter, the next lookup fetches the key. It misses only if it comes after the stale period."""
+    keys, skew, ttl_s, stale_s = rng.randint(20, 100), rng.uniform(0, 1.1), rng.uniform(0.1, 0.5), rng.uniform(0.1, 0.5)
+    fetches = {share: share / (1 + share * RATE * ttl_s) for share in popularity(keys, skew)}
+    misses = sum(fetches[share] * exp(-share * RATE * stale_s) for share in popularity(keys, skew))
+    config = cached(keys, skew, ttl_s=ttl_s, stale_s=stale_s, ttl_jitter=rng.random(), warm_lookups_per_s=RATE)
+    return config, {"hit_share": 1 - misses, "app.answered/ok": sum(fetches[share] for share in popularity(keys, skew))}
+
+
 FAMILIES = (
     mm1,
     thread_pool,
@@ -205,6 +251,10 @@ FAMILIES = (
     dead_letters,
     lru,
     ttl,
+    connection_pool,
+    acquisition_timeout,
+    processor_sharing,
+    stale_while_revalidate,
 )
 
 

@@ -4,12 +4,15 @@ Diagrams without randomness have to agree on every count. The others are compare
 To look at a failure: `exact_differences(diagram(seed, exact=True))` or `statistical_differences(diagram(seed))`.
 """
 
+from math import inf
+
 import pytest
 
 from tests.proof import seeds
 from tests.systems.architecture.differential import exact_differences, statistical_differences
-from tests.systems.architecture.random_diagrams import diagram
-from tests.systems.architecture.simpy_model import Model
+from tests.systems.architecture.random_diagrams import diagram, diagram_with_limits
+from tests.systems.architecture.simpy_limits import LimitsModel
+from tests.systems.architecture.simpy_model import HIT, Model
 
 pytestmark = pytest.mark.xdist_group("architecture")
 
@@ -106,3 +109,43 @@ class CallbacksNeedNoThread(Model):
 @pytest.mark.parametrize("bug", [NeverFills, IgnoresPaths, CallbacksNeedNoThread])
 def test_the_exact_comparison_finds_a_planted_bug_in_a_pattern(bug):
     assert any(exact_differences(diagram(seed, True, patterns=True), model=bug) for seed in range(1, 61))
+
+
+# Connection pools, time slices, deadlines that are not propagated, and the expiry of cache entries
+
+
+@pytest.mark.parametrize("some", seeds(6, 80, pieces=2))
+def test_deterministic_diagram_with_limits_matches_simpy_exactly(some):
+    """A pool starts one call when another ends, so events can tie after all. Seed 88 is the first in which their order matters."""
+    assert {seed: found for seed in some if (found := exact_differences(diagram_with_limits(seed, True), model=LimitsModel))} == {}
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("seed", range(1, 9))
+def test_random_diagram_with_limits_matches_simpy_statistically(seed):
+    assert statistical_differences(diagram_with_limits(seed), model=LimitsModel, seconds=2) == {}
+
+
+class WaitsForever(LimitsModel):
+    def acquisition_limit(self, link):
+        return inf
+
+
+class IdleConnectionsAreFree(LimitsModel):
+    def spare_connections(self, instance):
+        return instance.threads.size - instance.threads.used
+
+
+class RunsToCompletion(LimitsModel):
+    work = Model.work
+
+
+class NeverRefreshes(LimitsModel):
+    def respond_to_hit(self, instance, endpoint, request):
+        return HIT
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("bug", [WaitsForever, IdleConnectionsAreFree, RunsToCompletion, NeverRefreshes])
+def test_the_exact_comparison_finds_a_planted_bug_in_a_limit(bug):
+    assert any(exact_differences(diagram_with_limits(seed, True), model=bug) for seed in range(1, 61))

@@ -8,7 +8,7 @@ from simulator.scenarios.experiments.replication import record
 from simulator.systems.architecture.kernel import compilation
 from tests.builtin import builtin
 from tests.scenarios import digests
-from tests.systems.architecture.diagrams import ROUGH, at_rate, built, chain, clients, fortress, go, service, shop
+from tests.systems.architecture.diagrams import ROUGH, at_rate, built, chain, clients, fortress, go, pooled, service, shop
 from tests.systems.load_balancer.twins import STRATEGIES
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -38,7 +38,7 @@ def test_interpreted_kernel_gives_the_same_trace(key):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("drawing", [shop, fortress])
+@pytest.mark.parametrize("drawing", [shop, fortress, pooled])
 def test_faults_have_the_same_effect(machine_code, drawing):
     plain, compiled = both_ways(machine_code, drawing(), 10)
     assert plain == compiled

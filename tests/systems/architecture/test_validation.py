@@ -58,7 +58,7 @@ ERRORS = [
     ([routed(TO_STORE, {"target": "cache"}, connection_s=1), STORE, CACHE], "1.connection_s", "“front” balances layer 4"),
     ([doing("app", call("front", endpoint="/b")), routed(TO_STORE | {"path": "/a"}), STORE], f"{STEP}.endpoint", "Choose one of: /a"),
     ([doing("app", call("store", cache="cache")), STORE, CACHE | TO_STORE], f"{STEP}.cache", "requires a cache without a backend"),
-    ([doing("app", call("store", cache="cache", counts="1 2")), STORE, CACHE], f"{STEP}.counts", "“app” has a call with both"),
+    ([doing("app", call("store", cache="cache", counts="1 2")), STORE, CACHE], f"{STEP}.counts", "“app” has a call with cache-aside"),
     ([CACHE | {"shared": True}], "1.shared", "“cache” is a look-aside cache"),
     ([STORE | {"instances": 400}, CACHE | {"instances": 700}], "2.instances", "exceed 1,000. Reduce those of “cache”"),
 ]
