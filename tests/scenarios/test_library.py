@@ -24,7 +24,8 @@ ROOT = Path(__file__).resolve().parents[2]
 LONG = (
     "architecture-account-limit", "architecture-bug-to-find", "architecture-cache-flushed", "architecture-functions-or-servers",
     "architecture-half-open", "architecture-hidden-outage", "architecture-hotel-search", "architecture-lying-replica",
-    "architecture-out-or-up", "architecture-payment-failover", "architecture-retry-storm", "architecture-shop-checkout",
+    "architecture-max-connections", "architecture-out-or-up", "architecture-payment-failover", "architecture-retry-storm",
+    "architecture-shop-checkout",
     "architecture-slow-headers", "architecture-social-post", "architecture-stampede", "architecture-stolen-passwords",
     "architecture-stolen-tokens", "architecture-three-layers", "architecture-zone", "commit-presumptions", "commit-three-protocols",
     "commit-throughput-collapses", "edge-ten-thousand", "edge-uplink-hour", "federated-first-rounds", "hdfs-thousand-nodes",

@@ -20,7 +20,7 @@ class Moment:
         for until_ns in (max(0, at_ns - round(span_s * S)), at_ns):
             playing.live(until_ns + 1)  # includes the actions at that instant
             self._frames.append({node["id"]: node for node in playing._simulation.keyframe()["nodes"]})
-        self.summary = playing._simulation.summary()
+        self.summary, self.pools = playing._simulation.summary(), playing._simulation.state.connection_pools
 
     def now(self, name, field, frame=-1):
         """A field's value for an instance, or its sum over a component."""
@@ -86,6 +86,16 @@ CLAIMS = {
     ("autoscaling", 1, 1): lambda at: at.summary["parts"][2]["instances"] == 3 and at.now("shop-2", "answered") == 0,
     ("autoscaling", 2, 4): lambda at: at.summary["parts"][2]["instances"] == 4 and at.lately("shop-3", "answered") > 0 < at.responses()[1],
     ("autoscaling", 3, 5): lambda at: at.summary["parts"][2]["instances"] == 5 and at.responses()[1] == 0,
+    ("max-connections", 0, 1): lambda at: at.pools["opened"].sum() == 80 and at.pools["busy"].sum() < 5,
+    ("max-connections", 1, 1): lambda at: (
+        (at.summary["parts"][2]["instances"], at.summary["operations"]["fail"], at.now("shop-4", "answered")) == (8, 0, 0)
+    ),
+    ("max-connections", 2, 4): lambda at: (
+        at.pools["opened"][:8].tolist() == [20] * 5 + [0] * 3
+        and at.responses()[1] / sum(at.responses()) == pytest.approx(3 / 8, abs=0.02)
+        and at.summary["parts"][3]["utilisation"] < 0.05
+        and at.summary["bottleneck_details"]["resource"] == "max_connections"
+    ),
     ("rolling-deploy", 0, 1): lambda at: at.summary["parts"][2]["instances"] == 5 and at.now("shop-4", "answered") == 0,
     ("rolling-deploy", 1, 1): lambda at: 0.18 < at.responses()[1] / sum(at.responses()) < 0.22,
     ("rolling-deploy", 2, 2): lambda at: at.responses()[0] > 0 == at.responses()[1],
@@ -116,6 +126,10 @@ def metric(summary, key):
     return next(row["value"] for row in summary["metrics"] if row["key"] == key)
 
 
+def queries(summary):
+    return summary["parts"][-1]["answered"]
+
+
 COMPARISONS = {
     "retry-storm": lambda without, budget: not without["stable"] and budget["stable"],
     "pool-deadlock": lambda small, large, apart: not small["stable"] and not large["stable"] and apart["served"],
@@ -126,13 +140,17 @@ COMPARISONS = {
     "autoscaling": lambda high, low: (
         high["operations"]["fail"] > 2 * low["operations"]["fail"] and metric(high, "cost_per_h") < metric(low, "cost_per_h")
     ),
+    "max-connections": lambda large, small: large["operations"]["fail"] > 2000 and small["operations"]["fail"] == 0,
+    "stampede": lambda evicted, coalesced, expiring, stale: (
+        10 * queries(coalesced) < queries(evicted) <= queries(stale) < queries(evicted) + 10 < queries(expiring) / 2
+    ),
     "rolling-deploy": lambda abrupt, sleeps: 130 < abrupt["operations"]["fail"] < 190 and sleeps["operations"]["fail"] == 0,
     "circuit-breaker": lambda breaker, timeout: 20 * breaker["operations"]["fail"] < timeout["operations"]["fail"],
     "three-layers": lambda each, lowest: metric(each, "retries") > 10 * metric(lowest, "retries"),
 }
 
 
-@pytest.mark.proof_rows("out-or-up", "autoscaling")
+@pytest.mark.proof_rows("out-or-up", "autoscaling", "max-connections", "stampede")
 @pytest.mark.parametrize("key", COMPARISONS)
 def test_comparison_shows_the_described_effect(key):
     assert COMPARISONS[key](*lanes(key))
