@@ -1,15 +1,17 @@
-"""Extracts the error status, route and peer from span attributes."""
+"""Extracts the error status, route, peer and origin from span attributes."""
 
 import re
 from collections.abc import Mapping
 from contextlib import suppress
+from functools import lru_cache
 from typing import NamedTuple
+from zlib import crc32
 
 from simulator.importers.diagram.common import storable
 from simulator.importers.diagram.kinds import ComponentKind, kind_by_name, kind_of
 from simulator.importers.traces.fields import scalar
 from simulator.importers.traces.options import MIN_SAMPLING_RATE
-from simulator.importers.traces.span import Peer, SpanKind
+from simulator.importers.traces.span import Origin, Peer, SpanKind
 
 _FAILED = ("error", "otel.status_code", "status.code")
 _STATUS = ("http.status_code", "http.response.status_code")
@@ -18,8 +20,12 @@ _TEMPLATE = ("url.template", "http.route")
 _NAMED = ("service.peer.name", "peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
 _SYSTEMS: dict[str, ComponentKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
 _OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma", "sampler.type", "sampler.param", "w3c.tracestate")
+_PROCESS = ("service.instance.id", "process.pid", "client-uuid")
+_MACHINE = ("k8s.pod.uid", "k8s.pod.name", "container.id", "faas.instance", "host.name", "hostname", "host.id", "ip", "ipv4", "ipv6")
+_PORT = ("server.port", "net.host.port")
+_SUBJECT = ("db.query.text", "db.statement", "http.target", "url.path", "url.query", "http.path", "http.url", "url.full")
 
-READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_TEMPLATE, *_NAMED, *_SYSTEMS, *_OTHERS))
+READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_TEMPLATE, *_NAMED, *_SYSTEMS, *_OTHERS, *_PROCESS, *_MACHINE, *_PORT, *_SUBJECT))
 """The names of all attributes that any reader uses."""
 
 _HOST = re.compile(r"(?:\w+://)?(?:[^/?#]*@)?([^/:?,]+)")
@@ -66,6 +72,28 @@ def sampling(tags: Mapping[str, object], trace_state: object = "") -> float:
 def route_template(tags: Mapping[str, object]) -> str:
     """The route template that the attributes state; empty if they have only the actual path."""
     return _route(tags, _TEMPLATE)
+
+
+def process_of(resource: Mapping[str, object]) -> Origin:
+    """The process that resource attributes, Jaeger's process tags or Zipkin's local endpoint describe."""
+    host = next((scalar(resource[name]) for name in _MACHINE if resource.get(name)), "")
+    return _shared(Origin(" ".join(filter(None, (host, *(scalar(resource.get(name)) for name in _PROCESS)))), host))
+
+
+def origin(process: Origin, tags: Mapping[str, object], kind: SpanKind) -> Origin:
+    """`process` with the port of a server span."""
+    port = next((scalar(tags[name]) for name in _PORT if tags.get(name)), "") if kind == "server" else ""
+    return _shared(process._replace(port=port)) if port else process
+
+
+@lru_cache(maxsize=10_000)
+def _shared(found: Origin) -> Origin:
+    return found
+
+
+def subject(tags: Mapping[str, object]) -> int:
+    """See Span.subject."""
+    return crc32("".join([scalar(tags[name]) for name in _SUBJECT if name in tags]).encode(errors="replace"))
 
 
 def span_kind(value: object) -> SpanKind:

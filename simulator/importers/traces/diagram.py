@@ -1,21 +1,28 @@
 """Builds the components and links of a call graph's diagram."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
 from math import ceil
+from statistics import mode
 
 import numpy as np
 
 from simulator.engine.clock import MS, S
-from simulator.importers.diagram.common import Json
+from simulator.importers.diagram.common import Json, rounded
 from simulator.importers.diagram.steps import parallel, sequential
 from simulator.importers.traces.capacity import Capacity, Load, given_capacity, guessed_capacity
 from simulator.importers.traces.components import is_external, is_service
+from simulator.importers.traces.demands import demands_ns
 from simulator.importers.traces.distributions import NO_TIME, SHORTEST_MS, distribution, option_ms
 from simulator.importers.traces.graph import CallGraph
+from simulator.importers.traces.limit_options import Caches, merged, pool_options, thread_options
+from simulator.importers.traces.model import Model
 from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.queueing.limits import Limits
 from simulator.importers.traces.replay import Branches, Planned, Replay, Timed, TooManyValuesError
 from simulator.importers.traces.samples import Sample
 from simulator.importers.traces.sizing import MAX_CORES
+from simulator.importers.traces.steps import Samples
 from simulator.importers.traces.targets import Target, Targets
 from simulator.importers.traces.traffic import Traffic
 
@@ -23,19 +30,27 @@ SAMPLE_COUNTS = (251, 151, 51, 21, 5, 1)
 """How many requests of each entry endpoint are replayed: the first number with which the diagram is small enough."""
 
 QUEUE_CORES = 4
+SLICES = 8
+"""Shared cores get a time slice that divides typical work into this many, which is close to processor sharing."""
+MAX_CORRECTION = 1.2
 
 
 class Diagram:
-    """The diagram of a CallGraph, without its clients.
+    """The diagram of a CallGraph, without its clients. With a `model`, it has that model's times, limits and caches.
 
-    queueing: the components whose cores were inferred from queueing in the traces.
+    queueing: the components whose cores were guessed from a slowdown that no model explains.
     waiting: the services whose given cores cannot account for their self time, so that a part of it is a pause.
     """
 
-    def __init__(self, graph: CallGraph, traffic: Traffic, cores: Mapping[str, int], infer_cores: bool):
-        self._graph, self._traffic, self._cores, self._infer_cores = graph, traffic, cores, infer_cores
-        self.targets = Targets(graph)
+    def __init__(self, graph: CallGraph, traffic: Traffic, cores: Mapping[str, int], infer_cores: bool, model: Model | None = None):
+        self.model = model or Model(graph, Limits(), {})
+        self._traced, self._graph, self._limits = graph, self.model.graph, self.model.limits
+        self.traffic, self._cores, self._infer_cores = traffic, cores, infer_cores
+        self._per_traced_s = traffic.per_s / sum(graph.endpoints[key].root_requests for key in traffic.rates)
+        self.caches = Caches(self.model, self._per_traced_s)
+        self.targets = Targets(self._graph, self.caches.patterns)
         self.replay = self._replay()
+        self._demand_ns = demands_ns(self.model, self.targets)
         self.queueing: list[str] = []
         self.waiting: list[str] = []
         services = dict.fromkeys(service for service, _name in self.replay.steps)
@@ -46,57 +61,96 @@ class Diagram:
         ]
 
     def _replay(self) -> Replay:
+        names = self.targets.components
+        held_ns = {(names[source], names[target]): round(time) for (source, target), time in self._limits.held_ns.items()}
+        replay = partial(Replay, self._graph, self.targets, self.traffic.rates, cache_asides=self.model.cache_asides, delays_ns=held_ns)
         for count in SAMPLE_COUNTS:
             try:
-                return Replay(self._graph, self.targets, self._traffic.rates, count)
+                return replay(count)
             except TooManyValuesError:
                 continue
-        return Replay(self._graph, self.targets, self._traffic.rates, 0)
+        return replay(0)
 
-    def _capacity(self, service: str, work: Iterable[tuple[Sequence[Sample], Sequence[float]]]) -> tuple[Capacity, list[str]]:
-        """The capacity for (samples, their times in ns) of each step of work, and the options that are guessed."""
+    def _correction(self, target: Target, work: Iterable[Sequence[float]]) -> float:
+        """The factor that gives the samples of a target the mean demand of all traced requests. Near a limit, 3 % matter."""
+        replayed = sum(sample.per_s * time for times in work for sample, time in zip(self.replay.samples[target], times, strict=True))
+        if not replayed or target not in self._demand_ns or target.part in self.replay.clipped:
+            return 1.0
+        return min(MAX_CORRECTION, max(1 / MAX_CORRECTION, self._demand_ns[target] * self._per_traced_s / replayed))
+
+    def _capacity(self, service: str, work: Iterable[tuple[Sequence[Sample], Sequence[float]]]) -> tuple[Capacity, Json]:
+        """The capacity of an instance for (samples, their times in ns) of each step of work, and the options that say how it is known."""
         if is_external(self._graph, service) and service not in self._cores:
-            return Capacity(1, work=0.0, pause=1.0), ["cores"]
+            return Capacity(1, work=0.0, pause=1.0), {"guessed": ["cores"]}
         pairs = [(sample.per_s, time / S) for samples, times in work for sample, time in zip(samples, times, strict=True) if time]
         per_s, seconds = np.array(pairs).reshape(-1, 2).T
-        concurrency = float(per_s @ seconds)
+        concurrency, instances = float(per_s @ seconds), self._limits.instance_count(service)
+        if limit := self._limits.cores.get(service):
+            known: Json = {"guessed": []} | ({} if service in self._cores else {"inferred": ["cores"]})
+            if limit.is_shared and concurrency:
+                known["time_slice_ms"] = min(60_000, max(0.01, rounded(float(per_s @ seconds**2) / concurrency * S / MS / SLICES, 2)))
+            return Capacity(self._limits.per_instance(service, limit)), known
         scv = max(0.0, float(per_s @ seconds**2 * per_s.sum()) / concurrency**2 - 1) if concurrency else 0.0
-        pieces = [endpoint.work for key, endpoint in self._graph.endpoints.items() if key[0] == service]
-        load, name = Load(concurrency, scv, pieces, self._traffic.is_complete), self.targets.components[service]
+        is_complete = self.traffic.is_complete and self._limits.traced_share == 1
+        load, name = Load(concurrency / instances, scv, self._pieces(service), is_complete), self.targets.components[service]
         if service in self._cores:
-            capacity = given_capacity(load, self._cores[service], is_service(self._graph, service))
+            capacity = given_capacity(load, self._cores[service] // instances, is_service(self._graph, service))
             self.waiting += [name] * bool(capacity.pause)
-            return capacity, ["endpoints"] * bool(capacity.pause)
-        capacity = guessed_capacity(load, self._infer_cores)
+            return capacity, {"guessed": ["endpoints"] * bool(capacity.pause)}
+        capacity = guessed_capacity(load, self._infer_cores and not self._limits.has_any(service))
         self.queueing += [name] * (capacity.work < 1)
-        return capacity, ["cores"]
+        bound = min(self._limits.min_cores.get(service, 0), capacity.cores, MAX_CORES)
+        return capacity, {"guessed": ["cores"]} | ({"min_cores": bound} if bound else {})
+
+    def _pieces(self, service: str) -> list[Samples]:
+        """For each endpoint, the traced work of the busiest instance."""
+        keys, grouping = [key for key in self._traced.endpoints if key[0] == service], self._limits.instances.get(service)
+        if not grouping or grouping.count == 1:
+            return [self._traced.endpoints[key].work for key in keys]
+        visits = [self._traced.visits[key] for key in keys]
+        busiest = mode(grouping.of[visit.origin] for some in visits for visit in some)
+        pieces = [[piece[:2] for visit in some if grouping.of[visit.origin] == busiest for piece in visit.work] for some in visits]
+        return [np.array(some, np.int64).reshape(-1, 2) for some in pieces]
 
     def _service(self, service: str) -> Json:
         keys = sorted((key for key in self.replay.steps if key[0] == service), key=lambda key: (-self._graph.endpoints[key].requests, key))
-        work = [(self.replay.samples[self.targets.of[key]], step.times_ns) for key in keys for step in _work_in(self.replay.steps[key])]
-        capacity, guessed = self._capacity(service, work)
-        instances = ceil(capacity.cores / MAX_CORES)
-        endpoints = [{"name": self.targets.of[key].endpoint, "steps": sequential(_steps(self.replay.steps[key], capacity))} for key in keys]
+        work = {key: [step.times_ns for step in _work_in(self.replay.steps[key])] for key in keys}
+        capacity, known = self._capacity(
+            service, [(self.replay.samples[self.targets.of[key]], times) for key in keys for times in work[key]]
+        )
+        endpoints: list[Json] = []
+        for key in keys:
+            factor, share = self._correction(self.targets.of[key], work[key]), self._limits.cpu_shares.get(key)
+            shares = (capacity.work, capacity.pause) if share is None else (share, 1 - share)
+            steps = _steps(self.replay.steps[key], Capacity(capacity.cores, factor * shares[0], factor * shares[1]))
+            endpoints.append({"name": self.targets.of[key].endpoint, "steps": sequential(steps)})
+        split = ceil(capacity.cores / MAX_CORES)
         return {
             "kind": "service",
             "name": self.targets.components[service],
-            "instances": instances,
-            "cores": ceil(capacity.cores / instances),
+            "instances": split * self._limits.instance_count(service),
+            "cores": ceil(capacity.cores / split),
             "endpoints": endpoints,
-            "guessed": guessed,
+            **merged(thread_options(self._limits, service, split), known),
         }
 
     def _datastore(self, service: str) -> Json:
-        """A database, or a cache that always hits: the traces already contain the callers' own database calls after a miss."""
+        """A database or a cache. Without cache-aside, a cache always hits: the callers' own calls after a miss are in the traces."""
         name = self.targets.components[service]
         times = {target: self._times(target) for target in dict.fromkeys(self.targets.of.values()) if target.part == name}
-        capacity, guessed = self._capacity(service, [(self.replay.samples[target], found) for target, found in times.items()])
-        laws = {target.endpoint: distribution(found, capacity.work) or NO_TIME for target, found in times.items()}
-        common: Json = {"name": name, "cores": min(capacity.cores, MAX_CORES), "guessed": guessed}
+        capacity, known = self._capacity(service, [(self.replay.samples[target], found) for target, found in times.items()])
+        laws = {
+            target.endpoint: distribution(found, capacity.work * self._correction(target, [found])) or NO_TIME
+            for target, found in times.items()
+        }
+        common: Json = {"name": name, "cores": min(capacity.cores, MAX_CORES), **known}
         if self._graph.kinds[service] != "cache":
             return {"kind": "store", **common, **laws}
+        common |= {"work": next(iter(laws.values()))}
+        if service in self.caches.patterns:
+            return {"kind": "cache", **merged(common, self.caches.options(service))}
         origin = self.targets.components.get(self.targets.origins.get(service, ""), "")
-        return {"kind": "cache", **common, "target": origin, "hit_share": 1.0, "work": next(iter(laws.values()))}
+        return {"kind": "cache", **common, "target": origin, "hit_share": 1.0}
 
     def _queue(self, queue: Target, consumer: EndpointKey) -> Json:
         target, sends = self.targets.of[consumer], self._concurrency(queue)
@@ -121,8 +175,12 @@ class Diagram:
         """Links between all communicating components, without timeouts, which traces do not record. `entries` holds (clients, target)."""
         forwarded = [(str(part["name"]), str(part["target"])) for part in self.components if part.get("target")]
         delays = dict.fromkeys([*entries, *forwarded], 0) | self.replay.delays_ns
+        names = self.targets.components
+        pools = {
+            (names[link[0]], names[link[1]]): pool_options(self._limits, link) for link in (*self._limits.pools, *self._limits.min_pools)
+        }
         return [
-            {"source": source, "target": target, "timeout_ms": None} | _delay(round_trip_ns)
+            {"source": source, "target": target, "timeout_ms": None} | _delay(round_trip_ns) | pools.get((source, target), {})
             for (source, target), round_trip_ns in delays.items()
         ]
 

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 import numpy as np
 
@@ -55,6 +55,7 @@ class CallGraph:
     remarks: caveats for the user.
     starts_ns: the start of each request, in ascending order.
     uninstrumented: the components that appear only in their callers' spans.
+    visits: the requests to each endpoint, in the order of its samples.
     """
 
     endpoints: dict[EndpointKey, Endpoint]
@@ -63,6 +64,7 @@ class CallGraph:
     remarks: tuple[Phrase, ...]
     starts_ns: Samples = field(default_factory=lambda: np.zeros(0, np.int64))
     uninstrumented: frozenset[str] = frozenset()
+    visits: Mapping[EndpointKey, list[Visit]] = field(default_factory=dict, repr=False)
 
     def links(self) -> dict[tuple[str, str], int]:
         """The number of calls and messages by (caller, callee), excluding calls within a component."""
@@ -94,7 +96,16 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
         (Phrase(sentence, count=orphans),) if orphans else (),
         np.array([root.start_ns for root in roots], np.int64),
         frozenset(visits.kinds),
+        visits.of,
     )
+
+
+def with_visits(graph: CallGraph, visits: Mapping[EndpointKey, list[Visit]]) -> CallGraph:
+    """The graph of the same requests with other times."""
+    endpoints = {
+        key: graph.endpoints[key] if visits[key] == graph.visits.get(key) else _endpoint(key, visits[key]) for key in sorted(visits)
+    }
+    return replace(graph, endpoints=endpoints, visits=visits)
 
 
 def _endpoint(key: EndpointKey, visits: list[Visit]) -> Endpoint:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import parse_attributes, route_template, sampling, span_kind
+from simulator.importers.traces.attributes import origin, parse_attributes, process_of, route_template, sampling, span_kind, subject
 from simulator.importers.traces.fields import (
     dictionaries,
     dictionary,
@@ -62,6 +62,8 @@ def _span(data: dict[str, object], process: dict[str, object]) -> Span:
         peer,
         sampling(tags),
         route_template(tags),
+        origin(process_of(dictionary(process.get("tags"))), tags, kind),
+        subject(tags),
     )
 
 

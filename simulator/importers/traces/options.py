@@ -1,4 +1,4 @@
-"""The two facts that traces usually lack and the user may supply: core counts and the sampling rate."""
+"""The facts that traces usually lack and the user may supply: cores, threads, connection pools and the sampling rate."""
 
 import json
 import re
@@ -14,24 +14,45 @@ MIN_SAMPLING_RATE = 1e-6
 
 Cores = int | str | Mapping[str, int] | None
 """A number for every instrumented service, or numbers by service: 4, {"orders": 4}, or the text "4", "orders=4, db=8" or "2, orders=4"."""
+Threads = Cores
+"""The same for the threads or workers of each instance."""
+Pools = Cores
+"""The connections of each calling instance: 10 for all links to databases, "orders=4" for those of one service, "orders->db=4" for one."""
 SamplingRate = float | str | None
 """The fraction of requests that were traced: 0.1, or the text "0.1", "10%" or "1/10"."""
 
 EVERY_SERVICE = ""
+_ARROW = re.compile("->|→")
 _NUMBER = r"\s*(\d*[.,]?\d+(?:e-?\d{1,2})?)\s*"
 
 
 def parse_cores(cores: Cores) -> dict[str, int]:
     """Core counts by name, with EVERY_SERVICE for a number that has no name. Raises Mistake for the field `cores`."""
-    if cores is None:
+    sentence = N_("Cores must be a whole number from 1 to {most:,}, or one such number per service, as in orders=4, payments=2.")
+    return _counts(cores, "cores", sentence)
+
+
+def parse_threads(threads: Threads) -> dict[str, int]:
+    """The same for the field `threads`."""
+    sentence = N_("Threads must be a whole number from 1 to {most:,}, or one such number per service, as in orders=16, catalog=2.")
+    return _counts(threads, "threads", sentence)
+
+
+def parse_pools(pools: Pools) -> dict[str, int]:
+    """The same for the field `pools`."""
+    sentence = N_("A pool size must be a whole number from 1 to {most:,}, or one such number per link, as in orders->postgresql=4.")
+    return _counts(pools, "pools", sentence)
+
+
+def _counts(given: Cores, field: str, sentence: str) -> dict[str, int]:
+    if given is None:
         return {}
-    pairs = _pairs(cores) if isinstance(cores, str) else list(cores.items()) if isinstance(cores, Mapping) else [(EVERY_SERVICE, cores)]
+    pairs = _pairs(given) if isinstance(given, str) else list(given.items()) if isinstance(given, Mapping) else [(EVERY_SERVICE, given)]
     found = {}
     for name, value in pairs:
         count = re.fullmatch(r"\s*(\d{1,6})(?:\.0*)?\s*", str(value))
         if not count or not 1 <= int(count[1]) <= MAX_CORES or name.strip() in found:
-            sentence = N_("Cores must be a whole number from 1 to {most:,}, or one such number per service, as in orders=4, payments=2.")
-            raise Mistake("cores", Phrase(sentence, most=MAX_CORES))
+            raise Mistake(field, Phrase(sentence, most=MAX_CORES))
         found[name.strip()] = int(count[1])
     return found
 
@@ -46,17 +67,39 @@ def _pairs(text: str) -> list[tuple[str, object]]:
     return [(name, value) for name, _equals, value in items]
 
 
-def cores_by_component(cores: Mapping[str, int], services: Collection[str], others: Collection[str]) -> dict[str, int]:
+def cores_by_component(
+    cores: Mapping[str, int], services: Collection[str], others: Collection[str], field: str = "cores"
+) -> dict[str, int]:
     """Resolve the result of `parse_cores`. A number without a name applies to `services`; `others`, such as databases, must be named."""
     found = dict.fromkeys(services, cores[EVERY_SERVICE]) if EVERY_SERVICE in cores else {}
-    known = [*services, *others]
     for name, count in cores.items():
-        matches = [name] if name in known else [candidate for candidate in known if _folded(candidate) == _folded(name)]
-        if name != EVERY_SERVICE and not matches:
-            sentence = N_("The traces have no service called {name}. They have: {names}.")
-            raise Mistake("cores", Phrase(sentence, name=shortened(storable(name)), names=name_list(known)))
+        found |= dict.fromkeys(_matches(name, [*services, *others], field) if name != EVERY_SERVICE else (), count)
+    return found
+
+
+def pools_by_link(pools: Mapping[str, int], links: Collection[tuple[str, str]], databases: Collection[str]) -> dict[tuple[str, str], int]:
+    """Resolve the result of `parse_pools` against the (caller, callee) of the traced calls. The more specific name counts."""
+    found: dict[tuple[str, str], int] = {}
+    known = list(dict.fromkeys(name for link in links for name in link))
+    for name, count in sorted(pools.items(), key=lambda item: (item[0] != EVERY_SERVICE, bool(_ARROW.search(item[0])))):
+        source, *target = [name] if name in known else _ARROW.split(name, maxsplit=1)
+        sources = _matches(source.strip(), known, "pools") if name != EVERY_SERVICE else known
+        targets = _matches(target[0].strip(), known, "pools") if target else databases
+        matches = [link for link in links if link[0] in sources and link[1] in targets]
+        if not matches:
+            sentence = N_("The traces have no link for the pool “{name}”. Name both ends of one of these: {names}.")
+            names = name_list(["->".join(link) for link in links]) or "-"
+            raise Mistake("pools", Phrase(sentence, name=shortened(storable(name or str(count))), names=names))
         found |= dict.fromkeys(matches, count)
     return found
+
+
+def _matches(name: str, known: list[str], field: str) -> list[str]:
+    matches = [name] if name in known else [candidate for candidate in known if _folded(candidate) == _folded(name)]
+    if not matches:
+        sentence = N_("The traces have no service called {name}. They have: {names}.")
+        raise Mistake(field, Phrase(sentence, name=shortened(storable(name)), names=name_list(known)))
+    return matches
 
 
 def _folded(name: str) -> str:

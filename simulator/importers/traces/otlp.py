@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import parse_attributes, route_template, sampling, span_kind
+from simulator.importers.traces.attributes import origin, parse_attributes, process_of, route_template, sampling, span_kind, subject
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
-from simulator.importers.traces.span import Span
+from simulator.importers.traces.span import Origin, Span
 
 _SCOPES = ("scopeSpans", "instrumentationLibrarySpans")
 """The second is the name that was used until 2022."""
@@ -17,14 +17,15 @@ def is_resource(data: dict[str, object]) -> bool:
 
 def resource(data: dict[str, object]) -> Iterator[Span]:
     """The spans of a resource."""
-    service = name(dictionary(dictionary(data.get("resource")).get("attributes")).get("service.name")) or "unknown"
+    attributes = dictionary(dictionary(data.get("resource")).get("attributes"))
+    service, process = name(attributes.get("service.name")) or "unknown", process_of(attributes)
     for scopes in _SCOPES:
         for scope in dictionaries(data.get(scopes)):
             for record in dictionaries(scope.get("spans")):
-                yield _span(record, service)
+                yield _span(record, service, process)
 
 
-def _span(data: dict[str, object], service: str) -> Span:
+def _span(data: dict[str, object], service: str, process: Origin) -> Span:
     start, end = nanoseconds(data.get("startTimeUnixNano"), 1), nanoseconds(data.get("endTimeUnixNano"), 1)
     tags, kind = dictionary(data.get("attributes")), span_kind(data.get("kind"))
     failed, route, peer = parse_attributes(tags, kind)
@@ -44,4 +45,6 @@ def _span(data: dict[str, object], service: str) -> Span:
         peer,
         sampling(tags, data.get("traceState")),
         route_template(tags),
+        origin(process, tags, kind),
+        subject(tags),
     )

@@ -10,6 +10,7 @@ from math import ceil
 
 from simulator.importers.diagram.bounds import check_calls
 from simulator.importers.diagram.common import Json, rounded
+from simulator.importers.traces.cache_aside import CacheAside, CacheAsides
 from simulator.importers.traces.components import callers_first, consumers
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
@@ -26,6 +27,7 @@ UNLINKED_SAMPLES = 11
 """The samples of an endpoint whose callers do not select them."""
 
 _MAX_REPEATS = 1000
+_GOLDEN = 0.6180339887498949
 _RARE = 0.002
 """The highest probability of a call that no sample makes."""
 
@@ -65,15 +67,27 @@ class Replay:
     loops: the recursive calls, which are pauses. clipped: the components whose spans were cut to the time that their callers waited.
     """
 
-    def __init__(self, graph: CallGraph, targets: Targets, rates: Mapping[EndpointKey, float], most: int):
-        """Replay up to `most` requests of each entry endpoint in `rates`. With 0, a callee's samples are independent of its caller's."""
+    def __init__(
+        self,
+        graph: CallGraph,
+        targets: Targets,
+        rates: Mapping[EndpointKey, float],
+        most: int,
+        cache_asides: CacheAsides | None = None,
+        delays_ns: Mapping[tuple[str, str], int] | None = None,
+    ):
+        """Replay up to `most` requests of each entry endpoint in `rates`. With 0, a callee's samples are independent of its caller's.
+
+        delays_ns: the round trips that are not the shortest, because a connection is held for them.
+        """
+        self._cache_asides = cache_asides or {}
         self._graph, self._targets, self._is_linked = graph, targets, most > 0
         self.samples: defaultdict[Target, list[Sample]] = defaultdict(list)
         self.steps: dict[EndpointKey, list[Planned]] = {}
         self.clipped: set[str] = set()
         self._values = self._calls = 0
         order, self.loops = callers_first(graph)
-        self.delays_ns = self._delays()
+        self.delays_ns = self._delays() | dict(delays_ns or {})
         most = most or UNLINKED_SAMPLES
         self.blocks = {key: self._add(key, list(graph.endpoints[key].roots), rate, most) for key, rate in rates.items()}
         per_request = sum(rates.values()) / sum(graph.endpoints[key].root_requests for key in rates)
@@ -89,8 +103,8 @@ class Replay:
         for key, endpoint in self._graph.endpoints.items():
             for call in calls_in(endpoint.steps):
                 if target := self._targets.of.get((call.service, call.endpoint)):
-                    link = self._targets.of[key].part, target.part
-                    least = min(max(0, activity.network_ns) for made in call.made.values() for activity in made)
+                    link, aside = (self._targets.of[key].part, target.part), self._cache_asides.get((key, (call.service, call.endpoint)))
+                    least = aside.network_ns if aside else min(max(0, sent.network_ns) for made in call.made.values() for sent in made)
                     delays[link] = min(least, delays.get(link, least))
         return delays
 
@@ -135,6 +149,8 @@ class Replay:
 
     def _call(self, samples: list[Sample], call: Call, wait: bool) -> list[Planned]:
         key, made = (call.service, call.endpoint), [call.made.get(sample.visit, ()) for sample in samples]
+        if aside := self._cache_asides.get((samples[0].key, key)):
+            return [self._cache_aside(aside, samples, call, [bool(calls) for calls in made])]
         if key in self._targets.of and (samples[0].key, key) not in self.loops:
             return self._calls_to(self._targets.of[key], samples, call, made, wait)
         readers = [consumer for consumer in consumers(self._graph, key) if (samples[0].key, consumer) not in self.loops]
@@ -148,6 +164,24 @@ class Replay:
             if any(others):
                 found += self._calls_to(queue, samples, call, others, wait=False)
         return found
+
+    def _cache_aside(self, aside: CacheAside, samples: list[Sample], call: Call, looks_up: list[bool]) -> Json:
+        """Each sample that makes the lookup gets one of the traced misses, for the case that it misses."""
+        target, cache = self._targets.of[aside.backend], self._targets.of[aside.read]
+        self.delays_ns.setdefault((self._targets.of[samples[0].key].part, cache.part), 0)
+        per_s, misses = sum(sample.per_s for sample in samples) * call.share, self._graph.endpoints[aside.backend].requests
+        self._add(aside.read, aside.reads, per_s, 51 if self._is_linked else UNLINKED_SAMPLES)
+        step = self._step(target, True) | {"cache": cache.part}
+        if not self._is_linked or not any(looks_up):
+            self._add(aside.backend, list(range(misses)), per_s * aside.miss_share, UNLINKED_SAMPLES)
+            return step | {"share": rounded(call.share)}
+        first, count = len(self.samples[target]), sum(looks_up)
+        ordered = representatives(self._graph.endpoints[aside.backend], range(misses), 251)
+        self._count(len(samples) + count)
+        ranks = sorted(range(count), key=lambda rank: rank * _GOLDEN % 1)  # the caller's samples are in order of latency
+        chosen = [ordered[int((rank + 0.5) / count * len(ordered))] for rank in ranks]
+        self.samples[target] += [Sample(aside.backend, visit, per_s * aside.miss_share / count) for visit in chosen]
+        return step | {"counts": " ".join(str(int(made)) for made in looks_up)} | ({"first_sample": first} if first else {})
 
     def _messages(self, key: EndpointKey, readers: list[EndpointKey], made: list[Sequence[Activity]]) -> list[tuple[Sends, Sends]]:
         """For each consumer and sample: the sends that the producer waits for, and the further copies that the broker makes.

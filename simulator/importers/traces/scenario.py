@@ -1,6 +1,7 @@
 """Builds a scenario from a call graph, with or without its calibration."""
 
 from collections.abc import Iterator, Mapping
+from math import inf
 from pathlib import Path
 from typing import NamedTuple
 
@@ -22,13 +23,29 @@ from simulator.importers.traces.diagram import Diagram
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.latencies import QUANTILES as QUANTILES  # a released name
 from simulator.importers.traces.latencies import LatencyComparison, calibrated, compared, measured_ms
+from simulator.importers.traces.limit_text import limit_text
+from simulator.importers.traces.model import model_of
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.options import Cores, SamplingRate, cores_by_component, parse_cores, parse_sampling_rate
+from simulator.importers.traces.options import (
+    Cores,
+    Pools,
+    SamplingRate,
+    Threads,
+    cores_by_component,
+    parse_cores,
+    parse_pools,
+    parse_sampling_rate,
+    parse_threads,
+    pools_by_link,
+)
+from simulator.importers.traces.queueing.limits import Given
+from simulator.importers.traces.sizing import MAX_CORES
+from simulator.importers.traces.steps import calls_in
 from simulator.importers.traces.traffic import REQUESTS_FOR_A_RATE as REQUESTS_FOR_A_RATE  # a released name
 from simulator.importers.traces.traffic import Traffic, traffic_of
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.trace_calibration import GOOD, REQUESTS_FOR_P99, TraceCalibration
+from simulator.scenarios.trace_calibration import GOOD, REQUESTS_FOR_P99, ROUGH, TraceCalibration, fingerprint
 
 REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 5000
 """A run is long enough to replay each sample this often, as far as that number of requests allows."""
@@ -50,24 +67,47 @@ class CalibratedScenario(ImportedScenario, total=False):
     calibration: Json
 
 
-def scenario_of_traces(graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None) -> ImportedScenario:
+def scenario_of_traces(
+    graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, threads: Threads = None, pools: Pools = None
+) -> ImportedScenario:
     """The scenario document (for `parse`) of a call graph, titled after `name`. Raises Mistake if no valid diagram can be built.
 
-    See options.py for `cores` and `sampling_rate`.
+    See options.py for the keywords.
     """
-    return _scenario(graph, name, cores, sampling_rate, infer_cores=True)[0]
+    return _scenario(graph, name, _given(graph, cores, threads, pools), sampling_rate, by_slowdown=True)[0]
 
 
-def calibrated_scenario(graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None) -> CalibratedScenario:
-    """Like scenario_of_traces, with a calibration. Cores that were inferred from queueing are kept only if they reproduce the traces."""
-    document, diagram = _scenario(graph, name, cores, sampling_rate, infer_cores=True)
-    found = _calibration(graph, document)
-    if found and diagram.queueing and (found.worst()[0] > GOOD or found.judged()[0] == "poor"):
-        document, _diagram = _scenario(graph, name, cores, sampling_rate, infer_cores=False)
-        found = _calibration(graph, document)
+def calibrated_scenario(
+    graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, threads: Threads = None, pools: Pools = None
+) -> CalibratedScenario:
+    """Like scenario_of_traces, with a calibration. Limits that rest on a slowdown alone are dropped if the traces fit better without."""
+    given = _given(graph, cores, threads, pools)
+    document, diagram = _scenario(graph, name, given, sampling_rate, by_slowdown=True)
+    found = _calibration(graph, document, diagram)
+    if found and (diagram.queueing or diagram.model.limits.has_slowdowns) and _error(found) > GOOD:
+        plain, plain_diagram = _scenario(graph, name, given, sampling_rate, by_slowdown=False)
+        other = _calibration(graph, plain, plain_diagram)
+        if diagram.queueing or (other and _error(found) > ROUGH > 2 * _error(other)):
+            document, found = plain, other
     if found:
         document["calibration"] = found.model_dump(mode="json", exclude_none=True)
     return document
+
+
+def _error(found: TraceCalibration) -> float:
+    return inf if found.judged()[0] == "poor" else found.worst()[0]
+
+
+def _given(graph: CallGraph, cores: Cores, threads: Threads, pools: Pools) -> Given:
+    services = [service for service in graph.kinds if service not in graph.uninstrumented]
+    others = [service for service, kind in graph.kinds.items() if service in graph.uninstrumented and kind != "queue"]
+    calls = [(key[0], call.service) for key, endpoint in graph.endpoints.items() for call in calls_in(endpoint.steps)]
+    links = [link for link in dict.fromkeys(calls) if link[0] != link[1] and graph.kinds[link[1]] != "queue"]
+    return Given(
+        cores_by_component(parse_cores(cores), services, others),
+        cores_by_component(parse_threads(threads), services, [other for other in others if is_service(graph, other)], "threads"),
+        pools_by_link(parse_pools(pools), links, [other for other in others if graph.kinds[other] == "store"]),
+    )
 
 
 def calibration(graph: CallGraph, seconds: float | None = None) -> dict[EndpointKey, LatencyComparison]:
@@ -75,44 +115,51 @@ def calibration(graph: CallGraph, seconds: float | None = None) -> dict[Endpoint
     return compared(graph, parse(dict(scenario_of_traces(graph, ""))), seconds)
 
 
-def _calibration(graph: CallGraph, document: ImportedScenario) -> TraceCalibration | None:
+def _calibration(graph: CallGraph, document: ImportedScenario, diagram: Diagram) -> TraceCalibration | None:
     """None if the document exceeds a limit, which whoever parses it next reports."""
     try:
         parsed = parse(dict(document))
     except Mistake:
         return None
-    return calibrated(graph, parsed)
+    limits, names = diagram.model.limits, diagram.targets.components
+    ample = {"threads": None, "cores": MAX_CORES}
+    lifted = [(names[name], option) for option in ample for name, limit in getattr(limits, option).items() if limit.is_outside]
+    if not lifted:
+        return calibrated(graph, parsed)
+    parts = [part | {option: ample[option] for name, option in lifted if name == part["name"]} for part in diagram.components]
+    config = {**document["config"], "parts": [*_clients(diagram)[0], *parts]}  # root spans do not include the wait for these limits
+    return calibrated(graph, parse({**document, "config": config})).model_copy(update={"diagram": fingerprint(parsed.config)})
 
 
 def _scenario(
-    graph: CallGraph, name: str, cores: Cores, sampling_rate: SamplingRate, infer_cores: bool
+    graph: CallGraph, name: str, given: Given, sampling_rate: SamplingRate, by_slowdown: bool
 ) -> tuple[CalibratedScenario, Diagram]:
-    services = [service for service in graph.kinds if service not in graph.uninstrumented]
-    others = [service for service, kind in graph.kinds.items() if service in graph.uninstrumented and kind != "queue"]
-    given = cores_by_component(parse_cores(cores), services, others)
     traffic = traffic_of(graph, parse_sampling_rate(sampling_rate))
-    diagram = Diagram(graph, traffic, given, infer_cores)
-    client_specs, called = _clients(diagram, traffic)
+    diagram = Diagram(graph, traffic, given.cores, by_slowdown, model_of(graph, traffic, given, by_slowdown))
+    client_specs, called = _clients(diagram)
     components, links = [*client_specs, *diagram.components], diagram.links(called)
     check_diagram(components, links)
     return {
         "format": FORMAT,
         "system": "architecture",
         "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
-        "text": localized(_SENTENCES, _text(graph, diagram, traffic, given)),
+        "text": localized(_SENTENCES, _text(graph, diagram, traffic, given.cores)),
         "watch_for": _watch_for(graph, list(traffic.rates)),
         "duration_s": _duration_s(graph, diagram, traffic),
         "config": {"parts": components, "links": links},
     }, diagram
 
 
-def _clients(diagram: Diagram, traffic: Traffic) -> tuple[list[Json], list[tuple[str, str]]]:
+def _clients(diagram: Diagram) -> tuple[list[Json], list[tuple[str, str]]]:
     """The client components, and their links."""
+    traffic, keys = diagram.traffic, diagram.caches.keys
+    guessed = ["arrivals"] * (traffic.is_guessed or diagram.model.limits.traced_share < 1)
+    known: Json = {"guessed": guessed}
+    if diagram.caches.patterns:
+        known = {"things": keys.count, "skew": keys.skew, "guessed": guessed + ["things"] * keys.is_guessed}
     specs = clients([(*diagram.targets.of[key], rate) for key, rate in traffic.rates.items()], traffic.per_s)
     blocks = ({"first_sample": first, "samples": count} for first, count in diagram.replay.blocks.values())
-    found: list[Json] = [
-        {**spec, "asks": [{**ask, **next(blocks)} for ask in spec["asks"]], "guessed": ["arrivals"] * traffic.is_guessed} for spec in specs
-    ]
+    found: list[Json] = [{**spec, "asks": [{**ask, **next(blocks)} for ask in spec["asks"]], **known} for spec in specs]
     return found, [(spec["name"], ask["part"]) for spec in specs for ask in spec["asks"]]
 
 
@@ -130,15 +177,20 @@ def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[s
     yield "measured", {"requests": f"{requests:,}", "parts": len(graph.kinds)}
     yield f"{traffic.source} rate", {"rate": f"{rounded(traffic.per_s, 3):,.10g}", "share": f"{rounded(100 * traffic.sampling_rate, 3):g}"}
     yield from _gap_text(traffic)
-    targets, replay = diagram.targets, diagram.replay
-    external = [name for service, name in targets.components.items() if is_external(graph, service) and service not in given]
+    yield from limit_text(diagram)
+    targets, replay, limits = diagram.targets, diagram.replay, diagram.model.limits
+    external = [
+        name for service, name in targets.components.items() if is_external(graph, service) and service not in (*given, *limits.threads)
+    ]
     brokers = [broker for broker, _consumer in targets.queues]
     named = {
         "given cores": [targets.components[service] for service in given],
         "waiting": diagram.waiting,
         "external": external,
         "guessed cores": [
-            name for service, name in targets.components.items() if service not in given and name not in (*diagram.queueing, *external)
+            name
+            for service, name in targets.components.items()
+            if service not in (*given, *limits.cores) and name not in (*diagram.queueing, *external)
         ],
         "queueing": diagram.queueing,
         "clipped": sorted(replay.clipped),

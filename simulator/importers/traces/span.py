@@ -14,6 +14,14 @@ class Peer(NamedTuple):
     kind: ComponentKind
 
 
+class Origin(NamedTuple):
+    """Where a span was recorded, as far as its attributes say. port: the one at which a server span's request arrived."""
+
+    process: str = ""
+    host: str = ""
+    port: str = ""
+
+
 class Span(NamedTuple):
     """A span. IDs are lower-case hex without leading zeros, and `parent` is empty at a root. Times are on the service's own clock.
 
@@ -21,6 +29,7 @@ class Span(NamedTuple):
     route: the HTTP path, for spans that are named only after their method.
     sampling: the probability with which its trace was sampled; 0 if the span does not state it.
     template: the route template, such as /users/{id}, if the span states one.
+    subject: a checksum of its URL or its statement, which may identify a cache key; 0 if it has neither.
     """
 
     trace: str
@@ -37,3 +46,5 @@ class Span(NamedTuple):
     peer: Peer | None = None
     sampling: float = 0.0
     template: str = ""
+    origin: Origin = Origin()
+    subject: int = 0

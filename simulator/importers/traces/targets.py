@@ -1,10 +1,12 @@
 """Maps the endpoints of a call graph to the components and endpoints of its diagram."""
 
 import re
+from collections.abc import Collection
 from typing import NamedTuple
 
 from simulator.importers.diagram.bounds import check_components
 from simulator.importers.diagram.common import Names
+from simulator.importers.traces.cache_aside import MISS
 from simulator.importers.traces.components import consumers, is_service
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
@@ -28,10 +30,10 @@ class Targets:
     components: the name of each service, database and cache, and of each broker whose messages have no consumer in the traces.
     of: the target of each of their endpoints.
     queues: the target of each (broker, consumer). A diagram's queue has one consumer, like a subscription or a consumer group.
-    origins: for a cache, the database that all its callers use.
+    origins: for a cache, the database that all its callers use. Those in `look_aside` have none.
     """
 
-    def __init__(self, graph: CallGraph):
+    def __init__(self, graph: CallGraph, look_aside: Collection[str] = ()):
         self._graph = graph
         names = Names("clients", *[f"clients_{number}" for number in range(2, 100)])
         readers = {
@@ -47,7 +49,8 @@ class Targets:
             for consumer in keys
         }
         links = graph.links()
-        self.origins = {cache: origin for cache, kind in graph.kinds.items() if kind == "cache" and (origin := self._origin(cache, links))}
+        caches = [cache for cache, kind in graph.kinds.items() if kind == "cache" and cache not in look_aside]
+        self.origins = {cache: origin for cache in caches if (origin := self._origin(cache, links))}
         endpoints = {service: Names(limit=80) for service in self.components}
         self.of = {
             key: Target(self.components[key[0]], self._endpoint(key, endpoints[key[0]]))
@@ -61,7 +64,7 @@ class Targets:
             return names.new(key[1])
         if kind == "cache":
             return "read" if key[0] in self.origins else ""
-        return "write" if kind == "queue" or _WRITES.search(key[1]) else "read"
+        return "write" if kind == "queue" or (_WRITES.search(key[1]) and MISS not in key[1]) else "read"
 
     def _origin(self, cache: str, links: dict[tuple[str, str], int]) -> str | None:
         callers = {source for source, target in links if target == cache}

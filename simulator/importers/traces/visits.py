@@ -1,5 +1,6 @@
 """Splits traces into visits: one service's work, synchronous calls and asynchronous calls for one request."""
 
+import re
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable
@@ -9,8 +10,12 @@ from typing import NamedTuple
 
 from simulator.importers.diagram.kinds import ComponentKind
 from simulator.importers.traces.names import EndpointKey, Names
+from simulator.importers.traces.span import Origin
 from simulator.importers.traces.timing import Interval, free
 from simulator.importers.traces.trees import Node, subtree
+
+_ACQUISITION = re.compile(r"(?:[\w-]+[.:])*(?:connect|get_?connection|acquire(?:_?connection)?)", re.I)
+"""The names of client spans that only get a connection, such as pg-pool.connect. They are the caller's waiting, and not a query."""
 
 
 class Activity(NamedTuple):
@@ -27,9 +32,12 @@ class Activity(NamedTuple):
     callee: int = 0
 
 
-@dataclass(slots=True)
+@dataclass(slots=True, eq=False)
 class Visit:
-    """One request to an endpoint. is_root: no other span caused it. async_calls: the calls that it did not wait for."""
+    """One request to an endpoint. is_root: no other span caused it. async_calls: the calls that it did not wait for.
+
+    Times are on the clock of its trace's root. offset_ns: what has to be added to get those of its own process.
+    """
 
     start_ns: int
     end_ns: int
@@ -41,6 +49,9 @@ class Visit:
     sampling: float = 0.0
     pending_spans: list[Node] = field(default_factory=list)
     """Asynchronous spans that have not been resolved into `async_calls` yet."""
+    origin: Origin = field(default_factory=Origin)
+    offset_ns: int = 0
+    subject: int = 0
 
 
 class Visits:
@@ -86,7 +97,10 @@ class Visits:
 
     def _is_call(self, node: Node) -> bool:
         """Whether the span is a call with a known callee."""
-        return node.span.kind in ("client", "producer") and (node.calls_remote or (self._peers and node.span.peer is not None))
+        span = node.span
+        if span.peer and span.peer.kind in ("store", "cache") and not node.calls_remote and _ACQUISITION.fullmatch(span.operation):
+            return False
+        return span.kind in ("client", "producer") and (node.calls_remote or (self._peers and span.peer is not None))
 
     def _is_async_call(self, node: Node) -> bool:
         """Whether the span is an asynchronous call, as opposed to local background work."""
@@ -97,6 +111,7 @@ class Visits:
         visit = Visit(
             entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed, sampling=entry.span.sampling
         )
+        visit.origin, visit.offset_ns, visit.subject = entry.span.origin, entry.span.start_ns - entry.start_ns, entry.span.subject
         self._unresolved.append(visit)
         pending = [(entry, entry.start_ns, entry.end_ns)]
         while pending:
@@ -139,6 +154,7 @@ class Visits:
             peer_visit = Visit(
                 start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))], pending_spans=inside.pending_spans
             )
+            peer_visit.offset_ns, peer_visit.subject = node.span.start_ns - node.start_ns, node.span.subject
             self._inferred.setdefault(key, []).append(peer_visit)
             self._unresolved.append(peer_visit)
             visit.calls.append(Activity(start, end, key, callee=-len(self._inferred[key])))

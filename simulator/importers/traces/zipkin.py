@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import parse_attributes, route_template, sampling, span_kind
+from simulator.importers.traces.attributes import origin, parse_attributes, process_of, route_template, sampling, span_kind, subject
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Span, SpanKind
 
@@ -82,4 +82,6 @@ def _span(
         peer,
         sampling(tags),
         route_template(tags),
+        origin(process_of(local | tags), tags, kind),
+        subject(tags),
     )

@@ -1,0 +1,12 @@
+"""Finds the limits at which traced requests queued, and takes that waiting out of their times.
+
+    overlap.py      counts the spans in progress
+    ceilings.py     a queue in front of a span: the overlap has a ceiling, and the gap before a span grows there
+    slowdowns.py    a queue inside a span: it takes longer when others are in progress, as FIFO service or shared cores predict
+    instances.py    groups a service's processes into instances
+    holds.py        the intervals for which requests hold a thread, a connection or a core, and the gaps before them
+    inference.py    decides which limits explain the waiting; limits.py is its result
+    bounds.py       what the traces prove about the other limits
+
+The first three know only arrays. ../retiming.py applies the changes to the requests.
+"""

@@ -1,0 +1,174 @@
+"""The intervals for which traced requests hold a thread, a connection or a core, and the gaps in which they may have waited for it."""
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from simulator.importers.traces.graph import CallGraph
+from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.queueing.ceilings import Gaps
+from simulator.importers.traces.queueing.instances import Grouping
+from simulator.importers.traces.queueing.overlap import Counts, Overlap, Times
+from simulator.importers.traces.retiming import Retiming, Slot
+from simulator.importers.traces.span import Origin
+from simulator.importers.traces.visits import Activity, Visit
+
+Link = tuple[str, str]
+"""(calling service, called service)."""
+
+_MAX_PIECES = 8
+
+
+class Hold(NamedTuple):
+    """An interval on the clock of its process.
+
+    origin: the process whose resource it uses. kind: holds of one kind are comparable. visit: the request whose time it is.
+    gap: the times right before it; None if they were not traced. inside: the times at its own start.
+    """
+
+    start_ns: int
+    end_ns: int
+    origin: Origin
+    kind: Hashable
+    visit: Visit
+    gap: tuple[Slot, ...] | None = None
+    inside: tuple[Slot, ...] = ()
+
+
+class Holds:
+    """The holds of a call graph, with the changes that `retiming` has so far."""
+
+    def __init__(self, graph: CallGraph, retiming: Retiming):
+        self._graph, self._retiming = graph, retiming
+        self.visits: defaultdict[str, list[tuple[EndpointKey, Visit]]] = defaultdict(list)
+        self.calls: defaultdict[Link, list[tuple[EndpointKey, Slot]]] = defaultdict(list)
+        self._caller: dict[Visit, tuple[EndpointKey, Slot]] = {}
+        self._work_by_end: dict[Visit, dict[int, Activity]] = {}
+        for key, visits in graph.visits.items():
+            for visit in visits:
+                self.visits[key[0]].append((key, visit))
+                for call in sorted(visit.calls):
+                    self._caller[retiming.callee(call)] = key, Slot(visit, call)
+                    if call.key[0] != key[0] and graph.kinds[call.key[0]] != "queue":
+                        self.calls[key[0], call.key[0]].append((key, Slot(visit, call)))
+
+    def _work_before(self, visit: Visit, at_ns: int) -> tuple[Slot, ...]:
+        """The uninterrupted work that ends at this time."""
+        if visit not in self._work_by_end:
+            self._work_by_end[visit] = {piece.end_ns: piece for piece in visit.work if piece.end_ns > piece.start_ns}
+        found: list[Slot] = []
+        while len(found) < _MAX_PIECES and (piece := self._work_by_end[visit].get(at_ns)):
+            found.append(Slot(visit, piece))
+            at_ns = piece.start_ns
+        return tuple(found)
+
+    def _arrival(self, visit: Visit) -> tuple[Hashable, tuple[Slot, ...] | None]:
+        """The caller of a visit, and its time between the call and the visit's start."""
+        if visit not in self._caller:
+            return None, None
+        key, slot = self._caller[visit]
+        return key, (slot,) if slot.activity.network_ns >= 0 else self._work_before(slot.visit, slot.activity.start_ns)
+
+    def threads(self, service: str) -> list[Hold]:
+        """The visits to a component."""
+        found = []
+        for key, visit in self.visits[service]:
+            caller, gap = self._arrival(visit)
+            first_call = min((call.start_ns for call in visit.calls), default=visit.end_ns)
+            inside = tuple(Slot(visit, piece) for piece in visit.work if piece.start_ns < first_call)
+            end_ns = visit.end_ns + visit.offset_ns
+            found.append(Hold(visit.start_ns + visit.offset_ns, end_ns, visit.origin, (caller, key), visit, gap, inside))
+        return found
+
+    def connections(self, link: Link) -> list[Hold]:
+        """The client spans of a link."""
+        return [self._connection(key, [slot]) for key, slot in self.calls[link]]
+
+    def transactions(self, link: Link) -> list[list[Slot]]:
+        """The calls of a link, in runs that no other call of their request interrupts or overlaps."""
+        found: list[list[Slot]] = []
+        for visit in dict.fromkeys(slot.visit for _key, slot in self.calls[link]):
+            previous = None
+            for call in sorted(visit.calls):
+                if call.key[0] == link[1] and previous and previous.key[0] == link[1] and previous.end_ns <= call.start_ns:
+                    found[-1].append(Slot(visit, call))
+                elif call.key[0] == link[1]:
+                    found.append([Slot(visit, call)])
+                previous = call
+        return found
+
+    def held_connections(self, link: Link) -> list[Hold]:
+        """The same as holds."""
+        keys = {slot.visit: key for key, slot in self.calls[link]}
+        return [self._connection(keys[calls[0].visit], calls) for calls in self.transactions(link)]
+
+    def _connection(self, key: EndpointKey, calls: Sequence[Slot]) -> Hold:
+        (visit, first), last = calls[0], calls[-1].activity
+        callee = self._retiming.callee(first)
+        inside = tuple(Slot(callee, piece) for piece in callee.work) if first.key[0] in self._graph.uninstrumented else ()
+        start_ns, end_ns = first.start_ns + visit.offset_ns, last.end_ns + visit.offset_ns
+        return Hold(start_ns, end_ns, visit.origin, (key, first.key), callee, self._work_before(visit, first.start_ns), inside)
+
+    def served_connections(self, link: Link) -> list[Hold]:
+        """The server spans of a link, by calling process. Many HTTP clients wait for a connection within their own span."""
+        found = []
+        for key, slot in self.calls[link]:
+            callee = self._retiming.callee(slot.activity)
+            if slot.activity.network_ns >= 0:
+                start_ns, end_ns = callee.start_ns + slot.visit.offset_ns, callee.end_ns + slot.visit.offset_ns
+                found.append(Hold(start_ns, end_ns, slot.visit.origin, (key, slot.activity.key), callee, (slot,)))
+        return found
+
+    def work(self, service: str) -> list[Hold]:
+        """The pieces of a component's work. One kind is one place in an endpoint's code."""
+        found = []
+        for key, visit in self.visits[service]:
+            after = {call.end_ns: call.key for call in visit.calls}
+            for number, piece in enumerate(sorted(visit.work)):
+                slot, start_ns = Slot(visit, piece), piece.start_ns + visit.offset_ns
+                if (length := self._retiming.length(slot)) > 0:
+                    kind = key, piece.key, after.get(piece.start_ns, number > 0)
+                    found.append(Hold(start_ns, start_ns + length, visit.origin, kind, visit, None, (slot,)))
+        return found
+
+    def resumptions(self, service: str) -> list[Hold]:
+        """The moments at which an event loop turns to a request, with the gap before: when it arrives, and when a call returns."""
+        found = [hold for hold in self.threads(service) if hold.gap is not None]
+        for key, visit in self.visits[service]:
+            for call in visit.calls:
+                callee, at_ns = self._retiming.callee(call), call.end_ns + visit.offset_ns
+                if call.network_ns >= 0:
+                    found.append(Hold(at_ns, at_ns, visit.origin, (key, call.key), visit, (Slot(visit, call),)))
+                elif call.key[0] in self._graph.uninstrumented:
+                    found.append(Hold(at_ns, at_ns, visit.origin, (key, call.key), visit, (Slot(callee, callee.work[0]),)))
+        return found
+
+    def gaps(self, holds: Sequence[Hold], axis: "Axis") -> Gaps:
+        """The gaps before `holds`."""
+        length = self._retiming.length
+        lengths = [np.nan if hold.gap is None else sum(map(length, hold.gap)) for hold in holds]
+        return Gaps(axis.times(holds, 0), np.array(lengths, float), kinds(holds))
+
+
+class Axis:
+    """A time axis on which the instances of a grouping follow each other, so that only the holds of one can overlap."""
+
+    def __init__(self, holds: Sequence[Hold], grouping: Grouping | None):
+        self._of = grouping.of if grouping else {}
+        self._zero = min(hold.start_ns for hold in holds)
+        self._length = 3.0 * (max(hold.end_ns for hold in holds) - self._zero + 1)
+        self.overlap = Overlap(self.times(holds, 0), self.times(holds, 1))
+
+    def times(self, holds: Iterable[Hold], side: int) -> Times:
+        """The starts (0) or ends (1) of holds."""
+        return np.array(
+            [(hold.end_ns if side else hold.start_ns) - self._zero + self._length * self._of.get(hold.origin, 0) for hold in holds]
+        )
+
+
+def kinds(holds: Iterable[Hold]) -> Counts:
+    """The kinds as numbers."""
+    numbers: dict[Hashable, int] = {}
+    return np.array([numbers.setdefault(hold.kind, len(numbers)) for hold in holds], np.int64)

@@ -1,0 +1,306 @@
+"""Decides which limits explain the waiting in traces, and takes that waiting out.
+
+Several limits can leave the same marks: a pool in the only caller looks like the threads of its callee. So each candidate is tested, the
+one that explains most waiting is accepted, and the others are tested again on what is left. Queues in front of spans come first, because
+their waiting would otherwise look like a slowdown of the span that contains it.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from functools import partial
+from typing import Literal, NamedTuple
+
+import numpy as np
+
+from simulator.engine.clock import S
+from simulator.importers.traces.components import is_service
+from simulator.importers.traces.graph import CallGraph
+from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.queueing import bounds, ceilings, slowdowns
+from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, Link, kinds
+from simulator.importers.traces.queueing.instances import Grouping, groupings
+from simulator.importers.traces.queueing.limits import Given, Limit, Limits
+from simulator.importers.traces.queueing.overlap import Times
+from simulator.importers.traces.queueing.work import idle_kinds, serial_work
+from simulator.importers.traces.retiming import Retiming
+from simulator.importers.traces.sizing import queue_length
+from simulator.importers.traces.traffic import Traffic
+
+MIN_HOLDS, MAX_INSTANCES = 100, 500
+_SIMPLER = 1.2
+"""The factor by which a candidate must explain more waiting than an earlier one to be preferred."""
+
+
+class Candidate(NamedTuple):
+    """A resource that may have a limit.
+
+    subject: its service or link. waiters: the holds in whose gaps requests wait, if not its own.
+    idle: the kinds of work that do not use it. via: a pool is seen in client spans, in runs of them, or in server spans.
+    """
+
+    option: Literal["threads", "cores", "pools"]
+    subject: str | Link
+    holds: Sequence[Hold]
+    grouping: Grouping | None
+    waiters: Sequence[Hold] = ()
+    idle: frozenset[Hashable] = frozenset()
+    via: Literal["", "calls", "transactions", "callee"] = ""
+
+
+class Finding(NamedTuple):
+    """The limit of a candidate, the waiting for it in each of its waiters, and the time that a handover takes."""
+
+    limit: Limit
+    waits: Times
+    is_inside: bool = False
+    handover_ns: float = 0.0
+
+
+class Inference:
+    """The `limits` of a call graph, and the `retiming` that removes the waiting for them. Without `by_slowdown`, only ceilings count."""
+
+    def __init__(self, graph: CallGraph, traffic: Traffic, given: Given, by_slowdown: bool = True):
+        self._graph, self._given = graph, given
+        self.limits, self.retiming = Limits(), Retiming(graph.visits)
+        self._holds = Holds(graph, self.retiming)
+        self._per_traced_ns = traffic.per_s / sum(graph.endpoints[key].root_requests for key in traffic.rates) / S
+        self._services = [name for name in self._holds.visits if name not in graph.uninstrumented]
+        self._groupings = {name: groupings([visit for _key, visit in self._holds.visits[name]]) for name in self._services}
+        self._accepted: dict[tuple[str, str | Link], Limit] = {}
+        self._handovers: list[tuple[Candidate, Finding]] = []
+        self._transactions: list[Link] = []
+        self._slowed: set[str] = set()  # the components inside whose spans a queue was found
+        candidates = [candidate for candidate in self._pools_and_threads() if len(candidate.holds) >= MIN_HOLDS]
+        queues = [
+            (candidate, found) for candidate in candidates if traffic.is_complete and (found := ceilings.waiting(*self._arrays(candidate)))
+        ]
+        self.limits.traced_share = ceilings.traced_share([found for _candidate, found in queues])
+        is_complete = traffic.is_complete and self.limits.traced_share == 1
+        self._take_given(candidates, is_complete)
+        if is_complete:
+            self._accept_best([*candidates, *self._event_loops()], self._ceiling)
+        if is_complete and by_slowdown:
+            waiting = {found.subject[0] for found, _ in queues if found.via == "calls" and found[:2] not in self._accepted}
+            inner = [candidate for candidate in self._inner_queues() if len(candidate.holds) >= MIN_HOLDS]
+            self._accept_best([found for found in inner if found.subject not in waiting], self._slowdown)  # their self time has that wait
+        self._choose_instances()
+        self._bound()
+        for candidate, finding in self._handovers:
+            self._add_handover(candidate, finding)
+        for link in self._transactions:
+            for calls in self._holds.transactions(link):
+                self.retiming.merge(calls)
+
+    # Candidates
+
+    def _distinct(self, service: str, *names: str) -> list[Grouping]:
+        found: list[Grouping] = [getattr(self._groupings[service], name) for name in names]
+        return [grouping for number, grouping in enumerate(found) if grouping.of not in [other.of for other in found[:number]]]
+
+    def _pools_and_threads(self) -> Iterator[Candidate]:
+        holds = self._holds
+        for service in self._services:
+            visits = holds.threads(service)
+            yield from (Candidate("threads", service, visits, grouping) for grouping in self._distinct(service, "socket", "process"))
+        for link in holds.calls:
+            process, connections = self._groupings[link[0]].process, holds.connections(link)
+            if self._graph.kinds[link[1]] == "store" and len(held := holds.held_connections(link)) < 0.8 * len(connections):
+                yield Candidate("pools", link, held, process, via="transactions")
+            yield Candidate("pools", link, connections, process, via="calls")
+            if link[1] not in self._graph.uninstrumented:
+                yield Candidate("pools", link, holds.served_connections(link), process, via="callee")
+
+    def _event_loops(self) -> Iterator[Candidate]:
+        for service in self._services:
+            process = self._groupings[service].process
+            serial, idle = serial_work(self._holds.work(service), process)
+            if len(serial) >= MIN_HOLDS:
+                if waiters := self._holds.resumptions(service):
+                    yield Candidate("cores", service, serial, process, waiters, frozenset(idle))
+                if sum(visit.is_root for _key, visit in self._holds.visits[service]) > len(self._holds.visits[service]) / 2:
+                    yield Candidate("cores", service, serial, process, (), frozenset(idle))
+
+    def _inner_queues(self) -> Iterator[Candidate]:
+        holds = self._holds
+        for name in holds.visits:
+            work = holds.work(name)
+            if name in self._services:
+                for grouping in self._distinct(name, "process", "host"):
+                    idle = idle_kinds(work, grouping)
+                    yield Candidate("cores", name, [piece for piece in work if piece.kind not in idle], grouping, (), frozenset(idle))
+                yield Candidate("threads", name, holds.threads(name), self._groupings[name].process)
+            elif self._graph.kinds[name] != "queue":
+                yield Candidate("threads" if is_service(self._graph, name) else "cores", name, work, None)
+        for link in holds.calls:
+            if link[1] in self._graph.uninstrumented:
+                yield Candidate("pools", link, holds.connections(link), self._groupings[link[0]].process, via="calls")
+
+    # Evidence
+
+    def _arrays(self, candidate: Candidate) -> tuple[ceilings.Overlap, ceilings.Gaps]:
+        axis = Axis(candidate.holds, candidate.grouping)
+        return axis.overlap, self._holds.gaps(candidate.waiters or candidate.holds, axis)
+
+    def _ceiling(self, candidate: Candidate) -> Finding | None:
+        found = ceilings.ceiling(*self._arrays(candidate))
+        if not found or not (found.is_clean or self._is_finest(candidate)):
+            return None
+        if candidate.option == "cores" and (found.limit > 1 or self._has_one_thread(candidate)):
+            return None
+        is_entry = any(hold.visit.is_root for hold in candidate.holds) and candidate.option != "pools"
+        limit = Limit(found.limit, candidate.grouping, is_outside=is_entry)
+        return Finding(limit, found.waits, False, found.handover_ns) if self._agrees_with_user(candidate, limit) else None
+
+    def _is_finest(self, candidate: Candidate) -> bool:
+        service = candidate.subject if isinstance(candidate.subject, str) else candidate.subject[0]
+        return bool(candidate.grouping and candidate.grouping.of == self._groupings[service].process.of)
+
+    def _has_one_thread(self, candidate: Candidate) -> bool:
+        """Whether a process serves one request at a time anyway. Its work then never overlaps, whether or not it needs a core."""
+        assert isinstance(candidate.subject, str)
+        overlap = Axis(self._holds.threads(candidate.subject), candidate.grouping).overlap
+        return bool(overlap.observed_above()[1] <= 0.15 * overlap.expected_above()[1])
+
+    def _slowdown(self, candidate: Candidate) -> Finding | None:
+        durations = slowdowns.Durations(Axis(candidate.holds, candidate.grouping).overlap, kinds(candidate.holds))
+        tried = durations.limits()
+        found = slowdowns.fifo(durations, tried)
+        if not found and candidate.option == "cores" and self._graph.kinds[str(candidate.subject)] != "cache":
+            found = slowdowns.sharing(durations, tried)
+        if not found or not self._has_room(candidate, found.waits):
+            return None
+        callers = [self._groupings[link[0]].process.count for link in self._holds.calls if link[1] == candidate.subject]
+        is_ambiguous = candidate.grouping is None and not found.is_shared and sum(callers) == 1
+        limit = Limit(found.limit, candidate.grouping, is_shared=found.is_shared, is_ambiguous=is_ambiguous)
+        return Finding(limit, found.waits, True) if self._agrees_with_user(candidate, limit) else None
+
+    def _has_room(self, candidate: Candidate, waits: Times) -> bool:
+        """Whether the waits fit in the start of their spans. Otherwise the queue is further on, and only makes these spans look limited."""
+        room = np.array([sum(map(self.retiming.length, hold.inside)) for hold in candidate.holds], float)
+        return bool(np.minimum(room, waits).sum() >= 0.8 * waits.sum())
+
+    def _agrees_with_user(self, candidate: Candidate, limit: Limit) -> bool:
+        return candidate.option != "cores" or self._given.cores.get(str(candidate.subject), limit.total) == limit.total
+
+    # Decisions
+
+    def _accept_best(self, candidates: Sequence[Candidate], test: Callable[[Candidate], Finding | None]) -> None:
+        """Earlier candidates are the simpler explanations."""
+        found = [(candidate, test(candidate)) for candidate in candidates if candidate[:2] not in self._accepted]
+        pending = [(candidate, float(finding.waits.sum())) for candidate, finding in found if finding]
+        while pending:
+            most = max(waited for _candidate, waited in pending)
+            candidate, waited = pending.pop(next(number for number, pair in enumerate(pending) if _SIMPLER * pair[1] >= most))
+            finding = None if candidate[:2] in self._accepted else test(candidate)
+            if finding and finding.waits.sum() >= waited / 3 and not (finding.is_inside and self._is_explained(candidate)):
+                self._accept(candidate, finding)
+
+    def _is_explained(self, candidate: Candidate) -> bool:
+        """Whether a queue inside the same spans has been accepted."""
+        return (candidate.subject if isinstance(candidate.subject, str) else candidate.subject[1]) in self._slowed
+
+    def _accept(self, candidate: Candidate, finding: Finding) -> None:
+        limits, retiming, subject = self.limits, self.retiming, candidate.subject
+        self._accepted[candidate.option, subject] = finding.limit
+        for hold, wait_ns in zip(candidate.waiters or candidate.holds, finding.waits.tolist(), strict=True):
+            if wait_ns >= 1:
+                retiming.cut(hold.inside if finding.is_inside else hold.gap or (), wait_ns)
+        self._handovers += [(candidate, finding)] * bool(finding.handover_ns and candidate.via != "callee")
+        if finding.is_inside and not finding.limit.is_given:
+            limits.has_slowdowns = True
+            self._slowed.add(subject if isinstance(subject, str) else subject[1])
+        if isinstance(subject, str):
+            (limits.cores if candidate.option == "cores" else limits.threads)[subject] = finding.limit
+            limits.cpu_shares |= self._cpu_shares(subject, candidate.idle) if candidate.idle else {}
+            return
+        limits.pools[subject] = finding.limit
+        networks = [retiming.length(slot) for _key, slot in self._holds.calls[subject]] if candidate.via != "callee" else [0]
+        limits.held_ns[subject] = finding.handover_ns + float(np.median(networks))
+        self._transactions += [subject] * (candidate.via == "transactions")
+
+    def _add_handover(self, candidate: Candidate, finding: Finding) -> None:
+        """Move the time of a handover from the gap to the hold. Where threads share cores, it was measured with all of them at work."""
+        time_ns, cores = finding.handover_ns, self.limits.cores.get(str(candidate.subject))
+        if candidate.option == "threads" and cores and cores.is_shared:
+            time_ns *= min(1.0, cores.total / finding.limit.total)
+        for hold in candidate.holds:
+            self.retiming.cut(hold.gap or (), time_ns)
+            if candidate.option != "pools":
+                self.retiming.extend(hold.visit, time_ns)
+
+    def _cpu_shares(self, service: str, idle: frozenset[Hashable]) -> dict[EndpointKey, float]:
+        keys = {visit: key for key, visit in self._holds.visits[service]}
+        total, busy = Counter[EndpointKey](), Counter[EndpointKey]()
+        for piece in self._holds.work(service):
+            total[keys[piece.visit]] += piece.end_ns - piece.start_ns
+            busy[keys[piece.visit]] += (piece.end_ns - piece.start_ns) * (piece.kind not in idle)
+        return {key: busy[key] / time_ns for key, time_ns in total.items()}
+
+    def _take_given(self, candidates: Sequence[Candidate], is_complete: bool) -> None:
+        """Accept the user's threads and pools, and remove the waiting for them as far as the traces allow."""
+        for option, counts in (("threads", self._given.threads), ("pools", self._given.pools)):
+            for subject, count in counts.items():
+                own = [candidate for candidate in candidates if candidate[:2] == (option, subject)] or [self._plain(subject)]
+                findings = list(map(partial(self._with_limit, count, is_complete), own))
+                fitting = [(candidate, finding) for candidate, finding in zip(own, findings, strict=True) if finding]
+                if fitting:
+                    most = max(finding.waits.sum() for _candidate, finding in fitting)
+                    self._accept(*next(pair for pair in fitting if _SIMPLER * pair[1].waits.sum() >= most))
+                else:
+                    self.limits.contradicted[subject] = min(Axis(found.holds, found.grouping).overlap.peak for found in own)
+                    self._accept(own[0], Finding(Limit(count, own[0].grouping, is_given=True), np.zeros(len(own[0].holds))))
+
+    def _plain(self, subject: str | Link) -> Candidate:
+        if isinstance(subject, str):
+            return Candidate("threads", subject, self._holds.threads(subject), self._usual(subject))
+        return Candidate("pools", subject, self._holds.connections(subject), self._groupings[subject[0]].process, via="calls")
+
+    def _usual(self, service: str) -> Grouping | None:
+        return self._groupings[service].usual if service in self._groupings else None
+
+    def _with_limit(self, count: int, is_complete: bool, candidate: Candidate) -> Finding | None:
+        """None if more than `count` are in progress, and not because they queue inside their spans."""
+        overlap, gaps = self._arrays(candidate)
+        is_entry = candidate.option == "threads" and any(hold.visit.is_root for hold in candidate.holds)
+        limit = Limit(count, candidate.grouping, is_given=True)
+        if (overlap.others >= count).mean() > 0.01:
+            inner = slowdowns.fifo(slowdowns.Durations(overlap, kinds(candidate.holds)), [count]) if candidate.holds[0].inside else None
+            return Finding(limit, inner.waits, True) if inner else None
+        if not is_complete:
+            return Finding(limit._replace(is_outside=is_entry), self._expected_waits(candidate, count, gaps))
+        found = ceilings.handovers(overlap, gaps, count).ceiling()
+        return Finding(limit._replace(is_outside=is_entry), found.waits, False, found.handover_ns)
+
+    def _expected_waits(self, candidate: Candidate, count: int, gaps: ceilings.Gaps) -> Times:
+        """Sampled traces do not show who waited. The mean wait of an M/G/c queue is taken from the gaps that exceed the median."""
+        times = np.array([hold.end_ns - hold.start_ns for hold in candidate.holds], float)
+        busy = times.sum() * self._per_traced_ns / (candidate.grouping.count if candidate.grouping else 1)
+        lengths = np.nan_to_num(gaps.lengths)
+        excess = np.maximum(0.0, lengths - np.median(lengths))
+        if not 0 < busy < count or not excess.any():
+            return np.zeros(len(times))
+        wanted = queue_length(count, busy, float(times.var() / times.mean() ** 2)) / busy * times.sum()
+        waits: Times = excess * min(1.0, wanted / excess.sum())
+        return waits
+
+    def _choose_instances(self) -> None:
+        """An instance is as large as its largest limit requires. Given cores must be divisible among the instances."""
+        for service, found in self._groupings.items():
+            own = [limit.grouping for (_option, subject), limit in self._accepted.items() if subject == service and limit.grouping]
+            has_pool = any(link[0] == service for link in self.limits.pools)
+            chosen = min(own, key=lambda grouping: grouping.count, default=found.process if has_pool else found.usual)
+            self.limits.instances[service] = found.whole if self._given.cores.get(service, 0) % chosen.count else chosen
+        if sum(grouping.count for grouping in self.limits.instances.values()) > MAX_INSTANCES:
+            self.limits.instances = {service: found.whole for service, found in self._groupings.items()}
+
+    def _bound(self) -> None:
+        limits, holds = self.limits, self._holds
+        for name in holds.visits:
+            grouping = limits.instances.get(name)
+            if is_service(self._graph, name) and name not in limits.threads:
+                limits.min_threads[name] = bounds.highest_overlap(holds.threads(name), grouping, self._per_traced_ns)
+            if name not in limits.cores:
+                limits.min_cores[name] = bounds.unslowed_overlap(holds.work(name), grouping, self._per_traced_ns)
+        for link in holds.calls.keys() - limits.pools.keys():
+            seen = holds.served_connections(link) or holds.connections(link)  # a client span may include the wait for its connection
+            limits.min_pools[link] = bounds.highest_overlap(seen, limits.instances[link[0]], self._per_traced_ns)

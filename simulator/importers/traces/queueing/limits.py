@@ -1,0 +1,75 @@
+"""What an import knows about the limits of a traced system."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.queueing.holds import Link
+from simulator.importers.traces.queueing.instances import Grouping
+
+
+class Given(NamedTuple):
+    """The limits that the user stated. Cores are a service's total; threads and pools are those of an instance."""
+
+    cores: Mapping[str, int]
+    threads: Mapping[str, int]
+    pools: Mapping[Link, int]
+
+
+class Limit(NamedTuple):
+    """A limit of each instance of `grouping`, or of an uninstrumented component as a whole.
+
+    is_outside: requests wait for it before their traces begin. is_shared: they share cores in time slices.
+    is_ambiguous: the limit of a component without spans could also be a pool in its only caller.
+    """
+
+    count: int
+    grouping: Grouping | None = None
+    is_given: bool = False
+    is_outside: bool = False
+    is_shared: bool = False
+    is_ambiguous: bool = False
+
+    @property
+    def total(self) -> int:
+        """The limit of all instances together."""
+        return self.count * (self.grouping.count if self.grouping else 1)
+
+
+@dataclass
+class Limits:
+    """The limits that were given or inferred, and the lower bounds of all, for each of a component's `instances`.
+
+    cpu_shares: for an endpoint of a service with inferred cores, the fraction of its self time that needs one.
+    held_ns: the time for which a link's connection is held beyond the callee's own.
+    contradicted: the services and links whose traces show more overlap than their given limit, with that overlap.
+    traced_share: below 1 if requests wait for others that are missing from traces which claim to be complete.
+    has_slowdowns: a limit was inferred from durations alone, and so needs the calibration's confirmation.
+    """
+
+    instances: dict[str, Grouping] = field(default_factory=dict)
+    threads: dict[str, Limit] = field(default_factory=dict)
+    cores: dict[str, Limit] = field(default_factory=dict)
+    pools: dict[Link, Limit] = field(default_factory=dict)
+    min_threads: dict[str, int] = field(default_factory=dict)
+    min_cores: dict[str, int] = field(default_factory=dict)
+    min_pools: dict[Link, int] = field(default_factory=dict)
+    cpu_shares: dict[EndpointKey, float] = field(default_factory=dict)
+    held_ns: dict[Link, float] = field(default_factory=dict)
+    contradicted: dict[str | Link, int] = field(default_factory=dict)
+    traced_share: float = 1.0
+    has_slowdowns: bool = False
+
+    def instance_count(self, service: str) -> int:
+        """The number of a component's instances."""
+        return self.instances[service].count if service in self.instances else 1
+
+    def has_any(self, name: str = "") -> bool:
+        """Whether a limit is known: of this component or of one of its links, or without a name of anything."""
+        subjects = [*self.threads, *self.cores, *(end for link in self.pools for end in link)]
+        return name in subjects if name else bool(subjects)
+
+    def per_instance(self, service: str, limit: Limit) -> int:
+        """A limit of a service, or of one of its links, for each of its instances, which may consist of several processes."""
+        return min(100_000, max(1, round(limit.total / self.instance_count(service))))
