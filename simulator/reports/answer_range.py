@@ -188,10 +188,10 @@ def notes(doubts: Doubts, answers: Answers, found: Conclusion) -> Iterator[str]:
         )
 
 
-def cases(doubts: Doubts, answers: Answers) -> list[Case]:
+def cases(question: Question, doubts: Doubts, answers: Answers) -> list[Case]:
     """The diagram's own, and the one that shows what the lower bounds change."""
     if not doubts.limits or WORSE not in answers:
         return answers[AS_DRAWN]["cases"]
     worse = answers[WORSE]["cases"]
-    case = worse[1] if _one_down_differs(answers) and worse[1:] else worse[-1]
+    case = worse[0 if question["key"] == "size" else 1 if _one_down_differs(answers) else -1]
     return [*answers[AS_DRAWN]["cases"], {**case, "title": Phrase(N_("{case}, lower bounds"), case=case["title"])}]

@@ -59,7 +59,7 @@ def final_answer(document: ScenarioDocument, question: Question, found: Results)
         sentence=joined(concluded.opening, claim, concluded.closing),
         tone=TONES[concluded.severity],
         result=concluded.result,
-        cases=answer_range.cases(doubts, answers),
+        cases=answer_range.cases(question, doubts, answers),
         notes=[*filter(None, [settling]), *answer_range.notes(doubts, answers, concluded)],
         assumptions=method(document, answer),
         change=answer["change"] if concluded.is_certain else None,

@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from simulator.reports.model import Report, ReportFinding, Severity
 from tests.reports import claims_assumptions
 from tests.reports.claims_lanes import Lanes, check_clauses, lane_claim, numbered
+from tests.reports.claims_limits import check_warning
 from tests.reports.claims_omissions import important_facts
 from tests.reports.claims_text import FalseClaimError, require, sentences
 from tests.reports.claims_totals import check_totals
@@ -98,6 +99,9 @@ class Audit:
         with self.checking(f"totals{lane}"):
             check_totals(trace, report.table("totals"), report.table("totals").rows[number])
         if not lane:
+            for text in report.warnings:
+                with self.checking(f"warning: {text}"):
+                    check_warning(trace, text)
             with self.checking("assumptions"):
                 claims_assumptions.check_complete(trace, report.assumptions)
             with self.checking("no evidence, no verdict"):

@@ -128,7 +128,12 @@ ASSUMPTIONS = {
         "server-7 down from 44.3 s",
         "server-7 5× slower from 44.3 s",
     ],
-    "architecture": ["4× the attack traffic from 4.38 s", "The disk of database-0 wiped at 6 s"],
+    "architecture": [
+        "Guessed values",
+        "Unknown limits assumed to be high enough",
+        "4× the attack traffic from 4.38 s",
+        "The disk of database-0 wiped at 6 s",
+    ],
     "edge": [
         "Link region-0 → cloud-0 down from 3.42 s to 9 s",
         "Link region-0 ↔ site-0 down from 3.42 s",

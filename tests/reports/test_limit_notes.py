@@ -7,6 +7,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.standalone.advice.guesses import limit_warnings
 from tests.reports.claims import false_claims
+from tests.reports.claims_limits import check_warning
+from tests.reports.claims_text import FalseClaimError
 from tests.reports.claims_trace import Trace
 from tests.reports.recorded_branch import record
 from tests.scenarios.questions import S, pooled, single
@@ -18,6 +20,7 @@ SLOWDOWN = [{"at_ns": at_s * S, "kind": "slower", "target": "db-0", "params": {"
 
 def test_there_is_no_note_at_the_traced_load():
     assert "guess_note" not in simulate(parse(pooled(15, **BOUNDS)))
+    assert "guess_note" not in simulate(parse(pooled(15, orders={"guessed": ["cores"]}, db={"guessed": ["cores"]})))
 
 
 @pytest.mark.parametrize(
@@ -46,6 +49,8 @@ def test_the_headline_of_the_report_has_the_assumption():
     report = run_report(branch.result())
     assert report.headline.startswith("With unknown limits assumed to be high enough, ") and "at least 7" in report.warnings[0]
     assert not false_claims(report, [Trace(branch)])
+    with pytest.raises(FalseClaimError):
+        check_warning(Trace(branch), report.warnings[0].replace("least 7", "least 8"))
 
 
 def test_an_experiment_names_the_unknown_limits():
@@ -58,5 +63,7 @@ def test_an_experiment_names_the_unknown_limits():
 def test_a_run_above_80_percent_says_what_5_percent_would_change(rate, expected):
     raw = single(rate)
     raw["config"]["parts"][0]["arrivals"]["law"] = raw["config"]["parts"][1]["endpoints"][0]["steps"][0]["time"]["law"] = "deterministic"
-    text = " ".join(run_report(record(parse(raw), 1, []).result()).warnings)
+    branch = record(parse(raw), 1, [])
+    text = " ".join(run_report(branch.result()).warnings)
+    check_warning(Trace(branch), text)
     assert text.startswith(expected) and text.endswith("5 % more service time means 89 %, 5 % less 81 %.") == bool(expected)

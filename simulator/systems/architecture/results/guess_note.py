@@ -45,7 +45,7 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
     has_cause = limit is not None and limit.resource not in (*FAULTS, "errors")
     if limit and has_cause:
         is_general = not all(passed.values()) and not limit.saturated
-        if found := guesses([parts[limit.component], *(part for part in parts if is_general or part.kind == "clients")]):
+        if found := guesses([_cause(parts, limit), *(part for part in parts if is_general or part.kind == "clients")]):
             values["guesses"] = found
             noted |= {name for name, is_positive in passed.items() if not is_positive}
     if exceeded and (verdicts["served"] or (verdicts["stable"] and has_cause)):
@@ -55,6 +55,14 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
     if not values:
         return verdicts
     return _noted(verdicts, values, [name for name in passed if name in noted] + ["bottleneck_sentence"] * has_cause)
+
+
+def _cause(parts: Sequence[Drawn], limit: Bottleneck) -> Drawn:
+    """The component whose guesses decide the bottleneck. Threads and connections fill up however many cores there are."""
+    part = parts[limit.target if limit.resource == "connection_pool" else limit.component]
+    if limit.resource not in ("threads", "connection_pool", "max_connections"):
+        return part
+    return part.model_copy(update={"guessed": [option for option in part.guessed if option != "cores"]})
 
 
 def _noted(verdicts: Verdicts, values: dict[str, object], noted: list[str]) -> Verdicts:
