@@ -9,7 +9,7 @@ from simulator.importers.deployments import read_deployment
 from simulator.importers.detection import Kind, kind_of_file
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.traces import calibrated_scenario, call_graph, read_traces
-from simulator.importers.traces.options import Cores, SamplingRate, parse_cores
+from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads, parse_cores
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake, Phrase
 
@@ -20,16 +20,23 @@ MIN_RATE_PER_S, MAX_RATE_PER_S = 0.001, 10_000_000
 
 
 def scenario_of_file(
-    file: BinaryIO, filename: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, rate_per_s: float | None = None
+    file: BinaryIO,
+    filename: str,
+    *,
+    cores: Cores = None,
+    sampling_rate: SamplingRate = None,
+    rate_per_s: float | None = None,
+    threads: Threads = None,
+    pools: Pools = None,
 ) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     """The scenario document for traces, a Compose file or manifests, and caveats for the user. Raises Mistake for an invalid file.
 
-    `sampling_rate` applies only to traces, and `rate_per_s`, the load, only to the other kinds.
+    `sampling_rate`, `threads` and `pools` apply only to traces, and `rate_per_s`, the load, only to the other kinds.
     """
     name = _ENDINGS.sub("", "".join(character for character in filename if character.isprintable())).strip() or "file"
     kind = kind_of_file(file, filename) or "traces"
     if kind == "traces":
-        document, remarks = _of_traces(file, name, cores, sampling_rate)
+        document, remarks = _of_traces(file, name, cores, sampling_rate, threads, pools)
     else:
         document, remarks = _of_deployment(file, kind, name, cores, rate_per_s)
     try:
@@ -40,10 +47,13 @@ def scenario_of_file(
     return document, remarks
 
 
-def _of_traces(file: BinaryIO, name: str, cores: Cores, sampling_rate: SamplingRate) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+def _of_traces(
+    file: BinaryIO, name: str, cores: Cores, sampling_rate: SamplingRate, threads: Threads, pools: Pools
+) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     traces = read_traces(file)
     graph = call_graph(traces.spans)
-    return calibrated_scenario(graph, name, cores=cores, sampling_rate=sampling_rate), (*traces.remarks, *graph.remarks)
+    document = calibrated_scenario(graph, name, cores=cores, sampling_rate=sampling_rate, threads=threads, pools=pools)
+    return document, (*traces.remarks, *graph.remarks)
 
 
 def _of_deployment(

@@ -15,14 +15,19 @@ from simulator.standalone.kernels import compile_on_demand
 
 Cores: TypeAlias = float | Mapping[str, float] | None
 """The cores of every service whose file states none, or cores by service."""
+Counts: TypeAlias = int | Mapping[str, int] | None
+"""One number for all, or numbers by name."""
 
 
-def read_traces(path: File | Sequence[File], *, cores: Cores = None, sampling_rate: float | None = None) -> Scenario:
+def read_traces(
+    path: File | Sequence[File], *, cores: Cores = None, sampling_rate: float | None = None, threads: Counts = None, pools: Counts = None
+) -> Scenario:
     """An architecture scenario from Jaeger, Zipkin or OpenTelemetry JSON: a file, an archive, a folder or several files.
 
-    sampling_rate: the fraction of requests that were traced.
+    sampling_rate: the fraction of requests that were traced. threads: of each instance of a service. pools: the connection pool size
+    of each calling instance, for all links to databases, for those of one service, or for one link: {"orders->postgresql": 4}.
     """
-    return _architecture(path, True, cores, None if sampling_rate is None else str(sampling_rate), None)
+    return _architecture(path, True, cores, None if sampling_rate is None else str(sampling_rate), None, threads, pools)
 
 
 def read_compose(path: File | Sequence[File], *, cores: Cores = None, rate_per_s: float | None = None) -> Scenario:
@@ -31,16 +36,27 @@ def read_compose(path: File | Sequence[File], *, cores: Cores = None, rate_per_s
     return _architecture(path, False, cores, None, None if rate_per_s is None else float(rate_per_s))
 
 
-def _architecture(path: File | Sequence[File], traces: bool, cores: Cores, sampling_rate: str | None, rate_per_s: float | None) -> Scenario:
+def _architecture(
+    path: File | Sequence[File],
+    traces: bool,
+    cores: Cores,
+    sampling_rate: str | None,
+    rate_per_s: float | None,
+    threads: Counts = None,
+    pools: Counts = None,
+) -> Scenario:
     names = [file_name(file) for file in (path if isinstance(path, list | tuple) and path else [path])]
-    if isinstance(cores, Mapping):
-        cores_text: str | None = ",".join(f"{service}={count}" for service, count in cores.items()) or None
-    else:
-        cores_text = None if cores is None else str(cores)
     with user_errors(), compile_on_demand():  # traces are calibrated by simulating
         if os.path.isfile(names[0]):
             _check_kind(names[0], traces)
-        return load_scenario(imported(names, cores_text, sampling_rate, rate_per_s))
+        return load_scenario(imported(names, _as_text(cores), sampling_rate, rate_per_s, _as_text(threads), _as_text(pools)))
+
+
+def _as_text(counts: Cores) -> str | None:
+    """As on the command line."""
+    if isinstance(counts, Mapping):
+        return ",".join(f"{name}={count}" for name, count in counts.items()) or None
+    return None if counts is None else str(counts)
 
 
 def _check_kind(name: str, traces: bool) -> None:

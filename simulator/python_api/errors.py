@@ -13,6 +13,8 @@ _ARGUMENTS = {
     "--preset": "preset",
     "--objective": "objective",
     "--sampling-rate": "sampling_rate",
+    "--threads": "threads",
+    "--pools": "pools",
     "--rate": "rate_per_s",
 }
 _FLAG = re.compile(rf"(?<!\S)({'|'.join(_ARGUMENTS)})(?![\w-])")

@@ -1,4 +1,4 @@
-"""The report that `import` prints: the components, what was guessed or left out, and the calibration of traces."""
+"""The report that `import` prints: the components, what was guessed or left out, and the limits and calibration of traces."""
 
 import re
 import shlex
@@ -10,6 +10,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import Drawn
+from simulator.systems.architecture.options.limit_origins import limit_origins
 from simulator.systems.architecture.options.wiring import calls, programs, routes_of
 
 _KINDS = {"store": "database", "balancer": "load balancer"}
@@ -28,15 +29,25 @@ _SENTENCE_END = re.compile(r"(?<=\.) (?=[A-Z])")
 
 def report(document: ImportedScenario, output: Path | None) -> str:
     """The report on a scenario that was written to `output`."""
-    components = Config.model_validate(document["config"]).parts
-    rows = [("component", "kind", "size", "guessed", "calls"), *map(_row, components)]
+    config = Config.model_validate(document["config"])
+    rows = [("component", "kind", "size", "guessed", "calls"), *map(_row, config.parts)]
     notes = [f"- {sentence}" for sentence in _SENTENCE_END.split(document["text"]["en"])]
     sections = [[document["title"]["en"]], list(_table(rows)), notes]
     if calibration := parse(dict(document)).calibration:
-        sections.append(_calibration(calibration))
+        sections += filter(None, [_limits(config), _calibration(calibration)])
     if output:
         sections.append([f"Wrote {output}. Run it with: distviz simulate {shlex.quote(str(output))}"])
     return "\n\n".join("\n".join(map(_printable, lines)) for lines in sections)
+
+
+def _limits(config: Config) -> list[str]:
+    """A row for each component that has a limit."""
+    cells: dict[str, dict[str, list[str]]] = {part.name: {"threads": [], "cores": [], "pool_size": []} for part in config.parts}
+    for limit in limit_origins(config):
+        text = f"unknown, at least {limit['value']:,}" if limit["origin"] == "unknown" else f"{limit['value']:,}, {limit['origin']}"
+        cells[limit["name"]][limit["option"]].append(f"{limit['target']}: {text}" if limit["target"] else text)
+    rows = [(name, *map("; ".join, row.values())) for name, row in cells.items() if any(row.values())]
+    return list(_table([("limits per instance", "threads", "cores", "connection pools"), *rows])) if rows else []
 
 
 def _calibration(calibration: TraceCalibration) -> list[str]:

@@ -37,16 +37,21 @@ def test_imported_traces_open_as_a_scenario_and_run(page, tmp_path):
 
 
 @pytest.mark.proof
-def test_the_import_page_sends_cores_and_a_sampling_rate(page, tmp_path):
+def test_the_import_page_sends_what_traces_do_not_record(page, tmp_path):
     requests = [Piece("shop", "GET /", at, at + 900, "server") for at in range(0, 2_000_000, 100_000)]
     (tmp_path / "orders.json").write_text(otlp(numbered(*requests)))
     page.goto("/recordings/")
     page.get_by_label("Cores per service").fill("shop=3")
+    page.get_by_label("Threads per instance").fill("5")
     page.get_by_label("Sampling rate").fill("10")
     page.locator("#file").set_input_files(tmp_path / "orders.json")
     expect(page.get_by_role("alert")).to_contain_text("The sampling rate must be a fraction")
+    expect(page.get_by_label("Sampling rate")).to_be_focused()
     page.troubles[:] = [trouble for trouble in page.troubles if "400" not in trouble]  # that refusal
     page.get_by_label("Sampling rate").fill("10%")
     page.locator("#file").set_input_files(tmp_path / "orders.json")
     page.wait_for_url(re.compile("/scenarios/orders-from-traces-"))
     expect(page.get_by_text("stand for 100 requests per second").first).to_contain_text("Cores were given for: shop.")
+    page.get_by_role("button", name="Run", exact=True).first.click()
+    limits = page.get_by_role("table", name="Limits per instance").first
+    expect(limits.get_by_role("row", name="shop threads")).to_contain_text("5given")

@@ -198,13 +198,15 @@ def test_dropped_files_are_imported(page):
 
     requests = [Piece("商店", "GET /orders", at, at + 30_400, "server") for at in range(0, 4_000_000, 100_000)]
     drop(page, "traces.json", otlp(numbered(*requests)))
-    page.get_by_label("Cores", exact=True).fill("6")
+    page.get_by_label("Cores per service").fill("6")
+    page.get_by_label("Threads per instance").fill("9")
     page.get_by_label("Sampling rate").fill("10%")
     page.get_by_role("button", name="Import", exact=True).click()
     expect(part(page, "商店")).to_be_visible()
     document = page.request.get(f"/api/runs/{run_id(page)}/").json()
     clients, shop = document["config"]["parts"]
     assert clients["arrivals"]["rate_per_s"] == pytest.approx(100, rel=0.01) and shop["instances"] * shop["cores"] == 6
+    assert shop["threads"] == 9
 
     drop(page, "diagram.json", json.dumps({"format": "distviz-scenario/1", "system": "architecture"}))
     expect(part(page, "shop")).to_be_visible()

@@ -9,6 +9,7 @@ from django.core.management import call_command
 
 import distviz
 from tests.python_api.test_runs import command_json
+from tests.runs.test_import_command import QUERIES
 from tests.runs.test_simulate_proxy import FILES
 from tests.test_tidy import ROOT
 
@@ -61,6 +62,7 @@ def test_a_log_and_its_proxy_configuration_replay_as_in_the_command(files):
     ("read", "name", "arguments", "flags"),
     [
         (distviz.read_traces, "traces.json", {"sampling_rate": 0.5, "cores": {"shop": 3}}, ["--sampling-rate", "0.5", "--cores", "shop=3"]),
+        (distviz.read_traces, "traces.json", {"threads": {"shop": 3}}, ["--threads", "shop=3"]),
         (distviz.read_compose, "compose.yaml", {"rate_per_s": 7, "cores": 2}, ["--rate", "7", "--cores", "2"]),
     ],
 )
@@ -124,3 +126,12 @@ def test_a_run_is_checked():
     assert result.table["result"] == ["violated", "holds"] and len(result.operations) == len(run.operations)
     assert distviz.check(run.operations.to_pandas(), ["linearizable", "sequential"]).table == result.table
     distviz.check(distviz.simulate("raft-first-election"), "linearizable").assert_ok()
+
+
+def test_a_pool_is_stated_for_a_link_of_the_traces(files):
+    (files / "queries.json").write_text(QUERIES)
+    links = distviz.read_traces("queries.json", pools={"shop->postgresql": 4}).to_dict()["config"]["links"]
+    assert [link["pool_size"] for link in links if "pool_size" in link] == [4]
+    with pytest.raises(distviz.DistvizError, match="A pool size must be") as wrong:
+        distviz.read_traces("queries.json", pools=0)
+    assert wrong.value.field == "pools"

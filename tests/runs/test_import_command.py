@@ -1,6 +1,7 @@
 """`import` writes a scenario file that runs, and each command names the right one for a file of another kind."""
 
 import json
+import re
 from io import StringIO
 from pathlib import Path
 
@@ -15,11 +16,22 @@ from tests.importers.traces.written import Piece, jaeger, numbered, otlp, zipkin
 pytestmark = pytest.mark.xdist_group("architecture")
 
 SPANS = numbered(*(Piece("shop", "GET /", 100_000 * at, 100_000 * at + 900, "server") for at in range(30)))
+QUERIES = json.dumps(
+    [
+        {"traceId": f"{at:016x}", "localEndpoint": {"serviceName": "shop"}, "timestamp": 10**15 + 100_000 * at + start, **span}
+        for at in range(1, 31)
+        for start, span in (
+            (0, {"id": "a", "kind": "SERVER", "name": "GET /", "duration": 900}),
+            (100, {"id": "b", "parentId": "a", "kind": "CLIENT", "name": "SELECT", "duration": 700, "tags": {"db.system": "postgresql"}}),
+        )
+    ]
+)
 FILES = {
     "compose.yaml": "services:\n  web: {image: a, depends_on: [db], env_file: a}\n  db: {image: mysql, cpus: 4}\n",
     "more.yaml": "services:\n  web: {scale: 3}\n",
     "shop.yaml": yaml.safe_dump_all(SHOP),
     "otlp.json": otlp(SPANS),
+    "queries.json": QUERIES,
     "jaeger.json": jaeger(SPANS),
     "zipkin.json": zipkin(SPANS),
     "nginx.conf": "upstream a { server b; }",
@@ -87,6 +99,29 @@ def test_options_replace_guesses(options, cores):
     assert not {"cores", "arrivals"} & {option for part in found.values() for option in part.get("guessed", ())}
 
 
+@pytest.mark.parametrize("flags", ["--threads 7 --pools 3", "--threads 2 --threads shop=7 --pool shop->postgresql=3"])
+def test_threads_and_pools_are_stated_for_traces(flags):
+    document, report = command(f"import queries.json {flags}")
+    config = json.loads(document)["config"]
+    assert config["parts"][1]["threads"] == 7 and [link["pool_size"] for link in config["links"] if "pool_size" in link] == [3]
+    assert limits(report)["shop"] == ["7, given", "unknown, at least 1", "postgresql: 3, given"]
+
+
+def limits(report):
+    """The cells of the table of limits, by component."""
+    rows = [re.split(r" {2,}", line) for line in report.partition("limits per instance")[2].partition("\n\n")[0].splitlines()]
+    return {name: cells for name, *cells in rows[1:]}
+
+
+def test_the_report_has_the_lower_bounds_of_unknown_limits():
+    assert limits(command("import queries.json")[1])["shop"] == ["unknown, at least 1"] * 2 + ["postgresql: unknown, at least 1"]
+
+
+@pytest.mark.parametrize("name", ["compose.yaml", "shop.yaml", "otlp.json"])
+def test_imported_clients_do_not_propagate_their_deadline(name):
+    assert parts(name)["clients"]["propagates_deadline"] is False
+
+
 def test_the_sampling_rate_scales_the_load_of_traces():
     whole, sampled = (parts(f"otlp.json --sampling-rate {rate}")["clients"]["arrivals"]["rate_per_s"] for rate in ("1", "10%"))
     assert sampled == pytest.approx(10 * whole)
@@ -107,6 +142,11 @@ def test_the_sampling_rate_scales_the_load_of_traces():
         ("import compose.yaml --cores 0", "--cores: "),
         ("import compose.yaml --rate nan", "--rate: "),
         ("import compose.yaml --sampling-rate 0.1", "only to traces"),
+        ("import compose.yaml --threads 4", "--threads applies only to traces"),
+        ("import shop.yaml --pool 4", "--pools applies only to traces"),
+        ("import queries.json --threads 0", "--threads: Threads must be"),
+        ("import queries.json --threads sohp=2", "--threads: .*no service called sohp"),
+        ("import queries.json --pools postgresql->shop=2", "--pools: .*shop->postgresql"),
         ("import otlp.json --rate 5", "--sampling-rate"),
     ],
 )

@@ -11,6 +11,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.importers.traces.test_guesses import edited, steady
 from tests.importers.traces.written import numbered, otlp
+from tests.runs.test_import_command import QUERIES
 from tests.web.test_architectures import upload
 from tests.web.test_experiments import post
 
@@ -30,9 +31,29 @@ def test_the_route_takes_cores_and_a_sampling_rate(visitor, imported):
     given = upload(visitor, export, "shop.json", cores="orders=12", sampling_rate="50%").json()
     (before, *_), (after, _shop, orders) = (card["document"]["config"]["parts"] for card in (imported, given))
     assert after["arrivals"]["rate_per_s"] == pytest.approx(2 * before["arrivals"]["rate_per_s"], rel=1e-4) and orders["cores"] == 12
-    assert (given["file_kind"], given["accepts"]) == ("traces", ["cores", "sampling_rate"]) and given["warnings"][0].startswith(FEW)
+    assert (given["file_kind"], given["accepts"]) == ("traces", ["cores", "sampling_rate", "threads", "pools"])
+    assert given["warnings"][0].startswith(FEW)
     refused = upload(visitor, export, "shop.json", cores="ordres=12")
     assert (refused.status_code, refused.json()["field"]) == (400, "cores") and "orders, shop" in refused.json()["error"]
+
+
+def test_the_route_takes_threads_and_pools_and_a_run_lists_the_origins_of_its_limits(visitor):
+    card = upload(visitor, QUERIES, "shop.json", threads="shop=7", pools="3").json()
+    assert {(limit["option"], limit["target"], limit["value"], limit["origin"]) for limit in limits(visitor, card, "shop")} == {
+        ("threads", "", 7, "given"),
+        ("pool_size", "postgresql", 3, "given"),
+        ("cores", "", 1, "unknown"),
+    }
+    card["document"] = edited(card["document"], "shop", inferred=["threads"])
+    assert limits(visitor, card, "shop")[0] == {"option": "threads", "name": "shop", "target": "", "value": 7, "origin": "inferred"}
+    for field in ("threads", "pools"):
+        refused = upload(visitor, QUERIES, "shop.json", **{field: "sohp=3"})
+        assert (refused.status_code, refused.json()["field"]) == (400, field)
+
+
+def limits(visitor, card, name):
+    run = post(visitor, "/api/runs/", {"document": card["document"]}).json()
+    return [limit for limit in run["calibration"]["limits"] if limit["name"] == name]
 
 
 @pytest.mark.proof

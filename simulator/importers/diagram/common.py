@@ -36,6 +36,7 @@ class Clients(TypedDict):
     name: str
     arrivals: Json
     asks: list[RequestType]
+    propagates_deadline: bool
 
 
 class ImportedScenario(TypedDict):
@@ -91,6 +92,7 @@ def clients(requests: Sequence[tuple[str, str, float]], rate_per_s: float) -> li
                 "name": f"clients_{len(found) + 1}" if found else "clients",
                 "arrivals": {"law": "poisson", "rate_per_s": rounded(rate)},
                 "asks": [{"part": part, "endpoint": endpoint, "share": rounded(share / total)} for part, endpoint, share in batch],
+                "propagates_deadline": False,
             }
         )
     return found

@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from simulator.engine.words import N_
 from simulator.importers import uploads
 from simulator.importers.detection import is_proxy_config
-from simulator.importers.traces.options import Cores, SamplingRate
+from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
@@ -25,7 +25,7 @@ TIME_FACTOR = 3
 ADDRESS = "/api/recordings/architecture/"
 """The endpoint for traces, Compose files and Kubernetes manifests."""
 
-ACCEPTED_FIELDS = {"traces": ["cores", "sampling_rate"], "compose": ["cores"], "kubernetes": ["cores"]}
+ACCEPTED_FIELDS = {"traces": ["cores", "sampling_rate", "threads", "pools"], "compose": ["cores"], "kubernetes": ["cores"]}
 """The optional fields of that endpoint, by the kind of file that they apply to."""
 
 PROXY_CONFIG = "proxy_config"
@@ -102,11 +102,19 @@ def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str 
 
 
 def import_architecture(
-    file: BinaryIO, filename: str, who: Who, visibility: str = "private", *, cores: Cores = None, sampling_rate: SamplingRate = None
+    file: BinaryIO,
+    filename: str,
+    who: Who,
+    visibility: str = "private",
+    *,
+    cores: Cores = None,
+    sampling_rate: SamplingRate = None,
+    threads: Threads = None,
+    pools: Pools = None,
 ) -> tuple[Scenario, str]:
-    """Like store_architecture, with the kind of the file. `cores` and `sampling_rate` apply to the kinds in ACCEPTED_FIELDS."""
+    """Like store_architecture, with the kind of the file. The keyword arguments apply to the kinds in ACCEPTED_FIELDS."""
     needs_create(who)
-    kind, document, remarks = _read(read_architecture, file, filename, cores, sampling_rate, None)
+    kind, document, remarks = _read(read_architecture, file, filename, cores, sampling_rate, None, threads, pools)
     return save_scenario(dict(with_remarks(document, remarks)), who, visibility=visibility), kind
 
 

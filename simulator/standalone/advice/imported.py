@@ -1,17 +1,28 @@
 """The calibration of an imported diagram and the warning about it, in the reader's language."""
 
-from collections.abc import Mapping
+import json
+from collections.abc import Mapping, Sequence
 
 from simulator.scenarios.trace_calibration import calibration_report
 from simulator.standalone.told import said
 
 
 def calibration_of(document: Mapping[str, object]) -> dict[str, object] | None:
-    """The calibration in a stored scenario document, with its verdict; None if it has none."""
-    return calibration_report(document, said)
+    """The calibration in a stored scenario document, with its verdict and the origins of the limits; None if it has none."""
+    calibration = calibration_report(document, said)
+    return calibration and calibration | {"limits": _limits(document)}
 
 
 def calibration_warnings(document: Mapping[str, object]) -> list[str]:
     """The calibration's verdict, unless it is good."""
-    calibration = calibration_of(document)
+    calibration = calibration_report(document, said)
     return [str(calibration["sentence"])] if calibration and not calibration["trusted"] else []
+
+
+def _limits(document: Mapping[str, object]) -> Sequence[object]:
+    if document["system"] != "architecture":
+        return []
+    from simulator.systems.architecture.config import Config  # the pages of other systems do not load it
+    from simulator.systems.architecture.options.limit_origins import limit_origins
+
+    return limit_origins(Config.model_validate_json(json.dumps(document["config"])))

@@ -6,7 +6,7 @@ from simulator.engine.words import N_
 from simulator.importers import uploads
 from simulator.importers.detection import is_proxy_config
 from simulator.importers.diagram.common import ImportedScenario
-from simulator.importers.traces.options import Cores, SamplingRate
+from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads
 from simulator.reports.language import translator
 from simulator.scenarios.mistake import Mistake, Phrase
 
@@ -27,10 +27,18 @@ def with_remarks(document: ImportedScenario, remarks: tuple[Phrase, ...]) -> Imp
 
 
 def read_architecture(
-    file: BinaryIO, filename: str, cores: Cores, sampling_rate: SamplingRate, rate_per_s: float | None
+    file: BinaryIO,
+    filename: str,
+    cores: Cores,
+    sampling_rate: SamplingRate,
+    rate_per_s: float | None,
+    threads: Threads = None,
+    pools: Pools = None,
 ) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
     """The kind of the file, its scenario and the remarks on it. Needs no database."""
     if is_proxy_config(file, filename):
         raise Mistake("file", WRONG_ENDPOINT, status=415)
     kind = uploads.kind_of_file(file, filename) or "traces"
-    return kind, *uploads.scenario_of_file(file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s)
+    return kind, *uploads.scenario_of_file(
+        file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s, threads=threads, pools=pools
+    )

@@ -17,7 +17,9 @@ from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.wrong_files import NOUNS, explain_failure, reject_other_kind
 
 
-def imported(names: list[str], cores: str | None, sampling_rate: str | None, rate: float | None) -> ImportedScenario:
+def imported(
+    names: list[str], cores: str | None, sampling_rate: str | None, rate: float | None, threads: str | None = None, pools: str | None = None
+) -> ImportedScenario:
     """The scenario for the named files. Raises InputError, Mistake or OSError."""
     if len(names) == 1:
         reject_other_kind(names[0], "architecture")
@@ -30,9 +32,12 @@ def imported(names: list[str], cores: str | None, sampling_rate: str | None, rat
             raise InputError(f"{names[0]} contains no traces, Compose file or Kubernetes manifests.")
         if kind and kind != "traces" and sampling_rate is not None:
             raise InputError(f"--sampling-rate applies only to traces, and this is {NOUNS[kind]}. Set the load with --rate.")
+        if kind and kind != "traces" and (threads or pools):
+            flag = "--threads" if threads else "--pools"
+            raise InputError(f"{flag} applies only to traces, and this is {NOUNS[kind]}. Set the limit in the imported scenario.")
         if kind == "traces" and rate is not None:
             raise InputError("--rate does not apply to traces, which have their own rate. If they are sampled, add --sampling-rate.")
-        _kind, document, remarks = read_architecture(file, filename, cores, sampling_rate, rate)
+        _kind, document, remarks = read_architecture(file, filename, cores, sampling_rate, rate, threads, pools)
     return with_remarks(document, remarks)
 
 

@@ -9,7 +9,7 @@ from simulator.scenarios.mistake import Mistake
 from simulator.standalone.kernels import compile_on_demand
 from simulator.terminal.command import CommandError, TerminalCommand
 
-_OPTIONS = {"cores": "--cores", "sampling_rate": "--sampling-rate", "rate": "--rate"}
+_OPTIONS = {"cores": "--cores", "threads": "--threads", "pools": "--pools", "sampling_rate": "--sampling-rate", "rate": "--rate"}
 
 
 class Command(TerminalCommand):
@@ -37,6 +37,21 @@ class Command(TerminalCommand):
             metavar="N|SERVICE=N",
             help=("the cores of one service, or of all whose cores the file does not state; repeatable"),
         )
+        parser.add_argument(
+            "--threads",
+            action="append",
+            default=[],
+            metavar="N|SERVICE=N",
+            help="for traces: the threads or workers of each instance of one service, or of all; repeatable",
+        )
+        parser.add_argument(
+            "--pools",
+            "--pool",
+            action="append",
+            default=[],
+            metavar="N|SERVICE=N",
+            help="for traces: the connection pool size of each calling instance, to databases or as in 'orders->payments=4'; repeatable",
+        )
         parser.add_argument("--sampling-rate", metavar="FRACTION", help="for traces: the fraction of requests traced, e.g. 0.1 or 10%%")
         parser.add_argument("--rate", type=float, metavar="N", help="for Compose files and manifests: the load in requests per second")
 
@@ -48,13 +63,16 @@ class Command(TerminalCommand):
         output = None if options["output"] in (None, "-") else Path(str(options["output"]))
         if output and output.exists() and not options["force"]:
             raise CommandError(f"{output} already exists. Add --force to replace it.")
+        cores, threads, pools = (",".join(cast(list[str], options[name])) or None for name in ("cores", "threads", "pools"))
         try:
             with compile_on_demand():  # traces are calibrated by simulating
                 document = imported(
                     cast(list[str], options["files"]),
-                    ",".join(cast(list[str], options["cores"])) or None,
+                    cores,
                     cast(str | None, options["sampling_rate"]),
                     cast(float | None, options["rate"]),
+                    threads,
+                    pools,
                 )
             text = json.dumps(document, indent=1, ensure_ascii=output is None)  # a terminal or a pipe may not be UTF-8
             if output:

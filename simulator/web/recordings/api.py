@@ -85,7 +85,8 @@ class Architecture(Upload):
         access.needs_create(self.who)
         wanted = checked(shapes.NewArchitecture, request)
         made, kind = import_architecture(wanted["file"], wanted["file"].name, self.who, wanted["visibility"],
-                                         cores=wanted.get("cores"), sampling_rate=wanted.get("sampling_rate"))
+                                         cores=wanted.get("cores"), sampling_rate=wanted.get("sampling_rate"),
+                                         threads=wanted.get("threads"), pools=wanted.get("pools"))
         return Response(shown.whole_card(made, self.who) | {"file_kind": kind, "accepts": ACCEPTED_FIELDS.get(kind, [])}, status=201)
 
 

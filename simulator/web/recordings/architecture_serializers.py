@@ -22,6 +22,23 @@ class TraceFields(s.Serializer):
         max_length=100,
         help_text=N_("Traces only. The fraction of requests that were traced, as in 0.1 or 10%."),
     )
+    threads = s.CharField(
+        required=False,
+        allow_blank=True,
+        max_length=10_000,
+        help_text=N_(
+            "Traces only. The threads or workers of each instance: one number, or numbers by service, as in orders=16, catalog=2."
+        ),
+    )
+    pools = s.CharField(
+        required=False,
+        allow_blank=True,
+        max_length=10_000,
+        help_text=N_(
+            "Traces only. The connection pool size of each calling instance: one number for all links to databases, orders=4 for those "
+            "of one service, or orders->postgresql=4 for one link."
+        ),
+    )
 
 
 class ImportFields(s.Serializer):

@@ -2,6 +2,7 @@
 
 import { signal } from "../lib/html.js";
 import { upload } from "../lib/rest.js";
+import { NO_FACTS } from "./trace_fields.js";
 
 const PROXY_CONFIG = "proxy_config";
 
@@ -13,7 +14,7 @@ export class ImportState {
   config = signal(null);
 
   /** What traces do not record, as typed. */
-  facts = signal({ cores: "", sampling_rate: "" });
+  facts = signal(NO_FACTS);
 
   constructor(urls) {
     this.urls = urls;

@@ -9,7 +9,7 @@ import { useDrop } from "../controls/file_drop.js";
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
 import { ImportState } from "./import_state.js";
-import { TraceFields } from "./trace_fields.js";
+import { TraceFields, isAtTraceField } from "./trace_fields.js";
 
 const LogPanel = new LazyModule(() => import("./log_panel.js")).component("LogPanel");
 const ProxyPanel = new LazyModule(() => import("./proxy_panel.js")).component("ProxyPanel");
@@ -50,13 +50,16 @@ function Import({ data }) {
     config && { file: config.file, kind: t("Proxy configuration"), remove: () => reading(config.file, (tools) => state.readConfig(null, tools)) },
   ].filter(Boolean);
   const busy = Boolean(task);
-  const atField = log && wrong && (wrong.field.startsWith("mapping") || ["servers", "workers"].includes(wrong.field));
+  const asksAboutTraces = data.who.may_create && !files.length;
+  const atField = asksAboutTraces ? isAtTraceField(wrong) : log && wrong && (wrong.field.startsWith("mapping") || ["servers", "workers"].includes(wrong.field));
   return html`<div class="stack">
     <${Drop} choose=${choose} files=${files} busy=${busy} may=${data.who.may_create} most=${data.upload_bytes_at_most}
       next=${log && config ? t("Choose another file") : log ? t("Add a proxy configuration") : t("Add a log")} />
     ${wrong && !atField && html`<${Refusal} text=${wrong.message} />`}
     <${Busy} task=${task} />
-    ${data.who.may_create && !files.length && html`<${TraceFields} facts=${state.facts} wrong=${wrong} />`}
+    ${asksAboutTraces && html`<section class="group" aria-labelledby="trace-fields-title">
+      <p id="trace-fields-title" class="small">${t("Importing traces? They rarely record these values. Enter those that you know before you choose the file.")}</p>
+      <${TraceFields} facts=${state.facts} wrong=${wrong} /></section>`}
     ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{
       config: { ...config, report: config.report && (log?.look?.proxy ?? config.report) }, busy, scenarios: data.scenarios,
       change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),

@@ -1,10 +1,10 @@
-// The calibration of a diagram that was imported from traces: measured beside simulated latencies, with a verdict.
+// The calibration of a diagram that was imported from traces: measured beside simulated latencies, with a verdict, and its limits.
 
 import { number, span } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t, tn } from "../lib/text.js";
 
-const SHOWN = 3;
+const [SHOWN, LIMITS_SHOWN] = [3, 6];
 const FIGURES = ["p50", "p99"];
 const LABELS = { good: () => t("matches the traces"), few: () => t("too few traces"), rough: () => t("rough match"), poor: () => t("unreliable latencies") };
 
@@ -21,7 +21,22 @@ export function Calibration({ calibration, changed = false }) {
     ${more.length > 0 && html`<details><summary>${tn("{count} more endpoint", "{count} more endpoints", more.length, { count: number(more.length) })}</summary>
       <${Figures} entries=${more} /></details>`}
     ${(changed || calibration.changed) && html`<p class="quiet-text">${t("These figures describe the diagram as it was imported.")}</p>`}
+    ${calibration.limits?.length > 0 && html`<${Limits} limits=${calibration.limits} />`}
   </section>`;
+}
+
+/** `limits`: see options/limit_origins.py. */
+function Limits({ limits }) {
+  const options = { threads: t("threads"), cores: t("cores"), pool_size: t("pool size") };
+  const origins = { given: t("given"), inferred: t("inferred"), unknown: t("unknown") };
+  const table = (rows) => html`<table class="table compact trace-limits" aria-label=${t("Limits per instance")}><tbody>
+    ${rows.map(({ option, name, target, value, origin }) => html`<tr>
+      <th scope="row">${target ? `${name} → ${target}` : name} <span class="quiet-text">${options[option]}</span></th>
+      <td class="number">${origin === "unknown" ? "≥ " : ""}${number(value)}</td>
+      <td><span class="tag ${origin === "unknown" ? "unknown" : "plain"}">${origins[origin]}</span></td></tr>`)}</tbody></table>`;
+  const more = limits.slice(LIMITS_SHOWN);
+  return html`<h3>${t("Limits per instance")}</h3>${table(limits.slice(0, LIMITS_SHOWN))}
+    ${more.length > 0 && html`<details><summary>${tn("{count} more limit", "{count} more limits", more.length, { count: number(more.length) })}</summary>${table(more)}</details>`}`;
 }
 
 const deviates = ({ verdict }) => verdict === "rough" || verdict === "poor";

@@ -1,20 +1,22 @@
 // Imports a file that was dropped on the canvas, and opens its run. For traces, it first asks for what they do not record.
 
-import { html, useEffect, useRef, useState } from "../../../lib/html.js";
+import { html, signal as stateSignal, useEffect, useRef, useState } from "../../../lib/html.js";
 import { Refusal, ask, upload } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { readJson } from "../../../controls/file_transfer.js";
+import { NO_FACTS, TraceFields, isAtTraceField } from "../../../recordings/trace_fields.js";
 
 export function ImportDialog({ workbench, file }) {
   const dialog = useRef(null);
   const [aborter] = useState(() => new AbortController());
+  const [facts] = useState(() => stateSignal(NO_FACTS));
   const [{ asking, busy, error }, setState] = useState({ busy: true });
   const attempt = async (work) => {
     setState({ asking, busy: true });
     try {
       setState(await work(aborter.signal));
     } catch (failure) {
-      if (failure instanceof Refusal) setState({ asking, error: failure.message });
+      if (failure instanceof Refusal) setState({ asking, error: failure });
       else if (failure.name !== "AbortError") throw failure;
     }
   };
@@ -28,26 +30,17 @@ export function ImportDialog({ workbench, file }) {
   };
   const submit = (event) => {
     event.preventDefault();
-    const fields = Object.fromEntries(new FormData(event.target));
-    attempt((signal) => importAndOpen(file, fields, signal));
+    attempt((signal) => importAndOpen(file, facts.peek(), signal));
   };
   return html`<dialog class="dialog" ref=${dialog} onClose=${close} aria-labelledby="import-heading"><form class="stack" onSubmit=${submit}>
     <h2 id="import-heading">${t("Import {name}", { name: file.name })}</h2>
-    ${asking && html`<${TraceFields} />`}
-    ${error && html`<p class="note error" role="alert">${error}</p>`}
+    ${asking && html`<p>${t("Traces rarely record these values. What you leave empty is inferred from queueing where possible, and otherwise marked as unknown or guessed.")}</p>
+      <${TraceFields} facts=${facts} wrong=${error} />`}
+    ${error && !(asking && isAtTraceField(error)) && html`<p class="note error" role="alert">${error.message}</p>`}
     ${busy && html`<p role="status">${t("Reading the file…")}</p>`}
     <div class="row">${asking && html`<button class="button primary" disabled=${busy}>${t("Import")}</button>`}
       <button type="button" class="button" onClick=${() => dialog.current.close()}>${error && !asking ? t("Close") : t("Cancel")}</button></div>
   </form></dialog>`;
-}
-
-function TraceFields() {
-  const field = (name, label, help) => html`<div class="field"><label for="import-${name}">${label}</label>
-    <input class="input" id="import-${name}" name=${name} autocomplete="off" spellcheck=${false} aria-describedby="import-${name}-help" />
-    <p class="field-help" id="import-${name}-help">${help}</p></div>`;
-  return html`<p>${t("Traces do not record these two values. Whatever you leave empty is guessed, and marked as a guess on the canvas.")}</p>
-    ${field("cores", t("Cores"), t("The total of each service: one number, or numbers by name, as in orders=4, payments=2."))}
-    ${field("sampling_rate", t("Sampling rate"), t("The share of requests that were traced, as in 10% or 0.1."))}`;
 }
 
 /** Resolves to the dialog's next state. */
