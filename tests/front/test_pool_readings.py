@@ -15,7 +15,6 @@ WATERFALL = """async () => {
   const { store } = window.desk.lanes[0];
   const { id, invoked_ns, completed_ns } = store.segment(store.shownAt(4e9)).tables.operations.find(({ outcome }) => outcome === "ok");
   render(html`<${Waterfall} store=${store} request=${id} from_ns=${invoked_ns} until_ns=${completed_ns} />`, document.body);
-  return (completed_ns - invoked_ns) / 1e6;
 }"""
 
 
@@ -44,7 +43,8 @@ def test_full_pool_is_the_bottleneck(page, site):
     assert (bottleneck["component"], bottleneck["resource"], bottleneck["target"]) == ("orders", "connection_pool", "db")
     assert (bottleneck["capacity"], bottleneck["demand"]) == pytest.approx((30, orders["rate"]), abs=1)
     assert "The bottleneck is the connection pool from orders to db: demand " in line["words"]
-    assert orders["latency"]["pools"][0]["ms"] > 0.9 * orders["latency"]["mean_ms"]
+    waited_ms = orders["latency"]["mean_ms"] - 101
+    assert (orders["latency"]["pools"][0]["ms"], pool["wait_ms"]) == pytest.approx((waited_ms, waited_ms), rel=0.2)
     page.evaluate(WATERFALL)
     expect(page.locator(".waterfall")).to_contain_text("Calls from orders were then queued for a connection to db for ")
     page.evaluate(SHOW, [5 * S, "orders"])

@@ -27,8 +27,13 @@ class PoolFigures:
         }
 
     def wait_ns(self, recent: dict[str, Floats]) -> Floats:
-        """[sample, link]: the time that tasks spent waiting for a connection in the window."""
-        return recent["pool_queue_ns"] @ self._link_of
+        """[sample, link]: the total wait of the attempts that left the queue in the window, by Little's law.
+
+        In a queue that grows, they found it shorter than it is now, by the ratio of departures to arrivals.
+        """
+        left = recent["pool_acquired"] + recent["pool_timeouts"]
+        waits: Floats = (recent["pool_queue_ns"] * left / np.maximum(1, left + np.maximum(0, recent["pool_queued"]))) @ self._link_of
+        return waits
 
     def counts(self, state: State, recent: dict[str, Floats]) -> dict[str, Floats]:
         """The state at each sample. Only `acquired`, `timeouts` and `growth`, that of the queue, are for the window."""
@@ -53,10 +58,10 @@ class PoolFigures:
         }
 
     def means(self, state: State, recent: dict[str, Floats], span: Ints) -> dict[str, Floats]:
-        """The utilisation in the window, and the wait for each attempt that ended its wait in it, by Little's law."""
+        """The utilisation in the window, and the mean wait of the attempts that left the queue in it."""
         used, queued, unready = (recent[name] / span for name in ("pool_busy_ns", "pool_queue_ns", "unready_ns"))
         attempts = (recent["pool_acquired"] + recent["pool_timeouts"]) @ self._link_of
         return {
             "link_pool_utilisation": pool_utilisations(state, used, queued, starved_pools(state, recent["pool_refusals"]), unready),
-            "link_pool_wait_ms": self.wait_ns(recent) / np.maximum(attempts, 1) * (attempts > 0) / MS,
+            "link_pool_wait_ms": self.wait_ns(recent) / np.maximum(attempts, 1) / MS,
         }
