@@ -46,7 +46,7 @@ def test_full_pool_is_the_bottleneck(page, site):
     waited_ms = orders["latency"]["mean_ms"] - 101
     assert (orders["latency"]["pools"][0]["ms"], pool["wait_ms"]) == pytest.approx((waited_ms, waited_ms), rel=0.2)
     page.evaluate(WATERFALL)
-    expect(page.locator(".waterfall")).to_contain_text("Calls from orders were then queued for a connection to db for ")
+    expect(page.locator(".waterfall")).to_contain_text(" on average for a connection to db. That wait is part of the bar of orders.")
     page.evaluate(SHOW, [5 * S, "orders"])
     expect(page.locator(".breakdown dt")).to_have_text(["In its own queue", "Queued for a connection to db", "Waiting for db", "Own work"])
 

@@ -20,7 +20,7 @@ export function Waterfall({ desk, store, request, from_ns, until_ns, version }) 
   return html`<section class="waterfall"><h3>${t("Calls")}</h3>
     ${slowest?.part && html`<p class="inspector-text">${t("Bottleneck: {part} ({span}).", { part: slowest.part.replaceAll("_", " "), span: span(slowest.ns) })}</p>`}
     ${waits.map(({ source, target, wait_ms }) => html`<p class="inspector-text" key=${`${source} ${target}`}>
-      ${t("Calls from {source} were then queued for a connection to {target} for {span} on average. The bar of a call begins after that wait.", { source, target, span: span(1e6 * wait_ms) })}</p>`)}
+      ${t("At that time, calls from {source} waited {span} on average for a connection to {target}. That wait is part of the bar of {source}.", { source, target, span: span(1e6 * wait_ms) })}</p>`)}
     <ol>${calls.slice(0, AT_MOST).map((call) => html`<${Row} key=${call.id} ...${{ desk, call, from_ns, until_ns }} />`)}</ol>
     ${calls.length > AT_MOST && html`<p class="quiet-text">${t("{count} more", { count: calls.length - AT_MOST })}</p>`}
   </section>`;
