@@ -21,7 +21,7 @@ export function TraceFields({ facts, wrong }) {
       ${isWrong && html`<p class="field-error" id="trace-${name}-error" role="alert">${wrong.message}</p>`}
       <p class="field-help" id="trace-${name}-help">${help}</p></div>`;
   };
-  return html`<div class="fields trace-fields" ref=${root}>
+  return html`<div class="stack trace-fields" ref=${root}>
     ${field("threads", t("Threads per instance"), t("Or worker processes: one number, or orders=16, catalog=2."))}
     ${field("pools", t("Connection pools"), t("The size per calling instance: one number for all databases, orders=4, or orders->postgresql=4."))}
     ${field("cores", t("Cores per service"), t("The total over all instances: one number, or orders=4, payments=2."))}

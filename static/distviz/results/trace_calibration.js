@@ -33,7 +33,7 @@ function Limits({ limits }) {
     ${rows.map(({ option, name, target, value, origin }) => html`<tr>
       <th scope="row">${target ? `${name} → ${target}` : name} <span class="quiet-text">${options[option]}</span></th>
       <td class="number">${origin === "unknown" ? "≥ " : ""}${number(value)}</td>
-      <td><span class="tag ${origin === "unknown" ? "unknown" : "plain"}">${origins[origin]}</span></td></tr>`)}</tbody></table>`;
+      <td class=${origin === "unknown" ? "is-unknown" : "quiet-text"}>${origins[origin]}</td></tr>`)}</tbody></table>`;
   const more = limits.slice(LIMITS_SHOWN);
   return html`<h3>${t("Limits per instance")}</h3>${table(limits.slice(0, LIMITS_SHOWN))}
     ${more.length > 0 && html`<details><summary>${tn("{count} more limit", "{count} more limits", more.length, { count: number(more.length) })}</summary>${table(more)}</details>`}`;
