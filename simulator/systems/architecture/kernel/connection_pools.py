@@ -69,7 +69,7 @@ def leave_connection_queue(s: View, c: Cells, row: int) -> None:
 def dispatch_connections(s: View, c: Cells, pool_id: int) -> None:
     """Give a pool's idle connections, and those that it can open, to queued tasks."""
     pool = s.connection_pools[pool_id]
-    while pool.queued > 0 and s.nodes[pool.node].state == NodeState.UP and (pool.busy < pool.opened or open_connection(s, pool_id)):
+    while pool.queued > 0 and s.nodes[pool.node].state == NodeState.UP and (pool.busy < pool.opened or open_connections(s, pool_id, 1) > 0):
         row = pool.head
         leave_connection_queue(s, c, row)
         pool.busy += 1
@@ -80,19 +80,20 @@ def dispatch_connections(s: View, c: Cells, pool_id: int) -> None:
 
 
 @plain
-def open_connection(s: View, pool_id: int) -> bool:
-    """Open another connection, unless the pool is full or the database has none left."""
+def open_connections(s: View, pool_id: int, wanted: int) -> int:
+    """Open up to `wanted` more connections, as far as the pool's size and the database allow. Returns their number."""
     pool = s.connection_pools[pool_id]
-    if pool.opened == pool.limit:
-        return False
+    count = min(wanted, pool.limit - pool.opened)
+    if count == 0:
+        return 0
     target = s.components[s.links[pool.link].target]
     for node_id in range(target.first_node, target.first_node + target.node_count):
         node = s.nodes[node_id]
-        if node.counts_pooled and node.free_threads <= target.pooled:
-            return False
-    pool.opened += 1
-    target.pooled += 1
-    return True
+        if node.counts_pooled:
+            count = max(0, min(count, node.free_threads - target.pooled))
+    pool.opened += count
+    target.pooled += count
+    return count
 
 
 @plain
@@ -112,9 +113,8 @@ def fill_pools(s: View, c: Cells) -> None:
     for pool_id in range(len(s.connection_pools)):
         pool = s.connection_pools[pool_id]
         dispatch_connections(s, c, pool_id)
-        opens = not pool.is_lazy and s.nodes[pool.node].state == NodeState.UP
-        while opens:
-            opens = open_connection(s, pool_id)
+        if not pool.is_lazy and s.nodes[pool.node].state == NodeState.UP:
+            open_connections(s, pool_id, pool.limit)
 
 
 @plain
