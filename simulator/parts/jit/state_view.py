@@ -4,6 +4,7 @@ A State is a named tuple of arrays. Numba would pass fifty arrays to each functi
 than the kernel's logic. The address table does not change during a call, so LLVM may keep its entries in registers.
 """
 
+import operator
 from collections.abc import Mapping, Sequence
 from functools import cache, partial
 from hashlib import sha256
@@ -18,7 +19,7 @@ from numba.core.imputils import impl_ret_borrowed
 from numba.core.pythonapi import _UnboxContext
 from numba.core.typing.templates import AbstractTemplate, AttributeTemplate, Signature, signature
 from numba.extending import NativeValue, infer_getattr, lower_builtin, lower_getattr_generic, models, register_model, unbox
-from numba.np.arrayobj import populate_array
+from numba.np.arrayobj import load_item, populate_array
 
 from simulator.parts.jit.tables import Ints
 
@@ -33,15 +34,30 @@ class Called(NamedTuple):
     owner: int | None = None  # if there are several implementations: the position of the argument that selects one
 
 
+class DirectRecords(types.Array):
+    """A one-dimensional array of records whose indexes are never negative. Counting from the end costs four instructions an access."""
+
+
+register_model(DirectRecords)(models.ArrayModel)
+
+
+@lower_builtin(operator.getitem, DirectRecords, types.Integer)
+def _lower_record(context: CPUContext, builder: ir.IRBuilder, call: Signature, arguments: Sequence[ir.Value]) -> ir.Value:
+    array = context.make_array(call.args[0])(context, builder, arguments[0])
+    index = context.cast(builder, arguments[1], call.args[1], types.intp)
+    return load_item(context, builder, call.args[0], builder.gep(array.data, [index], inbounds=True))
+
+
 class StateView(types.Type):
     """The Numba type of the pointer. arrays: the type of each and its offset in the address table, where the functions follow."""
 
-    def __init__(self, state: NamedTuple, functions: Mapping[str, Called]) -> None:
+    def __init__(self, state: NamedTuple, functions: Mapping[str, Called], direct_records: bool = False) -> None:
         self.arrays: dict[str, tuple[types.Array, int]] = {}
         offset = 0
         for name, array in state._asdict().items():
             array_type = typeof(array)
-            self.arrays[name] = types.Array(array_type.dtype, array_type.ndim, "C"), offset
+            array_class = DirectRecords if direct_records and array.dtype.names and array.ndim == 1 else types.Array
+            self.arrays[name] = array_class(array_type.dtype, array_type.ndim, "C"), offset
             offset += 1 + array.ndim
         self.functions, self.functions_offset = dict(functions), offset
         for name in functions:

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 def queued_requests(world: World) -> float:
     """Requests and messages that are queued, or that hang at an instance which is paused or unreachable, timed out or not."""
-    return float(world.run.recording.recent.backlog.length.sum())
+    return float(sum(world.run.recording.recent.backlog.length.tolist()))
 
 
 def highest_utilisation(world: World) -> float:
@@ -32,12 +32,12 @@ def highest_utilisation(world: World) -> float:
 
 def dead_letters(world: World) -> float:
     """The dead letters of all queues so far; NaN without a queue."""
-    return float(world.run.state.nodes["dead_letters"].sum()) if world.run.recording.recent.has_queue else nan
+    return float(sum(world.run.state.nodes["dead_letters"].tolist())) if world.run.recording.recent.has_queue else nan
 
 
 def pending_messages(world: World) -> float:
     """Messages that a queue has accepted and not finished; NaN without a queue."""
-    return float(pending(world.run.state.nodes).sum()) if world.run.recording.recent.has_queue else nan
+    return float(sum(pending(world.run.state.nodes).tolist())) if world.run.recording.recent.has_queue else nan
 
 
 GAUGES = {

@@ -9,10 +9,17 @@ from simulator.systems.architecture.kernel.layout import LogColumn
 from tests.systems.architecture.diagrams import built, go
 
 
+def watch_calls(run):
+    """A list that receives every block of the run's call log from now on."""
+    blocks = []
+    run.trace.watch("calls", lambda rows: blocks.append(rows.copy()))
+    return blocks
+
+
 def observed(config, seconds, *actions, seed=1, warm_up_s=0):
     """calls: in the order in which they finished. levels(name): [sample, instance or link]. times: of the samples, in seconds."""
-    run, blocks = built(config, seed, seconds, warm_up_s=warm_up_s), []
-    run.trace.watch("calls", lambda rows: blocks.append(rows.copy()))
+    run = built(config, seed, seconds, warm_up_s=warm_up_s)
+    blocks = watch_calls(run)
     tables = go(run, seconds, *actions).tables()
     columns = run.columns("calls", np.concatenate([np.zeros((0, len(LogColumn)), np.int64), *blocks]))
     times = tables["samples"]["t_ns"] / S

@@ -10,6 +10,7 @@ from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import instance_count
 from tests.proof import seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, fortress, go, pooled, service, shop
+from tests.systems.architecture.observed import watch_calls
 
 pytestmark = pytest.mark.xdist_group("architecture")
 SECONDS = 10
@@ -63,8 +64,9 @@ DIAGRAMS = {"routed": routed, "shop": shop, "fortress": fortress, "serverless": 
 def finished(name, seed):
     """(the summary, all calls as rows, the samples, the levels, requests sent) of a run under the nemesis."""
     run = built(DIAGRAMS[name]() | {"nemesis": ROUGH | {"until_share": 1.0}}, seed, 5 * SECONDS)
+    blocks = watch_calls(run)
     go(run, SECONDS).recording.drain()
-    columns = run.columns("calls", np.concatenate([*run.recording._calls, run.unfinished("calls")]))
+    columns = run.columns("calls", np.concatenate([*blocks, run.unfinished("calls")]))
     rows = [dict(zip(columns, values, strict=True)) for values in zip(*columns.values(), strict=True)]
     tables = run.tables()
     return run.summary(), rows, tables["samples"], tables["levels"], int(run.state.clients["sent"].sum())
@@ -148,9 +150,10 @@ def test_summary_matches_calls_under_faults(name, some):
 def test_sampled_queue_lengths_and_utilisation_match_the_calls():
     """A call waits for a thread of app from its arrival until it begins. db is busy while it has any call, because it has one core."""
     store = {"kind": "store", "name": "db", "cores": 1, "read": at_rate(90)}
-    run = go(built({"parts": [clients(100), service("app", None, "db", threads=3), store]}, seconds=SECONDS), SECONDS)
-    run.recording.drain()
-    columns = run.columns("calls", np.concatenate([*run.recording._calls, run.unfinished("calls")]))
+    run = built({"parts": [clients(100), service("app", None, "db", threads=3), store]}, seconds=SECONDS)
+    blocks = watch_calls(run)
+    go(run, SECONDS).recording.drain()
+    columns = run.columns("calls", np.concatenate([*blocks, run.unfinished("calls")]))
     arrived, began, left = (
         np.array([np.inf if ns is None else ns for ns in columns[f"{name}_ns"]]) for name in ("arrived", "began", "left")
     )

@@ -8,6 +8,7 @@ import pytest
 
 from simulator.systems.architecture.kernel.enums import Outcome
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, link, service
+from tests.systems.architecture.observed import watch_calls
 
 pytestmark = pytest.mark.xdist_group("architecture")
 
@@ -22,9 +23,10 @@ def assert_fails_with(probability, config, seconds=200):
 
 def calls(config, seconds):
     """The finished calls, as columns."""
-    run = go(built(config, seconds=seconds), seconds)
-    run.recording.drain()
-    return {name: np.array(column) for name, column in run.columns("calls", np.concatenate(run.recording._calls)).items()}
+    run = built(config, seconds=seconds)
+    blocks = watch_calls(run)
+    go(run, seconds).recording.drain()
+    return {name: np.array(column) for name, column in run.columns("calls", np.concatenate(blocks)).items()}
 
 
 def layers(attempts, last, **each_link):

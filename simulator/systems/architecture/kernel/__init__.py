@@ -8,7 +8,8 @@ tasks. A *component* of the diagram has one or more instances, called *nodes*. B
 diagrams.
 
 `loop.run` alternates between two queues. The *ready list* holds tasks that continue at the current time, and is always emptied first.
-The *event heap* holds everything that happens later. A call goes through these steps:
+The *event heap* holds everything that happens later, but timeouts wait in a timing wheel until shortly before they expire. A call goes
+through these steps:
 
     calls.start_attempt       the caller allocates a task, picks a node and sends the call
     instances.arrive          the node refuses it, or gives it a thread or a function environment, possibly after queueing
@@ -19,7 +20,8 @@ The *event heap* holds everything that happens later. A call goes through these 
 Files
 -----
     data          enums.py, records.py, feature_records.py, layout.py (all arrays)
-    core          loop.py, operations.py, events.py, clients.py, calls.py, instances.py, network.py, draws.py, faults.py, counters.py
+    core          loop.py, operations.py, events.py, clients.py, calls.py, instances.py, network.py, draws.py, faults.py, timeouts.py
+    statistics    counters.py, call_log.py
     empirical     samples.py
     balancing     connections.py, strategy_calls.py, instance_load.py, branching.py (routes), breakers.py, connection_pools.py
     storage       caches.py, databases.py, redelivery.py (queues), side_effects.py (idempotency and sagas)
@@ -32,6 +34,7 @@ Conventions
 -----------
 - `s` is the state and `c` is `s.cells[0]`, its scalar variables. `row` is an index of `s.tasks`, `node_id` one of `s.nodes`, and so on.
 - Times are integer nanoseconds. -1 means "none" or "not yet".
+- An index of a table of records is never negative: compiled code does not count it from the end.
 - Task rows are reused, so a reference that may outlive its task is a pair of row and `id`.
 - Events are never removed from the heap. Their owner stores the event's sequence number, and an event whose number differs is stale.
 - A field named `*_area` is the integral of a counter over time, minus the counter's current value times `now`. An increment subtracts

@@ -13,6 +13,7 @@ from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.branching import choose_route
 from simulator.systems.architecture.kernel.breakers import acquire_permit, record_outcome, release_permit, would_permit
+from simulator.systems.architecture.kernel.call_log import log_call
 from simulator.systems.architecture.kernel.connection_pools import acquire_connection, leave_connection_queue, pool_of, release_connection
 from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
@@ -25,7 +26,6 @@ from simulator.systems.architecture.kernel.events import (
     free_task,
     init_call,
     is_orphan,
-    log_call,
     make_ready,
     next_sequence,
     schedule,
@@ -37,6 +37,7 @@ from simulator.systems.architecture.kernel.network import transmit
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.redelivery import redeliver
 from simulator.systems.architecture.kernel.samples import callee_sample, calls_in_sample
+from simulator.systems.architecture.kernel.timeouts import set_timeout
 
 MAX_BACKOFF_FOREVER = 1_000_000_000
 """With RETRY_FOREVER the backoff may grow to this, even if the link's cap is lower."""
@@ -133,7 +134,7 @@ def send_attempt(s: View, c: Cells, row: int, lacks_connection: bool) -> None:
     task.timer = -1
     timeout_at = attempt.deadline if link.timeout < 0 else min(attempt.deadline, c.now + link.timeout)
     if timeout_at < NEVER:
-        set_timer(s, c, row, timeout_at, Stage.AWAITING_RESPONSE)
+        set_timeout(s, c, row, timeout_at)
     if link.drops_deadline:
         attempt.deadline = attempt.client_deadline = NEVER
 

@@ -9,6 +9,7 @@ from simulator.parts.load import laws
 from simulator.parts.load.buckets import bucket_of
 from simulator.parts.load.rate_curve import expected_until, reached_at
 from simulator.parts.load.workload import FIRST_THOUGHTS, think_time, zipf
+from simulator.systems.architecture.kernel.call_log import log_call
 from simulator.systems.architecture.kernel.connections import address_of
 from simulator.systems.architecture.kernel.databases import VERSION_STRIDE
 from simulator.systems.architecture.kernel.draws import derive_draw
@@ -17,7 +18,6 @@ from simulator.systems.architecture.kernel.events import (
     allocate_task,
     free_task,
     init_call,
-    log_call,
     make_ready,
     next_sequence,
     report_violation,
@@ -173,6 +173,8 @@ def finish_request(s: View, c: Cells, row: int) -> None:
         s.outcomes[task.request_type, task.outcome] += 1
         if task.outcome == Outcome.OK:
             record_latency(s, c, row)
+    else:
+        s.warm_up_outcomes[task.request_type, task.outcome] += 1
     free_task(s, c, row)
 
 

@@ -16,6 +16,7 @@ from simulator.systems.architecture.kernel import (
     branching,
     breakers,
     caches,
+    call_log,
     calls,
     clients,
     connection_pools,
@@ -42,6 +43,7 @@ from simulator.systems.architecture.kernel import (
     side_effects,
     strategy_calls,
     threats,
+    timeouts,
 )
 from simulator.systems.architecture.kernel.layout import RunKernel, State
 
@@ -67,6 +69,7 @@ KERNEL = (
     autoscaler,
     available_environments,
     caches,
+    call_log,
     calls,
     clients,
     connection_pools,
@@ -92,6 +95,7 @@ KERNEL = (
     samples,
     side_effects,
     threats,
+    timeouts,
 )
 """The modules whose code and constants are part of the cache key. Record layouts enter it through the StateView."""
 
@@ -131,5 +135,5 @@ _views: list[StateView] = []
 def _view(state: State) -> StateView:
     """The Numba type of a State, which is the same for all."""
     if not _views:
-        _views.append(StateView(state, STRATEGY_FUNCTIONS))
+        _views.append(StateView(state, STRATEGY_FUNCTIONS, direct_records=True))
     return _views[0]

@@ -1,18 +1,18 @@
 """Users' addresses and connections, and the choice of an instance by a link's strategy."""
 
-from simulator.parts.jit.inner import plain
+from simulator.parts.jit.inner import inline, plain
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
 from simulator.systems.architecture.kernel.records import Cells, Client
 
 
-@plain
+@inline
 def client_of(s: View, row: int) -> Client:
     """The client that sent a task's request."""
-    return s.clients[s.tasks[row].request % len(s.clients)]
+    return s.clients[0 if len(s.clients) == 1 else s.tasks[row].request % len(s.clients)]  # division is slow
 
 
-@plain
+@inline
 def address_of(s: View, row: int) -> int:
     """The address of the user who sent a task's request. Users of different clients never share one."""
     client = client_of(s, row)
@@ -25,7 +25,7 @@ def pinned_node(s: View, c: Cells, attempt_row: int) -> int:
     attempt, address = s.tasks[attempt_row], address_of(s, attempt_row)
     link = s.links[attempt.link]
     connection = s.connections[s.components[link.source].connection_row, address]
-    node = s.nodes[connection.node]
+    node = s.nodes[max(connection.node, 0)]  # a connection without a node is closed
     if address == ANONYMOUS or c.now >= connection.closes_at or node.state == NodeState.DOWN or node.closed:
         connection.node = pick_node(s, attempt_row)
         connection.closes_at = c.now + link.connection_lifetime if connection.node >= 0 else 0

@@ -189,6 +189,7 @@ class EventKind(KernelEnum):
     PREWARM = 8  # pool and function: the keep-alive policy expects a call soon
     AUTOSCALER_TICK = 9  # pool
     SCALE_UP = 10  # pool: the autoscaler starts another environment
+    TIMEOUTS_DUE = 11  # slot of the timing wheel: its interval begins; this is not counted as an event
 
 
 class Invariant(KernelEnum):
@@ -247,3 +248,4 @@ class Status(KernelEnum):
     TASKS_FULL = 1
     HEAP_FULL = 2
     CALL_LOG_FULL = 3
+    TIMEOUTS_FULL = 4

@@ -1,9 +1,11 @@
-"""Primitives that all kernel modules use: scheduling events, the ready list, task rows, critical paths and logs."""
+"""Primitives that all kernel modules use: scheduling events, the ready list, task rows, critical paths and violations."""
+
+import numpy as np
 
 from simulator.parts.jit.inner import inline, plain
 from simulator.parts.jit.priority_queues import heap_push
 from simulator.systems.architecture.kernel.enums import TIME_USES, EventKind, Invariant, Outcome, Stage, TimeUse
-from simulator.systems.architecture.kernel.layout import LogColumn, View
+from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.records import Cells, Task
 
 
@@ -110,50 +112,32 @@ def is_orphan(s: View, row: int) -> bool:
 @inline
 def clear_path(s: View, row: int) -> None:
     """Set a task's critical path to zero."""
-    s.path[row, :] = 0
+    task, path = s.tasks[row], s.path[row]
+    for column in range(task.path_start, task.path_end):
+        path[np.uint64(column)] = 0
+    task.path_start, task.path_end = len(path), 0
 
 
 @inline
 def add_time(s: View, row: int, component: int, use: TimeUse, ns: int) -> None:
     """Add time spent at a component to a task's critical path."""
-    s.path[row, component * TIME_USES + use] += ns
+    task, start = s.tasks[row], component * TIME_USES
+    s.path[np.uint64(row), np.uint64(start + use)] += ns
+    if start < task.path_start or start >= task.path_end:
+        task.path_start, task.path_end = min(task.path_start, start), max(task.path_end, start + TIME_USES)
 
 
 @inline
 def add_path(s: View, row: int, awaited_row: int) -> None:
     """Add the critical path of an awaited task to that of the task that waited for it."""
-    for column in range(s.path.shape[1]):
-        s.path[row, column] += s.path[awaited_row, column]
+    task, awaited = s.tasks[row], s.tasks[awaited_row]
+    path, awaited_path = s.path[row], s.path[awaited_row]
+    for column in range(awaited.path_start, awaited.path_end):
+        path[np.uint64(column)] += awaited_path[np.uint64(column)]
+    task.path_start, task.path_end = min(task.path_start, awaited.path_start), max(task.path_end, awaited.path_end)
 
 
-# Logs
-
-
-@plain
-def log_call(s: View, c: Cells, row: int) -> None:
-    """Append a finished call to the call log, if the run keeps one."""
-    if not c.logs_calls:
-        return
-    entry, task = s.call_log[c.logged_calls], s.tasks[row]
-    entry[LogColumn.CALL_MESSAGE] = task.call_message
-    entry[LogColumn.RESPONSE_MESSAGE] = task.response_message
-    entry[LogColumn.CALL_CAUSE] = task.call_cause
-    entry[LogColumn.RESPONSE_CAUSE] = task.response_cause
-    entry[LogColumn.REQUEST] = task.request
-    entry[LogColumn.REQUEST_TYPE] = task.request_type
-    entry[LogColumn.CALLER] = task.caller if task.parent >= 0 else -1
-    entry[LogColumn.NODE] = task.node
-    entry[LogColumn.ENDPOINT] = task.endpoint
-    entry[LogColumn.ATTEMPT] = task.attempt
-    entry[LogColumn.OUTCOME] = task.outcome
-    entry[LogColumn.LINK] = task.link
-    entry[LogColumn.SENT] = task.sent
-    entry[LogColumn.ARRIVED] = task.arrived
-    entry[LogColumn.BEGAN] = task.began
-    entry[LogColumn.LEFT] = task.left
-    entry[LogColumn.DONE] = task.done
-    entry[LogColumn.DUE] = task.due
-    c.logged_calls += 1
+# Violations
 
 
 @plain

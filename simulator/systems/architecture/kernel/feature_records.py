@@ -226,3 +226,12 @@ class Function(Record):
     out_of_bounds: int = 0  # idle times that were too long for it
     prewarm_window: int = 0  # from `idle_since`: no call is expected for this long
     keep_alive_window: int = 0  # from `idle_since`: a call is expected within this time
+
+
+class Timeout(Record):
+    """An attempt's timeout in the timing wheel (timeouts.py)."""
+
+    time: int = 0
+    sequence: int = 0
+    row: int = 0  # of the task that waits
+    below: int = 0  # in the first row of a block: the top row of the block below it in its slot, or the next free block

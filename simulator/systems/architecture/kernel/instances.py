@@ -10,6 +10,7 @@ from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.admission import admit_function_call, finish_function_call
 from simulator.systems.architecture.kernel.breakers import release_permit
 from simulator.systems.architecture.kernel.caches import end_single_flight
+from simulator.systems.architecture.kernel.call_log import log_call
 from simulator.systems.architecture.kernel.connections import close_stream
 from simulator.systems.architecture.kernel.counters import count_completion, count_refusal
 from simulator.systems.architecture.kernel.enums import EventKind, Invariant, NodeState, Outcome, Stage, ThreadUse, TimeUse
@@ -18,7 +19,6 @@ from simulator.systems.architecture.kernel.events import (
     add_time,
     free_task,
     is_orphan,
-    log_call,
     make_ready,
     next_sequence,
     report_violation,

@@ -87,9 +87,12 @@ def _copy_task(s: _ObjectView, row: int, into: int) -> None:
 
 
 def _clear_path(s: _ObjectView, row: int) -> None:
-    s.path[row].obj.fill(0)
+    task, path = cast(Task, s.tasks[row]), s.path[row].obj
+    path.fill(0)
+    task.path_start, task.path_end = 0, len(path)  # with all columns, `add_time` need not widen the range
 
 
 def _add_path(s: _ObjectView, row: int, awaited_row: int) -> None:
-    path = s.path[row].obj
+    task, path = cast(Task, s.tasks[row]), s.path[row].obj
     path += s.path[awaited_row].obj
+    task.path_start, task.path_end = 0, len(path)

@@ -19,6 +19,7 @@ from simulator.systems.architecture.kernel.feature_records import (
     RedeliveryPolicy,
     SideEffect,
     Threat,
+    Timeout,
 )
 from simulator.systems.architecture.kernel.records import (
     Cells,
@@ -42,6 +43,10 @@ AUTOSCALER_INTERVAL, AUTOSCALER_TICKS = 5_000_000_000, 12
 """The time between two ticks of the autoscaler, and the number of ticks over which it averages."""
 HISTOGRAM_MINUTES = 240
 """The range of the keep-alive policy's histogram of idle times, which has one bin a minute."""
+SLOT_BITS, WHEEL_SLOTS = 22, 1 << 14
+"""A slot of the timing wheel covers 2^22 ns, about 4 ms, and the wheel 69 s. Later timeouts go to the heap."""
+TIMEOUT_BLOCK = 16
+"""Rows of `timeouts` are allocated in blocks of this size, so that a slot is read sequentially. A power of two."""
 TASKS_PER_STEP, EVENTS_PER_STEP = 20, 40
 """Upper bounds for the task rows and events that one step adds. `loop.run` allows for two exceptions: a write is replicated to every
 instance of its database, and a free core or a crash may end every task."""
@@ -70,6 +75,16 @@ class LogColumn(KernelEnum):
     DUE = 17  # for a lost message, when it would have arrived
 
 
+class ExtractColumn(KernelEnum):
+    """What Python needs of every logged call. Each is contiguous in `log_extract`, and -1 for a call that it does not apply to."""
+
+    COMPONENT = 0
+    SERVED_NS = 1  # a successful call or request of a non-hostile client: from arrival to response
+    REQUEST_NS = 2  # a successful request: its latency
+    INDEX_AT_CLIENT = 3  # of its request among those of its client
+    MESSAGES = 4  # a call over a link: how many of its two messages belong to the current segment
+
+
 class State(NamedTuple):
     """All arrays of the kernel, each with its shape. ../state.py creates them. Arrays of unused features are minimal or empty."""
 
@@ -77,6 +92,8 @@ class State(NamedTuple):
     cells: Table[Cells]  # [1]
     tasks: Table[Task]
     heap: Table[Event]
+    wheel: Ints  # [WHEEL_SLOTS]: the top row of each slot in `timeouts`
+    timeouts: Table[Timeout]
     path: Ints  # [task, component * TIME_USES + TimeUse]: the critical path of each task so far
 
     # The diagram
@@ -143,10 +160,12 @@ class State(NamedTuple):
 
     # Results
     outcomes: Ints  # [request type, Outcome]: measured requests
+    warm_up_outcomes: Ints  # the same for requests sent in the warm-up
     histogram: Ints  # [request type, bucket, 2]: count and sum of the latencies of the successful ones
     critical_path: Ints  # [component * TIME_USES + TimeUse]: the sum of their paths
     failure_origins: Ints  # [component * OUTCOME_SLOTS + Outcome]: measured failures and dead letters, by where and how they arose
     call_log: Ints  # [call, LogColumn]: finished calls that have not been collected
+    log_extract: Ints  # [ExtractColumn, call]: of the same calls
     violations: Table[Violation]
 
 

@@ -11,15 +11,16 @@ from simulator.systems.architecture.kernel.calls import finish_backoff, receive_
 from simulator.systems.architecture.kernel.clients import draw_next_arrival, finish_request, send_request, set_load, start_closed_loop
 from simulator.systems.architecture.kernel.connection_pools import fill_pools
 from simulator.systems.architecture.kernel.databases import apply_replicated_write
-from simulator.systems.architecture.kernel.enums import TIME_USES, Command, EventKind, NodeState, Opcode, Outcome, Stage, Status, TimeUse
+from simulator.systems.architecture.kernel.enums import Command, EventKind, NodeState, Opcode, Outcome, Stage, Status, TimeUse
 from simulator.systems.architecture.kernel.environments import handle_keep_alive_expiry, handle_prewarm, provision
-from simulator.systems.architecture.kernel.events import make_ready
+from simulator.systems.architecture.kernel.events import add_time, make_ready
 from simulator.systems.architecture.kernel.faults import adopt, crash, pause, recover, slow
 from simulator.systems.architecture.kernel.function_timeouts import handle_function_timeout
 from simulator.systems.architecture.kernel.instances import arrive, begin, finish_work, refuse, throttle_function_call
-from simulator.systems.architecture.kernel.layout import EVENTS_PER_STEP, TASKS_PER_STEP, View
+from simulator.systems.architecture.kernel.layout import EVENTS_PER_STEP, TASKS_PER_STEP, TIMEOUT_BLOCK, View
 from simulator.systems.architecture.kernel.operations import execute
 from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.timeouts import open_slot
 
 
 def run(s: View, until: int, command: int, target: int, factor: float) -> int:
@@ -33,6 +34,8 @@ def run(s: View, until: int, command: int, target: int, factor: float) -> int:
             return Status.TASKS_FULL
         if c.heap_size + EVENTS_PER_STEP + new_tasks + 2 * live_tasks > len(s.heap):
             return Status.HEAP_FULL
+        if c.last_timeouts + (new_tasks + 1) * TIMEOUT_BLOCK > len(s.timeouts):
+            return Status.TIMEOUTS_FULL
         if c.logs_calls and c.logged_calls + TASKS_PER_STEP + live_tasks > len(s.call_log):
             return Status.CALL_LOG_FULL
         if c.first_ready >= 0:
@@ -46,8 +49,11 @@ def run(s: View, until: int, command: int, target: int, factor: float) -> int:
         kind, what, sequence = event.kind, event.what, event.sequence  # heap_drop overwrites `event`
         heap_drop(s.heap, c.heap_size)
         c.heap_size -= 1
-        c.events += 1
-        handle_event(s, c, kind, what, sequence)
+        if kind == EventKind.TIMEOUTS_DUE:
+            open_slot(s, c, what, until)
+        else:
+            c.events += 1
+            handle_event(s, c, kind, what, sequence)
 
 
 @plain
@@ -96,7 +102,7 @@ def step_ready_task(s: View, c: Cells) -> None:
         receive_response(s, c, row)
 
 
-@plain
+@inline
 def handle_event(s: View, c: Cells, kind: EventKind, what: int, sequence: int) -> None:
     """Dispatch an event from the heap. Stale events are ignored."""
     if kind == EventKind.TASK_TIMER:
@@ -160,7 +166,7 @@ def finish_sleep(s: View, c: Cells, row: int) -> None:
         refuse(s, c, row, Outcome.LATE)
     elif polls or code in (Opcode.SLEEP, Opcode.RATE_LIMIT, Opcode.FLUSH, Opcode.CONNECT):
         task.timer = -1
-        s.path[row, task.component * TIME_USES + TimeUse.WAITING] += c.now - task.since
+        add_time(s, row, task.component, TimeUse.WAITING, c.now - task.since)
         if not polls:
             task.pc += 1
         make_ready(s, c, row, Stage.RUNNABLE)

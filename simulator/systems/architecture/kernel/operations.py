@@ -142,6 +142,7 @@ def fork(s: View, c: Cells, row: int) -> None:
         copy_task(s, row, branch_row)
         branch = s.tasks[branch_row]  # after copy_task, which replaces the object in interpreted code
         branch.id = branch_id
+        branch.path_start, branch.path_end = s.path.shape[1], 0
         branch.parent, branch.parent_id = row, task.id
         branch.pc = s.branches[op.operand + index]
         branch.repetition = branch.attempts = branch.open_branches = 0

@@ -25,6 +25,8 @@ class Cells(Record):
     sequence: int = 0  # the last sequence number given to an event or a message
     events: int = 0  # events processed so far
     heap_size: int = 0
+    last_timeouts: int = 0  # the last block of `timeouts` that has ever been used
+    free_timeouts: int = 0  # head of the list of free blocks before it
     first_ready: int = -1  # head of the ready list, which is linked through `Task.next`
     last_ready: int = -1
     next_id: int = 0  # `id` of the next task
@@ -33,6 +35,7 @@ class Cells(Record):
     used_rows: int = 0  # no row from this one on has ever been used
     logs_calls: bool = False  # finished calls are written to `call_log`
     logged_calls: int = 0  # rows of `call_log` that have not been collected
+    window_start: int = 0  # of the segment that they belong to
     violations: int = 0  # rows of `violations` that have not been collected
     warm_up_end: int = 0  # requests sent from then on are measured
     in_system: int = 0  # requests without a response
@@ -100,6 +103,8 @@ class Task(Record):
     demand: float = 0.0  # its current work, at normal speed
     later_demand: float = 0.0  # the part of that which is left after the current time slice
     open_branches: int = 0  # branches that have not joined
+    path_start: int = 0  # its row of `path` is zero before this column
+    path_end: int = 0  # and from this one on
 
     # The call that it is making
     attempts: int = 0  # made so far
@@ -177,6 +182,8 @@ class Endpoint(Record):
     thread_use: ThreadUse = ThreadUse.REQUIRED
     recovery: Recovery = Recovery.NONE
     delivers_message: bool = False  # it delivers a message that a queue accepted, which must end processed or as a dead letter
+    has_deadline: bool = True  # no call to it leaves its request's deadline behind, as the delivery of a message does
+    cpu_ns: float = 0.0  # the configured mean CPU time of a call; 0: not known
 
 
 class Component(Record):
@@ -188,6 +195,16 @@ class Component(Record):
     leader: int = 0  # the node that takes writes; -1: none at present
     connection_row: int = 0  # its row of `connections`, if it tracks them
     pooled: int = 0  # connections to it that its callers' pools have open
+
+    # Logged calls (call_log.py), of non-hostile clients only unless the name says "all"
+    begun: int = 0  # their program began
+    served: int = 0  # successfully
+    timed: int = 0  # admitted, and so included in the two sums
+    inside_ns: int = 0  # from arrival to response
+    entry_ns: int = 0  # of that: before the program began
+    all_admitted: int = 0
+    all_late: int = 0  # of those: cancelled at their deadline
+    all_cpu_ns: float = 0.0  # `Endpoint.cpu_ns` of those admitted
 
 
 class Node(Record):
@@ -290,6 +307,13 @@ class Link(Record):
     network_time: int = 0  # of that: in transit
     wasted_time: int = 0  # spent on failures, timeouts and backoff
 
+    # Logged attempts (call_log.py)
+    logged: int = 0  # of non-hostile clients
+    rejected: int = 0  # of those: rejected or throttled on arrival
+    in_time: int = 0  # of those: successful before the timeout and the deadline
+    attack: int = 0  # of hostile clients
+    attack_retries: int = 0
+
 
 class Client(Record):
     """A load generator. Arrivals are drawn on a nominal clock, which runs `load_factor` times as fast as the simulation's."""
@@ -314,6 +338,8 @@ class Client(Record):
     first_request_type: int = 0  # its rows of `request_types`
     request_type_count: int = 0
     timeout: int = -1  # of a request; -1: none
+    propagates_deadline: bool = True
+    last_expired: int = -1  # the latest logged request that reached its timeout
     keys: int = 0  # number of data items
     skew: float = 0.0  # Zipf exponent of their popularity
     users: int = 0  # 0: every request comes from a new user

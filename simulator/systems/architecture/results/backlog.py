@@ -55,7 +55,7 @@ def current_backlog(state: State) -> Backlog:
     if len(state.pools):
         threads[nodes["pool"] >= 0] = state.pools["queued_calls"]
     deferred = paused = unreachable = np.zeros(len(nodes), np.int64)
-    connections = frozen = abandoned = deferred  # frozen: the paused calls that are in no queue
+    connections = frozen = abandoned = none = deferred  # frozen: the paused calls that are in no queue
     if len(pooled := state.connection_pools):
         connections = np.bincount(pooled["node"], pooled["queued"], len(nodes)).astype(np.int64)
     if cells["may_defer"][0]:
@@ -69,7 +69,7 @@ def current_backlog(state: State) -> Backlog:
             unreachable = _count_by_node(state, lost)
         if (nodes["state"] == _PAUSED).any():
             abandoned = _count_by_node(state, _frozen(state)) - frozen
-    total = cores + threads + connections + deferred + frozen + unreachable
+    total = sum((count for count in (connections, deferred, frozen, unreachable) if count is not none), cores + threads)
     return Backlog(cores, threads, connections, deferred, paused, unreachable, total, abandoned)
 
 

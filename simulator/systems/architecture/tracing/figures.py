@@ -57,7 +57,7 @@ class Figures:
 
     def __init__(self, run: Run, duration_ns: int) -> None:
         state, parts = run.state, run.config.parts
-        self._run, self._calls = run, CallTotals(run)
+        self._run, self._calls = run, CallTotals(state)
         self._window = SlidingWindow(window_for(duration_ns), len(parts) + 1)
         self._first, self._source = state.components["first_node"].copy(), state.links["source"].copy()
         kinds = np.array([part.kind for part in parts])
@@ -86,9 +86,9 @@ class Figures:
             "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None,
         }
 
-    def add(self, samples: Samples, calls: Ints, sample_of_call: Ints, diagnoses: Columns) -> FigureTables:
-        """The tables of a batch. sample_of_call: the first sample after each call. diagnoses: the columns of Recent."""
-        totals, latencies = self._calls.add(calls, sample_of_call, len(samples.t_ns))
+    def add(self, samples: Samples, extract: Ints, sample_of_call: Ints, diagnoses: Columns) -> FigureTables:
+        """The tables of a batch. extract: `log_extract` of its calls, each with the first sample after it. diagnoses: of Recent."""
+        totals, latencies = self._calls.totals(samples.state), self._calls.latencies(extract, sample_of_call)
         span_ns, recent = self._window.advance(samples.t_ns, totals | self._counters(samples, totals))
         served, failed = recent["type_ok"].sum(axis=1), recent["type_failed"].sum(axis=1)
         p99_ms = self._window.p99(*latencies, np.column_stack([recent["served"], served])) / MS
@@ -106,7 +106,7 @@ class Figures:
             means |= self._pools.means(samples.state, recent, span)
         figures: Columns = {"t_ns": samples.t_ns.astype("f8"), "span_ns": span_ns.astype("f8")}
         for values, dtype in ((counts, "i4"), (means, "f4")):
-            figures |= {name: column.astype(dtype).reshape(-1) for name, column in values.items() if column.any()}
+            figures |= {name: column.astype(dtype).reshape(-1) for name, column in values.items() if np.count_nonzero(column)}
         for name, last in self._last_diagnosis.items():
             figures[name] = np.append(last, diagnoses[name]).astype("i4")
             self._last_diagnosis[name] = int(figures[name][-1])

@@ -1,12 +1,14 @@
 """Copies the kernel's counters at each sample, and stacks the copies so that a whole segment is evaluated with a few array operations."""
 
+from operator import attrgetter
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from simulator.parts.jit.tables import Bools, Ints
 from simulator.systems.architecture.kernel.enums import Stage
-from simulator.systems.architecture.kernel.layout import State
+from simulator.systems.architecture.kernel.layout import TRACKED_REQUESTS, State
 from simulator.systems.architecture.results.backlog import Backlog
 
 COPIED = (
@@ -20,10 +22,12 @@ COPIED = (
     "pools",
     "caches",
     "outcomes",
+    "warm_up_outcomes",
     "critical_path",
     "failure_origins",
     "threats",
 )
+_copied_arrays = attrgetter(*COPIED)
 _COLD_START = Stage.COLD_START.value
 
 
@@ -52,13 +56,16 @@ class SampleBuffer:
         self._is_hostile = state.clients["hostile"] > 0
         self._no_starts = np.zeros(len(state.nodes), np.int64)
         self._no_attack = None if self._is_hostile.any() else _attack_traffic(state, self._is_hostile)
-        self._copies: list[list[bytes]] = []
+        self._no_duplicates = None if state.side_effects.shape[1] == TRACKED_REQUESTS else _duplicates(state)
+        self._memory = [array.reshape(-1).view(np.uint8).data for array in _copied_arrays(state)]  # these arrays never grow
+        self._copies: list[bytes] = []
         self._rows: list[tuple[int | Ints, ...]] = []
         self.add(0, state, backlog, 0)
 
     def add(self, t_ns: int, state: State, backlog: Backlog, logged: int) -> None:
         """Take a sample. This runs up to 2,000 times a run, so it only copies."""
-        self._copies.append([getattr(state, name).tobytes() for name in COPIED])
+        _copied_arrays(state)  # an interpreted kernel writes its records back when their array is accessed
+        self._copies.append(b"".join(self._memory))
         starting = _starting(state) if len(state.pools) else None
         self._rows.append(
             (
@@ -68,7 +75,7 @@ class SampleBuffer:
                 backlog.threads,
                 self._no_starts if starting is None else starting,
                 *(self._no_attack or _attack_traffic(state, self._is_hostile)),
-                _duplicates(state),
+                _duplicates(state) if self._no_duplicates is None else self._no_duplicates,
             )
         )
 
@@ -76,13 +83,20 @@ class SampleBuffer:
         """The samples so far, of which the last also begins the next batch."""
         copies, rows = self._copies, self._rows
         self._copies, self._rows = copies[-1:], rows[-1:]
-        stacked = {
-            name: np.frombuffer(b"".join(parts), getattr(state, name).dtype).reshape(len(rows), *getattr(state, name).shape)
-            for name, parts in zip(COPIED, zip(*copies, strict=True), strict=True)
-        }
+        memory, offset, stacked = b"".join(copies), 0, {}
+        for name, array in zip(COPIED, _copied_arrays(state), strict=True):
+            stacked[name] = _stacked(array, memory, offset, len(copies))
+            offset += array.nbytes
         stacked["cells"] = stacked["cells"][None]
         t_ns, *others = (np.array(column, np.int64) for column in zip(*rows, strict=True))
         return Samples(t_ns, State(**state._asdict() | stacked), *others)
+
+
+def _stacked(array: NDArray[np.generic], memory: bytes, offset: int, count: int) -> NDArray[np.generic]:
+    """The copies of an array in `count` samples, each of which has it at this offset."""
+    if not array.size:
+        return np.zeros((count, *array.shape), array.dtype)
+    return np.ndarray((count, *array.shape), array.dtype, memory, offset, (len(memory) // count, *array.strides))
 
 
 def _starting(state: State) -> Ints | None:

@@ -11,12 +11,14 @@ from simulator.engine.clock import MS, NEVER
 from simulator.engine.simulation import Plan
 from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, NodeState, Outcome, Stage, Undelivered
-from simulator.systems.architecture.kernel.layout import LogColumn, State, nodes_of
+from simulator.systems.architecture.kernel.layout import ExtractColumn, LogColumn, State, nodes_of
+from simulator.systems.architecture.kernel.records import Task
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_messages import CALL, INBOUND, OUTBOUND, RESPONSE, is_in_window, message_rows
 from simulator.systems.architecture.tracing.call_messages import Direction as Direction
+from simulator.systems.architecture.tracing.call_sampler import CallSampler
 from simulator.systems.architecture.tracing.figures import Figures
 from simulator.systems.architecture.tracing.recent import Recent
 from simulator.systems.architecture.tracing.sample_buffer import SampleBuffer, Samples
@@ -25,7 +27,8 @@ Columns = dict[str, NDArray[np.number]]
 
 MAX_MESSAGES, MAX_REQUESTS = 800, 50
 """In a segment. Beyond the first limit, only every second, fourth, ... request is kept, with all its calls."""
-NO_CALLS = np.zeros((0, len(LogColumn)), np.int64)
+TASK_FIELDS = Task.dtype.names or ()
+LOGGED_FIELDS = np.array([TASK_FIELDS.index(column.name.lower()) for column in LogColumn])
 TIMER_COLUMNS = (
     ("id", "f8"),
     ("set_ns", "f8"),
@@ -39,6 +42,8 @@ TIMER_COLUMNS = (
 """The table of timers is always empty."""
 LEVELS = ("busy", "waiting", "outside", "taken", "environments", "dead_letters", "pending")
 """The columns that every segment has for each instance and sample."""
+OPERATION_COLUMNS = np.array([LogColumn[name] for name in ("REQUEST", "NODE", "REQUEST_TYPE", "SENT", "DONE", "OUTCOME")])
+_OPEN, _OK = Outcome.OPEN.value, Outcome.OK.value
 TRACE_TABLES = ("health", "network", "notes", "actions", "breaches", "reached", "joined")
 
 
@@ -47,8 +52,6 @@ class SampledMessages(NamedTuple):
 
     columns: Columns
     bodies: list[list[int | str]]
-    stride: int  # every `stride`th request of each client is kept
-    seen: int  # messages before sampling
 
 
 class SegmentWriter:
@@ -59,9 +62,9 @@ class SegmentWriter:
         self.next_ns = min(cut.sample_ns, cut.duration_ns)  # time of the next sample
         self.at_most: int | None = MAX_MESSAGES  # None: keep every message
         self._from_ns = 0
-        self._calls: list[Ints] = []
+        self._sampler = CallSampler()
         self._drained = 0  # rows of the call log so far
-        self._unsampled = NO_CALLS  # calls of earlier windows that ended after their last sample
+        self._extracts = [run.state.log_extract[:, :0]]  # of the calls that no segment's figures include yet
         self._samples: list[tuple[float, ...]] = []  # the totals of messages, then the gauges
         self._last_messages: tuple[int, ...] = (0, 0, 0)
         self.recent = Recent(run)
@@ -83,40 +86,36 @@ class SegmentWriter:
         state = self._run.state
         count = int(state.cells["logged_calls"][0])
         if count:
-            calls = state.call_log[:count].copy()
+            calls, extract = state.call_log[:count], state.log_extract[:, :count].copy()
             state.cells["logged_calls"] = 0
             self._run.trace.block("calls", calls, count)
-            self._calls.append(calls)
+            self._sampler.add(calls, extract[ExtractColumn.INDEX_AT_CLIENT], extract[ExtractColumn.MESSAGES], self.at_most)
+            self._extracts.append(extract)
             self._drained += count
 
     def sample(self, backlog: Callable[[], Backlog]) -> None:
         """Take the sample at next_ns, if the run writes a trace, and schedule the next."""
         if self._run.keep:
-            self.recent.sample(backlog())
-            self._add_sample(backlog())
+            self.recent.sample(now := backlog())
+            self._add_sample(now)
         self.next_ns = min(self.next_ns + self._cut.sample_ns, self._cut.duration_ns) if self.next_ns < self._cut.duration_ns else NEVER
 
     def _add_sample(self, backlog: Backlog) -> None:
-        state, totals = self._run.state, message_totals(self._run.state)
-        gauges = [measure(self._run.cluster) for _title, _unit, measure in self._run.facts.gauges.values()]
+        state, cluster, totals = self._run.state, self._run.cluster, message_totals(self._run.state)
+        gauges = [measure(cluster) for _title, _unit, measure in self._run.facts.gauges.values()]
         self._samples.append((totals["sent"], totals["delivered"], totals["lost"] + totals["cut"], *gauges))
         self._buffer.add(self.next_ns, state, backlog, self._drained + int(state.cells["logged_calls"][0]))
 
     def open_calls(self) -> Ints:
         """The unfinished calls, as rows of the call log."""
         tasks = self._run.state.tasks[: self._run.state.cells["used_rows"][0]]
-        calls = tasks[
-            (tasks["id"] >= 0)
-            & (tasks["frame_id"] == tasks["id"])
-            & (tasks["sent"] >= 0)
-            & (tasks["link"] >= -1)
-            & (tasks["call_message"] >= 0)
-        ]
-        if not len(calls):
-            return NO_CALLS
-        rows = np.stack([calls[column.name.lower()] for column in LogColumn], axis=1)
-        rows[calls["parent"] < 0, LogColumn.CALLER] = -1
-        return rows
+        rows = (tasks["frame_id"] == tasks["id"]).nonzero()[0]
+        fields = np.asarray(tasks).view(np.int64).reshape(-1, len(TASK_FIELDS))  # copying whole records would take much longer
+        calls, parents, ids = fields[rows[:, None], LOGGED_FIELDS], tasks["parent"][rows], tasks["id"][rows]
+        calls[parents < 0, LogColumn.CALLER] = -1
+        is_sent = (calls[:, LogColumn.SENT] >= 0) & (calls[:, LogColumn.LINK] >= -1) & (calls[:, LogColumn.CALL_MESSAGE] >= 0)
+        open_calls: Ints = calls[(ids >= 0) & is_sent]
+        return open_calls
 
     # Keyframes
 
@@ -187,18 +186,21 @@ class SegmentWriter:
     def tables(self, trace_rows: Mapping[str, object], wanted: bool) -> dict[str, object]:
         """End the current window, and return its tables if they are wanted."""
         self.drain()
-        finished, self._calls = self._calls, []
+        sampler, self._sampler = self._sampler, CallSampler()
         rows, self._samples = self._samples, []
         samples = self._buffer.take(self._run.state)
-        sampled, self._unsampled = np.split(np.concatenate([self._unsampled, *finished]), [samples.logged[-1] - samples.logged[0]])
+        extract, count = np.concatenate(self._extracts, axis=1), samples.logged[-1] - samples.logged[0]
+        sampled, self._extracts = extract[:, :count], [extract[:, count:]]
         sample_of_call = np.arange(1, len(samples.t_ns)).repeat(np.diff(samples.logged))
         recent = self.recent.take()
         figures = self._figures.add(samples, sampled, sample_of_call, recent)
         counts = self._sample_counts(samples, rows)
         from_ns, self._from_ns = self._from_ns, self._run.now_ns
+        self._run.state.cells["window_start"] = self._from_ns
         if not wanted:
             return {}
-        calls = np.concatenate([*finished, self.open_calls()])
+        self._add_open_calls(sampler, from_ns)
+        calls = sampler.calls()
         messages = self._messages(calls, from_ns)
         return {
             "messages": messages.columns,
@@ -208,12 +210,12 @@ class SegmentWriter:
             "levels": self._level_columns(samples) | recent,
             "figures": figures.figures,
             "failures": figures.failures,
-            "operations": self._operations(calls, messages.stride),
+            "operations": self._operations(calls),
             "changes": [],
             "disk": [],
             "writes": [],
             "meta": {
-                "messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride},
+                "messages": {"seen": sampler.seen, "kept": len(messages.bodies), "stride": sampler.stride},
                 "figures": self._figures.meta(),
             },
             **{name: trace_rows.get(name, []) for name in TRACE_TABLES},
@@ -261,51 +263,44 @@ class SegmentWriter:
             columns["breaker"] = state.breakers["state"][1:].astype("u1").reshape(-1)
         return columns | {"blame_ms": (state.critical_path[1:] / MS).astype("f4").reshape(-1)}
 
+    def _add_open_calls(self, sampler: CallSampler, from_ns: int) -> None:
+        calls = self.open_calls()
+        messages = is_in_window(calls, OUTBOUND, from_ns).astype(np.int64) + is_in_window(calls, INBOUND, from_ns)
+        indexes = calls[:, LogColumn.REQUEST] // max(1, len(self._client_nodes))
+        sampler.add(calls, indexes, np.where(calls[:, LogColumn.LINK] >= 0, messages, -1), self.at_most)
+
     def _messages(self, calls: Ints, from_ns: int) -> SampledMessages:
-        """The messages of these calls in the window, thinned out to at most `at_most`."""
-        index, stride = self._index_at_client(calls), 1
+        """The messages of these calls in the window."""
         in_window = [is_in_window(calls, direction, from_ns) & (calls[:, LogColumn.LINK] >= 0) for direction in (OUTBOUND, INBOUND)]
-        count = in_window[0].astype(np.int64) + in_window[1]
-        last_index = index[calls[:, LogColumn.LINK] >= 0].max(initial=0)
-        while self.at_most is not None and stride <= last_index and int(count @ (index & (stride - 1) == 0)) > self.at_most:
-            stride *= 2
-        is_kept = index & (stride - 1) == 0
-        calls = calls[is_kept]
         rows = np.concatenate(
             [message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT), message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)]
         )
-        rows = rows[np.concatenate([mask[is_kept] for mask in in_window])]
+        rows = rows[np.concatenate(in_window)]
         rows = rows[np.argsort(rows[:, 0], kind="stable")]
         dtypes = {"id": "f8", "sent_ns": "f8", "arrive_ns": "f8", "cause": "f8", "src": "u2", "dst": "u2", "kind": "u2", "fate": "u1"}
         columns: Columns = {name: rows[:, column].astype(dtype) for column, (name, dtype) in enumerate(dtypes.items())}
         endpoints = [name for _component, name in self._run.program.endpoints]
         bodies = [
             [request, endpoints[detail] if kind == CALL else OUTCOME_NAMES[detail], attempt + 1]
-            for kind, request, detail, attempt in rows[:, [6, 8, 9, 10]].tolist()
+            for kind, request, detail, attempt in zip(*rows.T[[6, 8, 9, 10]].tolist(), strict=True)
         ]
-        return SampledMessages(columns | {"hue": np.full(len(rows), -1, "i4")}, bodies, stride, int(count.sum()))
+        return SampledMessages(columns | {"hue": np.full(len(rows), -1, "i4")}, bodies)
 
-    def _index_at_client(self, calls: Ints) -> Ints:
-        """The index of each call's request among those of its client. Sampling by the request's number would skip whole clients."""
-        return calls[:, LogColumn.REQUEST] // len(self._client_nodes)
-
-    def _operations(self, calls: Ints, stride: int) -> list[dict[str, object]]:
+    def _operations(self, calls: Ints) -> list[dict[str, object]]:
         """The first of the sampled requests, in the format of engine.telling.Operation."""
-        requests = _requests(calls)
-        requests = requests[self._index_at_client(requests) % stride == 0][:MAX_REQUESTS]
+        requests = _requests(calls)[:MAX_REQUESTS]
         names, nodes, operations = self._run.program.request_names, self._run.cluster.ordered, list[dict[str, object]]()
-        for row in requests.tolist():
-            outcome = row[LogColumn.OUTCOME]
-            is_open, is_ok = outcome == Outcome.OPEN, outcome == Outcome.OK
+        for request, node, request_type, sent_ns, done_ns, outcome in requests[:, OPERATION_COLUMNS].tolist():
+            is_open, is_ok = outcome == _OPEN, outcome == _OK
             operations.append(
                 {
-                    "id": row[LogColumn.REQUEST],
-                    "client": nodes[row[LogColumn.NODE]].id,
-                    "f": names[row[LogColumn.REQUEST_TYPE]],
+                    "id": request,
+                    "client": nodes[node].id,
+                    "f": names[request_type],
                     "key": None,
                     "value": None,
-                    "invoked_ns": row[LogColumn.SENT],
-                    "completed_ns": None if is_open else row[LogColumn.DONE],
+                    "invoked_ns": sent_ns,
+                    "completed_ns": None if is_open else done_ns,
                     "outcome": None if is_open else "ok" if is_ok else "fail",
                     "result": None if is_open or is_ok else OUTCOME_NAMES[outcome],
                 }
@@ -330,7 +325,7 @@ class SegmentWriter:
 
 def message_totals(state: State) -> dict[str, int]:
     """Calls and responses so far, by fate. A message that will not arrive counts as in flight until it would have."""
-    totals = {name: int(state.cells[name][0]) for name in ("sent", "delivered", "lost", "cut")} | {"down": 0, "dropped": 0}
+    totals = {name: state.cells[name].item() for name in ("sent", "delivered", "lost", "cut")} | {"down": 0, "dropped": 0}
     if totals["lost"] or totals["cut"]:
         lost = state.tasks[state.tasks["stage"] == Stage.LOST.value]
         fates = np.minimum(lost["arrived"], lost["done"])[lost["due"] > state.cells["now"][0]].tolist()
@@ -352,10 +347,10 @@ def _requests(calls: Ints) -> Ints:
     return calls[(calls[:, LogColumn.LINK] < 0) & (calls[:, LogColumn.REQUEST_TYPE] >= 0)]
 
 
-def _latency_columns(calls: Ints, sample_of_call: Ints, samples: int) -> Columns:
+def _latency_columns(extract: Ints, sample_of_call: Ints, samples: int) -> Columns:
     """The mean and the p99 of the requests that succeeded since the previous sample; NaN without any."""
-    rows = (calls[:, LogColumn.LINK] < 0) & (calls[:, LogColumn.REQUEST_TYPE] >= 0) & (calls[:, LogColumn.OUTCOME] == Outcome.OK.value)
-    latencies, sample = calls[rows, LogColumn.DONE] - calls[rows, LogColumn.SENT], sample_of_call[rows] - 1
+    rows = (extract[ExtractColumn.REQUEST_NS] >= 0).nonzero()[0]
+    latencies, sample = extract[ExtractColumn.REQUEST_NS][rows], sample_of_call[rows] - 1
     counts, (mean, p99) = np.bincount(sample, minlength=samples), np.full((2, samples), np.nan)
     known = counts > 0
     mean[known] = np.bincount(sample, latencies, samples)[known] / counts[known]

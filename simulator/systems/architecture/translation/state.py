@@ -1,4 +1,4 @@
-"""Builds the kernel's state for time 0, and grows its arrays when they are full."""
+"""Builds the kernel's state for time 0."""
 
 from collections.abc import Sequence
 from typing import TypedDict
@@ -8,26 +8,24 @@ import numpy as np
 from simulator.engine.chance import key
 from simulator.engine.clock import MS, S
 from simulator.parts.balancing.strategies import MEMORY_COLUMNS, SHARED_CELLS, SLOTS, TRUTH_COLUMNS
-from simulator.parts.jit.tables import Floats, Ints, Table, concatenated, new_grid, new_table, table_of
+from simulator.parts.jit.tables import Floats, Ints, Table, new_grid, new_table, table_of
 from simulator.parts.load import laws
 from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES, NodeState, Phase
-from simulator.systems.architecture.kernel.feature_records import Bucket, Connection, CoreSlot, SideEffect
-from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, LogColumn, State, nodes_of
+from simulator.systems.architecture.kernel.feature_records import Bucket, Connection, CoreSlot, SideEffect, Timeout
+from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, WHEEL_SLOTS, ExtractColumn, LogColumn, State, nodes_of
 from simulator.systems.architecture.kernel.records import (
     Cells,
     Client,
     Component,
-    Endpoint,
     Event,
     Link,
     Node,
     Op,
     RequestType,
-    Task,
     Violation,
 )
 from simulator.systems.architecture.options import diagram
@@ -36,8 +34,10 @@ from simulator.systems.architecture.translation.attacks import threat_table
 from simulator.systems.architecture.translation.breakers import breaker_arrays
 from simulator.systems.architecture.translation.cache_contents import cache_arrays
 from simulator.systems.architecture.translation.connection_pools import connection_pools
+from simulator.systems.architecture.translation.endpoints import endpoint_table
 from simulator.systems.architecture.translation.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
 from simulator.systems.architecture.translation.gateways import rate_limiter_table, tracks_connections
+from simulator.systems.architecture.translation.growth import free_tasks
 from simulator.systems.architecture.translation.program import AUDIT, Program
 from simulator.systems.architecture.translation.sample_tables import decks
 from simulator.systems.architecture.translation.zones import zones
@@ -58,15 +58,17 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     load, balancing = _load_arrays(program, seed), _balancing_arrays(program, seed, nodes, users)
     state = State(
         cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
-        tasks=_free_tasks(0, INITIAL_TASKS),
+        tasks=free_tasks(0, INITIAL_TASKS),
         heap=new_table(Event, 2 * INITIAL_TASKS + sum(_closed_users(client) for client in config.clients)),
+        wheel=np.zeros(WHEEL_SLOTS, np.int64),
+        timeouts=new_table(Timeout, 2 * INITIAL_TASKS),
         path=np.zeros((INITIAL_TASKS, len(components) * TIME_USES), np.int64),
         ops=table_of(Op, program.ops),
         demands=np.array(program.demands),
         samples=np.array([*program.samples, 0.0]),
         decks=decks(program, load["request_types"]),
         branches=np.array([*program.branches, 0], np.int64),
-        endpoints=table_of(Endpoint, program.endpoints.values()),
+        endpoints=endpoint_table(program, logs_calls),
         components=components,
         nodes=nodes,
         recorded=recorded,
@@ -86,6 +88,7 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         critical_path=np.zeros(len(components) * TIME_USES, np.int64),
         failure_origins=np.zeros(len(components) * OUTCOME_SLOTS, np.int64),
         call_log=np.zeros((CALL_LOG_ROWS if logs_calls else 0, len(LogColumn)), np.int64),
+        log_extract=np.zeros((len(ExtractColumn), CALL_LOG_ROWS if logs_calls else 0), np.int64),
         violations=new_table(Violation, MAX_VIOLATIONS),
         **load,
         **breaker_arrays(program),
@@ -114,30 +117,6 @@ def with_eligible(state: State, program: Program, component_id: int, nodes: Sequ
                 state = state._replace(table=np.pad(state.table, ((0, 0), (0, len(table) - state.table.shape[1]))))
             state.table[link_id, : len(table)], state.links["table_size"][link_id] = table, len(table)
     return state
-
-
-def with_more_tasks(state: State) -> State:
-    """The state with twice as many task rows, and a heap and a call log to match."""
-    size, cells = len(state.tasks), state.cells[0]
-    tasks = concatenated(state.tasks, _free_tasks(size, size))
-    tasks[-1].next = cells.free_row
-    cells.free_row = size
-    cells.free_rows += size
-    call_log = np.pad(state.call_log, ((0, size if cells.logs_calls else 0), (0, 0)))
-    return with_larger_heap(state._replace(tasks=tasks, call_log=call_log, path=np.concatenate([state.path, np.zeros_like(state.path)])))
-
-
-def with_larger_heap(state: State) -> State:
-    """The state with room for twice as many events."""
-    return state._replace(heap=concatenated(state.heap, new_table(Event, len(state.heap))))
-
-
-def _free_tasks(first_row: int, count: int) -> Table[Task]:
-    """Free rows, numbered from `first_row`. Each links to the next, and the last to none."""
-    tasks = new_table(Task, count)
-    tasks["next"] = np.arange(first_row + 1, first_row + count + 1)
-    tasks["next"][-1] = -1
-    return tasks
 
 
 def _cells(config: Config, warm_ns: int, logs_calls: bool, network_altered: bool) -> Cells:
@@ -317,6 +296,7 @@ class _LoadArrays(TypedDict):
     gaps: Floats
     curves: Floats
     outcomes: Ints
+    warm_up_outcomes: Ints
     histogram: Ints
 
 
@@ -343,6 +323,7 @@ def _load_arrays(program: Program, seed: int) -> _LoadArrays:
         gaps=gaps,
         curves=curves,
         outcomes=np.zeros((len(request_types), OUTCOME_SLOTS), np.int64),
+        warm_up_outcomes=np.zeros((len(request_types), OUTCOME_SLOTS), np.int64),
         histogram=np.zeros((len(request_types), BUCKETS, 2), np.int64),
     )
 
@@ -352,6 +333,7 @@ def _client(program: Program, seed: int, client_id: int, part: Clients) -> Clien
     client = Client(
         request_type_count=max(1, len(part.asks)),
         timeout=-1 if part.patience_ms is None else laws.whole(part.patience_ms * MS),
+        propagates_deadline=part.propagates_deadline,
         keys=part.things,
         skew=part.skew,
         users=part.people,

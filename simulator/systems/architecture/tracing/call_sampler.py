@@ -1,0 +1,46 @@
+"""Selects the calls that a segment shows: those of every request, or of every second, fourth, ... request of each client.
+
+Sampling by the number of a request instead of its index at its client would skip whole clients.
+"""
+
+import numpy as np
+
+from simulator.parts.jit.tables import Ints
+from simulator.systems.architecture.kernel.layout import LogColumn
+
+NO_CALLS = np.zeros((0, len(LogColumn)), np.int64)
+
+
+class CallSampler:
+    """The calls of one window. The stride can only grow, so most calls are dropped as they come, without being copied.
+
+    stride: every `stride`th request of each client is kept. seen: messages before sampling.
+    """
+
+    def __init__(self) -> None:
+        self.stride, self.seen = 1, 0
+        self._last_index = 0
+        self._indexes = self._messages = np.zeros(0, np.int64)  # of the calls that are kept
+        self._batches: list[tuple[Ints, Ints]] = []  # (rows, their indexes), with the stride at the time
+
+    def add(self, calls: Ints, indexes: Ints, messages: Ints, at_most: int | None) -> None:
+        """Add rows of the call log, with their ExtractColumn.INDEX_AT_CLIENT and MESSAGES. at_most: messages to keep; None: all."""
+        self._last_index = int((indexes * (messages >= 0)).max(initial=self._last_index))
+        messages = np.maximum(messages, 0)
+        self.seen += int(messages.sum())
+        rows = self._kept(indexes)
+        self._indexes, self._messages = np.concatenate([self._indexes, indexes[rows]]), np.concatenate([self._messages, messages[rows]])
+        while at_most is not None and self.stride <= self._last_index and self._messages.sum() > at_most:
+            self.stride *= 2
+            kept = self._kept(self._indexes)
+            self._indexes, self._messages = self._indexes[kept], self._messages[kept]
+        rows = self._kept(indexes)
+        self._batches.append((calls[rows], indexes[rows]))
+
+    def calls(self) -> Ints:
+        """The rows that are kept, in the order in which they were added."""
+        return np.concatenate([NO_CALLS, *(calls[self._kept(indexes)] for calls, indexes in self._batches)])
+
+    def _kept(self, indexes: Ints) -> Ints:
+        rows: Ints = (indexes & (self.stride - 1) == 0).nonzero()[0]
+        return rows

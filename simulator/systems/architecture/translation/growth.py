@@ -1,0 +1,40 @@
+"""Grows the kernel's arrays when `loop.run` reports that one is full."""
+
+import numpy as np
+
+from simulator.parts.jit.tables import Table, concatenated, new_table
+from simulator.systems.architecture.kernel.feature_records import Timeout
+from simulator.systems.architecture.kernel.layout import State
+from simulator.systems.architecture.kernel.records import Event, Task
+
+
+def with_more_tasks(state: State) -> State:
+    """The state with twice as many task rows, and a heap and a call log to match."""
+    size, cells = len(state.tasks), state.cells[0]
+    tasks = concatenated(state.tasks, free_tasks(size, size))
+    tasks[-1].next = cells.free_row
+    cells.free_row = size
+    cells.free_rows += size
+    if cells.logs_calls:
+        state = state._replace(
+            call_log=np.pad(state.call_log, ((0, size), (0, 0))), log_extract=np.pad(state.log_extract, ((0, 0), (0, size)))
+        )
+    return with_larger_heap(state._replace(tasks=tasks, path=np.concatenate([state.path, np.zeros_like(state.path)])))
+
+
+def with_larger_heap(state: State) -> State:
+    """The state with room for twice as many events."""
+    return state._replace(heap=concatenated(state.heap, new_table(Event, len(state.heap))))
+
+
+def with_more_timeouts(state: State) -> State:
+    """The state with room for twice as many timeouts."""
+    return state._replace(timeouts=concatenated(state.timeouts, new_table(Timeout, len(state.timeouts))))
+
+
+def free_tasks(first_row: int, count: int) -> Table[Task]:
+    """Free rows, numbered from `first_row`. Each links to the next, and the last to none."""
+    tasks = new_table(Task, count)
+    tasks["next"] = np.arange(first_row + 1, first_row + count + 1)
+    tasks["next"][-1] = -1
+    return tasks
