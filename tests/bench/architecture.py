@@ -15,7 +15,7 @@ from simulator.engine.clock import S
 from simulator.engine.simulation import plan, record
 from simulator.systems.architecture.facts import ARCHITECTURE
 
-CALLS_PER_S, TIMES_SIMPY = 300_000, 10
+CALLS_PER_S, TIMES_SIMPY = 600_000, 20
 """Targets: throughput on the reference CPU (where the SimPy baseline does 30,000 requests/s), and speedup over SimPy."""
 RATE_PER_S, WORK_S, CORES, TIMES = 12_000.0, 0.001, 10, 3
 TREE = {0: [(1, 2), 3], 1: [4, 5], 2: [6, 7], 3: [8, 9], 4: [10], 5: [11], 6: [10], 7: [11], 8: [10], 9: [], 10: [], 11: []}

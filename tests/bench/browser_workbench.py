@@ -1,4 +1,4 @@
-"""The time from an edit of a diagram with a dozen components to its new picture."""
+"""The time from an edit of a diagram with a dozen components to its new picture, with the cursor early, midway and late in the run."""
 
 import statistics
 
@@ -9,7 +9,9 @@ from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.page_api import entry, mark, post
 from tests.front.canvas import part
 
-EDITS = 9
+EDITS, TARGET_MS = 9, 1000
+CASES = [(400, 35), (1000, 5), (1000, 30), (1000, 45), (1000, 60)]
+"""(requests/s, the cursor in s). The run lasts 60 s."""
 
 
 def service(name: str, *calls: dict) -> dict:
@@ -55,13 +57,15 @@ def time_edit(page: Page) -> float:
 def main() -> None:
     with product_page() as page:
         page.goto("/draw/")
-        for seed, (rate_per_s, at_s) in enumerate([(400, 10), (400, 35), (1000, 35), (1000, 60)]):
+        for seed, (rate_per_s, at_s) in enumerate(CASES):
             run = post(page, "/api/runs/", {"document": dozen(rate_per_s) | {"seed": seed}})
             page.goto(f"/runs/{run['id']}/?t={at_s}")
             mark(page, "whole run")
             part(page, "catalogue").click()
             timings = [time_edit(page) for _ in range(EDITS + 1)][1:]
+            median = statistics.median(timings)
             print(
                 f"12 components, {rate_per_s:,} requests/s, cursor at {at_s} s: edit to new picture: "
-                f"median {statistics.median(timings):.0f} ms, max {max(timings):.0f} ms over {EDITS} edits"
+                f"median {median:.0f} ms, max {max(timings):.0f} ms over {EDITS} edits "
+                f"(target {TARGET_MS:,} ms: {'met' if median < TARGET_MS else 'MISSED'})"
             )
