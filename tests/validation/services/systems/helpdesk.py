@@ -8,8 +8,8 @@ def start(stack: Stack) -> None:
     stack.postgresql()
     stack.redis(reads_per_s=stack.system.rate_per_s * stack.case.load, ttl_s=300)
     stack.node("auth", last_core=True)
-    stack.node("tickets", last_core=True)
-    stack.node("gateway")
+    stack.node("tickets")
+    stack.node("gateway", last_core=True)
 
 
 def slowdown(attempts: int) -> tuple[Slower, Retries]:
@@ -38,13 +38,13 @@ SYSTEM = System(
         "three `tickets` instances. Each has a `pg` pool of 2, for parallel queries and transactions."
     ),
     start=start,
-    rate_per_s=11,
+    rate_per_s=10,
     mix=("ticket", "ticket", "ticket", "ticket", "reply"),
-    slo_ms=1300,
+    slo_ms=1200,
     setup=(Instances("tickets", 3), Pool("tickets", DATABASE, 2), Pool("auth", DATABASE, 10)),
     bottleneck=Bottleneck(DATABASE, confirmed_by="pool-doubled", caller="tickets"),
     cases=CASES,
-    core_share=0.13,
+    core_share=0.12,
     runtime="node",
     shares_last_core=True,
     held_out=True,

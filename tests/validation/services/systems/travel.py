@@ -34,7 +34,8 @@ SYSTEM = System(
     name="travel",
     description=(
         "FastAPI on uvicorn. `search` calls `flights` and `hotels` in parallel, two instances each. aiohttp allows it 6 connections "
-        "to `flights`. Each `hotels` has an asyncpg pool of 2 and cache-aside on Redis. Work is sleep."
+        "to `flights`. Each `hotels` has an asyncpg pool of 2 and cache-aside on Redis. Work is sleep. "
+        "That pool does not serve its queue in order, which lengthens the tail where it is busy."
     ),
     start=start,
     rate_per_s=12,
