@@ -68,10 +68,10 @@ def test_workbench(visitor):
     visitor.open("/draw/")
     visitor.press_each(".diagram-surface", "^(?!Add: )", 12)
     visitor.keys(["Ctrl+A", "ArrowRight", "Ctrl+D", "Ctrl+Z", "Ctrl+Y", "Ctrl+Z", "Escape"], canvas)
-    for name in ("Service", "Clients", "Database", "Load balancer"):
+    for name, presses in (("Service", 4), ("Clients", 6), ("Database", 4), ("Load balancer", 4)):  # as far as the clients' "Connect to…"
         visitor.press(name, ".diagram-overlay")
         visitor.change_each(".inspector", "^$", 4)
-        visitor.press_each(".inspector", "^(Hide|Close|Overview|Remove)", 4)
+        visitor.press_each(".inspector", "^(Hide|Close|Overview|Remove)", presses)
     visitor.keys(["F2"], canvas)
     visitor.fill("Name", "front", ".diagram-name")
     visitor.keys(["Delete"], canvas)

@@ -26,9 +26,9 @@ export function explanationsOf(pen, card) {
   const { demand, capacity } = card.bottleneck ?? {};
   return [
     reading.exhausted?.limit > 0 && exhaustedOf(card),
+    ...card.pools.map((link) => poolQueueOf(card, link)),
     !reading.exhausted && reading.connections && connectionsOf(card),
     !reading.exhausted && !reading.function && !reading.connections && (reading.blocked_on || reading.threads?.used >= 0.8 * reading.threads?.limit) && blockedOf(card),
-    ...card.pools.map((link) => poolQueueOf(card, link)),
     !reading.exhausted && !reading.function && known(demand) && known(capacity) && demandOf(card),
     queuedOf(card) > 0 && queueOf(card),
   ].filter(Boolean);
@@ -91,36 +91,35 @@ function connectionsOf(card) {
   const { open, limit, wanted } = card.reading.connections;
   const ink = connectionsInk(card);
   const [title, value] = [t("connections"), `${number(open)}/${number(limit)}`];
-  const form = (footer) => ({
-    height: 30 + footer,
+  const form = (extra) => ({
+    height: 32 + extra,
     draw(pen, size) {
-      drawRow(pen, size, 8, [[title, "ink3"]], [[value, ink, true]]);
-      pen.bar({ x: 12, y: 14, width: size.width - 24, height: 6 }, [[Math.min(1, open / limit), { failed: "failed", unknown: "queued" }[ink] ?? "accent"]]);
-      if (!footer) return;
-      drawFooter(pen, size, 30, ink === "failed" ? "failedSoft" : "unknownSoft");
-      pen.text(t("Pools want {count}", { count: number(wanted) }), 12, 47, { size: 13, bold: true, colour: ink === "failed" ? ink : "unknown", width: size.width - 22 });
+      drawRow(pen, size, 10, [[title, "ink3"]], [[value, ink, true]]);
+      pen.bar({ x: 12, y: 16, width: size.width - 24, height: 6 }, [[Math.min(1, open / limit), { failed: "failed", unknown: "queued" }[ink] ?? "accent"]]);
+      if (extra) pen.text(t("Pools want {count}", { count: number(wanted) }), 12, 38, { bold: true, colour: ink === "failed" ? ink : "unknown", width: size.width - 24 });
     },
   });
-  return { forms: [...(wanted > limit ? [form(26)] : []), form(0)], otherwise: () => card.notes.push(note(`${title} ${value}`, ink)) };
+  return { forms: [...(wanted > limit ? [form(16)] : []), form(0)], otherwise: () => card.notes.push(note(`${title} ${value}`, ink)) };
 }
 
 /** The calls that wait in `card` for a connection of one of its pools. */
 function poolQueueOf(card, { target, pool: { queued } }) {
   const isCause = card.bottleneck?.resource === "connection_pool" && card.bottleneck.target === target;
   const [ink, soft, fill] = isCause ? ["failed", "failedSoft", "failed"] : ["unknown", "unknownSoft", "queued"];
-  const values = { count: number(queued), name: target };
-  const form = (rows) => ({
-    height: 40 + 14 * rows,
-    draw(pen, size) {
-      drawFooter(pen, size, 0, soft);
-      pen.text(t("{count} queued for pool", values), 12, 17, { size: 13, bold: true, colour: ink, width: size.width - 24, least: 10 });
-      pen.text(`→ ${target}`, 12, 32, { colour: "ink2", width: size.width - 24 });
-      drawCells(pen, { x: 12, y: 38, width: size.width - 24, height: 8 }, { columns: 20, rows }, [[Math.ceil(queued / perCell(queued, 20)), { fill, round: true }]]);
+  const text = t("{count} queued for pool", { count: number(queued) });
+  const form = (isFull) => ({
+    height: isFull ? 56 : 27,
+    draw(pen, { width, height }) {
+      pen.box({ x: 6, y: 0, width: width - 12, height: height - 6 }, 6, { fill: soft });
+      pen.text(text, 12, 15, { size: 12.5, bold: true, colour: ink, width: width - 24, least: 10 });
+      if (!isFull) return;
+      pen.text(`→ ${target}`, 12, 30, { colour: "ink2", width: width - 24 });
+      drawCells(pen, { x: 12, y: 37, width: width - 24, height: 8 }, { columns: 20, rows: 1 }, [[Math.ceil(queued / perCell(queued, 20)), { fill, round: true }]]);
     },
   });
   // A short queue comes and goes with every sample, and the card must not grow and shrink with it. The link's label has it.
   const isLasting = isCause || queued >= LONG_QUEUE;
-  return { forms: isLasting ? [form(1), form(0)] : [], otherwise: () => isLasting && card.notes.push(note(t("{count} queued for pool", values), ink)) };
+  return { forms: isLasting ? [form(true), form(false)] : [], otherwise: () => isLasting && card.notes.push(note(text, ink)) };
 }
 
 function demandOf(card) {

@@ -5,12 +5,12 @@ import { firstFreeBox } from "./geometry.js";
 
 const DIAMETER = 12;
 
-/** Pills for a card with `origins`, the fullest first; none if it has none. Only limits are named. */
+/** Pills for a card with `origins`, the fullest first; none if it has none. Only limits are named. They give way to other badges. */
 export function originPills(origins) {
   const groups = Object.entries(SYMBOLS).map(([origin, symbol]) => ({ origin, symbol, options: origins.filter((found) => found.origin === origin) })).filter(({ options }) => options.length);
   const named = ({ origin, symbol, options }) => (origin === "measured" ? symbol : `${symbol} ${options.map(({ option }) => optionName(option)).join(" · ")}`);
   const texts = groups.length ? [groups.map(named).join("  "), groups.map(({ symbol }) => symbol).join(" ")] : [];
-  return texts.map((text) => ({ text, fill: "raised", ink: "ink3", stroke: "line2", bold: false }));
+  return texts.map((text) => ({ text, fill: "raised", ink: "ink3", stroke: "line2", bold: false, yields: true }));
 }
 
 /** Sets `query` = {box} at the calling end of the links whose pool size is unknown, and adds the boxes to `taken`. */

@@ -27,13 +27,14 @@ const usage = ({ used, size }) => (known(used) ? `${number(used)}/${number(size)
 /** Sets `meter` = {box, distance, scale, captioned} on the links that have a pool, and adds the boxes to `taken`. `scale`: of text, or 0 for none. */
 export function placeMeters(pen, links, { taken, scale, unit, detailed }) {
   for (const link of links.filter(({ pool }) => pool)) {
-    const { route, pool } = link;
-    const textWidth = Math.max(detailed ? pen.widthOf([[captionOf(link)]], 9.5) : 0, pen.widthOf([[usage({ ...pool, used: pool.size }), "", true]], 11));
-    const full = scale > 0 && firstFreeBox(route, (textWidth + 9) * scale, (detailed ? HEIGHT : SMALL_HEIGHT) * scale, taken);
-    const place = full || firstFreeBox(route, BAR.width * unit, BAR.height * unit, taken);
-    if (!place) continue;
-    link.meter = { ...place, scale: full ? scale : 0, captioned: detailed };
-    taken.push(place.box);
+    const figures = pen.widthOf([[usage({ ...link.pool, used: link.pool.size }), "", true]], 11);
+    const forms = [
+      detailed && { width: Math.max(figures, pen.widthOf([[captionOf(link)]], 9.5)) + 9, height: HEIGHT, scale, captioned: true },
+      scale > 0 && { width: (figures + 9) * scale, height: SMALL_HEIGHT * scale, scale },
+      { width: BAR.width * unit, height: BAR.height * unit, scale: 0 },
+    ];
+    link.meter = forms.filter(Boolean).map(({ width, height, ...form }) => ({ ...form, ...firstFreeBox(link.route, width, height, taken) })).find(({ box }) => box);
+    if (link.meter) taken.push(link.meter.box);
   }
 }
 

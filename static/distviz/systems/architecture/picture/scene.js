@@ -35,6 +35,8 @@ export class Scene {
     grow(pen, cards, { ...space, routes: this.#routes(diagram), arrows: diagram.arrows, scale, detailed });
     const routes = this.#routes(diagram);
     for (const card of cards) card.badges = detailed ? badgeBoxes(pen, card) : smallBadgeBoxes(pen, card, transform, diagram.width);
+    const urgent = cards.flatMap(({ badges }) => badges.filter(({ pill }) => !pill.yields));
+    for (const card of cards) card.badges = card.badges.filter((badge) => !badge.pill.yields || !urgent.some((other) => overlap(other, badge)));
     this.links = linksOf(diagram.arrows, this.cards, readings, shown, settings).map((link, index) => ({ ...link, route: endingBefore(this.cards.get(link.arrow.target).badges, routes[index]) }));
     for (const card of cards) if (detailed && this.shows(card.box)) card.dots = dotsOf(pen, card);
     const links = this.links.filter(({ route }) => this.shows(route.bounds));
