@@ -185,9 +185,14 @@ class Inference:
     # Decisions
 
     def _accept_best(self, candidates: Sequence[Candidate], test: Callable[[Candidate], Finding | None]) -> None:
-        """Earlier candidates are the simpler explanations."""
+        """Earlier candidates are the simpler explanations. Processor sharing comes last: no order of spans can refute it."""
         found = [(candidate, test(candidate)) for candidate in candidates if candidate[:2] not in self._accepted]
-        pending = [(candidate, float(finding.waits.sum())) for candidate, finding in found if finding]
+        for is_shared in (False, True):
+            fitting = [(candidate, finding) for candidate, finding in found if finding and finding.limit.is_shared == is_shared]
+            self._accept_in_order([(candidate, float(finding.waits.sum())) for candidate, finding in fitting], test)
+
+    def _accept_in_order(self, pending: list[tuple[Candidate, float]], test: Callable[[Candidate], Finding | None]) -> None:
+        """`pending` has the waiting that each candidate explains on its own."""
         while pending:
             most = max(waited for _candidate, waited in pending)
             candidate, waited = pending.pop(next(number for number, pair in enumerate(pending) if _SIMPLER * pair[1] >= most))

@@ -1,0 +1,192 @@
+"""Limits that are inferred from queueing, against a SimPy system whose limits are known. And none where there are none."""
+
+import json
+from dataclasses import replace
+
+import numpy as np
+import pytest
+
+from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
+from simulator.importers.traces.options import parse_pools, pools_by_link
+from simulator.scenarios.mistake import Mistake
+from tests.importers.traces.test_guesses import edited
+from tests.importers.traces.test_scenario import numbers, parts
+from tests.importers.traces.traced_system import Setup, System
+from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
+
+LIMITED = {
+    "threads": (Setup(threads=2), {"api.threads": 2}),
+    "threads of each instance": (Setup(rate=40, instances=2, threads=2), {"api.instances": 2, "api.threads": 2}),
+    "workers at one socket": (Setup(rate=40, instances=2, workers=2), {"api.instances": 2, "api.threads": 2}),
+    "a pool": (Setup(rate=40, pool=4), {"api->db": 4}),
+    "a pool in each instance": (Setup(rate=50, instances=2, pool=2), {"api.instances": 2, "api->db": 2}),
+    "a pool with a span of its own": (Setup(rate=30, pool=3, pool_wait="span"), {"api->db": 3}),
+    "a pool inside the queries": (Setup(rate=50, instances=2, pool=2, pool_wait="inside"), {"api.instances": 2, "api->db": 2}),
+    "a pool of transactions": (Setup(rate=22, pool=3, queries=3), {"api->db": 3}),
+    "a pool of an HTTP client": (Setup(rate=35, instances=3, http_pool=4), {"api.instances": 3, "gateway->api": 4}),
+    "a core in FIFO order": (Setup(work_ms=25, cores=1), {"api.cores": 1}),
+    "shared cores": (Setup(rate=45, work_ms=25, cores=2, shares_cores=True, requests=3000), {"api.cores": 2}),
+    "workers on one core": (Setup(work_ms=25, query_ms=5, workers=4, cores=1, shares_cores=True), {"api.cores": 1, "api.threads": 4}),
+    "an event loop": (Setup(rate=50, work_ms=20, instances=2, event_loop=True), {"api.instances": 2, "api.cores": 1}),
+    "threads of the entry service": (Setup(threads=2, has_gateway=False), {"api.threads": 2}),
+}
+UNLIMITED = {
+    "random arrivals": Setup(rate=40),
+    "regular arrivals": Setup(rate=40, arrivals="regular"),
+    "a fixed number of users": Setup(arrivals="closed"),
+    "a fixed number of users of the entry service": Setup(arrivals="closed", has_gateway=False),
+    "slow spells": Setup(rate=40, slow_spells=True, requests=3000),
+    "limits that are never reached": Setup(threads=20, pool=20, cores=8),
+}
+
+
+def imported(setup, **options):
+    return scenario_of_traces(call_graph(System(setup).spans), "shop", **({"sampling_rate": 1} | options))
+
+
+def links(document):
+    return {f"{link['source']}->{link['target']}": link for link in document["config"]["links"]}
+
+
+def inferred(document):
+    """The inferred limits, and the instances where there are several."""
+    found = {name: link["pool_size"] for name, link in links(document).items() if link.get("inferred")}
+    for name, part in parts(document).items():
+        found |= {f"{name}.{option}": part[option] for option in part.get("inferred", []) if option != "ttl_s"}
+        found |= {f"{name}.instances": part["instances"]} if part.get("instances", 1) > 1 else {}
+    return found
+
+
+def at_load(document, factor):
+    arrivals = parts(document)["clients"]["arrivals"]
+    return edited(document, "clients", arrivals=arrivals | {"rate_per_s": factor * arrivals["rate_per_s"]})
+
+
+def assert_predicts(document, setup, factor, tolerance=0.15):
+    """The mean latency at another load is that of the traced system."""
+    real = System(replace(setup, rate=factor * setup.rate, requests=12_000, sampling=0, seed=7)).latencies
+    load = factor * setup.rate / parts(document)["clients"]["arrivals"]["rate_per_s"]
+    assert numbers(at_load(document, load), 30_000 / factor / setup.rate)["latency_ms"]["mean"] == pytest.approx(
+        np.mean(real), rel=tolerance
+    )
+
+
+def test_threads_and_a_pool_are_inferred_and_the_other_limits_are_unknown():
+    document = imported(Setup(rate=25, threads=3, pool=2, requests=700))
+    assert inferred(document) == {"api.threads": 3, "api->db": 2}
+    assert parts(document)["gateway"]["min_threads"] >= 3 and links(document)["gateway->api"]["min_pool_size"] == 3
+    assert "min_threads" not in parts(document)["api"] and parts(document)["db"]["min_cores"] == 2
+    assert "threads of each instance: api (3)" in document["text"]["en"] and "api → db (2)" in document["text"]["en"]
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("name", LIMITED)
+def test_a_limit_is_found_and_predicts_a_higher_load(name):
+    setup, limits = LIMITED[name]
+    document = imported(setup)
+    assert inferred(document) == limits
+    assert_predicts(document, setup, 1.3)
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("name", UNLIMITED)
+def test_no_limit_is_invented(name):
+    for seed in (1, 2, 3):
+        document = imported(replace(UNLIMITED[name], seed=seed))
+        assert inferred(document) == {} and "seem to hold" not in document["text"]["en"]
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("sampling", [0.1, 0.3, 0.5])
+def test_sampled_traces_give_lower_bounds_and_no_limit(sampling):
+    graph = call_graph(System(Setup(rate=85, pool=6, requests=6000, sampling=sampling)).spans)
+    stated, unstated = (scenario_of_traces(graph, "shop", sampling_rate=rate) for rate in (sampling, 1))
+    assert inferred(stated) == inferred(unstated) == {} and "Sampled traces hide overlap" in stated["text"]["en"]
+    assert 5 <= links(stated)["api->db"]["min_pool_size"] <= 6  # 4.25 connections are busy on average
+    if sampling >= 0.3:
+        assert "seem to hold only" in unstated["text"]["en"] and parts(unstated)["clients"]["guessed"] == ["arrivals"]
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("sampling", [1, 0.2])
+def test_the_waiting_for_a_given_pool_is_not_counted_twice(sampling):
+    setup = Setup(rate=28, pool=2, requests=round(1500 / sampling), sampling=sampling)
+    document = imported(setup, pools="api=2", threads=64, sampling_rate=sampling)
+    assert inferred(document) == {} and (links(document)["api->db"]["pool_size"], parts(document)["api"]["threads"]) == (2, 64)
+    assert_predicts(document, setup, 0.3)
+
+
+@pytest.mark.proof
+def test_the_calibration_leaves_out_the_wait_before_a_root_span():
+    document = calibrated_scenario(call_graph(System(LIMITED["threads of the entry service"][0]).spans), "shop", sampling_rate=1)
+    (entry,) = document["calibration"]["entries"]
+    assert inferred(document) == {"api.threads": 2} and entry["simulated"] == pytest.approx(entry["measured"], rel=0.1)
+
+
+def test_a_given_limit_that_the_traces_exceed_is_reported():
+    document = imported(Setup(rate=60, requests=200), pools={"API -> db": 1})
+    assert links(document)["api->db"]["pool_size"] == 1 and "more at once than the given limit" in document["text"]["en"]
+
+
+def test_given_cores_are_the_total_of_all_instances():
+    setup = Setup(instances=2, requests=60)
+    shapes = [parts(imported(setup, cores={"api": total}))["api"] for total in (8, 3)]
+    assert [(part["instances"], part["cores"]) for part in shapes] == [(2, 4), (1, 3)]
+
+
+def test_instances_that_replace_each_other_count_once():
+    spans = System(Setup(instances=2, requests=200)).spans
+    middle = sorted(span.start_ns for span in spans)[len(spans) // 2]
+    renamed = [span._replace(origin=span.origin._replace(host=f"{span.origin.host} {span.start_ns > middle}")) for span in spans]
+    assert parts(scenario_of_traces(call_graph(renamed), "shop"))["api"]["instances"] == 2
+
+
+def test_instances_are_read_from_each_format():
+    pieces = numbered(*(Piece("shop", "GET /", at * 10_000, at * 10_000 + 500, "server") for at in range(6)))
+    for_jaeger, for_zipkin, for_otlp = json.loads(jaeger(pieces)), json.loads(zipkin(pieces)), []
+    for number, trace in enumerate(for_jaeger["data"]):
+        next(iter(trace["processes"].values()))["tags"] = [{"key": "hostname", "type": "string", "value": f"pod-{number % 3}"}]
+        for_zipkin[number][0]["localEndpoint"]["ipv4"] = f"10.0.0.{number % 3}"
+        attribute = json.dumps({"key": "service.instance.id", "value": {"stringValue": f"id-{number % 3}"}})
+        for_otlp.append(otlp(pieces[number : number + 1]).replace('{"key": "service.name"', attribute + ', {"key": "service.name"'))
+    for text in (json.dumps(for_jaeger), json.dumps(for_zipkin), "\n".join(for_otlp)):
+        assert parts(scenario_of_traces(call_graph(read(text).spans), "shop"))["shop"]["instances"] == 3
+
+
+def test_pools_are_named_by_link_by_caller_or_not_at_all():
+    known = [("a", "db"), ("a", "b"), ("b", "db"), ("b", "other")]
+    found = pools_by_link(parse_pools("B→db=3, a->b=5, b=2, 10"), known, ["db", "other"])
+    assert found == {("a", "db"): 10, ("a", "b"): 5, ("b", "db"): 3, ("b", "other"): 2}
+
+
+@pytest.mark.parametrize(
+    ("field", "value"), [("threads", "0"), ("threads", "db=4"), ("pools", "gateway=4"), ("pools", "db->api=4"), ("pools", "api->=4")]
+)
+def test_invalid_limits_are_refused_by_name(field, value):
+    with pytest.raises(Mistake) as refusal:
+        imported(Setup(requests=12), **{field: value})
+    assert refusal.value.field == field
+
+
+@pytest.mark.proof
+def test_cache_aside_keeps_its_hit_rate_and_refills_after_a_flush():
+    setup = Setup(rate=40, keys=200, requests=4000)
+    system = System(setup)
+    document = scenario_of_traces(call_graph(system.spans), "shop", sampling_rate=1)
+    clients, cache = parts(document)["clients"], parts(document)["redis"]
+    assert (clients["things"], clients["skew"], cache["ttl_s"]) == pytest.approx((200, 0.8, 30), rel=0.2)
+    flushes = [{"at_ns": at * 10**9, "kind": "flush", "target": ""} for at in range(1, 60, 2)]
+    warm, flushed = (numbers(variant, 60)["latency_ms"]["mean"] for variant in (document, document | {"actions": flushes}))
+    shares = np.arange(1, 201) ** -0.8 / (np.arange(1, 201) ** -0.8).sum()
+    misses = (1 - np.exp(-80 * shares)).sum() / 80  # the distinct keys among the lookups of 2 s
+    assert warm == pytest.approx(np.mean(system.latencies), rel=0.1) and flushed == pytest.approx(12.2 + 50.6 * misses, rel=0.1)
+
+
+def test_keys_that_the_traces_do_not_show_are_a_guess():
+    document = imported(Setup(rate=40, keys=50, ttl_s=3, requests=300, shows_keys=False))
+    assert parts(document)["clients"]["guessed"] == ["things"] and "takes to refill is a guess" in document["text"]["en"]
+
+
+def test_a_cache_without_misses_says_that_a_flush_has_no_effect():
+    document = imported(Setup(keys=5, ttl_s=10**6, requests=40))
+    assert parts(document)["redis"]["hit_share"] == 1 and "a flush has no effect" in document["text"]["en"]
