@@ -3,12 +3,12 @@
 1. reading.py detects the format, and jaeger.py, zipkin.py or otlp.py converts it to tool-independent spans (span.py).
 2. trees.py assembles each trace and corrects clock skew. visits.py splits it into visits: one service's work for one request.
 3. graph.py groups visits by endpoint (names.py), and aggregation.py derives each endpoint's steps.
-4. diagram.py builds components whose steps replay sampled requests (samples.py, replay.py), at the rates from traffic.py.
-5. scenario.py assembles the document. To calibrate it, latencies.py compares simulated latencies with the traced ones.
+4. model.py finds the limits at which requests queued (queueing/) and cache-aside (cache_aside.py), and takes the waiting out (retiming.py).
+5. diagram.py builds components whose steps replay sampled requests (samples.py, replay.py), at the rates from traffic.py.
+6. scenario.py assembles the document. To calibrate it, latencies.py compares simulated latencies with the traced ones.
 
-Traces record neither cores nor CPU time, so capacity.py estimates them unless the user supplies core counts. Calibration keeps cores that
-were inferred from queueing only if they reproduce the traces. Scenarios are shared, so credentials.py masks possible secrets in endpoint
-names.
+Traces record neither cores nor CPU time, so capacity.py guesses the cores that are neither given nor inferred. Scenarios are shared, so
+credentials.py masks possible secrets in endpoint names.
 """
 
 from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph

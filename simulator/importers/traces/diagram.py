@@ -38,11 +38,11 @@ MAX_CORRECTION = 1.2
 class Diagram:
     """The diagram of a CallGraph, without its clients. With a `model`, it has that model's times, limits and caches.
 
-    queueing: the components whose cores were guessed from a slowdown that no model explains.
+    infer_cores, queueing: for a diagram without a model, whether to guess cores from slowdowns, and the components where it did.
     waiting: the services whose given cores cannot account for their self time, so that a part of it is a pause.
     """
 
-    def __init__(self, graph: CallGraph, traffic: Traffic, cores: Mapping[str, int], infer_cores: bool, model: Model | None = None):
+    def __init__(self, graph: CallGraph, traffic: Traffic, cores: Mapping[str, int], infer_cores: bool = False, model: Model | None = None):
         self.model = model or Model(graph, Limits(), {})
         self._traced, self._graph, self._limits = graph, self.model.graph, self.model.limits
         self.traffic, self._cores, self._infer_cores = traffic, cores, infer_cores
@@ -97,7 +97,7 @@ class Diagram:
             capacity = given_capacity(load, self._cores[service] // instances, is_service(self._graph, service))
             self.waiting += [name] * bool(capacity.pause)
             return capacity, {"guessed": ["endpoints"] * bool(capacity.pause)}
-        capacity = guessed_capacity(load, self._infer_cores and not self._limits.has_any(service))
+        capacity = guessed_capacity(load, self._infer_cores)
         self.queueing += [name] * (capacity.work < 1)
         bound = min(self._limits.min_cores.get(service, 0), capacity.cores, MAX_CORES)
         return capacity, {"guessed": ["cores"]} | ({"min_cores": bound} if bound else {})

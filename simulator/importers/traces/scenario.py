@@ -1,7 +1,6 @@
 """Builds a scenario from a call graph, with or without its calibration."""
 
 from collections.abc import Iterator, Mapping
-from math import inf
 from pathlib import Path
 from typing import NamedTuple
 
@@ -45,7 +44,7 @@ from simulator.importers.traces.traffic import REQUESTS_FOR_A_RATE as REQUESTS_F
 from simulator.importers.traces.traffic import Traffic, traffic_of
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.trace_calibration import GOOD, REQUESTS_FOR_P99, ROUGH, TraceCalibration, fingerprint
+from simulator.scenarios.trace_calibration import REQUESTS_FOR_P99, TraceCalibration, fingerprint
 
 REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 5000
 """A run is long enough to replay each sample this often, as far as that number of requests allows."""
@@ -80,22 +79,18 @@ def scenario_of_traces(
 def calibrated_scenario(
     graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None, threads: Threads = None, pools: Pools = None
 ) -> CalibratedScenario:
-    """Like scenario_of_traces, with a calibration. Limits that rest on a slowdown alone are dropped if the traces fit better without."""
+    """Like scenario_of_traces, with a calibration. Limits that rest on a slowdown alone are dropped if the traces fit only without them."""
     given = _given(graph, cores, threads, pools)
     document, diagram = _scenario(graph, name, given, sampling_rate, by_slowdown=True)
     found = _calibration(graph, document, diagram)
-    if found and (diagram.queueing or diagram.model.limits.has_slowdowns) and _error(found) > GOOD:
+    if found and diagram.model.limits.has_slowdowns and found.judged()[0] == "poor":
         plain, plain_diagram = _scenario(graph, name, given, sampling_rate, by_slowdown=False)
         other = _calibration(graph, plain, plain_diagram)
-        if diagram.queueing or (other and _error(found) > ROUGH > 2 * _error(other)):
+        if other and other.judged()[0] in ("good", "few"):
             document, found = plain, other
     if found:
         document["calibration"] = found.model_dump(mode="json", exclude_none=True)
     return document
-
-
-def _error(found: TraceCalibration) -> float:
-    return inf if found.judged()[0] == "poor" else found.worst()[0]
 
 
 def _given(graph: CallGraph, cores: Cores, threads: Threads, pools: Pools) -> Given:
@@ -135,7 +130,7 @@ def _scenario(
     graph: CallGraph, name: str, given: Given, sampling_rate: SamplingRate, by_slowdown: bool
 ) -> tuple[CalibratedScenario, Diagram]:
     traffic = traffic_of(graph, parse_sampling_rate(sampling_rate))
-    diagram = Diagram(graph, traffic, given.cores, by_slowdown, model_of(graph, traffic, given, by_slowdown))
+    diagram = Diagram(graph, traffic, given.cores, model=model_of(graph, traffic, given, by_slowdown))
     client_specs, called = _clients(diagram)
     components, links = [*client_specs, *diagram.components], diagram.links(called)
     check_diagram(components, links)
@@ -188,11 +183,8 @@ def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[s
         "waiting": diagram.waiting,
         "external": external,
         "guessed cores": [
-            name
-            for service, name in targets.components.items()
-            if service not in (*given, *limits.cores) and name not in (*diagram.queueing, *external)
+            name for service, name in targets.components.items() if service not in (*given, *limits.cores) and name not in external
         ],
-        "queueing": diagram.queueing,
         "clipped": sorted(replay.clipped),
         "loops": [" ".join(target) for _source, target in sorted(replay.loops)],
         "subscriptions": [broker for broker in brokers if brokers.count(broker) > 1],

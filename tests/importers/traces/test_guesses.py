@@ -39,7 +39,8 @@ def test_a_system_without_queueing_does_not_tip_over_at_twice_the_service_time(l
 
 def test_guesses_are_marked_until_the_values_are_given():
     found = graph(*steady())
-    guessed, given = (scenario_of_traces(found, "shop", **options) for options in ({}, {"cores": "2, ORDERS=64", "sampling_rate": "10 %"}))
+    known = {"cores": "2, ORDERS=64", "sampling_rate": "10 %", "threads": 200, "pools": "shop->orders=200"}
+    guessed, given = (scenario_of_traces(found, "shop", **options) for options in ({}, known))
     assert [part["guessed"] for part in parts(guessed).values()] == [["arrivals"], ["cores"], ["cores"]]
     assert [(part.get("cores"), part["guessed"]) for part in parts(given).values()] == [(None, []), (2, []), (64, [])]
     assert rate(given) == pytest.approx(10 * rate(guessed), rel=1e-4) and "guess_note" not in numbers(given, 1)

@@ -65,10 +65,9 @@ class Limits:
         """The number of a component's instances."""
         return self.instances[service].count if service in self.instances else 1
 
-    def has_any(self, name: str = "") -> bool:
-        """Whether a limit is known: of this component or of one of its links, or without a name of anything."""
-        subjects = [*self.threads, *self.cores, *(end for link in self.pools for end in link)]
-        return name in subjects if name else bool(subjects)
+    def has_any(self) -> bool:
+        """Whether any limit is known."""
+        return bool(self.threads or self.cores or self.pools)
 
     def per_instance(self, service: str, limit: Limit) -> int:
         """A limit of a service, or of one of its links, for each of its instances, which may consist of several processes."""
