@@ -37,7 +37,7 @@ def test_imported_traces_open_as_a_scenario_and_run(page, tmp_path):
 
 
 @pytest.mark.proof
-def test_the_import_page_sends_what_traces_do_not_record(page, tmp_path):
+def test_the_import_page_sends_cores_and_a_sampling_rate(page, tmp_path):
     requests = [Piece("shop", "GET /", at, at + 900, "server") for at in range(0, 2_000_000, 100_000)]
     (tmp_path / "orders.json").write_text(otlp(numbered(*requests)))
     page.goto("/recordings/")
