@@ -95,6 +95,8 @@ def _by_kind(guesses: Sequence[Guess]) -> dict[str, list[str]]:
 
 
 def _end(guesses: list[Guess], limits: Sequence[Limit], variant: int, result: Result) -> Phrase:
+    if variant == plan.UNTHROTTLED:
+        return Phrase(N_("At the lower bounds, but with no limit in front of the retries: {result}."), result=result["text"])
     changes = [Phrase(GUESSES[kind][variant]) for kind in _by_kind(unbounded(guesses, limits) if variant == WORSE else guesses)]
     bounds = [Phrase(N_("the limits at their lower bounds"))] if limits and variant == WORSE else []
     return Phrase(N_("With {change}: {result}."), change=listed([*bounds, *changes]), result=result["text"])
@@ -110,7 +112,7 @@ def what_settles(results: Mapping[int, Result], limit: Limit | None, lifted: Res
         return Phrase(N_("To settle it, enter the real limits, or import {traces}."), traces=traces)
     values = {"limit": limit_name(limit), "bound": number(limit.value), "traces": traces}
     if lifted and agree(drawn, lifted) and (limit.option == "cores" or agree(drawn, results.get(BETTER, drawn))):
-        return Phrase(N_("One setting would settle it: {limit}. The traces show only that the limit is at least {bound}."), **values)
+        return Phrase(N_("One setting would settle it: {limit}, for which the traces give only a lower bound of {bound}."), **values)
     return Phrase(N_("To settle it, enter the real limits, starting with {limit} (at least {bound}), or import {traces}."), **values)
 
 

@@ -74,6 +74,6 @@ def utilisation_warning(result: Result) -> Phrase | None:
         else N_("At {share} utilisation of {name}, 5 % more service time would exceed its capacity.")
     )
     now, more, less = (percent(share * factor, 0) for factor in (1, 1 + MARGIN, 1 - MARGIN))
-    option = OPTIONS.get(cast(str, details["resource"]))
+    option = OPTIONS.get(details["resource"])
     name = Phrase(traced.GROUPS[option], names=details["component"]) if option else details["component"]
     return Phrase(template, name=name, share=now, more=more, less=less)

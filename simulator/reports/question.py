@@ -24,6 +24,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.questions import faults, plan
 from simulator.scenarios.questions.answers import Answer, Case, Tone
+from simulator.scenarios.questions.guesses import AS_DRAWN
 from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.trials import lasting_faults
 from simulator.scenarios.questions.wording import slo_text
@@ -134,7 +135,8 @@ def guess_range(document: ScenarioDocument, question: Question, found: Results) 
     if Task() not in found or not (doubts.guesses or doubts.limits):
         return None
     if question["key"] == plan.RECOVERY:
-        results = RecoveryMap(document, question, found).results
-    else:
-        results = {variant: answer["result"] for variant, answer in _answers(found).items()}
+        recovery_map = RecoveryMap(document, question, found)
+        is_known = AS_DRAWN in recovery_map.results and not recovery_map.is_pending
+        return range_sentence(doubts.guesses, recovery_map.results if is_known else None, doubts.limits)
+    results = {variant: answer["result"] for variant, answer in _answers(found).items()}
     return range_sentence(doubts.guesses, results if len(results) > len(doubts.variants) else None, doubts.limits)

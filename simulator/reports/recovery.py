@@ -89,6 +89,7 @@ def verdict(document: ScenarioDocument, setup: Setup, row: Cells, outcome: str =
     """outcome: replaces the clause that says how the system recovers."""
     (state, focus), lasting, load = _focus(setup, row), _lasting(document, setup), load_text(setup["load"], setup["unit"])
     base = lasting or [Phrase(N_("no faults"))]
+    claim: str
     severity = {"recovers": Severity.OK, "slow": Severity.WARNING}.get(state, Severity.FAILURE)
     if state == "unstable":
         assumed, claim = base, Phrase(N_("the system is overloaded at {load} even without a disturbance"), load=load)

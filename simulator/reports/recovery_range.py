@@ -43,7 +43,10 @@ class RecoveryMap:
         self._document, self._found, self._config = document, found, cast(Config, document.options)
         self.setup, self.doubts = cast(Setup, found[Task()]), doubt.doubts_of(document, question)
         self._own = self.setup["loads"].index(self.setup["load"])
-        self._is_pending = any(task not in found for task in plan.checks(document, question, self.setup))
+        checks = plan.checks(document, question, self.setup)
+        self.is_pending = any(task not in found for task in checks)
+        self._bounded = [task.variant for task in checks if task.is_mitigated]  # the variants with lower bounds
+        self._others = sorted({*self.doubts.variants, *self._bounded})
 
     def _row(self, variant: int, is_mitigated: bool = False) -> Cells | None:
         return cast(Cells | None, self._found.get(Task(variant, self._own, is_mitigated)))
@@ -58,7 +61,7 @@ class RecoveryMap:
 
     @cached_property
     def _variants(self) -> dict[int, Cells]:
-        return {variant: row for variant in (AS_DRAWN, *self.doubts.variants) if (row := self._row(variant))}
+        return {variant: row for variant in (AS_DRAWN, *self._others) if (row := self._row(variant))}
 
     @cached_property
     def results(self) -> dict[int, Result]:
@@ -81,22 +84,18 @@ class RecoveryMap:
             severity=severity,
             headline=text,
             assumptions=(*report.assumptions, *map(capitalised, further)),
-            findings=() if self._is_pending else (*self._settling(outcome), *report.findings[:-1], *self._caveats(), *report.findings[-1:]),
+            findings=() if self.is_pending else (*self._settling(outcome), *report.findings[:-1], *self._caveats(), *report.findings[-1:]),
             outcome=outcome,
         )
 
     def _worst_mitigated(self) -> Cells | None:
         """What may be said about the mitigation: nothing without lower bounds, and otherwise what holds at them too."""
-        found = [self._row(variant, True) for variant in (AS_DRAWN, WORSE) if variant == AS_DRAWN or self._has_bounds]
+        found = [self._row(variant, True) for variant in (AS_DRAWN, *self._bounded)]
         return None if self.doubts.is_unrecorded or None in found else max(cast(list[Cells], found), key=self._rank)
-
-    @property
-    def _has_bounds(self) -> bool:
-        return bool(self.doubts.limits) and WORSE in self.doubts.variants
 
     def _conclusion(self) -> tuple[str, Severity, str]:
         """(outcome, severity, headline). Unless no variant recovers, the headline is about the worst."""
-        if self._is_pending:
+        if self.is_pending:
             return doubt.PENDING, Severity.UNDECIDED, Phrase(doubt.NOT_YET)
         judged = {variant: recovery.verdict(self._document, self.setup, row) for variant, row in self._variants.items()}
         drawn, kinds = judged[AS_DRAWN], {result["kind"] for result in self.results.values()}
@@ -114,7 +113,7 @@ class RecoveryMap:
         if doubt.all_agree(self.results):
             return self._certain(worst)
         low, *_others, high = (recovery.seconds(value) for value in sorted(result["value"] for result in self.results.values()))
-        between = Phrase(N_("the system takes between {low} and {high} to recover"), low=low, high=high)
+        between = Phrase(N_("the variants tried take between {low} and {high} to recover"), low=low, high=high)
         worst = recovery.verdict(self._document, self.setup, self._variants[variant], between)
         return doubt.RANGE, worst.severity if worst.severity.is_problem else Severity.UNDECIDED, headline(worst.assumed, worst.claim)
 
@@ -126,10 +125,11 @@ class RecoveryMap:
         return verdict.state, verdict.severity, text
 
     def _settling(self, outcome: str) -> Iterator[ReportFinding]:
-        if self._has_bounds and outcome in (doubt.RANGE, doubt.UNKNOWN):
+        if self._bounded and outcome in (doubt.RANGE, doubt.UNKNOWN):
             row = cast(LiftedRow, self._found[Task(plan.LIFTED, self._own)])
             limit = None if doubt.agree(self.results[AS_DRAWN], self.results[WORSE]) else doubt.limit_from(row["limit"])
-            lifted, traces = limit and self._result(row["cells"]), Phrase(N_("traces recorded during an overload"))
+            is_alone = doubt.agree(self.results[WORSE], self.results.get(plan.UNTHROTTLED, self.results[WORSE]))
+            lifted, traces = self._result(row["cells"]) if limit and is_alone else None, Phrase(N_("traces recorded during an overload"))
             yield _finding("settle", Severity.UNDECIDED, doubt.what_settles(self.results, limit, lifted, traces))
 
     def _caveats(self) -> Iterator[ReportFinding]:
@@ -144,7 +144,7 @@ class RecoveryMap:
     def helps(self) -> bool:
         """Whether to recommend the mitigation: it turns a failure into a recovery, and unknown limits do not put that in doubt."""
         mitigated = self._worst_mitigated()
-        if self._is_pending or self.doubts.is_unrecorded or (self._has_bounds and not (mitigated and self._rank(mitigated)[0] == 0)):
+        if self.is_pending or self.doubts.is_unrecorded or (self._bounded and not (mitigated and self._rank(mitigated)[0] == 0)):
             return False
         return recovery.helps(rows(self.setup, self._found, False), rows(self.setup, self._found, True))
 
@@ -153,7 +153,7 @@ class RecoveryMap:
         found, doubts = rows(self.setup, self._found, is_mitigated), self.doubts
         if not (doubts.guesses or doubts.limits or doubts.is_unrecorded):
             return found
-        others = [self._row(variant, is_mitigated) for variant in doubts.variants if variant == WORSE or not is_mitigated]
+        others = [self._row(variant, is_mitigated) for variant in (self._bounded if is_mitigated else self._others)]
 
         def marked(row: int, column: int, cell: Cell) -> Cell:
             is_checked = row == self._own and bool(others) and not doubts.is_unrecorded

@@ -43,7 +43,7 @@ def test_capacity_is_a_range_from_the_lower_bound_and_names_the_setting():
     low, high = figures(r"can take between ([\d.]+) and ([\d.]+) req/s\.$", found.headline)
     assert 0.8 * 4 / 0.12 < low < 4 / 0.12 and 0.9 * 20 / 0.12 < high < 20 / 0.12
     assert (found.severity, found.outcome) == ("undecided", "range")
-    assert titles(found, "settle")[0].startswith(f"One setting would settle it: {POOL}.")
+    assert titles(found, "settle")[0].startswith(f"One setting would settle it: {POOL}, ")
 
 
 @pytest.mark.proof
@@ -98,9 +98,17 @@ def test_a_storm_that_needs_the_unknown_pool_is_not_denied():
 
 
 @pytest.mark.proof
+def test_a_small_bound_in_front_of_the_retries_does_not_hide_the_storm():
+    raw = pooled(pool=UNKNOWN_POOL, call=RETRIES | {"min_pool_size": 4}, gateway={"min_threads": 4})
+    found = RecoveryMap(*finished(raw, "recovery", lengths_s=[10], disturbance="slower", slowdown=5))
+    assert [found.results[variant]["kind"] for variant in (guesses.AS_DRAWN, guesses.WORSE)] == ["recovers"] * 2
+    assert found.report.outcome == "unknown" and "a retry storm keeps" in found.report.headline
+
+
+@pytest.mark.proof
 def test_recoveries_of_different_lengths_are_a_range():
     found = report(pooled(pool=UNKNOWN_POOL), "recovery", lengths_s=[20], disturbance="pause")
-    low, high = figures(r"takes between (\d+) s and (\d+) s to recover", found.headline)
+    low, high = figures(r"take between (\d+) s and (\d+) s to recover", found.headline)
     assert low <= 2 and high == pytest.approx(20 * 15 / (4 / 0.12 - 15), rel=0.3) and found.severity == "undecided"
 
 

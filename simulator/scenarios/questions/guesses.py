@@ -61,13 +61,13 @@ def unbounded(guesses: list[Guess], limits: Sequence[Limit]) -> list[Guess]:
     return [guess for guess in guesses if guess not in bounded]
 
 
-def varied(trial: Trial, guesses: list[Guess], variant: int, limits: Sequence[Limit] = (), lifted: Limit | None = None) -> Trial:
+def varied(trial: Trial, guesses: list[Guess], variant: int, limits: Sequence[Limit] = (), lifted: Sequence[Limit] = ()) -> Trial:
     """`trial` with all guesses wrong in the same direction. In WORSE, the unknown `limits` other than `lifted` are at their bounds."""
     if variant == AS_DRAWN:
         return trial
     config, faults = trial.config, trial.actions
     if variant == WORSE:
-        config, guesses = at_lower_bounds(config, (limit for limit in limits if limit != lifted)), unbounded(guesses, limits)
+        config, guesses = at_lower_bounds(config, (limit for limit in limits if limit not in lifted)), unbounded(guesses, limits)
     for name, option in sorted(guesses, key=lambda guess: KINDS[guess[1]] == "work"):  # slow down the final instances
         part, factor = edits.component(config, name), FACTORS[KINDS[option]][variant - 1]
         if KINDS[option] == "work":

@@ -27,6 +27,24 @@ def at_lower_bounds(config: Config, limits: Iterable[Limit]) -> Config:
     return config
 
 
+def throttling(config: Config, limits: Iterable[Limit]) -> list[Limit]:
+    """The threads and pools in front of the outermost links that retry. Small ones hold a retry storm back, so they are no worst case."""
+    retrying = [link for link in config.links if link.tries > 1]
+    outermost = [link for link in retrying if not any(other.target in _upstream(config, {link.source}) for other in retrying)]
+    callers, ends = _upstream(config, {link.source for link in outermost}), {(link.source, link.target) for link in outermost}
+    return [
+        limit
+        for limit in limits
+        if (limit.option == "threads" and limit.name in callers) or limit.target in callers or (limit.name, limit.target) in ends
+    ]
+
+
+def _upstream(config: Config, names: set[str]) -> set[str]:
+    """These components and all that call them over listed links, directly or not."""
+    callers = names | {link.source for link in config.links if link.target in names}
+    return names if callers == names else _upstream(config, callers)
+
+
 def binding(limits: Sequence[Limit], measured: Measurement) -> Limit | None:
     """The limit that is the bottleneck of a trial at the lower bounds, or else has the longest queue. None if none has a queue."""
     limiter = measured.limiter

@@ -1,6 +1,6 @@
 """The questions, and the independent tasks that answer each of them."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NamedTuple, TypedDict, cast
 
@@ -11,7 +11,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions import edits, guesses, margins, mitigations, what_if
 from simulator.scenarios.questions.answers import Answer, Lifted, tested
 from simulator.scenarios.questions.capacity import capacity
-from simulator.scenarios.questions.lower_bounds import binding
+from simulator.scenarios.questions.lower_bounds import binding, throttling
 from simulator.scenarios.questions.recovery import Cell, recovery_row
 from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of, on_screen, set_up
 from simulator.scenarios.questions.sizing import size, sized_option
@@ -22,8 +22,9 @@ from simulator.systems.architecture.options.unknown_limits import Limit, unknown
 forward(__name__, "simulator.former.questions")
 
 RECOVERY = "recovery"
-LIFTED, SLOWER, FASTER = range(3, 6)
-"""Further variants of a row of a recovery map: the worse one without the limit that holds it back, and those of margins.py."""
+LIFTED, SLOWER, FASTER, UNTHROTTLED = range(3, 7)
+"""Further variants of a row of a recovery map: the worse one without the limit that holds it back, those of margins.py, and the worse
+one without the limits that hold retries back."""
 FAULTS = ("slower", "down")
 """The questions that add a fault of their own."""
 TITLES = {
@@ -135,6 +136,8 @@ def checks(document: ScenarioDocument, question: Question, setup: Setup) -> list
     tasks = [Task(variant, own) for variant in variants(document, question)]
     if Task(guesses.WORSE, own) in tasks and limits_of(document, question):
         tasks += [Task(guesses.WORSE, own, True), Task(LIFTED, own)]
+        if _throttling(document, question):
+            tasks += [Task(UNTHROTTLED, own), Task(UNTHROTTLED, own, True)]
     return tasks + [Task(variant, own) for variant in (SLOWER, FASTER) if setup.get("is_sensitive")]
 
 
@@ -151,12 +154,18 @@ def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None
         return _lifted_row(lab, question, trial, setup)
     if task.variant in (SLOWER, FASTER):
         trial = margins.with_service_times(trial, margins.FACTORS[task.variant - SLOWER])
+    elif task.variant == UNTHROTTLED:
+        trial = _varied(document, question, trial, guesses.WORSE, _throttling(document, question))
     else:
         trial = _varied(document, question, trial, task.variant)
     return recovery_row(lab, trial, setup, setup["loads"][task.row], task.is_mitigated)
 
 
-def _varied(document: ScenarioDocument, question: Question, trial: Trial, variant: int, lifted: Limit | None = None) -> Trial:
+def _throttling(document: ScenarioDocument, question: Question) -> list[Limit]:
+    return throttling(cast(Config, document.options), limits_of(document, question))
+
+
+def _varied(document: ScenarioDocument, question: Question, trial: Trial, variant: int, lifted: Sequence[Limit] = ()) -> Trial:
     return guesses.varied(trial, guesses_of(document, question), variant, limits_of(document, question), lifted)
 
 
@@ -164,7 +173,7 @@ def _answer(lab: Lab, question: Question, variant: int) -> Answer:
     trial = situation(lab.document)
     trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
 
-    def ask(lifted: Limit | None = None) -> Answer:
+    def ask(*lifted: Limit) -> Answer:
         return ANSWERS[question["key"]](lab, _varied(lab.document, question, trial, variant, lifted), question["component"])
 
     answer = ask()
@@ -182,5 +191,5 @@ def _lifted_row(lab: Lab, question: Question, trial: Trial, setup: Setup) -> Lif
     busy = tested(lab, Trial(edits.with_load(calm.config, 2), calm.actions, calm.seed))
     if not (limit := binding(limits_of(lab.document, question), busy.measured)):
         return LiftedRow(limit=[], cells=[])
-    lifted = _varied(lab.document, question, trial, guesses.WORSE, limit)
+    lifted = _varied(lab.document, question, trial, guesses.WORSE, [limit])
     return LiftedRow(limit=[*limit], cells=recovery_row(lab, lifted, setup, setup["load"], False))

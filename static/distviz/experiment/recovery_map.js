@@ -11,6 +11,11 @@ function seconds(value) {
   return `${number(value, 2)}\u00a0s`;
 }
 
+/** The load of an import is not round, and has to fit the axis. */
+function loadText(load) {
+  return number(load, load < 1 ? 3 : load < 10 ? 2 : load < 100 ? 1 : 0);
+}
+
 /** A recovery time as it is shown, which also decides its shade. */
 function rounded(recovery_s) {
   return Math.round(recovery_s);
@@ -25,7 +30,7 @@ function shadeLimits({ time_unit_s }) {
 }
 
 export function placeText({ loads, lengths_s, unit }, { row, column }) {
-  const values = { load: number(loads[row], 3), length: seconds(lengths_s[column]) };
+  const values = { load: loadText(loads[row]), length: seconds(lengths_s[column]) };
   return unit === "users" ? t("{load} users, {length}", values) : t("{load} req/s, {length}", values);
 }
 
@@ -61,7 +66,7 @@ export function RecoveryMap({ map, variant, large, own, chosen, choose, open }) 
   const axis = (isOwn, text) => html`<span class=${isOwn ? "own" : ""}>${text}</span>`;
   const loadTitle = map.unit === "users" ? t("Users") : t("Offered load (req/s)");
   const rows = map.loads.map((load, row) => html`<tr key=${load}>
-    <th scope="row">${axis(row === own.row, number(load, 3))}</th>
+    <th scope="row">${axis(row === own.row, loadText(load))}</th>
     ${map.lengths_s.map((_length, column) => html`<${Cell} ...${{ map, rows: variant.rows, row, column, large, own, chosen, choose, open }} />`)}
   </tr>`);
   return html`<div class=${`recovery-map ${large ? "large" : ""}`}>
