@@ -10,7 +10,7 @@ from itertools import count, pairwise, zip_longest
 from statistics import fmean, median
 from typing import NamedTuple
 
-from simulator.importers.traces.components import callers_first
+from simulator.importers.traces.components import callers_first, is_service
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.retiming import Retiming, Slot
@@ -20,6 +20,7 @@ _READS = re.compile(r"(?:^|[^a-z])(?:[hm]?get(?:all|ex|s)?|json\.get)(?:$|[^a-z]
 _FILLS = re.compile(r"(?:^|[^a-z])(?:p?setex|(?:h|hm|m)?set(?:nx)?|add|put)(?:$|[^a-z])", re.I)
 _MIN_EACH, _MIN_REGULAR, _MAX_OWN_WORK = 5, 0.9, 0.25
 _CLOCK_NS = 1_500_000
+_MAX_ENDPOINTS = 120
 MISS = "(cache miss)"
 
 
@@ -62,6 +63,7 @@ class _Access(NamedTuple):
 def cache_asides(graph: CallGraph, retiming: Retiming) -> CacheAsides:
     """Find the pattern in all endpoints. In `retiming`, each lookup is replaced by a call of the backend that takes no time."""
     found: CacheAsides = {}
+    originals: dict[EndpointKey, EndpointKey] = {}  # of the endpoints for misses, which may use cache-aside themselves
     caches = {name for name, kind in graph.kinds.items() if kind == "cache"}
     loops = callers_first(graph)[1] if caches else set()
     for key, visits in graph.visits.items() if caches else ():
@@ -69,10 +71,13 @@ def cache_asides(graph: CallGraph, retiming: Retiming) -> CacheAsides:
         for read in dict.fromkeys(access.lookup.activity.key for access in accesses):
             own = [access for access in accesses if access.lookup.activity.key == read]
             backend = _backend(graph, own, retiming)
-            if backend and not any((key, slot.activity.key) in loops for access in own for slot in access.fetches):
+            if not backend or any((key, slot.activity.key) in loops for access in own for slot in access.fetches):
+                continue
+            if not is_service(graph, backend[0]) or sum(name == backend[0] for name, _endpoint in retiming.visits) < _MAX_ENDPOINTS:
                 aside = _replace(own, backend, retiming)
-                found[key, aside.backend] = aside
-    return found
+                found[key, aside.backend], originals[aside.backend] = aside, backend
+    copies = [(copy, aside) for copy, original in originals.items() for (key, _backend), aside in found.items() if key == original]
+    return found | {(copy, aside.backend): aside for copy, aside in copies}
 
 
 def _accesses(graph: CallGraph, visit: Visit, caches: set[str], retiming: Retiming) -> Iterator[_Access]:
@@ -106,16 +111,15 @@ def _backend(graph: CallGraph, accesses: list[_Access], retiming: Retiming) -> E
     )
     if graph.kinds[backend[0]] == "queue" or regular < _MIN_REGULAR * len(misses) or after_miss - after_hit < 0.75:
         return None
-    own_ns = sum(retiming.length(slot) for access in misses for slot in _own_work(access))
+    own_ns = sum(retiming.length(slot) for access in misses for slot in _own_work(access, retiming))
     fetch_ns = sum(slot.activity.end_ns - slot.activity.start_ns for access in misses for slot in access.fetches)
     return backend if own_ns <= _MAX_OWN_WORK * fetch_ns + regular * _CLOCK_NS else None
 
 
-def _own_work(miss: _Access) -> list[Slot]:
+def _own_work(miss: _Access, retiming: Retiming) -> list[Slot]:
     """The caller's work between the backend's response and the write, which only a miss has."""
     assert miss.fill
-    visit, start_ns, end_ns = miss.lookup.visit, miss.fetches[-1].activity.end_ns, miss.fill.activity.start_ns
-    return [Slot(visit, piece) for piece in visit.work if start_ns <= piece.start_ns and piece.end_ns <= end_ns]
+    return retiming.work_between(miss.lookup.visit, miss.fetches[-1].activity.end_ns, miss.fill.activity.start_ns)
 
 
 def _replace(accesses: list[_Access], backend: EndpointKey, retiming: Retiming) -> CacheAside:
@@ -124,8 +128,8 @@ def _replace(accesses: list[_Access], backend: EndpointKey, retiming: Retiming) 
     for access in accesses:
         if access.fill and access.fetches[0].activity.key[0] == backend[0]:
             fetches.append(retiming.merge(access.fetches) if access.fetches[1:] else access.fetches[0])
-            own_ns = sum(map(retiming.length, _own_work(access)))
-            retiming.cut(_own_work(access), own_ns)
+            own_ns = sum(map(retiming.length, _own_work(access, retiming)))
+            retiming.cut(_own_work(access, retiming), own_ns)
             retiming.extend(retiming.callee(fetches[-1].activity), own_ns)
             retiming.replaced |= dict.fromkeys((fetches[-1], access.fill))
     key = next(

@@ -51,6 +51,7 @@ class Diagram:
         self.targets = Targets(self._graph, self.caches.patterns)
         self.replay = self._replay()
         self._demand_ns = demands_ns(self.model, self.targets)
+        self._splits: dict[str, int] = {}  # a service with too many cores for one instance gets so many times more
         self.queueing: list[str] = []
         self.waiting: list[str] = []
         services = dict.fromkeys(service for service, _name in self.replay.steps)
@@ -107,7 +108,7 @@ class Diagram:
         keys, grouping = [key for key in self._traced.endpoints if key[0] == service], self._limits.instances.get(service)
         if not grouping or grouping.count == 1:
             return [self._traced.endpoints[key].work for key in keys]
-        visits = [self._traced.visits[key] for key in keys]
+        visits = [[visit for visit in self._traced.visits[key] if not visit.is_peer] for key in keys]
         busiest = mode(grouping.of[visit.origin] for some in visits for visit in some)
         pieces = [[piece[:2] for visit in some if grouping.of[visit.origin] == busiest for piece in visit.work] for some in visits]
         return [np.array(some, np.int64).reshape(-1, 2) for some in pieces]
@@ -124,7 +125,7 @@ class Diagram:
             shares = (capacity.work, capacity.pause) if share is None else (share, 1 - share)
             steps = _steps(self.replay.steps[key], Capacity(capacity.cores, factor * shares[0], factor * shares[1]))
             endpoints.append({"name": self.targets.of[key].endpoint, "steps": sequential(steps)})
-        split = ceil(capacity.cores / MAX_CORES)
+        split = self._splits[service] = ceil(capacity.cores / MAX_CORES)
         return {
             "kind": "service",
             "name": self.targets.components[service],
@@ -177,7 +178,8 @@ class Diagram:
         delays = dict.fromkeys([*entries, *forwarded], 0) | self.replay.delays_ns
         names = self.targets.components
         pools = {
-            (names[link[0]], names[link[1]]): pool_options(self._limits, link) for link in (*self._limits.pools, *self._limits.min_pools)
+            (names[link[0]], names[link[1]]): pool_options(self._limits, link, self._splits[link[0]])
+            for link in (*self._limits.pools, *self._limits.min_pools)
         }
         return [
             {"source": source, "target": target, "timeout_ms": None} | _delay(round_trip_ns) | pools.get((source, target), {})

@@ -20,9 +20,9 @@ def thread_options(limits: Limits, service: str, instances: int = 1) -> Json:
     return _option(limits, service, "threads", limits.threads.get(service), limits.min_threads.get(service), instances)
 
 
-def pool_options(limits: Limits, link: Link) -> Json:
+def pool_options(limits: Limits, link: Link, instances: int) -> Json:
     """The pool of a link, or its lower bound. Traces record no acquisition timeout."""
-    found = _option(limits, link[0], "pool_size", limits.pools.get(link), limits.min_pools.get(link), 1)
+    found = _option(limits, link[0], "pool_size", limits.pools.get(link), limits.min_pools.get(link), instances)
     return found | {"pool_timeout_ms": None} if link in limits.pools else found
 
 
@@ -39,7 +39,7 @@ class Caches:
         """per_traced_s: the real rate of one traced request."""
         self._per_traced_s = per_traced_s
         self.patterns: dict[str, list[CacheAside]] = {}
-        for aside in model.cache_asides.values():
+        for aside in {aside.backend: aside for aside in model.cache_asides.values()}.values():
             self.patterns.setdefault(aside.read[0], []).append(aside)
         busiest = max(model.cache_asides.values(), key=lambda aside: len(aside.lookups), default=None)
         self.keys = fitted_keys(busiest.lookups) if busiest else Keys()

@@ -1,5 +1,6 @@
 """Changes the times of traced requests. What follows a shortened activity starts earlier, and its callers finish earlier."""
 
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -26,6 +27,7 @@ class Retiming:
         self.visits = dict(visits)
         self.cuts: Counter[Slot] = Counter()
         self.replaced: dict[Slot, tuple[EndpointKey, int] | None] = {}
+        self._sorted_work: dict[Visit, list[Activity]] = {}
 
     def callee(self, call: Activity) -> Visit:
         """The visit that a call caused."""
@@ -49,10 +51,18 @@ class Retiming:
         if visit.work:
             self.cuts[max((Slot(visit, piece) for piece in visit.work), key=self.length)] -= round(time_ns)
 
+    def work_between(self, visit: Visit, start_ns: int, end_ns: int) -> list[Slot]:
+        """The pieces of a visit's work that lie within an interval."""
+        if visit not in self._sorted_work:
+            self._sorted_work[visit] = sorted(visit.work)
+        work = self._sorted_work[visit]
+        first, last = (bisect_left(work, time_ns, key=lambda piece: piece.start_ns) for time_ns in (start_ns, end_ns))
+        return [Slot(visit, piece) for piece in work[first:last] if piece.end_ns <= end_ns]
+
     def merge(self, calls: Sequence[Slot]) -> Slot:
         """Make one call of consecutive calls to a component without spans. It lasts as long as all of them and the work in between."""
         visit, first, last = calls[0].visit, calls[0].activity, calls[-1].activity
-        between = [Slot(visit, piece) for piece in visit.work if first.end_ns <= piece.start_ns and piece.end_ns <= last.start_ns]
+        between = self.work_between(visit, first.end_ns, last.start_ns)
         times = {slot: self.length(Slot(callee := self.callee(slot.activity), callee.work[0])) for slot in calls}
         longest, idle_ns = max(times, key=times.__getitem__), sum(map(self.length, between))
         self.cut(between, idle_ns)

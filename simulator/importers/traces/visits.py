@@ -37,6 +37,7 @@ class Visit:
     """One request to an endpoint. is_root: no other span caused it. async_calls: the calls that it did not wait for.
 
     Times are on the clock of its trace's root. offset_ns: what has to be added to get those of its own process.
+    is_peer: it is known only from its caller's span.
     """
 
     start_ns: int
@@ -52,6 +53,7 @@ class Visit:
     origin: Origin = field(default_factory=Origin)
     offset_ns: int = 0
     subject: int = 0
+    is_peer: bool = False
 
 
 class Visits:
@@ -155,6 +157,7 @@ class Visits:
                 start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))], pending_spans=inside.pending_spans
             )
             peer_visit.offset_ns, peer_visit.subject = node.span.start_ns - node.start_ns, node.span.subject
+            peer_visit.is_peer = True
             self._inferred.setdefault(key, []).append(peer_visit)
             self._unresolved.append(peer_visit)
             visit.calls.append(Activity(start, end, key, callee=-len(self._inferred[key])))

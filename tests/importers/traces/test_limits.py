@@ -8,6 +8,7 @@ import pytest
 
 from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
 from simulator.importers.traces.options import parse_pools, pools_by_link
+from simulator.importers.traces.span import Origin, Peer, Span
 from simulator.scenarios.mistake import Mistake
 from tests.importers.traces.test_guesses import edited
 from tests.importers.traces.test_scenario import numbers, parts
@@ -190,3 +191,53 @@ def test_keys_that_the_traces_do_not_show_are_a_guess():
 def test_a_cache_without_misses_says_that_a_flush_has_no_effect():
     document = imported(Setup(keys=5, ttl_s=10**6, requests=40))
     assert parts(document)["redis"]["hit_share"] == 1 and "a flush has no effect" in document["text"]["en"]
+
+
+def test_a_pause_and_restarts_do_not_hide_a_ceiling():
+    spans = System(Setup(threads=2, requests=600)).spans
+    traces = {trace: number // 120 for number, trace in enumerate(dict.fromkeys(span.trace for span in spans))}
+    restarted = [span._replace(origin=Origin(f"{span.service} {traces[span.trace]}")) for span in spans]
+    pause = {trace: 600 * 10**9 * (generation > 2) for trace, generation in traces.items()}
+    paused = [span._replace(start_ns=span.start_ns + pause[span.trace], end_ns=span.end_ns + pause[span.trace]) for span in spans]
+    for variant in (restarted, paused):
+        assert inferred(scenario_of_traces(call_graph(variant), "shop")) == {"api.threads": 2}
+
+
+def test_a_given_pool_does_not_merge_queries_without_evidence():
+    document = imported(Setup(rate=1, queries=3, requests=120), pools=10)
+    assert parts(document)["db"]["read"]["mean_ms"] == pytest.approx(50 / 3, rel=0.15)
+
+
+def test_missing_server_spans_add_no_instance():
+    spans = [span._replace(peer=Peer("api", "service")) if span.operation == "GET" else span for span in System(Setup(requests=40)).spans]
+    kept = [span for span in spans if span.service == "gateway" or int(span.trace, 16) % 2]
+    assert parts(scenario_of_traces(call_graph(kept), "shop"))["api"]["instances"] == 1
+
+
+@pytest.mark.proof
+def test_a_pool_of_an_http_client_is_found_despite_clock_skew():
+    setup, limits = LIMITED["a pool of an HTTP client"]
+    skew = {"gateway": 0, "api": -(10**9)}
+    spans = [
+        span._replace(start_ns=span.start_ns + skew[span.service], end_ns=span.end_ns + skew[span.service]) for span in System(setup).spans
+    ]
+    assert inferred(scenario_of_traces(call_graph(spans), "shop")) == limits
+
+
+def test_cache_aside_behind_cache_aside_keeps_the_load_of_the_database():
+    spans, redis = [], Peer("redis", "cache")
+    for number in range(60):
+        calls = [("a", "", "a", "GET /", "server", 0, 30, None), ("1", "a", "a", "GET", "client", 1, 2, redis)]
+        if number % 2:
+            calls += [("2", "a", "a", "GET", "client", 3, 27, None), ("3", "a", "a", "SET", "client", 27, 28, redis)]
+            calls += [("b", "2", "b", "GET /item", "server", 4, 26, None), ("4", "b", "b", "GET", "client", 5, 6, Peer("local", "cache"))]
+        if number % 4 == 1:
+            calls += [
+                ("5", "b", "b", "SELECT", "client", 7, 20, Peer("db", "store")),
+                ("6", "b", "b", "SET", "client", 20, 21, calls[-1][-1]),
+            ]
+        at = 10**9 * (number + 1)
+        spans += [Span(str(number), *call[:5], at + call[5] * 10**6, at + call[6] * 10**6, False, peer=call[7]) for call in calls]
+    found = parts(scenario_of_traces(call_graph(spans), "shop"))
+    assert found["db"]["read"]["mean_ms"] == pytest.approx(13)
+    assert all('"cache": "local"' in json.dumps(endpoint) for endpoint in found["b"]["endpoints"])

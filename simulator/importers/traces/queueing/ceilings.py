@@ -143,9 +143,9 @@ def handovers(holds: Overlap, gaps: Gaps, limit: int) -> Handovers:
 
 def hard_ceiling(holds: Overlap) -> int | None:
     """The lowest overlap that random arrivals would often have exceeded, and these hardly ever did."""
-    expected, observed = holds.expected_above(), holds.observed_above()
+    expected, observed = holds.expected_above()[1:], holds.observed_above()[1:]
     levels = np.flatnonzero((expected >= _MIN_EVENTS) & (observed <= _TOLERATED * expected))
-    return int(levels[0]) if len(levels) else None
+    return int(levels[0]) + 1 if len(levels) else None
 
 
 def ceiling(holds: Overlap, gaps: Gaps) -> Ceiling | None:

@@ -48,7 +48,8 @@ class Holds:
         self._work_by_end: dict[Visit, dict[int, Activity]] = {}
         for key, visits in graph.visits.items():
             for visit in visits:
-                self.visits[key[0]].append((key, visit))
+                if not visit.is_peer or key[0] in graph.uninstrumented:  # otherwise its server span is missing
+                    self.visits[key[0]].append((key, visit))
                 for call in sorted(visit.calls):
                     self._caller[retiming.callee(call)] = key, Slot(visit, call)
                     if call.key[0] != key[0] and graph.kinds[call.key[0]] != "queue":
@@ -113,12 +114,14 @@ class Holds:
 
     def served_connections(self, link: Link) -> list[Hold]:
         """The server spans of a link, by calling process. Many HTTP clients wait for a connection within their own span."""
+        calls = [(key, slot, self._retiming.callee(slot.activity)) for key, slot in self.calls[link] if slot.activity.network_ns >= 0]
+        is_skewed = 20 * sum(callee.offset_ns != slot.visit.offset_ns for _key, slot, callee in calls) > len(calls)
         found = []
-        for key, slot in self.calls[link]:
-            callee = self._retiming.callee(slot.activity)
-            if slot.activity.network_ns >= 0:
-                start_ns, end_ns = callee.start_ns + slot.visit.offset_ns, callee.end_ns + slot.visit.offset_ns
-                found.append(Hold(start_ns, end_ns, slot.visit.origin, (key, slot.activity.key), callee, (slot,)))
+        for key, slot, callee in calls:
+            end_ns = (slot.activity.end_ns if is_skewed else callee.end_ns) + slot.visit.offset_ns
+            found.append(
+                Hold(end_ns - callee.end_ns + callee.start_ns, end_ns, slot.visit.origin, (key, slot.activity.key), callee, (slot,))
+            )
         return found
 
     def work(self, service: str) -> list[Hold]:

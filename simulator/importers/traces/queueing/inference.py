@@ -56,6 +56,11 @@ class Finding(NamedTuple):
     handover_ns: float = 0.0
 
 
+def _is_entry(candidate: Candidate) -> bool:
+    """Whether most of its requests have no traced caller."""
+    return candidate.option != "pools" and 2 * sum(hold.visit.is_root for hold in candidate.holds) > len(candidate.holds)
+
+
 class Inference:
     """The `limits` of a call graph, and the `retiming` that removes the waiting for them. Without `by_slowdown`, only ceilings count."""
 
@@ -117,8 +122,8 @@ class Inference:
             if len(serial) >= MIN_HOLDS:
                 if waiters := self._holds.resumptions(service):
                     yield Candidate("cores", service, serial, process, waiters, frozenset(idle))
-                if sum(visit.is_root for _key, visit in self._holds.visits[service]) > len(self._holds.visits[service]) / 2:
-                    yield Candidate("cores", service, serial, process, (), frozenset(idle))
+                if _is_entry(outside := Candidate("cores", service, serial, process, (), frozenset(idle))):
+                    yield outside
 
     def _inner_queues(self) -> Iterator[Candidate]:
         holds = self._holds
@@ -147,8 +152,7 @@ class Inference:
             return None
         if candidate.option == "cores" and (found.limit > 1 or self._has_one_thread(candidate)):
             return None
-        is_entry = any(hold.visit.is_root for hold in candidate.holds) and candidate.option != "pools"
-        limit = Limit(found.limit, candidate.grouping, is_outside=is_entry)
+        limit = Limit(found.limit, candidate.grouping, is_outside=_is_entry(candidate))
         return Finding(limit, found.waits, False, found.handover_ns) if self._agrees_with_user(candidate, limit) else None
 
     def _is_finest(self, candidate: Candidate) -> bool:
@@ -230,8 +234,10 @@ class Inference:
             time_ns *= min(1.0, cores.total / finding.limit.total)
         for hold in candidate.holds:
             self.retiming.cut(hold.gap or (), time_ns)
-            if candidate.option != "pools":
+            if candidate.option == "threads":
                 self.retiming.extend(hold.visit, time_ns)
+            elif candidate.option == "cores":
+                self.retiming.cuts[hold.inside[0]] -= round(time_ns)
 
     def _cpu_shares(self, service: str, idle: frozenset[Hashable]) -> dict[EndpointKey, float]:
         keys = {visit: key for key, visit in self._holds.visits[service]}
@@ -247,6 +253,8 @@ class Inference:
             for subject, count in counts.items():
                 own = [candidate for candidate in candidates if candidate[:2] == (option, subject)] or [self._plain(subject)]
                 findings = list(map(partial(self._with_limit, count, is_complete), own))
+                if own[0].via == "transactions" and not (is_complete and self._ceiling(own[0])):  # only queueing shows that they are held
+                    own, findings = own[1:], findings[1:]
                 fitting = [(candidate, finding) for candidate, finding in zip(own, findings, strict=True) if finding]
                 if fitting:
                     most = max(finding.waits.sum() for _candidate, finding in fitting)
@@ -266,7 +274,7 @@ class Inference:
     def _with_limit(self, count: int, is_complete: bool, candidate: Candidate) -> Finding | None:
         """None if more than `count` are in progress, and not because they queue inside their spans."""
         overlap, gaps = self._arrays(candidate)
-        is_entry = candidate.option == "threads" and any(hold.visit.is_root for hold in candidate.holds)
+        is_entry = _is_entry(candidate)
         limit = Limit(count, candidate.grouping, is_given=True)
         if (overlap.others >= count).mean() > 0.01:
             inner = slowdowns.fifo(slowdowns.Durations(overlap, kinds(candidate.holds)), [count]) if candidate.holds[0].inside else None
@@ -307,5 +315,6 @@ class Inference:
             if name not in limits.cores:
                 limits.min_cores[name] = bounds.unslowed_overlap(holds.work(name), grouping, self._per_traced_ns)
         for link in holds.calls.keys() - limits.pools.keys():
-            seen = holds.served_connections(link) or holds.connections(link)  # a client span may include the wait for its connection
-            limits.min_pools[link] = bounds.highest_overlap(seen, limits.instances[link[0]], self._per_traced_ns)
+            served = holds.served_connections(link)
+            bound = bounds.highest_overlap if served else bounds.unqueued_overlap
+            limits.min_pools[link] = bound(served or holds.connections(link), limits.instances[link[0]], self._per_traced_ns)

@@ -60,7 +60,7 @@ def _running(visits: Sequence[Visit], of: dict[Origin, int]) -> int:
     np.minimum.at(first, groups, starts)
     np.maximum.at(last, groups, starts)
     pause = (last - first) / np.maximum(1, counts - 1)
-    margin = np.where(counts >= _MARGIN, _MARGIN * pause, np.inf)
+    margin = np.where(counts >= 3, _MARGIN * pause, np.inf)
     kept = counts >= _MIN_SHARE * counts.max()
     alive = np.searchsorted(np.sort((first - margin)[kept]), starts, "right") - np.searchsorted(np.sort((last + margin)[kept]), starts)
     return max(1, int(np.median(alive)))
