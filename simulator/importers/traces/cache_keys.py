@@ -17,7 +17,7 @@ _MIN_REPEATS = 40
 class Keys(NamedTuple):
     """A Zipf distribution. is_guessed: the traces do not identify the keys."""
 
-    count: int = 1000
+    size: int = 1000
     skew: float = 0.8
     is_guessed: bool = True
 
@@ -62,13 +62,13 @@ def _key_count(skew: float, lookups: int, distinct: int) -> int:
 
 
 def _mismatch(fit: Keys, lookups: int, distinct: int, pairs: float) -> float:
-    shares = _shares(fit.count, fit.skew)
-    return abs(log(float(shares @ shares) / pairs)) + 5 * abs(log(_distinct(fit.count, fit.skew, lookups) / distinct))
+    shares = _shares(fit.size, fit.skew)
+    return abs(log(float(shares @ shares) / pairs)) + 5 * abs(log(_distinct(fit.size, fit.skew, lookups) / distinct))
 
 
 def fitted_ttl_s(keys: Keys, lookups_per_s: float, miss_share: float) -> float:
     """The TTL at which this share of the lookups miss: a key that is looked up at the rate r misses once in 1 + r * TTL."""
-    shares = _shares(keys.count, keys.skew)
+    shares = _shares(keys.size, keys.skew)
     return _solve(lambda ttl_s: float((shares / (1 + lookups_per_s * shares * ttl_s)).sum()) <= miss_share, MIN_TTL_S, MAX_TTL_S)
 
 

@@ -106,7 +106,7 @@ class Diagram:
     def _pieces(self, service: str) -> list[Samples]:
         """For each endpoint, the traced work of the busiest instance."""
         keys, grouping = [key for key in self._traced.endpoints if key[0] == service], self._limits.instances.get(service)
-        if not grouping or grouping.count == 1:
+        if not grouping or grouping.running == 1:
             return [self._traced.endpoints[key].work for key in keys]
         visits = [[visit for visit in self._traced.visits[key] if not visit.is_peer] for key in keys]
         busiest = mode(grouping.of[visit.origin] for some in visits for visit in some)

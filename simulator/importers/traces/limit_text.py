@@ -22,7 +22,7 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
             if limit.is_given == is_given
         ]
 
-    yield from _lists({"instances": [f"{names[name]} ({found.count})" for name, found in limits.instances.items() if found.count > 1]})
+    yield from _lists({"instances": [f"{names[name]} ({found.running})" for name, found in limits.instances.items() if found.running > 1]})
     yield from _lists({"given threads": listed(limits.threads, True), "given pools": listed(limits.pools, True)})
     yield from _lists({f"inferred {option}": listed(getattr(limits, option), False) for option in ("threads", "cores", "pools")})
     if limits.has_any():
@@ -48,7 +48,7 @@ def _cache_text(diagram: Diagram) -> Iterator[Sentence]:
     caches, names = diagram.caches, diagram.targets.components
     if caches.patterns:
         yield from _lists({"cache-aside": [f"{names[name]} ({100 * (1 - caches.miss_share(name)):.3g} %)" for name in caches.patterns]})
-        yield "guessed keys" if caches.keys.is_guessed else "fitted keys", {"count": f"{caches.keys.count:,}", "skew": caches.keys.skew}
+        yield "guessed keys" if caches.keys.is_guessed else "fitted keys", {"count": f"{caches.keys.size:,}", "skew": caches.keys.skew}
     others = [names[name] for name, kind in diagram.model.graph.kinds.items() if kind == "cache" and name not in caches.patterns]
     yield from _lists({"always hits": others})
 

@@ -16,7 +16,7 @@ _MIN_UNSLOWED = 10
 
 def by_load(holds: Sequence[Hold], grouping: Grouping | None, per_traced_ns: float) -> int:
     """The bound by Little's law, which also holds for sampled traces. per_traced_ns: the real rate of one traced request."""
-    busy = sum(hold.end_ns - hold.start_ns for hold in holds) * per_traced_ns / (grouping.count if grouping else 1)
+    busy = sum(hold.end_ns - hold.start_ns for hold in holds) * per_traced_ns / (grouping.running if grouping else 1)
     return min(_MAX_BOUND, int(busy / _MAX_UTILISATION) + 1)
 
 

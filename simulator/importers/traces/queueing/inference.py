@@ -173,7 +173,7 @@ class Inference:
             found = slowdowns.sharing(durations, tried)
         if not found or not self._has_room(candidate, found.waits):
             return None
-        callers = [self._groupings[link[0]].process.count for link in self._holds.calls if link[1] == candidate.subject]
+        callers = [self._groupings[link[0]].process.running for link in self._holds.calls if link[1] == candidate.subject]
         is_ambiguous = candidate.grouping is None and not found.is_shared and sum(callers) == 1
         limit = Limit(found.limit, candidate.grouping, is_shared=found.is_shared, is_ambiguous=is_ambiguous)
         return Finding(limit, found.waits, True) if self._agrees_with_user(candidate, limit) else None
@@ -287,7 +287,7 @@ class Inference:
     def _expected_waits(self, candidate: Candidate, count: int, gaps: ceilings.Gaps) -> Times:
         """Sampled traces do not show who waited. The mean wait of an M/G/c queue is taken from the gaps that exceed the median."""
         times = np.array([hold.end_ns - hold.start_ns for hold in candidate.holds], float)
-        busy = times.sum() * self._per_traced_ns / (candidate.grouping.count if candidate.grouping else 1)
+        busy = times.sum() * self._per_traced_ns / (candidate.grouping.running if candidate.grouping else 1)
         lengths = np.nan_to_num(gaps.lengths)
         excess = np.maximum(0.0, lengths - np.median(lengths))
         if not 0 < busy < count or not excess.any():
@@ -301,9 +301,9 @@ class Inference:
         for service, found in self._groupings.items():
             own = [limit.grouping for (_option, subject), limit in self._accepted.items() if subject == service and limit.grouping]
             has_pool = any(link[0] == service for link in self.limits.pools)
-            chosen = min(own, key=lambda grouping: grouping.count, default=found.process if has_pool else found.usual)
-            self.limits.instances[service] = found.whole if self._given.cores.get(service, 0) % chosen.count else chosen
-        if sum(grouping.count for grouping in self.limits.instances.values()) > MAX_INSTANCES:
+            chosen = min(own, key=lambda grouping: grouping.running, default=found.process if has_pool else found.usual)
+            self.limits.instances[service] = found.whole if self._given.cores.get(service, 0) % chosen.running else chosen
+        if sum(grouping.running for grouping in self.limits.instances.values()) > MAX_INSTANCES:
             self.limits.instances = {service: found.whole for service, found in self._groupings.items()}
 
     def _bound(self) -> None:

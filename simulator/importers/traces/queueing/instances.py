@@ -13,10 +13,10 @@ _MIN_SHARE, _MARGIN = 0.1, 10
 
 
 class Grouping(NamedTuple):
-    """A way to tell instances apart. count: how many run at the same time."""
+    """A way to tell instances apart. running: how many run at the same time."""
 
     of: dict[Origin, int]
-    count: int
+    running: int
 
 
 class Groupings(NamedTuple):
@@ -47,7 +47,7 @@ def groupings(visits: Sequence[Visit]) -> Groupings:
 
     process = grouping(lambda origin: origin.process)
     socket = grouping(lambda origin: (origin.host, ports[origin.process]) if is_named else "")
-    is_located = socket.count > 1 or any(origin.host for origin in origins)
+    is_located = socket.running > 1 or any(origin.host for origin in origins)
     return Groupings(process, socket, grouping(lambda origin: origin.host), grouping(lambda _origin: ""), socket if is_located else process)
 
 

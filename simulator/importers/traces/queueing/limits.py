@@ -24,7 +24,7 @@ class Limit(NamedTuple):
     is_ambiguous: the limit of a component without spans could also be a pool in its only caller.
     """
 
-    count: int
+    value: int
     grouping: Grouping | None = None
     is_given: bool = False
     is_outside: bool = False
@@ -34,7 +34,7 @@ class Limit(NamedTuple):
     @property
     def total(self) -> int:
         """The limit of all instances together."""
-        return self.count * (self.grouping.count if self.grouping else 1)
+        return self.value * (self.grouping.running if self.grouping else 1)
 
 
 @dataclass
@@ -63,7 +63,7 @@ class Limits:
 
     def instance_count(self, service: str) -> int:
         """The number of a component's instances."""
-        return self.instances[service].count if service in self.instances else 1
+        return self.instances[service].running if service in self.instances else 1
 
     def has_any(self) -> bool:
         """Whether any limit is known."""

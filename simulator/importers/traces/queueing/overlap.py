@@ -44,7 +44,7 @@ class Overlap:
     def expected_above(self) -> Times:
         """By level: the number of random arrivals that would have found at least so many in progress."""
         time_at = np.bincount(self.levels[:-1], np.diff(self.times), self.peak + 1)
-        expected: Times = np.cumsum(time_at[::-1])[::-1] * self.rate
+        expected: Times = np.cumsum(time_at[::-1], dtype=np.float64)[::-1] * self.rate
         return expected
 
     def observed_above(self) -> Counts:
