@@ -1,7 +1,5 @@
 """Connection pools, cache expiry and deadline propagation in the diagram editor, and pools in the picture."""
 
-import re
-
 import pytest
 from playwright.sync_api import expect
 
@@ -44,7 +42,7 @@ def test_exhausted_pool_is_red_and_its_queue_is_at_the_caller(page, site):
         queued = drawing["pool"]["queued"]
         assert 100 < queued < 260  # 20 a second too many, for 9 s
         assert drawing["faults"] == [] and drawing["pool"]["tone"] == "bad" and drawing["isAtCaller"]
-        assert {"6/6", "Pool exhausted"} <= set(drawing["texts"]) and any(re.search(rf"\b{queued}\b", text) for text in drawing["texts"])
+        assert {"6/6", "pool 6/6"} & set(drawing["texts"]) and {"Pool exhausted", f"{queued} queued for pool"} <= set(drawing["texts"])
         assert f"6 of 6 in use (3 per instance)\n{queued} queued at api" in drawing["tips"][0]
 
 

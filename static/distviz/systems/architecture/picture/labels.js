@@ -5,7 +5,7 @@ import { t } from "../../../lib/text.js";
 import { TONES, errorTone, failedText, perSecond, shareText } from "./figures.js";
 import { encloses, overlap, padded, passesThrough, pointAt } from "./geometry.js";
 import { threatTitle } from "./intruders.js";
-import { poolInk } from "./pools.js";
+import { poolInk, poolSpan } from "./pools.js";
 
 const [SIZE, LINE, DISC] = [12, 15, 19];
 const ALONG = [0.5, 0.36, 0.64, 0.22, 0.78];
@@ -18,7 +18,8 @@ export function placeLabels(pen, links, { room, taken, scale, brief }) {
   for (const { link, ...items } of wanted) {
     const area = padded(link.route.bounds, WIDE * scale);
     const near = { room, boxes: boxes.filter((box) => overlap(box, area)), links: links.filter(({ route }) => overlap(route.bounds, area)) };
-    for (const form of formsOf(pen, link.arrow, items, brief)) {
+    const pool = poolSpan(link);
+    for (const form of [...poolForms(pool, items), ...formsOf(pen, link.arrow, items, brief)]) {
       const lines = form();
       const box = lines.length && freePlace(link, sizeOf(pen, lines, scale), near);
       if (!box) continue;
@@ -66,6 +67,11 @@ function formsOf(pen, arrow, { names, rate, troubles }, brief) {
   if (brief) return troubles.length ? [() => wide(troubles.slice(0, 1)).map((line) => ({ ...line, step: null })), ...short.slice(1)] : short.slice(2);
   const all = [...names, ...rate, ...troubles];
   return [() => wide(all), () => narrow(all), () => narrow([...rate, ...troubles]), ...short, () => narrow([])];
+}
+
+/** The figures of a pool, if its meter lacks them. They come after the gravest trouble, and before the rate. */
+function poolForms(pool, { troubles }) {
+  return pool ? [[...troubles.slice(0, 1), pool], [pool]].map((spans) => () => spans.map((span) => ({ spans: [span], most: WIDE }))) : [];
 }
 
 const stepWidth = (step) => (!step ? 0 : step.order !== null && step.parallel ? 27 : 17);

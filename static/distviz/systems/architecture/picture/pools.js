@@ -24,6 +24,11 @@ export const poolInk = ({ tone }) => ({ bad: "failed", warn: "unknown" })[tone] 
 /** "5/5": the connections in use, of the size. */
 const usage = ({ used, size }) => (known(used) ? `${number(used)}/${number(size)}` : number(size));
 
+/** The span for the label of a link whose meter has no room for figures, or null. */
+export function poolSpan({ pool, meter }) {
+  return pool && !meter?.scale ? [`${t("pool")} ${usage(pool)}`, poolInk(pool), true] : null;
+}
+
 /** Sets `meter` = {box, distance, scale, captioned} on the links that have a pool, and adds the boxes to `taken`. `scale`: of text, or 0 for none. */
 export function placeMeters(pen, links, { taken, scale, unit, detailed }) {
   for (const link of links.filter(({ pool }) => pool)) {
