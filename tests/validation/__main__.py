@@ -9,6 +9,9 @@ from tests.validation.cases import SETUPS
 from tests.validation.measure import OTHER_PROGRAMS, measure
 from tests.validation.rig.programs import RigError
 from tests.validation.selection import selected, set_up_django
+from tests.validation.services import systems
+from tests.validation.services.rig import slots
+from tests.validation.services.store import ObsoleteRunError
 
 CASES_PER_CORE = 14
 """A case mostly waits: it needs about 4 % of a core."""
@@ -31,19 +34,25 @@ def main() -> None:
     arguments = parser.parse_args()
     if not arguments.recorded:
         longest_first = [*OTHER_PROGRAMS, *sorted(SETUPS, key=lambda name: -SETUPS[name].runs * SETUPS[name].seconds)]
+        names = selected([*longest_first, *systems.CASES], arguments.cases)
         try:
-            measure(selected(longest_first, arguments.cases), arguments.parallel, arguments.raw)
+            if programs := [name for name in names if name not in systems.CASES]:
+                measure(programs, arguments.parallel, arguments.raw)
+            slots.measure(
+                slots.jobs_of(systems.CASES[name] for name in names if name in systems.CASES), min(arguments.parallel, slots.SLOTS)
+            )
         except RigError as error:
             raise SystemExit(str(error)) from None
     set_up_django()  # only now, so that the measuring processes are forked from a small one
     from tests.validation import compare, report
+    from tests.validation.services import report as services
 
     try:
-        results = report.compare_all(store.load())
-    except compare.ObsoleteMeasurementError as error:
+        results, what_ifs = report.compare_all(store.load()), services.evaluate_all()
+    except (compare.ObsoleteMeasurementError, ObsoleteRunError) as error:
         raise SystemExit(str(error)) from None
-    report.write(results)
-    print("\n".join(report.target_rows(results)), f"Wrote {report.PAGE}.", sep="\n")
+    report.write(results, services.section(what_ifs))
+    print("\n".join(report.target_rows(results)), services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
 
 
 if __name__ == "__main__":
