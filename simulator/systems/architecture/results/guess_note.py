@@ -41,20 +41,20 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
     objective = verdicts["objective"]
     passed = {"stability": verdicts["stable"], "service": verdicts["served"]} | ({"objective": bool(objective["met"])} if objective else {})
     values: dict[str, object] = {}
-    noted: set[str] = set()
+    affected: set[str] = set()
     has_cause = limit is not None and limit.resource not in (*FAULTS, "errors")
     if limit and has_cause:
         is_general = not all(passed.values()) and not limit.saturated
         if found := guesses([_cause(parts, limit), *(part for part in parts if is_general or part.kind == "clients")]):
             values["guesses"] = found
-            noted |= {name for name, is_positive in passed.items() if not is_positive}
+            affected |= {name for name, is_positive in passed.items() if not is_positive}
     if exceeded and (verdicts["served"] or (verdicts["stable"] and has_cause)):
         named = {"template": NAMES[exceeded.option], "values": {"name": exceeded.name, "target": exceeded.target}}
         values |= {"limit": named, "bound": f"{exceeded.value:,}"}
-        noted |= {name for name, is_positive in passed.items() if is_positive}
+        affected |= {name for name, is_positive in passed.items() if is_positive}
     if not values:
         return verdicts
-    return _noted(verdicts, values, [name for name in passed if name in noted] + ["bottleneck_sentence"] * has_cause)
+    return _noted(verdicts, values, [name for name in passed if name in affected] + ["bottleneck_sentence"] * has_cause)
 
 
 def _cause(parts: Sequence[Drawn], limit: Bottleneck) -> Drawn:
