@@ -27,6 +27,8 @@ from simulator.importers.traces.sizing import queue_length
 from simulator.importers.traces.traffic import Traffic
 
 MIN_HOLDS, MAX_INSTANCES = 100, 500
+_MIN_BUSY_UNTRACED = 0.4
+"""A client span also grows when its caller is busy. So shared cores of a component without spans count only at this utilisation."""
 _SIMPLER = 1.2
 """The factor by which a candidate must explain more waiting than an earlier one to be preferred."""
 
@@ -170,7 +172,8 @@ class Inference:
         tried = durations.limits()
         found = slowdowns.fifo(durations, tried)
         if not found and candidate.option == "cores" and self._graph.kinds[str(candidate.subject)] != "cache":
-            found = slowdowns.sharing(durations, tried)
+            busy = durations.spans.rate * durations.spans.mean_ns
+            found = slowdowns.sharing(durations, [cores for cores in tried if candidate.grouping or busy >= _MIN_BUSY_UNTRACED * cores])
         if not found or not self._has_room(candidate, found.waits):
             return None
         callers = [self._groupings[link[0]].process.running for link in self._holds.calls if link[1] == candidate.subject]
