@@ -14,6 +14,7 @@ CONSENSUS = "raft|paxos|multi_paxos"
 RULES = (
     (rf"simulator/systems/({CONSENSUS})/", r"\1 consensus", "systems course"),
     (r"simulator/systems/(load_balancer)/", r"\1", "systems course samplers validation"),
+    (r"simulator/systems/(architecture)/", r"\1", "systems course validation"),
     (r"simulator/systems/(\w+)/", r"\1", "systems course"),
     (r"simulator/scenarios/builtin/(\w+)/", r"\1", "scenarios course"),
     (r"simulator/scenarios/course/", "course", "web tests/browser/test_course.py"),
