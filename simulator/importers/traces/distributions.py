@@ -33,5 +33,5 @@ def distribution(samples_ns: Sequence[float], factor: float = 1.0) -> Json | Non
     if mean_ms * factor < SHORTEST_MS:
         return None
     mean: Json = {"mean_ms": option_ms(mean_ms * factor)}
-    words = [f"{rounded(min(sample / MS, _LONGEST_SAMPLE_MS), 3):g}" for sample in samples_ns]
+    words = [f"{rounded(min(sample * factor / MS, _LONGEST_SAMPLE_MS), 3):g}" for sample in samples_ns]
     return {"law": "empirical", **mean, "samples": " ".join(words)} if len(set(words)) > 1 else {"law": "deterministic", **mean}

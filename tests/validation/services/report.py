@@ -11,7 +11,7 @@ from tests.validation.services import store
 from tests.validation.services.cases import System
 from tests.validation.services.figures import RECOVERS, Figures
 from tests.validation.services.rig.run import LATE_MS
-from tests.validation.services.scoring import TOLERANCE, Comparison, Result, Score, evaluate
+from tests.validation.services.scoring import TOLERANCE, Comparison, Result, Score, evaluate, repeatable_p99s
 from tests.validation.services.systems import SYSTEMS
 
 PAGE = Path(__file__).resolve().parents[3] / "docs" / "validation.md"
@@ -39,11 +39,12 @@ def write(results: Sequence[Result]) -> None:
 def section(results: Sequence[Result], folder: Path = store.FOLDER) -> str:
     known = [result for result in results if not result.system.held_out]
     held_out = [result for result in results if result.system.held_out]
-    scores = [result.score for result in known]
+    scores, repeatable = [result.score for result in known], repeatable_p99s(results)
     text = Template(HEADING + TEMPLATE.read_text(encoding="utf-8").partition(HEADING)[2])
     return text.substitute(
         service_scores="\n\n".join([score_table(known), *(_held_out(result, folder) for result in held_out)]),
         service_share=_share(sum(score.hits for score in scores), sum(score.predictions for score in scores)),
+        service_repeatable=_share(sum(repeatable), len(repeatable)),
         service_late_limit=LATE_MS,
         service_cases="\n\n".join(map(system_section, results)),
     )
@@ -127,7 +128,7 @@ def _error(real: float, predicted: float) -> str:
 
 
 def _share(hits: int, count: int) -> str:
-    return f"{hits} of {count} ({100 * hits // count} %)"
+    return f"{hits} of {count} ({100 * hits // max(1, count)} %)"
 
 
 def _bold_unless(matches: bool, text: str) -> str:

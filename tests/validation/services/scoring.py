@@ -99,6 +99,12 @@ def measured(system: System, case: Case, folder: Path = store.FOLDER) -> Measure
     return Measured(case, figures(system, case, runs), [figures(system, case, [run]) for run in runs])
 
 
+def repeatable_p99s(results: Sequence[Result]) -> list[bool]:
+    """For each steady case with two real runs, whether their p99s agree within the tolerance."""
+    cases = [comparison.real for result in results for comparison in result.scored if comparison.real.case.is_steady]
+    return [abs(real.runs[1].p99_ms / real.runs[0].p99_ms - 1) <= TOLERANCE for real in cases if len(real.runs) == 2]
+
+
 def evaluate(system: System, effort: Effort = FULL) -> Result:
     real, imported = [measured(system, case) for case in system.cases], prediction.import_traces(system)
     comparisons = [Comparison(found, prediction.predict(imported, system, found.case, effort)) for found in real]

@@ -96,6 +96,14 @@ def test_the_highest_load_and_the_bottleneck_are_right_and_no_confident_verdict_
 
 
 @pytest.mark.proof
+def test_the_page_and_the_readme_count_all_systems():
+    results = [result(name) for name in NAMES]
+    assert report.section(results) == report.HEADING + PAGE
+    totals = [sum(getattr(found.score, name) for found in results) for name in ("hits", "predictions")]
+    assert "{} of {} figures".format(*totals) in (report.PAGE.parents[1] / "README.md").read_text(encoding="utf-8")
+
+
+@pytest.mark.proof
 def test_four_in_five_predictions_are_hits():
     scores = [result(name).score for name in NAMES]
     assert sum(score.hits for score in scores) >= TARGET_SHARE * sum(score.predictions for score in scores)
