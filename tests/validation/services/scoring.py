@@ -12,7 +12,6 @@ from tests.validation.services.figures import MEETS, POSITIVE, Figures, figures
 from tests.validation.services.prediction import FULL, Capacity, Effort, Prediction
 
 TOLERANCE, ERROR_POINTS = 0.15, 0.01
-TARGET_SHARE = 0.8
 PERCENTILES, OUTCOME = ("p50_ms", "p99_ms"), ("goodput_per_s", "errors", "verdict")
 
 
