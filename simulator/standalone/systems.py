@@ -31,6 +31,14 @@ def system(key: str) -> dict | None:
     return _system(key) if find_system(key) else None
 
 
+def first_config(key: str) -> dict[str, object]:
+    """The config of a new scenario. Its clients do not propagate their deadline; the default does, for the sake of stored diagrams."""
+    if key != "architecture":
+        return {}
+    parts = system_named(key).config().model_dump(mode="json")["parts"]
+    return {"parts": [part | {"propagates_deadline": False} if part["kind"] == "clients" else part for part in parts]}
+
+
 @derived
 @cache
 def _system(key: str) -> dict:

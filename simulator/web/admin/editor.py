@@ -25,13 +25,14 @@ from django.utils.translation import gettext as _
 from simulator.runs import Mistake, access, service
 from simulator.runs.gallery import catalogue
 from simulator.runs.models import Recording, Scenario
-from simulator.systems.architecture.config import Config as ArchitectureConfig
+from simulator.standalone.systems import first_config
 from simulator.web import shown
 from simulator.web.pages import data_of, proposed
 from simulator.web.who import who_of
 
 FIELDS = ("key", "visibility", "owner")
 KEY_LENGTH = 60
+EMPTY = {"format": "distviz-scenario/1", "config": {}}
 
 
 def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, editable: bool) -> dict[str, object]:
@@ -77,15 +78,7 @@ def first_text(request: HttpRequest) -> str:
     if origin:
         return to_json(origin.document)
     system = request.GET.get("system", "")
-    return to_json({"format": "distviz-scenario/1", "config": _first_config(system), "system": system}) if shown.system(system) else ""
-
-
-def _first_config(system: str) -> dict[str, object]:
-    """Clients of a new diagram do not propagate their deadline. The default does, so that stored diagrams keep their meaning."""
-    if system != "architecture":
-        return {}
-    parts = ArchitectureConfig().model_dump(mode="json")["parts"]
-    return {"parts": [part | {"propagates_deadline": False} if part["kind"] == "clients" else part for part in parts]}
+    return to_json({**EMPTY, "config": first_config(system), "system": system}) if shown.system(system) else ""
 
 
 def free_key(document: dict[str, object]) -> str:
