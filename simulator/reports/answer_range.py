@@ -49,7 +49,8 @@ def conclusion(question: Question, doubts: Doubts, answers: Answers) -> Conclusi
     answer, results = answers[AS_DRAWN], _results(answers)
     claim, result = clause_of(cast(Phrase, answer["sentence"])), answer["result"]
     if len(answers) <= len(doubts.variants):
-        return _undecided(doubt.PENDING, "", result["value"], opening=Phrase(doubt.NOT_YET))
+        pending = _undecided(doubt.PENDING, claim, result["value"], Phrase(doubt.CANNOT_TELL))
+        return pending._replace(assumed=tuple(doubts.as_drawn), closing=Phrase(doubt.UNCHECKED))
     if doubts.is_unrecorded and not _is_negative(answer):
         return _undecided(doubt.UNKNOWN, claim, result["value"], Phrase(doubt.CANNOT_TELL))._replace(assumed=(Phrase(doubt.IF_UNLIMITED),))
     if not doubt.all_agree(results) and any(other["kind"] != "none" for other in results.values()):

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from simulator.engine.words import N_
+from simulator.reports.assumptions import AMPLE_LIMITS
 from simulator.reports.limits import grouped, is_unrecorded, limit_name
 from simulator.reports.sentences import joined, listed
 from simulator.reports.units import number
@@ -26,12 +27,15 @@ GUESSES = {
 AGREEMENT = 0.1
 """Two results that differ by less than this share are the same answer. Counts must be equal."""
 COUNTS = ("count", "pool_size", "connections")
+OVERLOADS = ("unstable", "unprocessed")
+"""The value of these, a p99, is not part of the answer."""
 RECOVERY_AGREEMENT, RECOVERY_SLACK_S = 0.25, 2
 """Recovery times are noisier."""
 
 PENDING, RANGE, UNKNOWN, MARGINAL = "pending", "range", "unknown", "marginal"
 """The outcomes of a report that is not certain."""
-NOT_YET = N_("Cannot tell until the runs that check this answer have finished.")
+UNCHECKED = N_("The runs that check this answer are incomplete.")
+"""They may never finish: a question can be cancelled, or fail."""
 CANNOT_TELL = N_("Cannot tell.")
 TOO_CLOSE = N_("Too close to call.")
 IF_UNLIMITED = N_("unlimited threads and connections")
@@ -53,15 +57,23 @@ class Doubts(NamedTuple):
         guessed = [Phrase(N_("guessed values"))] if unbounded(self.guesses, self.limits) else []
         return [*guessed, *([Phrase(N_("unknown limits"))] if self.limits else [])]
 
+    @property
+    def as_drawn(self) -> list[str]:
+        """The same for a claim that no variant has checked."""
+        guessed = [Phrase(N_("guessed values"))] if unbounded(self.guesses, self.limits) else []
+        return [*guessed, *([Phrase(AMPLE_LIMITS)] if self.limits or self.is_unrecorded else [])]
 
-def doubts_of(document: ScenarioDocument, question: Question) -> Doubts:
-    """Those on which the answer may depend."""
-    guesses, limits = plan.guesses_of(document, question), plan.limits_of(document, question)
-    return Doubts(guesses, limits, plan.variants(document, question) if guesses or limits else [], is_unrecorded(document))
+
+def doubts_of(document: ScenarioDocument, question: Question, of_connections: bool = False) -> Doubts:
+    """Those on which the answer may depend. of_connections: see plan.guesses_of."""
+    guesses, limits = plan.guesses_of(document, question, of_connections), plan.limits_of(document, question, of_connections)
+    return Doubts(guesses, limits, plan.variants(document, question, of_connections) if guesses or limits else [], is_unrecorded(document))
 
 
 def agree(first: Result, second: Result) -> bool:
     """Whether both are the same answer."""
+    if first["kind"] in OVERLOADS:
+        return first["kind"] == second["kind"]
     larger = max(first["value"], second["value"])
     tolerance = max(RECOVERY_SLACK_S, RECOVERY_AGREEMENT * larger) if first["kind"] == "recovers" else AGREEMENT * larger
     return first["kind"] == second["kind"] and abs(first["value"] - second["value"]) <= tolerance * (first["kind"] not in COUNTS)

@@ -99,7 +99,7 @@ def _assumptions(grid: Grid) -> tuple[list[str], list[assumptions.Fault]]:
             config[axis["path"]] = axis["values"][0]
     general = assumptions.conditions(Result(grid.document.model_copy(update={"config": config}), {"guess_note": grid.has_guesses}))
     general += [Phrase(assumptions.AMPLE_LIMITS)] if has_unknown_limits(grid.document) else []
-    return [*general, *lost_servers(grid)], assumptions.faults_of(Result(grid.document, {}))
+    return [*dict.fromkeys(general), *lost_servers(grid)], assumptions.faults_of(Result(grid.document, {}))
 
 
 def _basis(grid: Grid) -> str:

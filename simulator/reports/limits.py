@@ -39,7 +39,9 @@ def _some(names: Sequence[str]) -> str:
 
 def is_unrecorded(document: ScenarioDocument) -> bool:
     """Whether it was imported from traces by a release that did not look for limits."""
-    return isinstance(document.options, Config) and traced.has_unrecorded_limits(document.options, bool(document.calibration))
+    config, calibration = document.options, document.calibration
+    is_examined = bool(calibration and calibration.limits_examined)
+    return isinstance(config, Config) and traced.has_unrecorded_limits(config, bool(calibration), is_examined)
 
 
 def has_unknown_limits(document: ScenarioDocument) -> bool:

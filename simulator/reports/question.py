@@ -11,7 +11,7 @@ from simulator.reports.assumptions import fault_names, headline
 from simulator.reports.columns import cell, column
 from simulator.reports.doubts import AGREEMENT as AGREEMENT
 from simulator.reports.doubts import GUESSES as GUESSES
-from simulator.reports.doubts import doubts_of
+from simulator.reports.doubts import Doubts, doubts_of
 from simulator.reports.doubts import range_sentence as range_sentence
 from simulator.reports.limits import MAX_NAMED as MAX_NAMED
 from simulator.reports.limits import inferred_assumption, unrecorded_warning
@@ -29,6 +29,7 @@ from simulator.scenarios.questions.plan import Question, Task
 from simulator.scenarios.questions.trials import lasting_faults
 from simulator.scenarios.questions.wording import slo_text
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.unknown_limits import unknown_limits
 
 TONES: dict[Severity, Tone] = {Severity.OK: "good", Severity.WARNING: "warning", Severity.UNDECIDED: "warning", Severity.FAILURE: "bad"}
 COLUMNS = (column("p99_ms", N_("p99"), "ms", -1), column("errors", N_("Errors"), "share", -1), column("cost_per_h", N_("Cost/h"), "", -1))
@@ -51,24 +52,28 @@ def question_report(document: ScenarioDocument, question: Question, found: Resul
 
 
 def final_answer(document: ScenarioDocument, question: Question, found: Results) -> Answer:
-    """The diagram's own answer as its variants leave it. Only one that is certain recommends a change."""
-    doubts, answers = doubts_of(document, question), _answers(found)
+    """The diagram's own answer as its variants leave it. Without lower bounds, its `result` and `change` stay, as they were released."""
+    doubts, answers = _doubts_and_answers(document, question, found)
     answer, concluded = cast(Answer, found[Task()]), answer_range.conclusion(question, doubts, answers)
     settling = answer_range.settling_note(question, cast(Config, document.options), doubts, answers, concluded)
-    claim = headline(_assumed(document, question, answer, concluded), concluded.claim) if concluded.claim else ""
+    claim = headline(_assumed(document, question, answer, concluded), concluded.claim)
+    is_bounded = bool(unknown_limits(cast(Config, document.options)))
     return Answer(
         sentence=joined(concluded.opening, claim, concluded.closing),
         tone=TONES[concluded.severity],
-        result=concluded.result,
+        result=concluded.result if is_bounded else answer["result"],
         cases=answer_range.cases(question, doubts, answers),
         notes=[*filter(None, [settling]), *answer_range.notes(doubts, answers, concluded)],
         assumptions=method(document, answer),
-        change=answer["change"] if concluded.is_certain else None,
+        change=answer["change"] if concluded.is_certain or not is_bounded else None,
+        certain=concluded.is_certain,
     )
 
 
-def _answers(found: Results) -> answer_range.Answers:
-    return {task.variant: cast(Answer, answer) for task, answer in found.items()}
+def _doubts_and_answers(document: ScenarioDocument, question: Question, found: Results) -> tuple[Doubts, answer_range.Answers]:
+    """A sizing may have run variants that do not count, because only its answer shows which value it is about."""
+    doubts = doubts_of(document, question, "sizes_connections" in cast(Answer, found[Task()]))
+    return doubts, {task.variant: cast(Answer, answer) for task, answer in found.items() if task.variant in (AS_DRAWN, *doubts.variants)}
 
 
 def method(document: ScenarioDocument, answer: Answer) -> list[str]:
@@ -104,7 +109,7 @@ def _assumed(document: ScenarioDocument, question: Question, answer: Answer, con
 
 
 def _answer_report(document: ScenarioDocument, question: Question, found: Results) -> Report:
-    config, doubts, answers = cast(Config, document.options), doubts_of(document, question), _answers(found)
+    config, (doubts, answers) = cast(Config, document.options), _doubts_and_answers(document, question, found)
     answer, concluded = final_answer(document, question, found), answer_range.conclusion(question, doubts, answers)
     settling = answer_range.settling_note(question, config, doubts, answers, concluded)
     assumed = [*_assumed(document, question, cast(Answer, found[Task()]), concluded), *doubts.assumed, inferred_assumption(config)]
@@ -131,12 +136,14 @@ def _row(case: Case, is_priced: bool) -> Row:
 
 def guess_range(document: ScenarioDocument, question: Question, found: Results) -> Phrase | None:
     """Names the guesses and unknown limits, if there are any. Once all variants are known, it gives their results."""
-    doubts = doubts_of(document, question)
-    if Task() not in found or not (doubts.guesses or doubts.limits):
+    if Task() not in found:
+        return None
+    doubts, answers = _doubts_and_answers(document, question, found)
+    if not (doubts.guesses or doubts.limits):
         return None
     if question["key"] == plan.RECOVERY:
         recovery_map = RecoveryMap(document, question, found)
         is_known = AS_DRAWN in recovery_map.results and not recovery_map.is_pending
         return range_sentence(doubts.guesses, recovery_map.results if is_known else None, doubts.limits)
-    results = {variant: answer["result"] for variant, answer in _answers(found).items()}
+    results = {variant: answer["result"] for variant, answer in answers.items()}
     return range_sentence(doubts.guesses, results if len(results) > len(doubts.variants) else None, doubts.limits)

@@ -95,10 +95,11 @@ class RecoveryMap:
 
     def _conclusion(self) -> tuple[str, Severity, str]:
         """(outcome, severity, headline). Unless no variant recovers, the headline is about the worst."""
-        if self.is_pending:
-            return doubt.PENDING, Severity.UNDECIDED, Phrase(doubt.NOT_YET)
         judged = {variant: recovery.verdict(self._document, self.setup, row) for variant, row in self._variants.items()}
         drawn, kinds = judged[AS_DRAWN], {result["kind"] for result in self.results.values()}
+        if self.is_pending:
+            text = headline([*drawn.assumed, *self.doubts.as_drawn], drawn.claim)
+            return doubt.PENDING, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text, Phrase(doubt.UNCHECKED))
         if self.doubts.is_unrecorded and drawn.severity is not Severity.FAILURE:
             text = headline([*drawn.assumed, Phrase(doubt.IF_UNLIMITED)], drawn.claim)
             return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text)
@@ -109,23 +110,34 @@ class RecoveryMap:
         if len({verdict.state for verdict in judged.values()}) > 1:
             claim = Phrase(N_("with {assumptions}, {claim}"), assumptions=listed(worst.assumed), claim=worst.claim)
             text = Phrase(N_("In the worst case tried, {claim}."), claim=claim if worst.assumed else worst.claim)
-            return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text)
+            return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text, self._if_slower(worst))
         if doubt.all_agree(self.results):
             return self._certain(worst)
         low, *_others, high = (recovery.seconds(value) for value in sorted(result["value"] for result in self.results.values()))
         between = Phrase(N_("the variants tried take between {low} and {high} to recover"), low=low, high=high)
         worst = recovery.verdict(self._document, self.setup, self._variants[variant], between)
-        return doubt.RANGE, worst.severity if worst.severity.is_problem else Severity.UNDECIDED, headline(worst.assumed, worst.claim)
+        severity = worst.severity if worst.severity.is_problem else Severity.UNDECIDED
+        return self._unless_marginal(worst, doubt.RANGE, severity, headline(worst.assumed, worst.claim))
 
     def _certain(self, verdict: Verdict) -> tuple[str, Severity, str]:
-        text, slower = headline([*verdict.assumed, *self.doubts.assumed], verdict.claim), self._row(plan.SLOWER)
-        if verdict.state == "recovers" and slower and self._result(slower)["kind"] != "recovers":
-            closing = Phrase(doubt.WITH_MORE, result=self._result(slower)["text"])
+        text = headline([*verdict.assumed, *self.doubts.assumed], verdict.claim)
+        return self._unless_marginal(verdict, verdict.state, verdict.severity, text)
+
+    def _unless_marginal(self, verdict: Verdict, outcome: str, severity: Severity, text: str) -> tuple[str, Severity, str]:
+        if closing := self._if_slower(verdict):
             return doubt.MARGINAL, Severity.WARNING, joined(Phrase(doubt.TOO_CLOSE), text, closing)
-        return verdict.state, verdict.severity, text
+        return outcome, severity, text
+
+    def _if_slower(self, verdict: Verdict) -> str:
+        """The result with 5 % more service time, if `verdict` is a recovery and that result is of a worse kind. Otherwise empty."""
+        slower = self._row(plan.SLOWER)
+        if verdict.state in ("recovers", "slow") and slower and self._rank(slower)[0] > WORST_LAST.index(verdict.state):
+            return Phrase(doubt.WITH_MORE, result=self._result(slower)["text"])
+        return ""
 
     def _settling(self, outcome: str) -> Iterator[ReportFinding]:
-        if self._bounded and outcome in (doubt.RANGE, doubt.UNKNOWN):
+        is_range = outcome == doubt.MARGINAL and not doubt.all_agree(self.results)
+        if self._bounded and (is_range or outcome in (doubt.RANGE, doubt.UNKNOWN)):
             row = cast(LiftedRow, self._found[Task(plan.LIFTED, self._own)])
             limit = None if doubt.agree(self.results[AS_DRAWN], self.results[WORSE]) else doubt.limit_from(row["limit"])
             is_alone = doubt.agree(self.results[WORSE], self.results.get(plan.UNTHROTTLED, self.results[WORSE]))

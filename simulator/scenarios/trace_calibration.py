@@ -83,11 +83,15 @@ class Entry(Part):
 
 
 class TraceCalibration(Part):
-    """`diagram` is the fingerprint of the options as they were imported, and `requests` the number of traced root requests."""
+    """`diagram` is the fingerprint of the options as they were imported, and `requests` the number of traced root requests.
+
+    `limits_examined` is true if the import looked for threads and connection pools, which release 0.3.0 did not.
+    """
 
     diagram: str = Field(max_length=16)
     requests: int = Field(ge=1, le=1_000_000_000)
     entries: list[Entry] = Field(min_length=1, max_length=MAX_ENTRIES)
+    limits_examined: bool | None = None
 
     def worst(self) -> tuple[float, str, str]:
         """The largest error, with its figure and endpoint."""

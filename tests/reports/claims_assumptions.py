@@ -136,10 +136,13 @@ def guessed_values(when: When) -> None:
 
 @assumption("unknown limits assumed to be high enough")
 def ample_limits(when: When) -> None:
-    """In the options."""
+    """In the options, or it is an import that lacks threads or a pool."""
     config = when.trace.document.config
     bounds = ("min_threads", "min_cores", "min_pool_size")
-    require(any(owner.get(bound) for owner in (*config["parts"], *config["links"]) for bound in bounds), "no limit has a lower bound")
+    is_bounded = any(owner.get(bound) for owner in (*config["parts"], *config["links"]) for bound in bounds)
+    threads = {part["name"]: part.get("threads") for part in config["parts"] if part["kind"] == "service"}
+    limits = [*threads.values(), *(link.get("pool_size") for link in config["links"] if link["source"] in threads)]
+    require(is_bounded or (when.trace.document.calibration and not all(limits)), "no limit is unknown")
 
 
 @assumption("a poisoning attack")

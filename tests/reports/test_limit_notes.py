@@ -2,6 +2,8 @@
 
 import pytest
 
+import distviz
+from simulator.reports.assumptions import AMPLE_LIMITS
 from simulator.reports.run import run_report
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
@@ -11,7 +13,7 @@ from tests.reports.claims_limits import check_warning
 from tests.reports.claims_text import FalseClaimError
 from tests.reports.claims_trace import Trace
 from tests.reports.recorded_branch import record
-from tests.scenarios.questions import S, pooled, single
+from tests.scenarios.questions import FORMER_CALIBRATION, S, pooled, single
 
 BOUNDS = {"pool": {"min_pool_size": 7}, "gateway": {"min_threads": 12}}
 """At 15 requests a second, 1.8 calls are in progress."""
@@ -36,6 +38,7 @@ def test_positive_verdicts_name_the_limit_that_is_exceeded_most(raw, named):
     summary = simulate(parse(raw | {"objective": {"below_ms": 2000}}))
     note, objective = summary["guess_note"], summary["objective"]
     assert summary["served"] and objective["met"] and note.startswith(f"This rests on an unknown limit: {named}")
+    assert "this run may need more." in note
     assert all(text.endswith(note) for text in (summary["stability"], summary["service"], objective["sentence"]))
 
 
@@ -51,6 +54,15 @@ def test_the_headline_of_the_report_has_the_assumption():
     assert not false_claims(report, [Trace(branch)])
     with pytest.raises(FalseClaimError):
         check_warning(Trace(branch), report.warnings[0].replace("least 7", "least 8"))
+
+
+@pytest.mark.proof
+def test_headlines_about_a_former_import_have_the_assumption_once():
+    raw = pooled(pool={}) | {"calibration": FORMER_CALIBRATION, "objective": None, "duration_s": 10}
+    branch = record(parse(raw), 1, [])
+    report = run_report(branch.result())
+    assert report.headline.startswith(f"With {AMPLE_LIMITS}, ") and not false_claims(report, [Trace(branch)])
+    assert distviz.experiment(raw, {"parts.1.cores": [2, 4]}, seeds=2).report.headline.count(AMPLE_LIMITS) == 1
 
 
 def test_an_experiment_names_the_unknown_limits():

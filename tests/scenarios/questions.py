@@ -7,6 +7,8 @@ from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.trials import Lab
 
 S = 10**9
+FORMER_CALIBRATION = {"diagram": "", "requests": 1, "entries": [{"name": "GET /", "requests": 1, "measured": {}, "simulated": {}}]}
+"""Makes a diagram an import of release 0.3.0."""
 
 
 def exponential(mean_ms: float) -> dict:

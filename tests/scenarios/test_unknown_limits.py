@@ -5,12 +5,15 @@ from math import log
 
 import pytest
 
+from simulator.reports.doubts import agree
+from simulator.reports.limits import is_unrecorded
 from simulator.reports.question import final_answer, question_report
 from simulator.reports.recovery_range import RecoveryMap
 from simulator.scenarios.document import parse
+from simulator.scenarios.experiments.axes import options
 from simulator.scenarios.questions import guesses, plan
 from simulator.scenarios.questions.trials import situation
-from tests.scenarios.questions import answer, finished, pooled, report, scenario, service, single, users
+from tests.scenarios.questions import FORMER_CALIBRATION, answer, finished, pooled, report, scenario, service, single, users
 
 UNKNOWN_POOL = {"min_pool_size": 4}
 RETRIES = {"timeout_ms": 1000, "tries": 3}
@@ -58,7 +61,11 @@ def test_no_single_setting_is_promised_if_another_limit_binds_next():
 def test_there_is_no_verdict_while_a_variant_is_missing():
     document, question, found = finished(pooled(2, {"min_pool_size": 10}), "size", "orders")
     pending, done = (question_report(document, question, tasks) for tasks in ({plan.Task(): found[plan.Task()]}, found))
-    assert (pending.severity, pending.outcome) == ("undecided", "pending") and pending.headline.startswith("Cannot tell until")
+    assert (pending.severity, pending.outcome) == ("undecided", "pending")
+    assert pending.headline == (
+        "Cannot tell. With no faults and unknown limits assumed to be high enough, orders needs 1 instance, as it has now. "
+        "The runs that check this answer are incomplete."
+    )
     assert done.severity == "ok" and done.headline.startswith("With no faults and unknown limits, orders needs 1 instance")
     assert done.warnings == ("Unknown limits: the connection pools of orders. With the limits at their lower bounds: 1 instance.",)
 
@@ -80,7 +87,7 @@ def test_equal_capacities_with_other_bottlenecks_do_not_name_one():
 
 @pytest.mark.proof
 def test_an_import_of_an_earlier_release_gets_no_confident_yes():
-    raw = pooled(pool={}, db=SAMPLED)
+    raw = pooled(pool={}, db=SAMPLED) | {"calibration": FORMER_CALIBRATION}
     for found in (report(raw, "slower", "db"), report(raw, "recovery", lengths_s=[2])):
         assert found.severity == "undecided" and found.headline.startswith("Cannot tell. With ")
         assert "Import its traces again" in found.warnings[0]
@@ -107,9 +114,18 @@ def test_a_small_bound_in_front_of_the_retries_does_not_hide_the_storm():
 
 @pytest.mark.proof
 def test_recoveries_of_different_lengths_are_a_range():
-    found = report(pooled(pool=UNKNOWN_POOL), "recovery", lengths_s=[20], disturbance="pause")
+    document, question, tasks = finished(pooled(pool=UNKNOWN_POOL), "recovery", lengths_s=[20], disturbance="pause")
+    found = question_report(document, question, tasks)
     low, high = figures(r"take between (\d+) s and (\d+) s to recover", found.headline)
     assert low <= 2 and high == pytest.approx(20 * 15 / (4 / 0.12 - 15), rel=0.3) and found.severity == "undecided"
+
+    row, tasks[plan.Task()] = tasks[plan.Task(row=0)], tasks[plan.Task()] | {"is_sensitive": True}
+    pending = question_report(document, question, tasks).headline
+    assert re.fullmatch(r"Cannot tell\. With unknown limits assumed .* the system recovers within \d+ s\. .* are incomplete\.", pending)
+    tasks |= {plan.Task(plan.SLOWER, 0): [cell | {"state": "never"} for cell in row], plan.Task(plan.FASTER, 0): row}
+    close = question_report(document, question, tasks)
+    assert close.headline == f"Too close to call. {found.headline} With 5 % more service time: no recovery after a disturbance of 20 s."
+    assert close.outcome == "marginal" and titles(close, "settle") == titles(found, "settle")
 
 
 @pytest.mark.proof
@@ -177,3 +193,43 @@ def test_a_recovery_names_the_deadline_setting(propagates):
 def test_without_timeouts_a_disturbance_outlasts_a_request():
     raw = scenario([users(5), service("api", 800, cores=10)], [{"source": "users", "target": "api", "timeout_ms": None}])
     assert answer(raw, "recovery")["time_unit_s"] >= 0.8 * log(100)
+
+
+@pytest.mark.proof
+def test_the_size_of_a_pool_depends_on_the_unknown_cores_of_its_database():
+    db = {"guessed": ["cores"], "min_cores": 4}  # 4.8 are in use
+    pool = report(pooled(40, db=db), "size", "db")
+    assert pool.outcome == "unknown" and "a pool of 6 connections" in pool.headline and "the cores of db" in pool.warnings[0]
+    cores = report(pooled(40, {"pool_size": 100}, db=db), "size", "db")
+    assert (cores.outcome, cores.warnings) == ("count", ()) and "db needs 6 cores" in cores.headline
+
+
+@pytest.mark.parametrize(("kind", "expected"), [("unstable", True), ("unprocessed", True), ("late", False)])
+def test_overloads_agree_whatever_their_p99(kind, expected):
+    assert agree({"kind": kind, "value": 900}, {"kind": kind, "value": 30_000}) == expected
+    assert not agree({"kind": kind, "value": 900}, {"kind": "met", "value": 900})
+
+
+THREADS = {"gateway": {"threads": 8}, "orders": {"threads": 8}}
+
+
+@pytest.mark.parametrize(
+    ("raw", "calibration", "expected"),
+    [
+        (pooled(pool={}, db=SAMPLED), None, False),
+        (pooled(pool={}, db=SAMPLED | {"guessed": ["cores"]}), None, True),
+        (pooled(pool={}, db={"guessed": ["cores"]}), None, False),
+        (pooled(pool={}, **THREADS), FORMER_CALIBRATION, True),
+        (pooled(call={"pool_size": 8}), FORMER_CALIBRATION, True),
+        (pooled(call={"pool_size": 8}, **THREADS), FORMER_CALIBRATION, False),
+        (pooled(pool={}), FORMER_CALIBRATION | {"limits_examined": True}, False),
+    ],
+)
+def test_only_a_former_import_that_lacks_limits_is_unrecorded(raw, calibration, expected):
+    assert is_unrecorded(parse(raw | {"calibration": calibration})) == expected
+
+
+def test_lower_bounds_are_no_axes():
+    raw = pooled(pool=UNKNOWN_POOL, gateway={"min_threads": 9, "min_cores": 2, "guessed": ["cores"]})
+    names = {option["path"].rpartition(".")[2] for option in options(parse(raw))}
+    assert "cores" in names and not names & {"min_threads", "min_cores", "min_pool_size"}

@@ -9,7 +9,7 @@ from simulator.runs.models import Comparison, Experiment, Run
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.scenarios.questions import recovery_setup, trials
-from tests.scenarios.questions import pooled, shop, single, storm
+from tests.scenarios.questions import FORMER_CALIBRATION, pooled, shop, single, storm
 from tests.web.conftest import DOCUMENT
 from tests.web.my_work import expanded
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
@@ -56,16 +56,30 @@ def test_each_case_of_an_answer_opens_the_run_that_it_measured(visitor):
         summary = simulate(parse(opened(visitor, f"{url}run/", {"case": number}).document))
         assert summary["latency_ms"]["p99"] == pytest.approx(case["p99_ms"], rel=0.005) and summary["objective"]["met"]
     changed = opened(visitor, f"{url}apply/", {}).document
-    assert changed["config"]["parts"][-1]["cores"] == 6 and changed["actions"][0]["at_ns"] == 10 * 10**9
+    assert changed["config"]["parts"][-1]["cores"] == 6 and changed["actions"][0]["at_ns"] == 10 * 10**9 and question["answer"]["certain"]
 
 
 @pytest.mark.proof
 def test_an_answer_with_guesses_has_a_range(visitor):
     _url, question = answered(visitor, single(70, options={"guessed": ["cores"]}), "slower", component="api")
     headline = "Cannot tell. With no other faults, if api is 2× slower, the SLO may be met (p99 91.4 ms) or missed (overloaded)."
-    assert (question["answer"]["tone"], question["answer"]["result"]["kind"]) == ("warning", "unknown")
+    assert (question["answer"]["tone"], question["answer"]["result"]["kind"], question["report"]["outcome"]) == (
+        "warning",
+        "unstable",
+        "unknown",
+    )
     assert question["answer"]["sentence"] == question["report"]["headline"] == headline
     assert question["answer"]["guesses"].startswith("The answer depends on guessed values: the cores of api. With 4× the cores: p99 ")
+
+
+@pytest.mark.proof
+def test_without_lower_bounds_an_uncertain_size_keeps_its_result_and_change(visitor):
+    raw = single(150, options={"guessed": ["cores"]}, objective={"below_ms": 500})
+    url, question = answered(visitor, raw, "size", component="api")
+    found = question["answer"]
+    assert (question["report"]["outcome"], found["certain"]) == ("range", False)
+    assert (found["result"]["kind"], found["result"]["value"], found["change"]["config"]["parts"][1]["instances"]) == ("count", 2, 2)
+    assert opened(visitor, f"{url}apply/", {}).document["config"]["parts"][1]["instances"] == 2
 
 
 @pytest.mark.proof
@@ -163,3 +177,17 @@ def test_a_question_stops_at_its_budget_of_events(visitor):
 def test_a_question_that_does_not_apply_names_the_field(visitor, body, field):
     response = post(visitor, "/api/questions/", {"document": single(10)} | body)
     assert (response.status_code, response.json()["field"]) == (400, field)
+
+
+@pytest.mark.parametrize(
+    ("raw", "expected"),
+    [
+        (pooled(45, {"min_pool_size": 7}), "An unknown limit may be exceeded: the connection pool from orders to db (at least 7)."),
+        (pooled(15, {"min_pool_size": 7}), None),
+        (pooled(15, {}) | {"calibration": FORMER_CALIBRATION}, "Threads and connection pools are unknown, and treated as unlimited."),
+    ],
+)
+def test_a_run_has_a_note_on_unknown_limits_for_its_status_line(visitor, raw, expected):
+    key = post(visitor, "/api/runs/", {"document": raw}).json()["id"]
+    Run.objects.filter(pk=key).update(state="done", summary=simulate(parse(raw)))
+    assert visitor.get(f"/api/runs/{key}/").json()["summary"].get("limit_note") == expected

@@ -71,7 +71,8 @@ def test_simulate_prints_it(imported, tmp_path):
 
     text = output(imported["document"])
     assert f"\ncalibration: {FEW}" in text and "calibration.endpoint: shop GET / (traces: 30): p50 measured " in text
-    assert NOTE in text and "guess_note_" not in text and "calibration.note" not in text
+    assert "This rests on an unknown limit: the cores of orders. " in text and NOTE.removeprefix("This ") in text
+    assert "guess_note_" not in text and "calibration.note" not in text
     assert json.loads(output(edited(imported["document"], "orders", cores=1), "--json"))["calibration"]["changed"] is True
 
 
@@ -94,7 +95,8 @@ def test_an_experiment_and_its_report_have_it(visitor, imported):
     axes = [{"path": "parts.2.cores", "values": [2, 4]}]
     made = post(visitor, "/api/experiments/", {"scenario": imported["key"], "axes": axes, "seeds": 2, "duration_s": 2}).json()
     experiment = visitor.get(f"/api/experiments/{made['id']}/").json()
-    few, guessed = experiment["warnings"]
+    few, guessed, unknown = experiment["warnings"]
+    assert "some limits are unknown: the threads of shop, orders" in unknown.replace(" and ", ", ")
     assert experiment["calibration"]["sentence"] == few and "the cores of shop, orders" in guessed
     report = visitor.get(f"/api/experiments/{made['id']}/report.html").content.decode()
     assert report.count(FEW) == 1 and guessed in report and "p50 measured (ms)" in report and "shop GET /" in report

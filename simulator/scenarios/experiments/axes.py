@@ -20,6 +20,8 @@ CELLS_AT_MOST = 1000
 LABEL_AT_MOST = 60
 FEW = 4
 """A whole number that has at most so many values, such as a quality of service, is a choice."""
+LOWER_BOUNDS = ("min_threads", "min_cores", "min_pool_size")
+"""These options of an architecture record what its traces showed, and do not affect a run."""
 
 
 def cells(axes: Sequence[dict]) -> Iterator[tuple[int, ...]]:
@@ -280,7 +282,8 @@ def options(document: ScenarioDocument) -> list[dict]:
     """Every option of the Config that can be an axis or a size: {"path", "title" (Phrase), "unit", "value", "input", "choices",
     "minimum", "maximum", "load", "nullable"}; what is listed is what is there now: another strategy has other options."""
     root = schema_of(document.facts.config)
-    return [_option(document, path, schema, value, root) for path, schema, value in _leaves(root, document.config, (), root)]
+    leaves, skipped = _leaves(root, document.config, (), root), LOWER_BOUNDS if document.system == "architecture" else ()
+    return [_option(document, path, schema, value, root) for path, schema, value in leaves if path[-1] not in skipped]
 
 
 def _leaves(schema: dict, value, path: tuple, root: dict) -> Iterator[tuple[tuple, dict, object]]:

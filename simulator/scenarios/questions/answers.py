@@ -63,7 +63,10 @@ class Lifted(TypedDict):
 
 
 class Answer(TypedDict):
-    """All texts are Phrases. `deciding` is not stored: plan.py replaces it with `margins` or `lifted`, if they apply."""
+    """All texts are Phrases. `deciding` is not stored: plan.py replaces it with `margins` or `lifted`, if they apply.
+
+    sizes_connections: present if a sizing is about the connections to its component. certain: added by the report.
+    """
 
     sentence: str
     tone: Tone
@@ -75,6 +78,8 @@ class Answer(TypedDict):
     deciding: NotRequired[Deciding]
     margins: NotRequired[Margins]
     lifted: NotRequired[Lifted]
+    sizes_connections: NotRequired[bool]
+    certain: NotRequired[bool]
 
 
 class Tested(NamedTuple):

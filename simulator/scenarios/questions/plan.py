@@ -14,7 +14,7 @@ from simulator.scenarios.questions.capacity import capacity
 from simulator.scenarios.questions.lower_bounds import binding, throttling
 from simulator.scenarios.questions.recovery import Cell, recovery_row
 from simulator.scenarios.questions.recovery_setup import Setup, cell_trial, lasting_of, on_screen, set_up
-from simulator.scenarios.questions.sizing import size, sized_option
+from simulator.scenarios.questions.sizing import has_limited_connections, size, sized_option, sizes_connections
 from simulator.scenarios.questions.trials import Lab, Trial, situation
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.unknown_limits import Limit, unknown_limits
@@ -93,30 +93,42 @@ def title(question: Question) -> Phrase:
     return Phrase(TITLES[question["key"]], name=question["component"])
 
 
-def guesses_of(document: ScenarioDocument, question: Question) -> list[guesses.Guess]:
-    """The guesses on which the answer may depend. The value that a question asks for is not one of them."""
+def guesses_of(document: ScenarioDocument, question: Question, of_connections: bool = False) -> list[guesses.Guess]:
+    """The guesses on which the answer may depend. The value that a question asks for is not one of them.
+
+    of_connections: the answer of a sizing is a pool size or a connection limit, so it may depend on the size of its component too.
+    """
     config, name = cast(Config, document.options), question["component"]
-    if question["key"] == "size":
+    if question["key"] == "size" and not of_connections:
         return guesses.guessed(config, name, tuple(sized_option(part) for part in config.parts if part.name == name))
     return guesses.guessed(config, name, ("arrivals",) if question["key"] == "capacity" else ())
 
 
-def limits_of(document: ScenarioDocument, question: Question) -> list[Limit]:
+def limits_of(document: ScenarioDocument, question: Question, of_connections: bool = False) -> list[Limit]:
     """The same for unknown limits."""
     config = cast(Config, document.options)
     asked = [(sized_option(part), part.name) for part in config.parts if question["key"] == "size" and part.name == question["component"]]
-    return [limit for limit in unknown_limits(config) if (limit.option, limit.name) not in asked]
+    return [limit for limit in unknown_limits(config) if of_connections or (limit.option, limit.name) not in asked]
 
 
-def variants(document: ScenarioDocument, question: Question) -> list[int]:
+def variants(document: ScenarioDocument, question: Question, of_connections: bool = False) -> list[int]:
     """The variants that differ from the diagram. A single core, for example, cannot be halved."""
-    trial, found, limits = situation(document), guesses_of(document, question), limits_of(document, question)
+    trial, found, limits = (
+        situation(document),
+        guesses_of(document, question, of_connections),
+        limits_of(document, question, of_connections),
+    )
     return [variant for variant in (guesses.WORSE, guesses.BETTER) if guesses.varied(trial, found, variant, limits) != trial]
 
 
 def first_tasks(document: ScenarioDocument, question: Question) -> list[Task]:
     """The answer and its variants, or the setup of a recovery map."""
-    return [Task(), *(() if question["key"] == RECOVERY else map(Task, variants(document, question)))]
+    if question["key"] == RECOVERY:
+        return [Task()]
+    needed = set(variants(document, question))
+    if question["key"] == "size" and has_limited_connections(cast(Config, document.options), question["component"]):
+        needed.update(variants(document, question, of_connections=True))
+    return [Task(), *map(Task, sorted(needed))]
 
 
 def map_tasks(document: ScenarioDocument, question: Question, setup: Setup) -> list[Task]:
@@ -172,15 +184,17 @@ def _varied(document: ScenarioDocument, question: Question, trial: Trial, varian
 def _answer(lab: Lab, question: Question, variant: int) -> Answer:
     trial = situation(lab.document)
     trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
+    of_connections = question["key"] == "size" and variant != guesses.AS_DRAWN and sizes_connections(lab, trial, question["component"])
+    guessed, limits = guesses_of(lab.document, question, of_connections), limits_of(lab.document, question, of_connections)
 
     def ask(*lifted: Limit) -> Answer:
-        return ANSWERS[question["key"]](lab, _varied(lab.document, question, trial, variant, lifted), question["component"])
+        return ANSWERS[question["key"]](lab, guesses.varied(trial, guessed, variant, limits, lifted), question["component"])
 
     answer = ask()
     deciding = answer.pop("deciding", None)
     if deciding and variant == guesses.AS_DRAWN and (found := margins.margins(lab, deciding)):
         answer["margins"] = found
-    if deciding and variant == guesses.WORSE and (limit := binding(limits_of(lab.document, question), deciding.test.measured)):
+    if deciding and variant == guesses.WORSE and (limit := binding(limits, deciding.test.measured)):
         answer["lifted"] = Lifted(limit=[*limit], result=ask(limit)["result"])
     return answer
 

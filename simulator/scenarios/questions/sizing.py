@@ -176,6 +176,7 @@ def size(lab: Lab, trial: Trial, name: str) -> Answer:
         config = _with_size(cast(Config, lab.document.options), sizer.name, sizer.option, advised, sizer.target)
         answer["change"] = Change(title=Phrase(N_("Use {amount}"), amount=sizer.amount(advised)), config=config.model_dump(mode="json"))
     if sizer.option != sized_option(part):
+        answer["sizes_connections"] = True
         answer["notes"].append(Phrase(N_("The bottleneck is the connections to {name}, not its cores."), name=name))
     elif part.kind == "store" and count:
         _compare_with_bound(answer, trial.config, sizer, count)
@@ -187,6 +188,17 @@ def size(lab: Lab, trial: Trial, name: str) -> Answer:
             template = N_("The connection limit of {database} leaves room for the pools of only {amount}.")
             answer["notes"].append(Phrase(template, database=database, amount=sizer.amount(room)))
     return answer
+
+
+def has_limited_connections(config: Config, name: str) -> bool:
+    """Whether a sizing of the component may turn out to be about the connections to it."""
+    part = edits.component(config, name)
+    return bool(part.kind == "store" and part.connections) or any(link.pool_size for link in config.links if link.target == name)
+
+
+def sizes_connections(lab: Lab, trial: Trial, name: str) -> bool:
+    """Whether it does."""
+    return has_limited_connections(trial.config, name) and _connections_sizer(lab, trial, name, tested(lab, trial)) is not None
 
 
 def _connections_sizer(lab: Lab, trial: Trial, name: str, now: Tested) -> Sizer | None:

@@ -13,6 +13,7 @@ from simulator.standalone.advice.warnings import lane_warnings, reading_warnings
 from simulator.standalone.custom_systems.folder import engine_of
 from simulator.standalone.stage.data import ComparisonData, RunData
 from simulator.standalone.stage.lane_titles import lane_title
+from simulator.standalone.stage.limit_note import limit_note
 from simulator.standalone.stage.run_reports import TIMELINE, corrections
 from simulator.standalone.systems import chosen_of, nodes_of, system, with_validation
 from simulator.standalone.told import in_language, said, told, told_each, told_summary
@@ -119,5 +120,6 @@ def summary(run: RunData) -> dict | None:
     warnings = list(dict.fromkeys([*of_log, *calibration_warnings(run.document), *found.get("warnings", ())]))
     unchecked = sorted(unpromised(run.document["system"], found))
     added = {name: value for name, value in (("calibration", calibration), ("warnings", warnings), ("unpromised", unchecked)) if value}
+    added |= {"limit_note": note} if (note := limit_note(run.document, found)) else {}
     added |= {name: said(text) for name, text in corrections(run).items()}
     return {name: value for name, value in found.items() if name not in (CHANGE, TIMELINE)} | added

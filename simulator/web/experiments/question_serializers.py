@@ -81,6 +81,7 @@ class QuestionAnswer(s.Serializer):
     guesses = s.CharField(allow_null=True)
     assumptions = s.ListField(child=s.CharField())
     change = shapes.Free(allow_null=True)
+    certain = s.BooleanField()
 
 
 class RecoveryMap(s.Serializer):

@@ -10,16 +10,16 @@ export function unbroken(text) {
   return text.replace(/(\d) (%|ms|s|req\/s)(?![a-z])/g, "$1\u00a0$2");
 }
 
-/** `apply(config)`: offered if the answer recommends a change. `linked`: links to the question's own page. */
+/** `apply(config)`: offered if the answer is certain and recommends a change. `linked`: links to the question's own page. */
 export function Answer({ question, apply, linked }) {
   const { severity, headline, basis, findings, warnings, tables: [cases] } = question.report;
-  const { change } = question.answer;
+  const { change, certain } = question.answer;
   const settles = ({ kind }) => kind === "settle";
   const { open, busy, error } = useOpener();
   return html`<div class=${`question-answer is-${severity}`}>
     <p class="question-sentence">${unbroken(headline)}</p>
     ${findings.filter(settles).map(({ title }) => html`<p>${unbroken(title)}</p>`)}
-    ${change && apply && html`<button type="button" class="button primary" data-apply onClick=${() => apply(change.config)}>${change.title}</button>`}
+    ${change && certain && apply && html`<button type="button" class="button primary" data-apply onClick=${() => apply(change.config)}>${change.title}</button>`}
     <table>
       <thead><tr><td></td>${cases.columns.map(({ title }) => html`<th scope="col">${title}</th>`)}</tr></thead>
       <tbody>${cases.rows.map(({ name, cells }, number) => html`<tr>

@@ -70,7 +70,8 @@ export function comparisonStatus(lanes, t_ns, desk) {
   const own = desk.kernel.contrast?.(lanes, states, t_ns);
   if (own) return { tone: worst.tone, ...own };
   const figures = desk.kernel.figures(lanes, t_ns);
-  if (worst.level === HEALTHY) return { tone: worst.tone, words: sentences(t("All runs are healthy."), figures) };
+  const { caveat, tone } = states.find((state) => state.caveat) ?? worst;
+  if (worst.level === HEALTHY) return { tone, words: sentences(t("All runs are healthy."), caveat, figures) };
   const where = (fits) => lanes.filter((_, index) => fits(states[index]));
   const others = states.filter(({ words }) => words !== worst.words);
   const rest = [...new Set(others.map(({ label }) => label))].map((label) =>

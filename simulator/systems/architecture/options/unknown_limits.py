@@ -58,14 +58,26 @@ def inferred_limits(config: Config) -> list[Limit]:
     ]
 
 
-def has_unrecorded_limits(config: Config, is_calibrated: bool) -> bool:
-    """Whether the diagram comes from traces, but from a release that did not look for threads and pools in them."""
+def has_unrecorded_limits(config: Config, is_calibrated: bool, is_examined: bool = False) -> bool:
+    """Whether the diagram comes from traces, but from a release that did not look for threads and pools, and some are still missing.
+
+    is_examined: its calibration says that the import did look. The diagram no longer does once the user has confirmed every limit.
+    """
     marks = ("inferred", "min_threads", "min_cores", "min_pool_size")
-    if any(getattr(owner, mark, None) for owner in (*config.parts, *config.links) for mark in marks):
+    if is_examined or any(getattr(owner, mark, None) for owner in (*config.parts, *config.links) for mark in marks):
         return False
-    if all(part.threads for part in config.parts if part.kind == "service"):
-        return False
-    return is_calibrated or any('"law":"empirical"' in part.model_dump_json() for part in config.parts)
+    return (is_calibrated or _looks_traced(config)) and not _has_all_limits(config)
+
+
+def _looks_traced(config: Config) -> bool:
+    """For an import without a calibration. Others have no empirical times, and a hand-written diagram has no guesses."""
+    return any(part.guessed for part in config.parts) and any('"law":"empirical"' in part.model_dump_json() for part in config.parts)
+
+
+def _has_all_limits(config: Config) -> bool:
+    kinds = {part.name: part.kind for part in config.parts}
+    pools = [link.pool_size for link in config.links if kinds.get(link.source) == "service" and kinds.get(link.target) != "queue"]
+    return all(pools) and all(part.threads for part in config.parts if part.kind == "service")
 
 
 def by_option(limits: Sequence[Limit]) -> dict[str, list[str]]:

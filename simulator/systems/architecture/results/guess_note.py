@@ -10,9 +10,9 @@ from simulator.systems.architecture.options.unknown_limits import NAMES, Limit
 from simulator.systems.architecture.results.result_types import Verdicts
 
 NOTE = N_("This rests on guessed values: {guesses}.")
-LIMIT_NOTE = N_("This rests on an unknown limit: {limit}. The traces show at least {bound} per instance, and this run probably needs more.")
+LIMIT_NOTE = N_("This rests on an unknown limit: {limit}. The traces show at least {bound} per instance, and this run may need more.")
 BOTH_NOTES = N_(
-    "This rests on an unknown limit: {limit}. The traces show at least {bound} per instance, and this run probably needs more. It also "
+    "This rests on an unknown limit: {limit}. The traces show at least {bound} per instance, and this run may need more. It also "
     "rests on guessed values: {guesses}."
 )
 WITH_NOTE = N_("{verdict} {note}")

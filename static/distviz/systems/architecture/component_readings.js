@@ -84,21 +84,22 @@ function clientTraffic(row, component) {
   };
 }
 
-/** Where the queue for threads has a limit, `queued` is that queue: calls that wait for a core already hold a thread. */
+/** Where the queue for threads has a limit, `queued` is that queue and those of the pools: calls that wait for a core already hold a thread. */
 function resources(row, component, instances) {
   const { index, kind, nodes, incoming, outgoing } = component;
   if (kind === "clients") return { utilisation: null, resource: null, queued: 0, queue_limit: null, wait_ms: null, threads: null, queued_for_connection: 0, connections: null };
   const connections = row.count("connection_limit", index) > 0
     ? { open: row.count("connections", index), limit: row.count("connection_limit", index), wanted: over(incoming, row.count, "link_pool_size") } : null;
   const queue_limit = row.count("queue_limit", index) || null;
-  const queued = (queue_limit && row.count("queued_for_thread", index)) || (row.count("queued", index) ?? levelOf(row, component, "waiting", "outside"));
+  const [for_thread, queued_for_connection] = [queue_limit && row.count("queued_for_thread", index), over(outgoing, row.count, "link_pool_queued") ?? 0];
+  const queued = for_thread ? for_thread + queued_for_connection : (row.count("queued", index) ?? levelOf(row, component, "waiting", "outside"));
   const limit = row.count("thread_limit", index) ?? total(nodes, ({ node }) => node.fields.threads ?? 0);
   const recorded = row.level("utilisation", index);
   return {
     utilisation: row.meta ? row.value("utilisation", index) : recorded !== null && recorded >= 0 ? recorded : null,
     of_busiest: row.count("of_busiest", index) > 0, resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
     wait_ms: queued === 0 ? 0 : instances.some(({ state }) => state === "paused") || isUneven(row, component, instances) ? null : ratio(1000 * queued, drainRate(row, component)),
-    queued_for_connection: over(outgoing, row.count, "link_pool_queued") ?? 0, connections,
+    queued_for_connection, connections,
     threads: connections ? { used: connections.open, limit: connections.limit } : limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
   };
 }

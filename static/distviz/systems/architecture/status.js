@@ -28,15 +28,19 @@ export function findings(context) {
 }
 
 /** `standing` of stage/adapters.js for the adapter `kernel`. `words` is two sentences, which are also given as `impact` and `cause`.
- *  `footnote` says that no invariant is violated. */
+ *  `footnote` says that no invariant is violated. `caveat`, the summary's note on unknown limits, ends `words` unless something has failed. */
 export const standingOf = (kernel) => (lane, t_ns, desk) => {
   const status = kernel.standing(lane, t_ns, desk);
   if (!status) return status;
   const names = [...readingsAt(lane.store, t_ns).components.keys()];
-  if (status.level !== VIOLATION) return { ...inSentences(status, names), footnote: t("No invariant violated") };
+  if (status.level !== VIOLATION) return { ...withCaveat(inSentences(status, names), lane.run.summary?.limit_note), footnote: t("No invariant violated") };
   const besides = inSentences(status.besides, names);
   return { ...status, besides, more: status.more && besides.words };
 };
+
+function withCaveat(status, caveat) {
+  return caveat && status.level <= DEGRADED ? { ...status, caveat, tone: "unknown", words: sentences(status.words, caveat) } : status;
+}
 
 function inSentences(status, names) {
   const [first, ...others] = status.clauses.filter((clause, index) => index === 0 || clause !== t("no invariant violated"));
