@@ -135,6 +135,18 @@ def test_function_timeout_aborts_the_call_and_destroys_its_environment():
     assert run.state.pools["cold"][0] >= found["cut_off"] > 0
 
 
+@pytest.mark.parametrize("is_compiled", [False, True])
+def test_timeout_of_a_background_task_counts_against_no_link(monkeypatch, is_compiled):
+    """An interpreted kernel rejects a negative index; a compiled one would write outside the table."""
+    if not is_compiled:
+        monkeypatch.setattr(compilation, "are_available", lambda _units: False)
+    config = function(1, "deterministic", steps=[{"do": "call", "part": "db", "wait": False}], start=constant(1), timeout_s=1)
+    config["parts"].append({"kind": "store", "name": "db", "read": constant(5000), "cores": 100})
+    run = go(built(config | {"links": chain(["clients", "function", "db"])}, seconds=5), 4.5)
+    assert metrics(run)["cut_off"] == 3 and run.summary()["operations"]["ok"] == 4
+    assert run.state.links["timeouts"].tolist() == [0, 0]
+
+
 def test_slow_cold_start_counts_against_the_function_timeout():
     """A start aborted after 2 s is repeated: 3 s fit into a timeout of 5 s, and 12 s do not, unless a start may take 15 s."""
 

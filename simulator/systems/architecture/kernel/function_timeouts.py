@@ -22,5 +22,6 @@ def handle_function_timeout(s: View, c: Cells, row: int, sequence: int) -> None:
         node.busy_area += c.now * (node.state == NodeState.UP)
     stop_waiting(s, c, row)
     s.pools[node.pool].timed_out += 1
-    s.links[call.link].timeouts += not client_of(s, row).hostile
+    if call.link >= 0:  # a background task has no link
+        s.links[call.link].timeouts += not client_of(s, row).hostile
     respond(s, c, row, Outcome.TIMEOUT)
