@@ -27,12 +27,12 @@ class Backlog(NamedTuple):
 
     cores: Ints  # queued for a core
     threads: Ints  # queued for a thread, or at a function for an environment
-    connections: Ints  # queued there for a connection of one of its pools
     deferred: Ints  # throttled events awaiting redelivery, honest calls that a rate limit delays, and waiters of a single-flight fetch
     paused: Ints  # at a paused instance, and still awaited by their callers
     unreachable: Ints  # lost on the way there or back, and still awaited
     total: Ints  # all of the above, each call once
     abandoned: Ints  # at a paused instance, which will work on them when it resumes although their callers have timed out
+    connections: Ints | int = 0  # queued there for a connection of one of its pools; `total` includes them
 
     @property
     def length(self) -> Ints:
@@ -69,8 +69,11 @@ def current_backlog(state: State) -> Backlog:
             unreachable = _count_by_node(state, lost)
         if (nodes["state"] == _PAUSED).any():
             abandoned = _count_by_node(state, _frozen(state)) - frozen
-    total = sum((count for count in (connections, deferred, frozen, unreachable) if count is not none), cores + threads)
-    return Backlog(cores, threads, connections, deferred, paused, unreachable, total, abandoned)
+    total = cores + threads
+    for count in (connections, deferred, frozen, unreachable):
+        if count is not none:
+            total += count
+    return Backlog(cores, threads, deferred, paused, unreachable, total, abandoned, connections)
 
 
 def unfinished(state: State) -> Unfinished:

@@ -4,9 +4,12 @@ from typing import NamedTuple
 
 import numpy as np
 
+from simulator.moved import forward
 from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.kernel.layout import ExtractColumn, State
+
+forward(__name__, "simulator.former.architecture")
 
 _OK = Outcome.OK.value
 _OF_LINKS = ("logged", "rejected", "in_time", "attack", "attack_retries")
@@ -21,7 +24,7 @@ class Latencies(NamedTuple):
     ns: Ints
 
 
-class CallTotals:
+class KernelTotals:
     """Reads what kernel/call_log.py counts. Unless their name says "attack" or "all", totals are of non-hostile clients only."""
 
     def __init__(self, state: State) -> None:

@@ -16,6 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.clock import MS, S
+from simulator.moved import forward
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.bottlenecks.usage import (
     billed,
@@ -28,10 +29,12 @@ from simulator.systems.architecture.bottlenecks.usage import (
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, OUTCOME_SLOTS, NodeState, Opcode, Outcome, Phase
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.tracing.call_totals import CallTotals
+from simulator.systems.architecture.tracing.call_totals import KernelTotals
 from simulator.systems.architecture.tracing.pool_figures import PoolFigures
 from simulator.systems.architecture.tracing.sample_buffer import Samples
 from simulator.systems.architecture.tracing.sliding_window import SlidingWindow, window_for
+
+forward(__name__, "simulator.former.architecture")
 
 Columns = dict[str, NDArray[np.number]]
 Values = dict[str, Floats | Ints | Bools]
@@ -52,12 +55,12 @@ class FigureTables(NamedTuple):
     timeline: Columns
 
 
-class Figures:
+class LiveFigures:
     """Turns consecutive batches of samples and calls into FigureTables."""
 
     def __init__(self, run: Run, duration_ns: int) -> None:
         state, parts = run.state, run.config.parts
-        self._run, self._calls = run, CallTotals(state)
+        self._run, self._calls = run, KernelTotals(state)
         self._window = SlidingWindow(window_for(duration_ns), len(parts) + 1)
         self._first, self._source = state.components["first_node"].copy(), state.links["source"].copy()
         kinds = np.array([part.kind for part in parts])
@@ -86,7 +89,7 @@ class Figures:
             "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None,
         }
 
-    def add(self, samples: Samples, extract: Ints, sample_of_call: Ints, diagnoses: Columns) -> FigureTables:
+    def tables(self, samples: Samples, extract: Ints, sample_of_call: Ints, diagnoses: Columns) -> FigureTables:
         """The tables of a batch. extract: `log_extract` of its calls, each with the first sample after it. diagnoses: of Recent."""
         totals, latencies = self._calls.totals(samples.state), self._calls.latencies(extract, sample_of_call)
         span_ns, recent = self._window.advance(samples.t_ns, totals | self._counters(samples, totals))
@@ -122,7 +125,8 @@ class Figures:
     def _of(self, is_of_kind: Bools, values: Floats | Ints) -> Floats:
         """[sample, component] from values for the components of one kind."""
         spread = np.zeros((len(values), len(is_of_kind)))
-        spread[:, is_of_kind] = values
+        if values.size:
+            spread[:, is_of_kind] = values
         return spread
 
     def _counters(self, samples: Samples, logged: dict[str, Floats]) -> dict[str, Floats | Ints]:
@@ -238,8 +242,9 @@ class Figures:
         pool = component_utilisation(state, held, recent["thread_queue_ns"] / span, self._is_database, unready)
         of_busiest = cores > component_utilisation(state, busy, np.zeros_like(busy), np.zeros_like(self._is_database), unready) + 0.005
         is_full = (busy >= FULL) | ((held >= FULL) & (nodes["threads"] > 0))
-        shares = function_shares(self._run.state, recent["billed_s"] * S / span, recent["invoked_ns"] / span)
-        cores[:, self._is_function] = pool[:, self._is_function] = np.minimum(shares, 1.0)
+        if state.pools["busy"].size:
+            shares = function_shares(self._run.state, recent["billed_s"] * S / span, recent["invoked_ns"] / span)
+            cores[:, self._is_function] = pool[:, self._is_function] = np.minimum(shares, 1.0)
         cores[:, self._is_client] = 0.0
         admitted, late = recent["all_admitted"], recent["all_late"]
         by_work = _ratio(self._sum(recent["busy_ns"] / nodes["slowdown"]) * admitted, recent["all_cpu_ns"])

@@ -18,8 +18,9 @@ from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_messages import CALL, INBOUND, OUTBOUND, RESPONSE, is_in_window, message_rows
 from simulator.systems.architecture.tracing.call_messages import Direction as Direction
+from simulator.systems.architecture.tracing.call_sampler import NO_CALLS as NO_CALLS
 from simulator.systems.architecture.tracing.call_sampler import CallSampler
-from simulator.systems.architecture.tracing.figures import Figures
+from simulator.systems.architecture.tracing.figures import LiveFigures
 from simulator.systems.architecture.tracing.recent import Recent
 from simulator.systems.architecture.tracing.sample_buffer import SampleBuffer, Samples
 
@@ -52,6 +53,8 @@ class SampledMessages(NamedTuple):
 
     columns: Columns
     bodies: list[list[int | str]]
+    stride: int  # every `stride`th request of each client is kept
+    seen: int  # messages before sampling
 
 
 class SegmentWriter:
@@ -75,9 +78,9 @@ class SegmentWriter:
         self._client_nodes = [nodes_of(run.state, number).start for number, part in enumerate(run.config.parts) if part.kind == "clients"]
 
     @cached_property
-    def _figures(self) -> Figures:
+    def _figures(self) -> LiveFigures:
         """Built on first use, which a run without a trace never makes."""
-        return Figures(self._run, self._cut.duration_ns)
+        return LiveFigures(self._run, self._cut.duration_ns)
 
     # Collecting
 
@@ -193,7 +196,7 @@ class SegmentWriter:
         sampled, self._extracts = extract[:, :count], [extract[:, count:]]
         sample_of_call = np.arange(1, len(samples.t_ns)).repeat(np.diff(samples.logged))
         recent = self.recent.take()
-        figures = self._figures.add(samples, sampled, sample_of_call, recent)
+        figures = self._figures.tables(samples, sampled, sample_of_call, recent)
         counts = self._sample_counts(samples, rows)
         from_ns, self._from_ns = self._from_ns, self._run.now_ns
         self._run.state.cells["window_start"] = self._from_ns
@@ -201,7 +204,7 @@ class SegmentWriter:
             return {}
         self._add_open_calls(sampler, from_ns)
         calls = sampler.calls()
-        messages = self._messages(calls, from_ns)
+        messages = self._messages(calls, sampler, from_ns)
         return {
             "messages": messages.columns,
             "bodies": messages.bodies,
@@ -215,7 +218,7 @@ class SegmentWriter:
             "disk": [],
             "writes": [],
             "meta": {
-                "messages": {"seen": sampler.seen, "kept": len(messages.bodies), "stride": sampler.stride},
+                "messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride},
                 "figures": self._figures.meta(),
             },
             **{name: trace_rows.get(name, []) for name in TRACE_TABLES},
@@ -228,18 +231,20 @@ class SegmentWriter:
         sent, delivered, lost = totals.T
         clients, outcomes = samples.state.clients, samples.state.outcomes.sum(axis=1)
         honest_ok, honest_failed = ((clients[name] * (clients["hostile"] == 0)).sum(axis=1) for name in ("succeeded", "failed"))
-        counts = {
-            "sent": np.diff(sent),
-            "delivered": np.diff(delivered),
-            "lost": np.diff(lost),
-            "in_flight": (sent - delivered - lost)[1:],
-            "ok": np.diff(outcomes[:, Outcome.OK]),
-            "failed": np.diff(outcomes[:, Outcome.OK + 1 :].sum(axis=1)),
-            "unknown": np.zeros(len(rows)),
-            "honest_ok": np.diff(honest_ok),
-            "honest_failed": np.diff(honest_failed),
+        so_far = np.array([sent, delivered, lost, outcomes[:, _OK], outcomes[:, _OK + 1 :].sum(axis=1), honest_ok, honest_failed])
+        new = (so_far[:, 1:] - so_far[:, :-1]).astype("u4")
+        return {
+            "t_ns": samples.t_ns[1:].astype("f8"),
+            "sent": new[0],
+            "delivered": new[1],
+            "lost": new[2],
+            "in_flight": (sent - delivered - lost)[1:].astype("u4"),
+            "ok": new[3],
+            "failed": new[4],
+            "unknown": np.zeros(len(rows), "u4"),
+            "honest_ok": new[5],
+            "honest_failed": new[6],
         }
-        return {"t_ns": samples.t_ns[1:].astype("f8")} | {name: column.astype("u4") for name, column in counts.items()}
 
     def _gauge_columns(self, rows: list[tuple[float, ...]]) -> Columns:
         return {name: np.array([row[column] for row in rows], "f4") for column, name in enumerate(self._run.facts.gauges, 3)}
@@ -269,8 +274,8 @@ class SegmentWriter:
         indexes = calls[:, LogColumn.REQUEST] // max(1, len(self._client_nodes))
         sampler.add(calls, indexes, np.where(calls[:, LogColumn.LINK] >= 0, messages, -1), self.at_most)
 
-    def _messages(self, calls: Ints, from_ns: int) -> SampledMessages:
-        """The messages of these calls in the window."""
+    def _messages(self, calls: Ints, sampler: CallSampler, from_ns: int) -> SampledMessages:
+        """The messages in the window of the calls that a sampler has kept."""
         in_window = [is_in_window(calls, direction, from_ns) & (calls[:, LogColumn.LINK] >= 0) for direction in (OUTBOUND, INBOUND)]
         rows = np.concatenate(
             [message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT), message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)]
@@ -284,7 +289,7 @@ class SegmentWriter:
             [request, endpoints[detail] if kind == CALL else OUTCOME_NAMES[detail], attempt + 1]
             for kind, request, detail, attempt in zip(*rows.T[[6, 8, 9, 10]].tolist(), strict=True)
         ]
-        return SampledMessages(columns | {"hue": np.full(len(rows), -1, "i4")}, bodies)
+        return SampledMessages(columns | {"hue": np.full(len(rows), -1, "i4")}, bodies, sampler.stride, sampler.seen)
 
     def _operations(self, calls: Ints) -> list[dict[str, object]]:
         """The first of the sampled requests, in the format of engine.telling.Operation."""
@@ -354,5 +359,6 @@ def _latency_columns(extract: Ints, sample_of_call: Ints, samples: int) -> Colum
     counts, (mean, p99) = np.bincount(sample, minlength=samples), np.full((2, samples), np.nan)
     known = counts > 0
     mean[known] = np.bincount(sample, latencies, samples)[known] / counts[known]
-    p99[known] = latencies[np.lexsort((latencies, sample))][(counts.cumsum() - counts // 100 - 1)[known]]
+    bound = latencies.max(initial=0) + 1  # sorting one key is ten times as fast as `lexsort`
+    p99[known] = np.sort(sample * bound + latencies)[(counts.cumsum() - counts // 100 - 1)[known]] % bound
     return {"mean_ms": (mean / MS).astype("f4"), "p99_ms": (p99 / MS).astype("f4")}
