@@ -1,6 +1,7 @@
 """The probe of an architecture: the requests of its legitimate clients, and its queues and bottleneck at every sample."""
 
 from bisect import bisect_left
+from itertools import compress
 
 import numpy as np
 
@@ -17,6 +18,7 @@ from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.world import ABSENT
 
 MAX_COMPONENTS = 4
+_FAILURES = slice(Outcome.OK + 1, None)
 
 
 class TimelineProbe:
@@ -24,8 +26,8 @@ class TimelineProbe:
 
     def __init__(self, run: Run, cut: Plan) -> None:
         self._run, self._cut, self.step_ns = run, cut, cut.sample_ns
-        self._is_user = run.state.clients["hostile"] == 0
-        self._is_users_type = self._is_user[run.state.request_types["client"]]
+        is_user = run.state.clients["hostile"] == 0
+        self._is_user, self._is_users_type = is_user.tolist(), is_user[run.state.request_types["client"]].tolist()
         self._counts = [START]
         self._lengths: list[Ints] = []
         self._bottlenecks: list[Bottleneck] = []
@@ -33,8 +35,9 @@ class TimelineProbe:
     def read(self) -> None:
         """Count the requests, and keep what the sample has just found."""
         state, recent = self._run.state, self._run.recording.recent
-        ok, pending = (sum(state.clients[name][self._is_user].tolist()) for name in ("succeeded", "outstanding"))
-        failed = int(state.outcomes[self._is_users_type, Outcome.OK + 1 :].sum())
+        ok = sum(compress(state.clients["succeeded"].tolist(), self._is_user))  # for so few numbers, lists are faster than arrays
+        pending = sum(compress(state.clients["outstanding"].tolist(), self._is_user))
+        failed = sum(map(sum, compress(state.outcomes[:, _FAILURES].tolist(), self._is_users_type)))
         self._counts.append(Counts(self._run.now_ns, self._counts[-1].at_ns, ok, failed, pending))
         self._lengths.append(recent.backlog.length)
         self._bottlenecks.append(recent.bottleneck)

@@ -94,7 +94,8 @@ class SlidingWindow:
     def _select(self, starts: Ints, ends: Ints, ranks: Ints, is_known: Bools) -> Ints | None:
         """The key at the rank of each known window and group; None if the candidates of any of them do not reach it."""
         keys, samples = self._candidates.at(np.argsort(self._candidates.keys))
-        inside = np.flatnonzero((samples > starts[:, None]) & (samples <= ends[:, None]))  # by window, then in the order of the keys
+        numbers, after, until = (wide.astype(np.int32) for wide in (samples, starts[:, None], ends[:, None]))  # compared faster
+        inside = np.flatnonzero((numbers > after) & (numbers <= until))  # by window, then in the order of the keys
         offsets = np.searchsorted(inside, np.arange(len(starts))[:, None] * len(keys) + np.searchsorted(keys, self._bounds))
         wanted = (offsets[:, :-1] + ranks)[is_known]
         return keys[inside[wanted] % max(1, len(keys))] if (wanted < offsets[:, 1:][is_known]).all() else None
