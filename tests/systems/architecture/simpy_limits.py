@@ -60,6 +60,8 @@ class LimitsModel(Model):
             yield turn if limit == inf else turn | self.env.timeout(limit)
         if not turn.triggered:
             pool.waiting.remove(turn)
+            if self.env.now >= request.deadline:
+                return None
             self.count["retries"] += is_retry
             return False
         is_needless = request.over or self.env.now >= request.deadline

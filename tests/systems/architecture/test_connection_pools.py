@@ -73,7 +73,25 @@ def test_a_backoff_holds_no_connection():
 @pytest.mark.parametrize(("propagates", "sent"), [(True, 2), (False, 5)])
 def test_only_a_propagated_deadline_ends_the_wait(propagates, sent):
     found = observed(shop(parallel(5), clients={"patience_ms": 150, "propagates_deadline": propagates}), 1.9)
-    assert sum(outcome != "pool_timeout" for *_times, outcome in queries(found)) == sent
+    assert len(queries(found)) == sent
+
+
+def test_a_deadline_that_expires_in_the_queue_is_a_timeout_and_no_failed_attempt():
+    """The first asynchronous call keeps the only connection, because it has no deadline. Six requests wait 50 ms each."""
+    config = shop(call("db", wait=False), READ, rate=10, pool={"circuit_breaker": {"window": 2, "min_calls": 2}})
+    config["parts"][0]["patience_ms"], config["parts"][2] = 50, db(10_000)
+    found = observed(config, 0.69)
+    assert found.summary["outcomes"] == {"timeout": 6} and queries(found) == []
+    assert found.summary["failure_origins"] == [{"component": "app", "reason": "timeouts", "count": 6}]
+    assert not found.run.state.breakers["recorded"].any() and not found.run.state.breakers["openings"].any()
+    assert found.summary["connection_pools"][0]["timeouts"] == 0 and found.run.state.connection_pools["expired"].tolist() == [6]
+
+
+def test_calls_that_expire_in_the_queue_count_for_the_mean_wait_and_the_diagnosis():
+    summary = go(built(shop(parallel(5), clients={"patience_ms": 150})), 1.9).summary()
+    assert summary["connection_pools"][0]["mean_wait_ms"] == pytest.approx((0 + 100 + 3 * 150) / 5)
+    details = go(built(shop(rate=30, clients={"patience_ms": 500})), 10).summary()["bottleneck_details"]
+    assert (details["component"], details["resource"], details["saturated"]) == ("app", "connection_pool", True)
 
 
 def test_acquisition_timeouts_open_a_breaker_which_then_fails_calls_without_a_wait():

@@ -26,10 +26,16 @@ class PoolUsage:
     waiting: int  # its length at the end
     acquired: int
     waits: int  # attempts that did not get a connection at once
-    timeouts: int  # attempts that got none
+    timeouts: int  # attempts that got none within the pool's timeout
+    expired: int  # calls whose deadline ended their wait
     retries: int
     is_starved: bool  # most of the waiting is because the database refuses connections
     unconnected: int  # instances that need a connection and have none at all
+
+    @property
+    def departures(self) -> int:
+        """The tasks that have left the queue, with or without a connection."""
+        return self.acquired + self.timeouts + self.expired
 
 
 def starved_pools(state: State, refusals: Floats) -> Bools:
@@ -55,9 +61,9 @@ def pool_utilisations(state: State, used: Floats, queued: Floats, is_starved: Bo
     queued = np.where(is_starved & (queued >= 1), HOT_QUEUE, queued)
     sizes = np.where(is_starved, pools["opened"], pools["limit"])
     shares, node_ids = np.where(sizes > 0, np.minimum(1.0, used / np.maximum(sizes, 1)), queued > 0), np.atleast_2d(pools["node"])[0]
-    utilisations, by_busiest = np.zeros(state.links.shape), np.zeros(state.components.shape[-1], bool)
+    utilisations, by_busiest = np.zeros(state.links["source"].shape), np.zeros(state.components["first_node"].shape[-1], np.bool_)
     for link, rows in pool_rows(state).items():
-        busy, waiting = np.zeros((2, *state.nodes.shape))
+        busy, waiting = np.zeros((2, *state.nodes["state"].shape))
         busy[..., node_ids[rows]], waiting[..., node_ids[rows]] = shares[..., rows], queued[..., rows]
         source = np.atleast_2d(state.links["source"])[0, link]
         utilisations[..., link] = component_utilisation(state, busy, waiting, by_busiest, unready)[..., source]
@@ -83,7 +89,7 @@ def pool_usage(state: State, before: Snapshot, now: Snapshot) -> list[PoolUsage]
     pools, span_ns = state.connection_pools, max(1, now.at_ns - before.at_ns)
     if not len(pools):
         return []
-    busy_ns, queue_ns, growth, acquired, waits, refusals, timeouts = now.connection_pools - before.connection_pools
+    busy_ns, queue_ns, growth, acquired, waits, refusals, timeouts, expired = now.connection_pools - before.connection_pools
     used, queued, is_starved = busy_ns / span_ns, queue_ns / span_ns, starved_pools(state, refusals)
     utilisations = pool_utilisations(state, used, queued, is_starved, (now.areas - before.areas)[Area.UNREADY] / span_ns)
     is_unconnected = is_starved & (pools["opened"] == 0) & (pools["queued"] + refusals > 0)
@@ -103,6 +109,7 @@ def pool_usage(state: State, before: Snapshot, now: Snapshot) -> list[PoolUsage]
             acquired=int(acquired[rows].sum()),
             waits=int(waits[rows].sum()),
             timeouts=int(timeouts[rows].sum()),
+            expired=int(expired[rows].sum()),
             retries=int((now.links - before.links)[LINK_COUNTS.index("retries"), link]),
             is_starved=_is_mostly(is_starved[rows], queued[rows]) or bool(2 * refusals[rows].sum() > waits[rows].sum()),
             unconnected=int(is_unconnected[rows].sum()),

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck, Cause, Diagnosis, PoolTimeouts
 from simulator.systems.architecture.bottlenecks.pool_usage import PoolUsage
-from simulator.systems.architecture.bottlenecks.usage import COUNTS, Call, Resource, Usage
+from simulator.systems.architecture.bottlenecks.usage import Call, Resource, Usage
 
 EXHAUSTED = 2.0
 """The rank of a connection limit that leaves a caller without any connection: no other capacity would help that caller."""
@@ -45,8 +45,8 @@ class PooledDiagnosis(Diagnosis):
             split[number] = _with_pools(split[number], left, sum(pool.used for pool in pools if pool.target == number))
         self._exhausted = {number for number, pool in self._pools.items() if pool.unconnected}
         self._exhausted |= {number for number, left in spare.items() if not left and split[number].rejected}
-        optional = {*optional, *(number for number, pool in self._pools.items() if pool.target in optional)}
-        super().__init__(split, links, down, failed, optional, deadlocked)
+        optional_pools = [number for number, pool in self._pools.items() if pool.target in optional]
+        super().__init__(split, links, down, failed, [*optional, *optional_pools], deadlocked)
 
     def bottleneck(self, growing: Collection[int] = (), only_growing: bool = False) -> Bottleneck | None:
         """As in Diagnosis, with the numbers of the diagram's components."""
@@ -85,17 +85,16 @@ def _split(call: Call, number: int, pool: PoolUsage) -> tuple[Call, Call]:
     """The link to a pool, and that from it. An attempt that gets no connection ends at the pool, and a backoff holds none."""
     ended, failures = max(0.0, call.ended - pool.timeouts), max(0.0, call.failures - pool.timeouts)
     wasted = min(call.wasted, call.awaited) if 2 * call.timeouts >= failures else call.awaited * failures / max(1.0, ended)
+    attempts = call.attempts + pool.waiting + pool.expired
     return (
-        call._replace(target=number, attempts=call.attempts + pool.waiting, awaited=call.awaited + pool.queued, travelled=0.0),
+        call._replace(target=number, attempts=attempts, awaited=call.awaited + pool.queued, travelled=0.0),
         call._replace(source=number, attempts=max(TRACE, call.attempts - pool.timeouts), ended=ended, failures=failures, wasted=wasted),
     )
 
 
 def _as_component(pool: PoolUsage, incoming: Call) -> Usage:
     """It has no cores, and rejects the calls that time out in its queue."""
-    ended = pool.acquired + pool.timeouts
-    counts = dict(zip(COUNTS, [0] * len(COUNTS), strict=True))
-    counts |= {"responses": ended, "honest_responses": ended, "refusals": pool.timeouts, "rejected": pool.timeouts}
+    ended = pool.departures
     return Usage(
         "link",
         "max_connections" if pool.is_starved or pool.unconnected else "connection_pool",
@@ -106,7 +105,15 @@ def _as_component(pool: PoolUsage, incoming: Call) -> Usage:
         False,
         ended + pool.growth,
         pool.retries,
-        *counts.values(),
+        ended=ended,
+        refusals=pool.timeouts,
+        honest=ended,
+        rejected=pool.timeouts,
+        throttled=0,
+        throttled_by_scaling=0,
+        throttled_by_streams=0,
+        expired=pool.expired,
+        errors=0,
         waiting=pool.waiting,
         deferred=0,
         paused=0,

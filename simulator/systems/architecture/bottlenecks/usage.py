@@ -28,7 +28,7 @@ COUNTS = (
 """The fields of Node that are rows of `Snapshot.counts`."""
 LINK_COUNTS = ("attempts", "retries", "ended", "failures", "timeouts", "wait_time", "wasted_time", "network_time")
 """The fields of Link that are rows of `Snapshot.links`."""
-POOL_COUNTS = ("queued", "acquired", "waits", "refusals", "timeouts")
+POOL_COUNTS = ("queued", "acquired", "waits", "refusals", "timeouts", "expired")
 """The fields of ConnectionPool that are rows of `Snapshot.connection_pools`, after the two of `connection_pools_ns`."""
 NO_POOLS = np.zeros((2 + len(POOL_COUNTS), 0))
 FAILED_ATTEMPTS = [LINK_COUNTS.index(name) for name in ("failures", "timeouts")]
@@ -38,6 +38,7 @@ EARLIER_CALLS = 1e-6
 """The weight of a call before the window."""
 HOT, HOT_QUEUE = 0.99, 10
 """One instance stands for its component if it is this busy with this many calls queued; in a short window any instance may be by chance."""
+_UP, _DOWN, _READY = NodeState.UP.value, NodeState.DOWN.value, Phase.READY.value
 
 
 class Area(IntEnum):
@@ -61,9 +62,9 @@ class Snapshot(NamedTuple):
     areas: Floats
     counts: Floats
     links: Floats
-    connection_pools: Floats
     failed: int
     backlog: Backlog
+    connection_pools: Floats = NO_POOLS
 
 
 class Call(NamedTuple):
@@ -139,14 +140,14 @@ class Usage:
 def busy_ns(state: State) -> Ints:
     """[node]: the total busy time of its cores."""
     nodes = state.nodes
-    busy_cores = (nodes["cores"] - nodes["free_cores"]) * (nodes["state"] == NodeState.UP.value)
+    busy_cores = (nodes["cores"] - nodes["free_cores"]) * (nodes["state"] == _UP)
     busy: Ints = nodes["busy_area"] + busy_cores * state.cells["now"][0]
     return busy
 
 
 def unready_ns(state: State) -> Ints:
     """[node]: the total time for which it was starting, draining or off."""
-    unready: Ints = state.nodes["unready_area"] + (state.nodes["phase"] != Phase.READY.value) * state.cells["now"][0]
+    unready: Ints = state.nodes["unready_area"] + (state.nodes["phase"] != _READY) * state.cells["now"][0]
     return unready
 
 
@@ -202,10 +203,10 @@ def snapshot(state: State, backlog: Backlog) -> Snapshot:
         areas[Area.BUSY_CORES, functions], areas[Area.BUSY_THREADS, functions] = functions_ns(state)
         areas[Area.THREAD_QUEUE, functions] = pools["queue_area"] + pools["queued_calls"] * now
     counts, links = np.array([nodes[name] for name in COUNTS], float), np.array([state.links[name] for name in LINK_COUNTS], float)
-    failed = state.clients["failed"][state.clients["hostile"] == 0].sum() + nodes["dead_letters"].sum()
+    failed = sum(state.clients["failed"][state.clients["hostile"] == 0].tolist()) + sum(nodes["dead_letters"].tolist())
     pooled = state.connection_pools
     connections = np.array([*connection_pools_ns(state), *(pooled[name] for name in POOL_COUNTS)]) if len(pooled) else NO_POOLS
-    return Snapshot(int(now), areas, counts, links, connections, int(failed), backlog)
+    return Snapshot(int(now), areas, counts, links, failed, backlog, connections)
 
 
 def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Call]:
@@ -273,17 +274,20 @@ def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
 
 def calm_utilisations(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> Floats | None:
     """Usage.utilisation of each component if nothing can be saturated, because no call failed or was held up for long; else None."""
-    mean, backlog = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns), now.backlog
+    span_ns = max(1, now.at_ns - before.at_ns)
+    mean, backlog = (now.areas - before.areas) / span_ns, now.backlog
     queued = np.add.reduceat(mean[Area.CORE_QUEUE] + mean[Area.THREAD_QUEUE], state.components["first_node"])
     if (
-        queued.max() >= 1
-        or (now.connection_pools[1] - before.connection_pools[1]).sum() >= max(1, now.at_ns - before.at_ns)
+        max(queued.tolist()) >= 1
+        or (len(state.connection_pools) and (now.connection_pools[1] - before.connection_pools[1]).sum() >= span_ns)
         or state.cells["degraded"][0]
-        or (backlog.deferred + backlog.unreachable).any()
-        or (now.links[FAILED_ATTEMPTS] != before.links[FAILED_ATTEMPTS]).any()
+        or np.count_nonzero(backlog.deferred + backlog.unreachable)
+        or any(now.links[row].tolist() != before.links[row].tolist() for row in FAILED_ATTEMPTS)
     ):
         return None
-    shares = np.where(state.nodes["pool"] >= 0, _pool_shares(state, mean), mean[Area.BUSY_CORES] / state.nodes["cores"])
+    shares = mean[Area.BUSY_CORES] / state.nodes["cores"]
+    if len(state.pools):
+        shares = np.where(state.nodes["pool"] >= 0, _pool_shares(state, mean), shares)
     is_database = np.array([part.kind == "store" for part in parts])
     return component_utilisation(state, shares, mean[Area.CORE_QUEUE], is_database, mean[Area.UNREADY])
 
@@ -328,8 +332,8 @@ def _pool_shares(state: State, mean: Floats) -> Floats:
 def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools, unready: Floats | float = 0.0) -> Floats:
     """By component: the mean over its instances that are not down, or the share of one that is overloaded. A database is as busy as its
     busiest instance, since only the leader takes writes. The state may be stacked by sample (sample_buffer.py)."""
-    first = np.atleast_2d(state.components["first_node"])[0]
-    counts = (state.nodes["state"] != NodeState.DOWN.value) | (state.nodes["phase"] != Phase.READY.value)
+    first = state.components["first_node"].flat[: len(by_busiest)]
+    counts = (state.nodes["state"] != _DOWN) | (state.nodes["phase"] != _READY)
     mean = np.add.reduceat(shares * counts, first, -1) / np.maximum(1e-9, np.add.reduceat(presence(shares, unready) * counts, first, -1))
     stands_for = by_busiest[state.nodes["component"]] | ((shares >= HOT) & (queued >= HOT_QUEUE))
     utilisations: Floats = np.minimum(1.0, np.maximum(mean, np.maximum.reduceat(shares * stands_for, first, -1)))

@@ -86,10 +86,17 @@ def use_connection(s: View, c: Cells, row: int) -> None:
 
 @plain
 def time_out_acquisition(s: View, c: Cells, row: int) -> None:
-    """Stop waiting for a connection. This is a failed attempt like any other, for retries, breakers and the trace."""
+    """Stop waiting for a connection. The pool's timeout is a failed attempt like any other, for retries, breakers and the trace.
+
+    An expired deadline fails the call without an attempt, as it does during a backoff.
+    """
+    task = s.tasks[row]
     leave_connection_queue(s, c, row)
-    if s.nodes[s.tasks[row].node].state == NodeState.PAUSED:
+    if s.nodes[task.node].state == NodeState.PAUSED:
         suspend(s, c, row)
+    elif c.now >= task.deadline and s.ops[task.pc].retry == RetryMode.LINK_POLICY:
+        s.connection_pools[pool_of(s, row)].expired += 1
+        fail_call(s, c, row, Outcome.TIMEOUT)
     else:
         s.connection_pools[pool_of(s, row)].timeouts += 1
         send_attempt(s, c, row, True)

@@ -48,6 +48,7 @@ class ConnectionPool(Record):
     waits: int = 0  # attempts that did not get a connection at once
     refusals: int = 0  # of those: because the database refused another connection
     timeouts: int = 0
+    expired: int = 0  # tasks whose deadline ended their wait
 
 
 class Cache(Record):

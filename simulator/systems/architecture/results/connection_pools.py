@@ -24,7 +24,7 @@ def pools_report(run: Run) -> PoolsReport:
                 utilisation=pool.utilisation,
                 mean_in_use=pool.used,
                 mean_queued=pool.queued,
-                mean_wait_ms=pool.queued * now.at_ns / MS / attempts if (attempts := pool.acquired + pool.timeouts) else None,
+                mean_wait_ms=pool.queued * now.at_ns / MS / pool.departures if pool.departures else None,
                 acquired=pool.acquired,
                 waits=pool.waits,
                 timeouts=pool.timeouts,

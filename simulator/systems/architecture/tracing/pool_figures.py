@@ -31,7 +31,7 @@ class PoolFigures:
 
         In a queue that grows, they found it shorter than it is now, by the ratio of departures to arrivals.
         """
-        left = recent["pool_acquired"] + recent["pool_timeouts"]
+        left = _departures(recent)
         waits: Floats = (recent["pool_queue_ns"] * left / np.maximum(1, left + np.maximum(0, recent["pool_queued"]))) @ self._link_of
         return waits
 
@@ -60,8 +60,13 @@ class PoolFigures:
     def means(self, state: State, recent: dict[str, Floats], span: Ints) -> dict[str, Floats]:
         """The utilisation in the window, and the mean wait of the attempts that left the queue in it."""
         used, queued, unready = (recent[name] / span for name in ("pool_busy_ns", "pool_queue_ns", "unready_ns"))
-        attempts = (recent["pool_acquired"] + recent["pool_timeouts"]) @ self._link_of
+        attempts = _departures(recent) @ self._link_of
         return {
             "link_pool_utilisation": pool_utilisations(state, used, queued, starved_pools(state, recent["pool_refusals"]), unready),
             "link_pool_wait_ms": self.wait_ns(recent) / np.maximum(attempts, 1) / MS,
         }
+
+
+def _departures(recent: dict[str, Floats]) -> Floats:
+    """[sample, pool]: the tasks that left the queue in the window, with or without a connection."""
+    return recent["pool_acquired"] + recent["pool_timeouts"] + recent["pool_expired"]
