@@ -34,6 +34,12 @@ RUNS = {
         "No request succeeded, so there is no verdict",
     ],
     "architecture": [
+        "The connection pool from web to web is the bottleneck",
+        "The connection pool from web to web would saturate first, with a mean utilisation of 50 %",
+        "The connection pool from web to web is saturated; 5 requests are queued for it",
+        "The connection limit of web is the bottleneck",
+        "web is out of connections: the pools want 160, and max_connections is 100",
+        "18 % of the calls from web get no connection in time",
         "The system does not keep up",
         "No request failed",
         "7 of 93 requests failed",
