@@ -12,6 +12,7 @@ from simulator.reports import recovery
 from simulator.reports.assumptions import fault_names
 from simulator.reports.model import Report
 from simulator.reports.question import TONES as TONES
+from simulator.reports.question import Results as Results
 from simulator.reports.question import final_answer, guess_range, question_report, rows
 from simulator.reports.recovery_range import RecoveryMap
 from simulator.reports.sentences import listed
