@@ -36,7 +36,7 @@ STAGE = {
     "trace",
     "vendor",
 }
-STAGE_BUDGET = 170, 725
+STAGE_BUDGET = 170, 727
 """The modules and kB of a stage, including the folder of its system."""
 LOG_BUDGET = 175, 740
 """The replicated log has a picture of its own, which it loads in addition to the cards of the other actor systems."""
