@@ -58,7 +58,10 @@ def calibrated(graph: CallGraph, document: ScenarioDocument) -> TraceCalibration
     ]
     kept = sorted(sorted(range(len(found)), key=lambda number: not found[number].deviates)[:MAX_ENTRIES])
     return TraceCalibration(
-        diagram=fingerprint(document.config), requests=sum(entry.requests for entry in found), entries=[found[number] for number in kept]
+        diagram=fingerprint(document.config),
+        requests=sum(entry.requests for entry in found),
+        entries=[found[number] for number in kept],
+        limits_examined=True,
     )
 
 

@@ -121,6 +121,7 @@ def test_the_waiting_for_a_given_pool_is_not_counted_twice(sampling):
 def test_the_calibration_leaves_out_the_wait_before_a_root_span():
     document = calibrated_scenario(call_graph(System(LIMITED["threads of the entry service"][0]).spans), "shop", sampling_rate=1)
     (entry,) = document["calibration"]["entries"]
+    assert document["calibration"]["limits_examined"]
     assert inferred(document) == {"api.threads": 2} and entry["simulated"] == pytest.approx(entry["measured"], rel=0.1)
 
 
