@@ -111,7 +111,7 @@ class Bottleneck:
 class System:
     name: str
     description: str
-    start: "Callable[[Stack], None]"
+    start: Callable[["Stack"], None]
     rate_per_s: float
     mix: tuple[str, ...]  # endpoints, repeated in proportion to their shares
     slo_ms: int
