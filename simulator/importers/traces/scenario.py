@@ -130,7 +130,10 @@ def _scenario(
     graph: CallGraph, name: str, given: Given, sampling_rate: SamplingRate, by_slowdown: bool
 ) -> tuple[CalibratedScenario, Diagram]:
     traffic = traffic_of(graph, parse_sampling_rate(sampling_rate))
-    diagram = Diagram(graph, traffic, given.cores, model=model_of(graph, traffic, given, by_slowdown))
+    model = model_of(graph, traffic, given, by_slowdown)
+    if traffic.source == "unknown" and model.limits.proves_complete:
+        traffic = traffic._replace(source="complete")
+    diagram = Diagram(graph, traffic, given.cores, model=model)
     client_specs, called = _clients(diagram)
     components, links = [*client_specs, *diagram.components], diagram.links(called)
     check_diagram(components, links)

@@ -19,13 +19,14 @@ class Traffic(NamedTuple):
     """Requests per second by entry endpoint, the most often traced first.
 
     sampling_rate: the fraction of requests that were traced; 1 if it is not known.
-    source: the sampling rate was given by the user, is stated in the traces or is unknown; or the request rate itself is assumed.
+    source: the sampling rate was given by the user, is stated in the traces, is 1 by their queueing or is unknown;
+        or the request rate itself is assumed.
     gaps: the gaps between requests that were left out of the rate, and the pauses between bursts that were not.
     """
 
     rates: dict[EndpointKey, float]
     sampling_rate: float
-    source: Literal["given", "stated", "unknown", "assumed"]
+    source: Literal["given", "stated", "complete", "unknown", "assumed"]
     gaps: Gaps = Gaps()
 
     @property

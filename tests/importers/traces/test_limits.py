@@ -242,3 +242,17 @@ def test_cache_aside_behind_cache_aside_keeps_the_load_of_the_database():
     found = parts(scenario_of_traces(call_graph(spans), "shop"))
     assert found["db"]["read"]["mean_ms"] == pytest.approx(13)
     assert all('"cache": "local"' in json.dumps(endpoint) for endpoint in found["b"]["endpoints"])
+
+
+def test_given_limits_keep_the_instances_and_invent_no_core():
+    spans = System(Setup(rate=150, instances=3, pool=2, work_ms=2, query_ms=20, requests=900)).spans
+    graph = call_graph([span._replace(origin=Origin(span.origin.process)) for span in spans])
+    document = scenario_of_traces(graph, "shop", threads="api=16", pools=2)
+    assert inferred(document) == {"api.instances": 3}
+    assert (parts(document)["api"]["threads"], links(document)["api->db"]["pool_size"]) == (16, 2)
+
+
+@pytest.mark.parametrize(("sampling", "guessed"), [(1, []), (0.8, ["arrivals"])])
+def test_queueing_can_show_that_the_traces_are_complete(sampling, guessed):
+    document = imported(Setup(rate=28, pool=2, requests=800, sampling=sampling), sampling_rate=None)
+    assert parts(document)["clients"]["guessed"] == guessed

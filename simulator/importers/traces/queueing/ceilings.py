@@ -18,6 +18,7 @@ _MIN_EVENTS, _MIN_DEVIATIONS = 8, 4.5
 _TOLERATED = 0.1
 """The share of the expected arrivals above a ceiling that may be seen there, because spans end late."""
 _CLEAN, _MIN_PAIRED, _MAX_SAMPLED_PAIRED = 0.8, 0.8, 0.75
+_PROOF_PAIRED, _PROOF_WAITS = 0.95, 60
 _CLOSED_LOOP = 0.8
 """If a larger share of requests without a caller are handovers, they come from a fixed number of users who do not think."""
 _GOLDEN = 0.6180339887498949
@@ -173,3 +174,8 @@ def traced_share(queues: Sequence[Handovers]) -> float:
     shares = [(share, found.surplus(found.anywhere)[0]) for found in queues if (share := found.paired_share()) is not None]
     mean = sum(share * weight for share, weight in shares) / sum(weight for _share, weight in shares) if shares else 1.0
     return mean if mean < _MAX_SAMPLED_PAIRED else 1.0
+
+
+def proves_complete(queues: Sequence[Handovers]) -> bool:
+    """Whether some queue has many waits, and the predecessors of nearly all long ones are in the traces."""
+    return any(found.surplus(found.anywhere)[0] >= _PROOF_WAITS and (found.paired_share() or 0) >= _PROOF_PAIRED for found in queues)

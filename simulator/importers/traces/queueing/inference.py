@@ -83,11 +83,13 @@ class Inference:
         ]
         self.limits.traced_share = ceilings.traced_share([found for _candidate, found in queues])
         is_complete = traffic.is_complete and self.limits.traced_share == 1
+        self.limits.proves_complete = is_complete and ceilings.proves_complete([found for _candidate, found in queues])
+        pools = [candidate for candidate, _found in queues if candidate.via == "calls"]
         self._take_given(candidates, is_complete)
         if is_complete:
-            self._accept_best([*candidates, *self._event_loops()], self._ceiling)
+            self._accept_best([*candidates, *self._event_loops(pools)], self._ceiling)
         if is_complete and by_slowdown:
-            waiting = {found.subject[0] for found, _ in queues if found.via == "calls" and found[:2] not in self._accepted}
+            waiting = {pool.subject[0] for pool in pools if pool[:2] not in self._accepted}
             inner = [candidate for candidate in self._inner_queues() if len(candidate.holds) >= MIN_HOLDS]
             self._accept_best([found for found in inner if found.subject not in waiting], self._slowdown)  # their self time has that wait
         self._choose_instances()
@@ -117,10 +119,13 @@ class Inference:
             if link[1] not in self._graph.uninstrumented:
                 yield Candidate("pools", link, holds.served_connections(link), process, via="callee")
 
-    def _event_loops(self) -> Iterator[Candidate]:
+    def _event_loops(self, pools: Sequence[Candidate]) -> Iterator[Candidate]:
+        """Work that ends with the wait for one of `pools` is left out: it ends when another call does, as it would on an event loop."""
+        limited = [pool for pool in pools if pool.subject in self._given.pools or self._ceiling(pool)]
+        waits = {hold.gap[0] for pool in limited for hold in pool.holds if hold.gap}
         for service in self._services:
             process = self._groupings[service].process
-            serial, idle = serial_work(self._holds.work(service), process)
+            serial, idle = serial_work([piece for piece in self._holds.work(service) if piece.inside[0] not in waits], process)
             if len(serial) >= MIN_HOLDS:
                 if waiters := self._holds.resumptions(service):
                     yield Candidate("cores", service, serial, process, waiters, frozenset(idle))
@@ -255,9 +260,8 @@ class Inference:
         for option, counts in (("threads", self._given.threads), ("pools", self._given.pools)):
             for subject, count in counts.items():
                 own = [candidate for candidate in candidates if candidate[:2] == (option, subject)] or [self._plain(subject)]
+                own = [candidate for candidate in own if self._is_usual(candidate) or (is_complete and self._shows(candidate, count))]
                 findings = list(map(partial(self._with_limit, count, is_complete), own))
-                if own[0].via == "transactions" and not (is_complete and self._ceiling(own[0])):  # only queueing shows that they are held
-                    own, findings = own[1:], findings[1:]
                 fitting = [(candidate, finding) for candidate, finding in zip(own, findings, strict=True) if finding]
                 if fitting:
                     most = max(finding.waits.sum() for _candidate, finding in fitting)
@@ -265,6 +269,16 @@ class Inference:
                 else:
                     self.limits.contradicted[subject] = min(Axis(found.holds, found.grouping).overlap.peak for found in own)
                     self._accept(own[0], Finding(Limit(count, own[0].grouping, is_given=True), np.zeros(len(own[0].holds))))
+
+    def _is_usual(self, candidate: Candidate) -> bool:
+        """Whether a given limit may be taken to mean this, even if no request queues for it."""
+        if isinstance(candidate.subject, str):
+            usual = self._usual(candidate.subject)
+            return not (usual and candidate.grouping) or usual.of == candidate.grouping.of
+        return candidate.via != "transactions"
+
+    def _shows(self, candidate: Candidate, count: int) -> bool:
+        return bool((found := self._ceiling(candidate)) and found.limit.value == count)
 
     def _plain(self, subject: str | Link) -> Candidate:
         if isinstance(subject, str):

@@ -45,6 +45,7 @@ class Limits:
     held_ns: the time for which a link's connection is held beyond the callee's own.
     contradicted: the services and links whose traces show more overlap than their given limit, with that overlap.
     traced_share: below 1 if requests wait for others that are missing from traces which claim to be complete.
+    proves_complete: nearly every long wait ends with a traced request, so none are missing.
     has_slowdowns: a limit was inferred from durations alone, and so needs the calibration's confirmation.
     """
 
@@ -59,6 +60,7 @@ class Limits:
     held_ns: dict[Link, float] = field(default_factory=dict)
     contradicted: dict[str | Link, int] = field(default_factory=dict)
     traced_share: float = 1.0
+    proves_complete: bool = False
     has_slowdowns: bool = False
 
     def instance_count(self, service: str) -> int:
