@@ -22,6 +22,8 @@ CONDITIONS = {"slower": N_("if {name} is 2× slower, {claim}"), "down": N_("if {
 WORST_LAST = ("met", "late", "unprocessed", "failing", "unstable")
 REASSURING = (what_if.ONE_DOWN[True], sizing.REPLICAS_WORK, sizing.LIMIT_WORKS)
 """Notes that are kept only if every variant has them."""
+NEXT_LOAD = 1.2
+"""Traces are advised at this multiple of the highest load that is known to work."""
 
 Answers = Mapping[int, Answer]
 """By variant."""
@@ -37,6 +39,7 @@ class Conclusion(NamedTuple):
     assumed: tuple[str, ...] = ()
     opening: str = ""
     closing: str = ""
+    needs_all_traces: bool = False
 
     @property
     def is_certain(self) -> bool:
@@ -45,7 +48,15 @@ class Conclusion(NamedTuple):
 
 
 def conclusion(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:
-    """A positive answer stands only if all variants agree with it, and if it holds with 5 % more service time."""
+    """A positive answer stands only if its load is known, all variants agree with it, and it holds with 5 % more service time."""
+    found = _at_drawn_load(question, doubts, answers)
+    if not doubts.may_be_sampled or _is_negative(answers[AS_DRAWN]) or found.outcome in (doubt.PENDING, doubt.UNKNOWN):
+        return found
+    unknown = _undecided(doubt.UNKNOWN, found.claim, found.result["value"], Phrase(doubt.CANNOT_TELL))
+    return unknown._replace(assumed=found.assumed, closing=found.closing, needs_all_traces=True)
+
+
+def _at_drawn_load(question: Question, doubts: Doubts, answers: Answers) -> Conclusion:
     answer, results = answers[AS_DRAWN], _results(answers)
     claim, result = clause_of(cast(Phrase, answer["sentence"])), answer["result"]
     if len(answers) <= len(doubts.variants):
@@ -133,7 +144,8 @@ def _size_range(name: str, results: list[Result]) -> Conclusion:
 def _first_to_saturate(answers: Answers) -> list[str]:
     sentences = [cast(Phrase, answer["sentence"]) for _variant, answer in sorted(answers.items())]
     has_limit = [cast(Phrase, answer["result"]["text"]).template != AT_LEAST for _variant, answer in sorted(answers.items())]
-    return [*dict.fromkeys(sentence.values["name"] for sentence, counts in zip(sentences, has_limit, strict=True) if counts)]
+    names = dict.fromkeys(sentence.values["name"] for sentence, counts in zip(sentences, has_limit, strict=True) if counts)
+    return sorted(names, key=lambda name: isinstance(name, Phrase))  # pools last: "the pool from a to b or c" is ambiguous
 
 
 def _either(names: list[str]) -> str:
@@ -142,25 +154,33 @@ def _either(names: list[str]) -> str:
 
 
 def settling_note(question: Question, config: Config, doubts: Doubts, answers: Answers, found: Conclusion) -> Phrase | None:
-    """What would settle an answer, or a part of it, that the unknown limits leave open."""
-    is_open = found.outcome in (doubt.RANGE, doubt.UNKNOWN) or (found.is_certain and bool(found.closing))
+    """What would settle an answer, or a part of it, that an unknown load or the unknown limits leave open."""
+    is_reassuring = any(cast(Phrase, note).template == what_if.ONE_DOWN[True] for note in answers[AS_DRAWN]["notes"])
+    if doubts.may_be_sampled and found.outcome != doubt.PENDING and (found.outcome == doubt.UNKNOWN or is_reassuring):
+        return Phrase(doubt.SETTLE_LOAD)
+    is_missed = question["key"] in CONDITIONS and all(map(_is_negative, answers.values()))
+    is_open = not is_missed and (found.outcome in (doubt.RANGE, doubt.UNKNOWN) or (found.is_certain and bool(found.closing)))
     if not (doubts.limits and WORSE in answers and found.outcome != doubt.PENDING and (is_open or _one_down_differs(answers))):
         return None
     drawn, lifted = answers[AS_DRAWN], answers[WORSE].get("lifted")
     differs = not doubt.agree(drawn["result"], answers[WORSE]["result"])  # otherwise the run without the limit proves nothing
     limit = doubt.limit_from(lifted["limit"]) if lifted and (differs or _one_down_differs(answers)) else None
-    return doubt.what_settles(_results(answers), limit, lifted["result"] if lifted and differs else None, _traces(question, config, drawn))
+    traces = _traces(question, config, answers)
+    return doubt.what_settles(_results(answers), limit, lifted["result"] if lifted and differs else None, traces)
 
 
-def _traces(question: Question, config: Config, answer: Answer) -> Phrase:
+def _traces(question: Question, config: Config, answers: Answers) -> Phrase:
     """Twice the load keeps as many calls in progress as twice the service time does (Little's law)."""
     if question["key"] == "down":
         return Phrase(N_("traces recorded during such an outage"))
     rate = sum(getattr(clients.arrivals, "rate_per_s", 0.0) for clients in config.clients if not clients.hostile)
-    rate = answer["result"]["value"] if rate and question["key"] == "capacity" else rate * (2 if question["key"] == "slower" else 1)
     if not rate:
         return Phrase(N_("traces recorded at a higher load"))
-    template = N_("traces recorded at up to {load}") if question["key"] == "capacity" else N_("traces recorded at {load} or more")
+    if question["key"] == "capacity":
+        rate = NEXT_LOAD * max(rate, min(answer["result"]["value"] for answer in answers.values()))
+    elif question["key"] == "slower":
+        rate *= 2
+    template = N_("traces recorded at about {load}") if question["key"] == "capacity" else N_("traces recorded at {load} or more")
     return Phrase(template, load=load_text(significant(rate, 2), "requests"))
 
 
@@ -174,9 +194,10 @@ def notes(doubts: Doubts, answers: Answers, found: Conclusion) -> Iterator[str]:
     answer, margins = answers[AS_DRAWN], answers[AS_DRAWN].get("margins")
     if found.outcome == doubt.PENDING:
         return
+    is_unchecked = doubts.is_unrecorded or doubts.may_be_sampled
     for note in answer["notes"]:
         template = cast(Phrase, note).template
-        is_open = template in REASSURING and (doubts.is_unrecorded or any(note not in other["notes"] for other in answers.values()))
+        is_open = template in REASSURING and (is_unchecked or any(note not in other["notes"] for other in answers.values()))
         if template in what_if.ONE_DOWN.values() and (is_open or _one_down_differs(answers) or (margins and margins["flips"])):
             yield Phrase(N_("Cannot tell whether the SLO is met with one of its instances down."))
         elif not is_open:

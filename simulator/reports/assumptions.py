@@ -17,6 +17,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 
 MAX_IN_HEADLINE, MAX_LISTED, MAX_NAMED = 2, 12, 3
+NO_FAULTS, NO_OTHER_FAULTS = N_("no faults"), N_("no other faults")
 AMPLE_LIMITS = N_("unknown limits assumed to be high enough")
 STATES = {
     "crash": N_("{target} down"),
@@ -205,6 +206,12 @@ def all_assumptions(general: Sequence[str], faults: Sequence[Fault]) -> list[str
     """For the list beside the headline."""
     more = [Phrase(N_("{count} other faults or changes"), count=number(len(faults) - MAX_LISTED))] if faults[MAX_LISTED + 1 :] else []
     return [capitalised(text) for text in (*general, *(fault.text for fault in (faults[:MAX_LISTED] if more else faults)), *more)]
+
+
+def with_doubts(faults: Sequence[str], doubts: Sequence[str]) -> list[str]:
+    """Both, in an order in which the "no" of "no faults" cannot be read as applying to the doubts too."""
+    is_negated = any(isinstance(text, Phrase) and text.template in (NO_FAULTS, NO_OTHER_FAULTS) for text in faults)
+    return [*doubts, *faults] if is_negated else [*faults, *doubts]
 
 
 def headline(assumptions: Sequence[str], claim: str) -> Phrase:

@@ -1,12 +1,12 @@
 """The guesses and unknown limits behind the answer to a question: whether its variants agree, and what would settle it if not."""
 
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
 from simulator.reports.assumptions import AMPLE_LIMITS
 from simulator.reports.limits import grouped, is_unrecorded, limit_name
-from simulator.reports.sentences import joined, listed
+from simulator.reports.sentences import clause_of, joined, listed
 from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -14,7 +14,8 @@ from simulator.scenarios.questions import plan
 from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.guesses import AS_DRAWN, BETTER, KINDS, WORSE, Guess, unbounded
 from simulator.scenarios.questions.plan import Question
-from simulator.systems.architecture.options.unknown_limits import Limit, by_option
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.options.unknown_limits import Limit, by_option, unknown_limits
 
 GUESSES = {
     "cores": (N_("the cores of {names}"), N_("half the cores"), N_("4× the cores")),
@@ -39,6 +40,7 @@ UNCHECKED = N_("The runs that check this answer are incomplete.")
 CANNOT_TELL = N_("Cannot tell.")
 TOO_CLOSE = N_("Too close to call.")
 IF_UNLIMITED = N_("unlimited threads and connections")
+SETTLE_LOAD = N_("To settle it, import the traces again with their sampling rate, or enter the real load.")
 WITH_MORE = N_("With 5 % more service time: {result}.")
 WITH_LESS = N_("With 5 % less: {result}.")
 
@@ -50,6 +52,8 @@ class Doubts(NamedTuple):
     limits: list[Limit]
     variants: list[int]
     is_unrecorded: bool
+    may_be_sampled: bool = False
+    """Its load is that of traces whose sampling rate is unknown. The real one may be many times what any variant tries."""
 
     @property
     def assumed(self) -> list[str]:
@@ -67,7 +71,14 @@ class Doubts(NamedTuple):
 def doubts_of(document: ScenarioDocument, question: Question, of_connections: bool = False) -> Doubts:
     """Those on which the answer may depend. of_connections: see plan.guesses_of."""
     guesses, limits = plan.guesses_of(document, question, of_connections), plan.limits_of(document, question, of_connections)
-    return Doubts(guesses, limits, plan.variants(document, question, of_connections) if guesses or limits else [], is_unrecorded(document))
+    variants = plan.variants(document, question, of_connections) if guesses or limits else []
+    is_traced = bool(unknown_limits(cast(Config, document.options)) or (document.calibration and document.calibration.limits_examined))
+    return Doubts(guesses, limits, variants, is_unrecorded(document), is_traced and any(option == "arrivals" for _name, option in guesses))
+
+
+def if_unsampled(headline: Phrase) -> Phrase:
+    """The headline of a positive answer whose traces may be a sample."""
+    return Phrase(N_("If the traces hold every request, then {claim}."), claim=clause_of(headline))
 
 
 def agree(first: Result, second: Result) -> bool:

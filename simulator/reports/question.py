@@ -5,13 +5,13 @@ from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
-from simulator.reports import answer_range, recovery
+from simulator.reports import answer_range, assumptions, recovery
 from simulator.reports.answer_range import SEVERITIES as SEVERITIES
-from simulator.reports.assumptions import fault_names, headline
+from simulator.reports.assumptions import fault_names, headline, with_doubts
 from simulator.reports.columns import cell, column
 from simulator.reports.doubts import AGREEMENT as AGREEMENT
 from simulator.reports.doubts import GUESSES as GUESSES
-from simulator.reports.doubts import Doubts, doubts_of
+from simulator.reports.doubts import Doubts, doubts_of, if_unsampled
 from simulator.reports.doubts import range_sentence as range_sentence
 from simulator.reports.limits import MAX_NAMED as MAX_NAMED
 from simulator.reports.limits import inferred_assumption, unrecorded_warning
@@ -57,9 +57,9 @@ def final_answer(document: ScenarioDocument, question: Question, found: Results)
     answer, concluded = cast(Answer, found[Task()]), answer_range.conclusion(question, doubts, answers)
     settling = answer_range.settling_note(question, cast(Config, document.options), doubts, answers, concluded)
     claim = headline(_assumed(document, question, answer, concluded), concluded.claim)
-    is_bounded = bool(unknown_limits(cast(Config, document.options)))
+    is_bounded = doubts.may_be_sampled or bool(unknown_limits(cast(Config, document.options)))
     return Answer(
-        sentence=joined(concluded.opening, claim, concluded.closing),
+        sentence=joined(concluded.opening, if_unsampled(claim) if concluded.needs_all_traces else claim, concluded.closing),
         tone=TONES[concluded.severity],
         result=concluded.result if is_bounded else answer["result"],
         cases=answer_range.cases(question, doubts, answers),
@@ -97,11 +97,11 @@ def _no_faults(document: ScenarioDocument, adds_fault: bool) -> Phrase:
     lasting = lasting_faults(document)
     if not lasting and recovery.leaves_out(document, lasting):
         return Phrase(N_("temporary faults left out"))
-    return Phrase(N_("no other faults") if lasting or adds_fault else N_("no faults"))
+    return Phrase(assumptions.NO_OTHER_FAULTS if lasting or adds_fault else assumptions.NO_FAULTS)
 
 
 def _assumed(document: ScenarioDocument, question: Question, answer: Answer, concluded: answer_range.Conclusion) -> list[str]:
-    assumed = [*(_included(document, answer) or [_no_faults(document, question["key"] in plan.FAULTS)]), *concluded.assumed]
+    assumed = with_doubts(_included(document, answer) or [_no_faults(document, question["key"] in plan.FAULTS)], concluded.assumed)
     if answer["result"]["kind"] == "load":
         slo = Objective.model_validate(answer["cases"][0]["trial"]["objective"])
         assumed.append(Phrase(N_("the SLO ({slo}) as the limit"), slo=slo_text(slo)))

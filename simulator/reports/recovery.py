@@ -8,7 +8,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.reports import doubts
-from simulator.reports.assumptions import fault_names, headline
+from simulator.reports.assumptions import NO_FAULTS, fault_names, headline, with_doubts
 from simulator.reports.model import Report, ReportFinding, Severity, worst_first
 from simulator.reports.sentences import Statement, capitalised, joined, listed
 from simulator.reports.units import number, percent, time
@@ -72,9 +72,9 @@ def recovery_report(
     if row is None:
         return None
     state, severity, assumed, claim = verdict(document, setup, row)
-    base = [*(_lasting(document, setup) or [Phrase(N_("no faults"))]), *ample]
+    base = with_doubts(_lasting(document, setup) or [Phrase(NO_FAULTS)], ample)
     findings = worst_first([*_findings(cast(Config, document.options), setup, drawn, mitigated), *_capacity(setup, base)])
-    assumed, basis = [*assumed, *guessed], Phrase(RECOVERED, share=percent(GOODPUT, 0))
+    assumed, basis = with_doubts(assumed, guessed), Phrase(RECOVERED, share=percent(GOODPUT, 0))
     return Report("question", severity, headline(assumed, claim), basis, tuple(map(capitalised, assumed)), findings, outcome=state)
 
 
@@ -88,7 +88,7 @@ def _lasting(document: ScenarioDocument, setup: Setup) -> list[str]:
 def verdict(document: ScenarioDocument, setup: Setup, row: Cells, outcome: str = "") -> Verdict:
     """outcome: replaces the clause that says how the system recovers."""
     (state, focus), lasting, load = _focus(setup, row), _lasting(document, setup), load_text(setup["load"], setup["unit"])
-    base = lasting or [Phrase(N_("no faults"))]
+    base = lasting or [Phrase(NO_FAULTS)]
     claim: str
     severity = {"recovers": Severity.OK, "slow": Severity.WARNING}.get(state, Severity.FAILURE)
     if state == "unstable":

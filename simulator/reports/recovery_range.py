@@ -8,7 +8,7 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.reports import doubts as doubt
 from simulator.reports import recovery
-from simulator.reports.assumptions import AMPLE_LIMITS, headline
+from simulator.reports.assumptions import AMPLE_LIMITS, headline, with_doubts
 from simulator.reports.limits import inferred_assumption
 from simulator.reports.model import Report, ReportFinding, Severity
 from simulator.reports.recovery import Cells, Rows, Verdict
@@ -98,10 +98,10 @@ class RecoveryMap:
         judged = {variant: recovery.verdict(self._document, self.setup, row) for variant, row in self._variants.items()}
         drawn, kinds = judged[AS_DRAWN], {result["kind"] for result in self.results.values()}
         if self.is_pending:
-            text = headline([*drawn.assumed, *self.doubts.as_drawn], drawn.claim)
+            text = headline(with_doubts(drawn.assumed, self.doubts.as_drawn), drawn.claim)
             return doubt.PENDING, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text, Phrase(doubt.UNCHECKED))
         if self.doubts.is_unrecorded and drawn.severity is not Severity.FAILURE:
-            text = headline([*drawn.assumed, Phrase(doubt.IF_UNLIMITED)], drawn.claim)
+            text = headline(with_doubts(drawn.assumed, [Phrase(doubt.IF_UNLIMITED)]), drawn.claim)
             return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), text)
         if kinds <= {"never", "unstable"}:
             return self._certain(drawn)
@@ -120,10 +120,12 @@ class RecoveryMap:
         return self._unless_marginal(worst, doubt.RANGE, severity, headline(worst.assumed, worst.claim))
 
     def _certain(self, verdict: Verdict) -> tuple[str, Severity, str]:
-        text = headline([*verdict.assumed, *self.doubts.assumed], verdict.claim)
+        text = headline(with_doubts(verdict.assumed, self.doubts.assumed), verdict.claim)
         return self._unless_marginal(verdict, verdict.state, verdict.severity, text)
 
-    def _unless_marginal(self, verdict: Verdict, outcome: str, severity: Severity, text: str) -> tuple[str, Severity, str]:
+    def _unless_marginal(self, verdict: Verdict, outcome: str, severity: Severity, text: Phrase) -> tuple[str, Severity, str]:
+        if self.doubts.may_be_sampled and severity is not Severity.FAILURE:
+            return doubt.UNKNOWN, Severity.UNDECIDED, joined(Phrase(doubt.CANNOT_TELL), doubt.if_unsampled(text), self._if_slower(verdict))
         if closing := self._if_slower(verdict):
             return doubt.MARGINAL, Severity.WARNING, joined(Phrase(doubt.TOO_CLOSE), text, closing)
         return outcome, severity, text
@@ -137,7 +139,9 @@ class RecoveryMap:
 
     def _settling(self, outcome: str) -> Iterator[ReportFinding]:
         is_range = outcome == doubt.MARGINAL and not doubt.all_agree(self.results)
-        if self._bounded and (is_range or outcome in (doubt.RANGE, doubt.UNKNOWN)):
+        if self.doubts.may_be_sampled and outcome == doubt.UNKNOWN:
+            yield _finding("settle", Severity.UNDECIDED, Phrase(doubt.SETTLE_LOAD))
+        elif self._bounded and (is_range or outcome in (doubt.RANGE, doubt.UNKNOWN)):
             row = cast(LiftedRow, self._found[Task(plan.LIFTED, self._own)])
             limit = None if doubt.agree(self.results[AS_DRAWN], self.results[WORSE]) else doubt.limit_from(row["limit"])
             is_alone = doubt.agree(self.results[WORSE], self.results.get(plan.UNTHROTTLED, self.results[WORSE]))

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from tests.front.canvas import part
-from tests.front.test_architecture_picture import SIZES, call, evaluate
+from tests.front.test_architecture_picture import PICTURE, SIZES, call, evaluate
 from tests.front.test_drawing import more, sent, sheet  # noqa: F401  a fixture
 
 MEASURED = {"law": "empirical", "mean_ms": 2.0, "samples": "1 2 3"}
@@ -58,6 +58,15 @@ def test_origin_follows_from_the_options(page, site):
         (rescaled | {"guessed": ["instances"]}, rescaled, ["times: measured"]),
     ]
     assert evaluate(page, site, None, ORIGINS, [case[:2] for case in cases]) == [case[2] for case in cases]
+
+
+def test_service_without_work_shows_no_cores(page, site):
+    body = f"""
+      const {{ cardOf, guessedText }} = await import("{PICTURE}/card_model.js");
+      return argument.map((part) => [cardOf(part).subtitles[0], guessedText(part)]);"""
+    steps = [{"do": "pause"}, {"do": "together", "branches": [[{"do": "pause"}], [{"do": "work"}]]}]
+    parts = [{"kind": "service", "name": "pay", "cores": 1, "guessed": ["cores"], "endpoints": [{"steps": [step]}]} for step in steps]
+    assert evaluate(page, site, None, body, parts) == [["Service × 1", ""], ["Service · 1 core", "cores guessed"]]
 
 
 @pytest.mark.proof

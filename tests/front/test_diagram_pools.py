@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.front.canvas import add, connect, part
-from tests.front.test_architecture_picture import SIZES, call, evaluate, service
+from tests.front.test_architecture_picture import PICTURE, SIZES, call, evaluate, service
 from tests.front.test_diagram_edits import draw  # noqa: F401  a fixture
 from tests.front.test_drawing import clear, more, sent, sheet  # noqa: F401  a fixture
 
@@ -59,6 +59,28 @@ def test_database_shows_that_the_pools_want_more_than_its_maximum(page, site):
     assert {"12/12", "Pools want 24"} <= set(drawings[0]["texts"])
     for drawing in drawings:
         assert drawing["faults"] == [] and "12 of at most 12 connections open; the pools want up to 24" in drawing["tips"][1]
+
+
+@pytest.mark.proof
+def test_refused_connections_show_on_the_meter_and_only_on_the_instances_that_lack_them(page, site):
+    document = pooled(80, instances=8, connections=15)  # five instances get their three connections
+    document["config"]["links"][1]["pool_timeout_ms"] = 1000
+    body = f"""
+      const {{ lookOf }} = await import("{PICTURE}/card.js");
+      const picture = recording(1040, 560);
+      picture.draw(view(9e9));
+      const [api, db] = ["api", "db"].map((name) => picture.scene.cards.get(name));
+      return {{
+        looks: api.instances.map((instance) => lookOf(instance, api)), db: db.reading, link: picture.scene.links.at(-1).reading,
+      }};"""
+    found = evaluate(page, site, document, body)
+    assert sorted(found["looks"]) == 3 * ["slow"] + 5 * ["up"]
+    assert found["db"]["errors"] == 0 and found["db"]["rate"] == pytest.approx(5 / 8 * 80, rel=0.25)
+    assert found["link"]["errors"] == pytest.approx(3 / 8, abs=0.1)
+    drawings = evaluate(page, site, document, DRAWINGS, SIZES)
+    assert {"connected", "15/24", "3 of 8 instances"} <= set(drawings[0]["texts"])
+    for drawing in drawings:
+        assert drawing["faults"] == [] and "15 of 24 open\n3 instances lack connections" in drawing["tips"][0]
 
 
 def test_new_clients_do_not_propagate_their_deadline(draw):  # noqa: F811

@@ -14,6 +14,13 @@ BUTTONS = """async (certain) => {
   render(html`<${Answer} question=${{ report, answer: { certain, change: { title: "Use 2" } } }} apply=${() => {}} />`, document.body);
   return document.querySelectorAll("[data-apply]").length;
 }"""
+PARAGRAPHS = """async (findings) => {
+  const { html, render } = await import("/static/distviz/lib/html.js");
+  const { Answer } = await import("/static/distviz/experiment/question_answer.js");
+  const report = { severity: "ok", headline: "", basis: "", findings, warnings: [], tables: [{ columns: [], rows: [] }] };
+  render(html`<${Answer} question=${{ report, answer: {} }} />`, document.body);
+  return [...document.querySelectorAll("p:not([class])")].map((paragraph) => paragraph.textContent);
+}"""
 
 
 @pytest.mark.proof
@@ -35,6 +42,20 @@ def test_calls_that_wait_for_a_connection_count_beside_a_limited_thread_queue(pa
     orders, in_database = now["components"]["orders"], 4
     assert orders["queued_for_connection"] >= 5
     assert orders["queued"] == pytest.approx(now["components"]["users"]["pending"] - in_database, abs=2)
+
+
+@pytest.mark.proof
+def test_guessed_cores_do_not_qualify_a_full_pool(page, site):
+    load(page, site, recorded(pooled(80, orders={"guessed": ["cores"]}) | {"duration_s": 6}))
+    (line,) = lines(page, [5 * S])
+    text = f"{line['words']} {line['more']}"
+    assert "the connection pool from orders to db" in text and "guessed" not in text
+
+
+def test_the_findings_of_an_answer_are_sentences(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    findings = [{"kind": "note", "title": "It is idle"}, {"kind": "settle", "title": "Enter the load"}]
+    assert page.evaluate(PARAGRAPHS, findings) == ["Enter the load.", "It is idle."]
 
 
 def test_only_a_certain_answer_offers_its_change(page, site):

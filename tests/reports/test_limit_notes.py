@@ -42,6 +42,12 @@ def test_positive_verdicts_name_the_limit_that_is_exceeded_most(raw, named):
     assert all(text.endswith(note) for text in (summary["stability"], summary["service"], objective["sentence"]))
 
 
+@pytest.mark.parametrize(("instances", "is_noted"), [(3, False), (4, True)])
+def test_a_limit_cannot_be_exceeded_behind_known_pools_that_are_no_larger(instances, is_noted):
+    raw = pooled(35, {"pool_size": 2}, orders={"instances": instances}, db={"guessed": ["cores"], "min_cores": 6})
+    assert ("unknown limit" in simulate(parse(raw)).get("guess_note", "")) == is_noted
+
+
 def test_the_bound_of_a_pool_is_per_instance():
     assert "guess_note" not in simulate(parse(pooled(45, {"min_pool_size": 7}, orders={"instances": 3})))
 

@@ -9,6 +9,7 @@ from simulator.reports.doubts import agree
 from simulator.reports.limits import is_unrecorded
 from simulator.reports.question import final_answer, question_report
 from simulator.reports.recovery_range import RecoveryMap
+from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.scenarios.experiments.axes import options
 from simulator.scenarios.questions import guesses, plan
@@ -50,6 +51,36 @@ def test_capacity_is_a_range_from_the_lower_bound_and_names_the_setting():
 
 
 @pytest.mark.proof
+def test_traces_are_advised_a_little_above_the_low_end_of_a_capacity():
+    found = report(pooled(pool=UNKNOWN_POOL, gateway={"min_threads": 4}, db={"cores": 20}), "capacity")
+    (low,), (advised,) = figures(r"between ([\d.]+) and", found.headline), figures(r"at about ([\d.]+) req/s$", titles(found, "settle")[0])
+    assert low < advised < 1.3 * low
+
+
+@pytest.mark.proof
+def test_traces_that_may_be_a_sample_get_no_confident_yes():
+    sampled = pooled(2, {"min_pool_size": 10}, users={"guessed": ["arrivals"]})
+    for found in (report(sampled, "slower", "db"), report(sampled, "size", "orders"), report(sampled, "recovery", lengths_s=[2])):
+        assert (found.severity, found.outcome) == ("undecided", "unknown")
+        assert found.headline.startswith("Cannot tell. If the traces hold every request, then ")
+        assert titles(found, "settle") == ["To settle it, import the traces again with their sampling rate, or enter the real load"]
+    assert report(sampled, "down", "db").severity == "failure"
+    assert report(pooled(2, users={"guessed": ["arrivals"]}), "slower", "db").severity == "ok"  # not from traces
+
+
+@pytest.mark.proof
+def test_nothing_is_left_to_settle_if_every_variant_misses_the_slo():
+    found = report(pooled(20, UNKNOWN_POOL) | {"objective": {"below_ms": 400}}, "slower", "db")
+    assert "the SLO is missed, with results from" in found.headline and not titles(found, "settle")
+
+
+@pytest.mark.proof
+def test_a_pool_is_named_last_among_the_possible_bottlenecks():
+    found = report(pooled(db={"cores": 8, "guessed": ["cores"], "min_cores": 4}, pool={"pool_size": 4}), "capacity")
+    assert found.headline.endswith(f"Cannot tell what saturates first: db or {POOL}.")
+
+
+@pytest.mark.proof
 def test_no_single_setting_is_promised_if_another_limit_binds_next():
     found = report(pooled(17, UNKNOWN_POOL, gateway={"min_threads": 4}), "slower", "db")
     assert found.headline.startswith("Cannot tell. With no other faults, if db is 2× slower, the SLO may be met (p99 ")
@@ -63,10 +94,10 @@ def test_there_is_no_verdict_while_a_variant_is_missing():
     pending, done = (question_report(document, question, tasks) for tasks in ({plan.Task(): found[plan.Task()]}, found))
     assert (pending.severity, pending.outcome) == ("undecided", "pending")
     assert pending.headline == (
-        "Cannot tell. With no faults and unknown limits assumed to be high enough, orders needs 1 instance, as it has now. "
+        "Cannot tell. With unknown limits assumed to be high enough and no faults, orders needs 1 instance, as it has now. "
         "The runs that check this answer are incomplete."
     )
-    assert done.severity == "ok" and done.headline.startswith("With no faults and unknown limits, orders needs 1 instance")
+    assert done.severity == "ok" and done.headline.startswith("With unknown limits and no faults, orders needs 1 instance")
     assert done.warnings == ("Unknown limits: the connection pools of orders. With the limits at their lower bounds: 1 instance.",)
 
 
@@ -170,6 +201,12 @@ def test_sizing_knows_that_scaling_out_exhausts_the_database():
     raw = pooled(40, orders={"instances": 8}, db={"connections": 20})
     assert answer(raw, "size", "db")["sentence"] == "db needs a limit of 32 connections; it has 20."
     assert answer(raw, "size", "orders")["sentence"] == "orders needs only 2 instances; it has 8."
+
+
+@pytest.mark.proof
+def test_a_connection_limit_has_room_for_the_pools_of_the_most_instances():
+    raw = library.builtin()["architecture-max-connections"].document()  # pools of 20, and up to 10 instances
+    assert answer(raw, "size", "postgresql")["sentence"] == "postgresql needs a limit of 200 connections; it has 100."
 
 
 @pytest.mark.proof

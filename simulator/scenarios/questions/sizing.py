@@ -132,6 +132,8 @@ def _sizer(lab: Lab, trial: Trial, name: str, option: str, target: str = "") -> 
         low, high = edits.fewest_instances(name, lab.document.deeds()), edits.most_instances(config, name)
         high = min(high, max(current, MAX_REPLICAS)) if part.kind == "store" else high
         high = max(low, min([high, *_room_for_pools(config, name).values()]))
+    elif option == "connections":
+        low = min(high, max(low, _pooled_connections(config, name)))
     elif part.kind == "function":
         current, low = min(part.limit, part.reserved or part.limit), max(1, part.provisioned)
         if part.reserved and config.functions_at_work:
@@ -145,6 +147,17 @@ def _sizer(lab: Lab, trial: Trial, name: str, option: str, target: str = "") -> 
         return tested(lab, trial.with_config(sized))
 
     return Sizer(name, option, current, low, high, test, target)
+
+
+def _pooled_connections(config: Config, name: str) -> int:
+    """The connections that the callers' pools keep open at their highest number of instances. A lower limit leaves a pool incomplete."""
+
+    def most(caller: Drawn) -> int:
+        scaling = getattr(caller, "autoscaling", None)
+        return max(len(edits.instances(caller)), scaling.max_instances if scaling else 0)
+
+    links = [link for link in config.links if link.target == name and not link.pool_lazy]
+    return sum(link.pool_size * most(edits.component(config, link.source)) for link in links if link.pool_size)
 
 
 def _room_for_pools(config: Config, name: str) -> dict[str, int]:
@@ -259,7 +272,8 @@ def _solved(sizer: Sizer, now: Tested, count: int) -> Answer:
 
 def _unsolved(sizer: Sizer, now: Tested) -> Answer:
     """No size meets the SLO. If the component is too small all the same, the answer is the size at which something else limits."""
-    count = smallest(sizer.has_headroom, sizer.current, sizer.current, sizer.high) or sizer.current
+    least = max(sizer.current, sizer.low)
+    count = smallest(sizer.has_headroom, least, least, sizer.high) or sizer.current
     best = sizer.test(count)
     limiter = best.measured.limiter
     other = limiter.component if limiter and limiter.component != sizer.name and (limiter.saturated or limiter.utilisation > IDLE) else ""

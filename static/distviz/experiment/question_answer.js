@@ -15,10 +15,11 @@ export function Answer({ question, apply, linked }) {
   const { severity, headline, basis, findings, warnings, tables: [cases] } = question.report;
   const { change, certain } = question.answer;
   const settles = ({ kind }) => kind === "settle";
+  const paragraph = ({ title }) => html`<p>${unbroken(t("{sentence}.", { sentence: title }))}</p>`;
   const { open, busy, error } = useOpener();
   return html`<div class=${`question-answer is-${severity}`}>
     <p class="question-sentence">${unbroken(headline)}</p>
-    ${findings.filter(settles).map(({ title }) => html`<p>${unbroken(title)}</p>`)}
+    ${findings.filter(settles).map(paragraph)}
     ${change && certain && apply && html`<button type="button" class="button primary" data-apply onClick=${() => apply(change.config)}>${change.title}</button>`}
     <table>
       <thead><tr><td></td>${cases.columns.map(({ title }) => html`<th scope="col">${title}</th>`)}</tr></thead>
@@ -29,7 +30,7 @@ export function Answer({ question, apply, linked }) {
       </tr>`)}</tbody>
     </table>
     ${error && html`<p class="note warning">${error}</p>`}
-    ${findings.filter((finding) => !settles(finding)).map(({ title }) => html`<p>${unbroken(title)}</p>`)}
+    ${findings.filter((finding) => !settles(finding)).map(paragraph)}
     ${warnings.map((text) => html`<p class="question-guesses">${unbroken(text)}</p>`)}
     <p class="question-assumptions">${unbroken(basis)} ${linked && html`<a href=${question.url}>${t("Open as a page")}</a>`}</p>
   </div>`;

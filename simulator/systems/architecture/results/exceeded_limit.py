@@ -1,10 +1,11 @@
 """The unknown limit of which a run needed most, compared with the lower bound that the traces prove."""
 
 from itertools import pairwise
-from math import sqrt
+from math import inf, sqrt
 
 from simulator.systems.architecture.bottlenecks.usage import LINK_COUNTS, Area, Snapshot, snapshot
 from simulator.systems.architecture.kernel.layout import nodes_of
+from simulator.systems.architecture.options.diagram import instance_count
 from simulator.systems.architecture.options.unknown_limits import Limit, unknown_limits
 from simulator.systems.architecture.results.backlog import Backlog
 from simulator.systems.architecture.run import Run
@@ -25,10 +26,22 @@ def exceeded_limit(run: Run, backlog: Backlog) -> Limit | None:
 
     def excess(limit: Limit) -> float:
         mean = max((_in_progress(run, limit, *window) for window in windows), default=0.0)
-        return (mean + HEADROOM * sqrt(mean)) / limit.value
+        most = max(mean, _most_at_once(run, limit))  # abandoned calls go on without a connection, so the mean can be higher
+        return min(most, mean + HEADROOM * sqrt(mean)) / limit.value
 
     worst = max(limits, key=excess)
     return worst if excess(worst) > 1 else None
+
+
+def _most_at_once(run: Run, limit: Limit) -> float:
+    """The calls that the known threads of a component and the known pools of all its callers admit to one instance."""
+    if limit.option == "pool_size":
+        return inf
+    parts = {part.name: part for part in run.config.parts}
+    pools = {link.source: link.pool_size for link in run.config.links if link.target == limit.name}
+    callers = [source for source, target in run.program.links if target == limit.name]
+    pooled = sum((pools.get(caller) or inf) * instance_count(parts[caller]) for caller in callers)
+    return min(pooled or inf, getattr(parts[limit.name], "threads", None) or inf)
 
 
 def _in_progress(run: Run, limit: Limit, before: Snapshot, after: Snapshot) -> float:

@@ -9,6 +9,8 @@ import { RESOURCES } from "./blocking.js";
 
 /** Causes that are not a lack of capacity. */
 const FAILING = ["slow", "errors", "network"];
+/** These fill up however many cores there are, as in guess_note.py. */
+const POOLS = ["threads", "connection_pool", "max_connections"];
 const LONG = 20; // queued requests, and at least three for each core, as in simulator/judges/backlog.py
 const BUSY = 0.9;
 /** Below this share of the capacity, demand cannot be called an overload, however long the queue still is. */
@@ -82,7 +84,7 @@ export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, 
 
 /** The clause about a bottleneck, which says so if its capacity or the load is a guess of an import. */
 function withGuesses(fact, { component: { name }, resource }, parts) {
-  const isGuessed = (part) => part.guessed?.length > 0;
+  const isGuessed = (part) => part.guessed?.some((option) => option !== "cores" || !POOLS.includes(resource));
   if (resource === "errors") return fact;
   if (parts.some((part) => part.name === name && isGuessed(part))) return t("{fact} (based on guessed values for {component})", { fact, component: name });
   return parts.some((part) => part.kind === "clients" && isGuessed(part)) ? t("{fact} (at a guessed load)", { fact }) : fact;

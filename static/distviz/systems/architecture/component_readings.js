@@ -44,6 +44,7 @@ export function poolOf(row, { index }) {
   return {
     size: count("size"), per_instance: count("limit"), open: count("open"), used: count("used"), queued: count("queued"), starved: count("starved"),
     utilisation: count("utilisation"), wait_ms: count("acquired") + count("timeouts") > 0 ? count("wait_ms") : null, timeouts: row.rate("link_pool_timeouts", index),
+    sent_errors: ratio(...["link_failed", "link_ended"].map((name) => Math.max(0, row.count(name, index) - count("timeouts")))),
   };
 }
 
@@ -138,7 +139,10 @@ function instancesOf(row, { index, kind, part, nodes }, changes, stalled) {
     const primary = kind === "store" && state !== "down" && (row.meta ? row.count("primary", index) === place + 1 : fields.leads === true);
     const hangs = stalled || (row.count("node_hangs", place) > 0 && row.count("queued", index) > 0);
     const drains = state === "up" && row.count("node_draining", place) > 0;
-    return { id, state: drains ? "draining" : STATES[state] ?? state, slow, primary, full: row.count("node_full", place) > 0, stalled: state === "paused" || (state === "up" && hangs) };
+    return {
+      id, state: drains ? "draining" : STATES[state] ?? state, slow, primary, full: row.count("node_full", place) > 0, stalled: state === "paused" || (state === "up" && hangs),
+      queued: levelOf(row, { nodes: [{ place }] }, "waiting", "outside"),
+    };
   });
 }
 

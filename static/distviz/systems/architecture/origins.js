@@ -28,10 +28,15 @@ export function importedComponents(run) {
   return new Map(run?.calibration?.changed === false ? run.config.parts.map((component) => [component.name, component]) : []);
 }
 
-/** The guessed options of a component, without the cores if they are shown as unknown. */
-export function guessesOf({ guessed = [], min_cores }) {
-  return guessed.filter((option) => option !== "cores" || !min_cores);
+/** The guessed options of a component, without the cores if they are shown as unknown or never used. */
+export function guessesOf(component) {
+  return (component.guessed ?? []).filter((option) => option !== "cores" || (!component.min_cores && usesCores(component)));
 }
+
+const hasWork = (steps = []) => steps.some((step) => step.do === "work" || step.branches?.some((branch) => hasWork(branch)));
+
+/** False for a service that only pauses and calls others. */
+export const usesCores = ({ endpoints }) => endpoints?.some(({ steps }) => hasWork(steps)) ?? true;
 
 export function optionName(option) {
   return { times: t("times"), instances: t("instances"), threads: t("threads"), cores: t("cores"), pool_size: t("pool size") }[option];

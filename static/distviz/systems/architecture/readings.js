@@ -26,7 +26,7 @@
 //     queued_for_connection,   the part of `queued` that waits for a connection of one of its pools
 //     connections: null | {open, limit, wanted},               a database with max_connections and pools; idle connections count
 //     stalled,                 it holds calls and completes none (paused, deadlocked): never draw it as healthy
-//     instances: [{id, state: "up" | "paused" | "down" | "starting" | "draining" | "off", slow, primary, full, stalled}],
+//     instances: [{id, state: "up" | "paused" | "down" | "starting" | "draining" | "off", slow, primary, full, stalled, queued}],
 //     latency: null | {mean_ms, queue_ms, work_ms, downstream: [{component, ms}], pools: the same, for waits for a connection},
 //     hit_share (cache), dead_letters (queue), backlog (queue): its unfinished messages, queued or in progress,
 //     function: null | {limit, busy, starting, idle, cold_starts, cold_per_s, warm_per_s, throttled_per_s, cost, cost_per_h, needed,
@@ -41,6 +41,7 @@
 //   links: [{source, target, rate: legitimate attempts, retries: RATE, errors: SHARE, rejected: RATE, attack_rate,
 //     breaker: null | "closed" | "open" | "half_open",
 //     pool: null | {size, per_instance, open, used, queued, utilisation, wait_ms, timeouts: RATE,     all running instances together
+//       sent_errors,           the SHARE that fails of the attempts that got a connection
 //       starved}}],            instances to which the database refuses connections
 //   threats: [{type: "spoofing" | "tampering" | "replay" | "byzantine" | "stolen_tokens", link: null | {source, target},
 //     component: null | name, active}] }

@@ -1,7 +1,7 @@
 // Draws a card in full detail, in world coordinates. Every card has the same anatomy; growth.js adds sections below it.
 
 import { CARD } from "./auto_layout.js";
-import { attackText, figuresOf, gaugeOf, guessedText, isUnreachable } from "./card_model.js";
+import { attackText, figuresOf, gaugeOf, guessedText, isBlocked, isUnreachable } from "./card_model.js";
 import { padded } from "./geometry.js";
 import { KINDS } from "./icons.js";
 import { originPills } from "./origin_marks.js";
@@ -123,10 +123,11 @@ function drawFigures(pen, card) {
 }
 
 /** How an instance of `card` is drawn: its state, or if it is serving "overloaded", "slow" (stalled and blocked too) or "up". */
-export function lookOf({ state, slow, full, stalled }, { tone, bottleneck, reading } = {}) {
+export function lookOf(instance, card = {}) {
+  const [{ state, slow, full, stalled }, { tone, bottleneck, reading }] = [instance, card];
   if (state !== "up") return state;
   if (isUnreachable({ bottleneck })) return slow ? "slow" : "up"; // the calls hang in the network, not at an instance
-  return bottleneck && full ? "overloaded" : slow || stalled || (tone === "warn" && reading.blocked_on) ? "slow" : "up";
+  return bottleneck && full ? "overloaded" : slow || stalled || (tone === "warn" && reading.blocked_on && isBlocked(instance, card)) ? "slow" : "up";
 }
 
 /** `state`: a result of lookOf. Serving: a disc. Starting: a ring. Draining: a half disc. Paused: two bars. Down: a cross. */

@@ -3,7 +3,7 @@
 import { number, short } from "../../../lib/format.js";
 import { t, tn } from "../../../lib/text.js";
 import { ratio, total } from "../figures.js";
-import { guessesOf } from "../origins.js";
+import { guessesOf, usesCores } from "../origins.js";
 import { TONES, durationText, errorTone, known, rateText, shareText } from "./figures.js";
 import { SIGNS, kindOf, kindTitle } from "./icons.js";
 
@@ -32,14 +32,15 @@ export function cardOf(part, readings, shown, draft) {
   return { ...card, automatic, subtitles: subtitlesOf(card, automatic), ...condition, ...harmed, harms };
 }
 
-/** `reading` without the calls that circuit breakers on the `incoming` links keep from the component. The trace does not count those, so
- *  of a half-open link only the successful calls remain. */
+/** `reading` without the calls that circuit breakers and pool timeouts on the `incoming` links keep from the component. The trace does not
+ *  count those of a breaker, so of a half-open link only the successful calls remain. */
 function received(reading, incoming) {
   const isBroken = ({ breaker }) => breaker === "open" || breaker === "half_open";
-  if (!known(reading.rate) || !incoming.some(isBroken)) return reading;
+  if (!known(reading.rate) || !incoming.some((link) => isBroken(link) || link.pool?.timeouts > 0)) return reading;
+  const links = incoming.map((link) => (link.pool?.timeouts > 0 ? { ...link, rate: Math.max(0, link.rate - link.pool.timeouts), errors: link.pool.sent_errors } : link));
   const failing = ({ rate, errors }) => rate * (errors ?? 0);
-  const rate = total(incoming, (link) => (link.breaker === "open" ? 0 : isBroken(link) ? link.rate * (1 - (link.errors ?? 1)) : link.rate));
-  const failed = total(incoming.filter((link) => !isBroken(link)), failing);
+  const rate = total(links, (link) => (link.breaker === "open" ? 0 : isBroken(link) ? link.rate * (1 - (link.errors ?? 1)) : link.rate));
+  const failed = total(links.filter((link) => !isBroken(link)), failing);
   return { ...reading, rate, errors: ratio(failed, rate) };
 }
 
@@ -67,7 +68,7 @@ function instancesOf(part, reading, shown) {
 function subtitlesOf({ part, kind, reading, instances }, automatic) {
   const { busy, starting, idle } = reading.function ?? {};
   const count = { clients: part.people, function: busy + starting + idle }[part.kind] ?? (part.kind === "clients" ? 0 : instances.length);
-  if (!["service", "store"].includes(part.kind) || !Number.isInteger(part.cores)) return [count > 0 ? `${kindTitle(kind)} × ${short(count)}` : kindTitle(kind)];
+  if (!["service", "store"].includes(part.kind) || !Number.isInteger(part.cores) || !usesCores(part)) return [count > 0 ? `${kindTitle(kind)} × ${short(count)}` : kindTitle(kind)];
   const cores = tn("{count} core", "{count} cores", part.cores, { count: number(part.cores) });
   const size = automatic ? t("{cores} (auto)", { cores }) : count > 1 ? `${short(count)} × ${cores}` : cores;
   return [`${kindTitle(kind)} · ${size}`, size];
@@ -123,6 +124,12 @@ export function gaugeOf({ part, reading: { errors, utilisation, of_busiest, reso
  *  those that wait for a connection, which appear with their pool. */
 export function queuedOf({ reading }) {
   return Math.max(0, Math.round((reading.queued ?? 0) - (reading.queued_for_connection ?? 0)));
+}
+
+/** Whether an instance of a blocked component is blocked itself. If the database has refused connections, only those are that hold the
+ *  queue: at least half of an even share of it, because the others queue a call for a core now and then. */
+export function isBlocked({ queued }, { pools, reading, instances }) {
+  return !pools.some(({ pool }) => pool.starved > 0) || 2 * queued * instances.length >= reading.queued_for_connection;
 }
 
 /** Whether calls to the component are lost in the network. They hang at their callers and are in none of its queues. */

@@ -6,7 +6,7 @@
 import { number } from "../../../lib/format.js";
 import { t, tn } from "../../../lib/text.js";
 import { RADIUS, drawGauge } from "./card.js";
-import { gaugeOf, isUnreachable, queuedOf, queuedText } from "./card_model.js";
+import { gaugeOf, isBlocked, isUnreachable, queuedOf, queuedText } from "./card_model.js";
 import { drawCells, drawSwatch, inCells, perCell } from "./cells.js";
 import { durationText, emphasised, known, perSecond, rateText, shareText } from "./figures.js";
 import { SIGNS } from "./icons.js";
@@ -62,6 +62,8 @@ function errorOf(pen, card) {
 function blockedOf(card) {
   const { threads, blocked_on } = card.reading;
   const title = blocked_on && t("Blocked on {name}", { name: blocked_on });
+  const [count, all] = [card.instances.filter((instance) => isBlocked(instance, card)).length, card.instances.length];
+  const detail = count > 0 && count < all ? t("{count} of {all} instances", { count, all }) : t("waiting, not working");
   const gauge = threads?.limit > 0 && { share: threads.used / threads.limit, caption: { queue: t("deliveries"), store: t("connections"), gateway: t("connections") }[card.kind] ?? t("threads"), value: `${number(threads.used)}/${number(threads.limit)}`, colour: "queued", ink: "ink" };
   const form = (withGauge, footer) => ({
     height: (withGauge ? 22 : 0) + footer,
@@ -73,7 +75,7 @@ function blockedOf(card) {
       pen.text(title, 12, top + (footer > 30 ? 21 : 17), { size: 13, bold: true, colour: "unknown", width: size.width - 22, least: 10 });
       if (footer <= 30) return;
       pen.icon(SIGNS.waiting, 10, top + 28, 14, "unknown");
-      pen.text(t("waiting, not working"), 28, top + 39, { colour: "ink2", width: size.width - 38 });
+      pen.text(detail, 28, top + 39, { colour: "ink2", width: size.width - 38 });
     },
   });
   if (!title) return { forms: [form(true, 0)], otherwise: () => card.notes.push(note(`${gauge.caption} ${gauge.value}`, "unknown")) };

@@ -1,7 +1,7 @@
 // Connection pools in the picture: a meter at the calling end of a link, the queue at the caller, and a database's open connections.
 
 import { number } from "../../../lib/format.js";
-import { t } from "../../../lib/text.js";
+import { t, tn } from "../../../lib/text.js";
 import { SYMBOLS } from "../origins.js";
 import { durationText, known, perSecond } from "./figures.js";
 import { firstFreeBox } from "./geometry.js";
@@ -21,18 +21,22 @@ export function poolOf(settings, reading, source) {
 
 export const poolInk = ({ tone }) => ({ bad: "failed", warn: "unknown" })[tone] ?? "ink";
 
-/** "5/5": the connections in use, of the size. */
-const usage = ({ used, size }) => (known(used) ? `${number(used)}/${number(size)}` : number(size));
+/** Whether the database keeps the pools below their size. The meter then shows the open connections: the rest are not free. */
+const isRefused = ({ starved, open, size }) => starved > 0 && open < size;
+const openText = ({ open, size }) => t("{open} of {size} open", { open: number(open), size: number(size) });
+
+/** "5/5": the connections in use, or the open ones, of the size. */
+const usage = (pool) => (known(pool.used) ? `${number(isRefused(pool) ? pool.open : pool.used)}/${number(pool.size)}` : number(pool.size));
 
 /** The span for the label of a link whose meter has no room for figures, or null. */
 export function poolSpan({ pool, meter }) {
-  return pool && !meter?.scale ? [`${t("pool")} ${usage(pool)}`, poolInk(pool), true] : null;
+  return pool && !meter?.scale ? [isRefused(pool) ? openText(pool) : `${t("pool")} ${usage(pool)}`, poolInk(pool), true] : null;
 }
 
 /** Sets `meter` = {box, distance, scale, captioned} on the links that have a pool, and adds the boxes to `taken`. `scale`: of text, or 0 for none. */
 export function placeMeters(pen, links, { taken, scale, unit, detailed }) {
   for (const link of links.filter(({ pool }) => pool)) {
-    const figures = pen.widthOf([[usage({ ...link.pool, used: link.pool.size }), "", true]], 11);
+    const figures = pen.widthOf([[usage({ ...link.pool, used: link.pool.size, starved: 0 }), "", true]], 11);
     const forms = [
       detailed && { width: Math.max(figures, pen.widthOf([[captionOf(link)]], 9.5)) + 9, height: HEIGHT, scale, captioned: true },
       scale > 0 && { width: (figures + 9) * scale, height: SMALL_HEIGHT * scale, scale },
@@ -43,12 +47,12 @@ export function placeMeters(pen, links, { taken, scale, unit, detailed }) {
   }
 }
 
-const captionOf = ({ origins }) => (origins.length ? `${SYMBOLS.inferred} ${t("pool")}` : t("pool"));
+const captionOf = ({ origins, pool }) => (isRefused(pool) ? t("connected") : origins.length ? `${SYMBOLS.inferred} ${t("pool")}` : t("pool"));
 
 export function drawMeter(pen, link) {
   const { pool, meter: { box, scale, captioned } } = link;
   const [fill, stroke, bar] = { bad: ["failedSoft", "failed", "failed"], warn: ["unknownSoft", "queued", "queued"] }[pool.tone] ?? ["raised", "line2", "accent"];
-  const share = [[pool.size > 0 ? (pool.used ?? 0) / pool.size : 0, bar]];
+  const share = isRefused(pool) ? [[pool.open / pool.size, "accent"], [1 - pool.open / pool.size, "failed"]] : [[pool.size > 0 ? (pool.used ?? 0) / pool.size : 0, bar]];
   if (!scale) return pen.bar(box, share, { radius: 2, track: "line2" });
   const [width, height] = [box.width / scale, box.height / scale];
   return pen.within({ ...box, zoom: scale }, () => {
@@ -60,14 +64,15 @@ export function drawMeter(pen, link) {
 }
 
 /** Clauses about a pool, for tooltips and screen readers. */
-export function poolTexts({ size, per_instance, used, queued, wait_ms, timeouts, starved }, source) {
+export function poolTexts({ size, per_instance, open, used, queued, wait_ms, timeouts, starved }, source) {
   const values = { used: number(used), size: number(size), each: number(per_instance), count: number(queued), name: source };
   return [
     known(used) ? t("connection pool: {used} of {size} in use ({each} per instance)", values) : t("connection pool: {each} per instance", values),
     queued > 0 && t("{count} queued at {name}", values),
     queued > 0 && known(wait_ms) && t("mean wait {time}", { time: durationText(wait_ms) }),
     timeouts > 0 && t("{rate} acquisition timeouts", { rate: perSecond(timeouts) }),
-    starved > 0 && t("the database refuses further connections"),
+    starved > 0 && openText({ open, size }),
+    starved > 0 && tn("{count} instance lacks connections: the database refuses more", "{count} instances lack connections: the database refuses more", starved, { count: number(starved) }),
   ].filter(Boolean);
 }
 
