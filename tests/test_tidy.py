@@ -92,7 +92,7 @@ def long_functions(source: str) -> list[str]:
 def long_js_functions(source: str) -> list[str]:
     """Functions of a module of more than 60 lines: from their head to the brace that closes at its indent."""
     lines = source.splitlines()
-    head = re.compile(r"^(\s*)(?:export\s+)?(?:default\s+)?(?:(?:async\s+)?function\b|(?:const|let)\s+\w+\s*=.*=>\s*\{\s*$)")
+    head = re.compile(r"^(\s*)(?:export\s+)?(?:default\s+)?(?:(?:async\s+)?function\b(?!:)|(?:const|let)\s+\w+\s*=.*=>\s*\{\s*$)")
     found = []
     for number, line in enumerate(lines):
         match = head.match(line)
