@@ -7,7 +7,6 @@ from typing import cast
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
-from simulator.reports.limits import is_unrecorded
 from simulator.reports.model import Mark, ReportFinding
 from simulator.reports.result import Result
 from simulator.reports.sentences import capitalised, counted, listed, sentence
@@ -183,8 +182,10 @@ def conditions(result: Result) -> list[str]:
     if result.raw.get("guess_note"):
         named = cast(Container[str], result.raw.get("guess_note_values", ("guesses",)))
         found += [text for key, text in (("guesses", N_("guessed values")), ("limit", AMPLE_LIMITS)) if key in named]
-    if is_unrecorded(result.document):
-        found.append(AMPLE_LIMITS)
+    if result.document.system == "architecture":
+        from simulator.reports.limits import is_unrecorded  # loads that system
+
+        found += [AMPLE_LIMITS] * is_unrecorded(result.document)
     stopped = [] if result.stopped_ns is None else [Phrase(N_("the run stopped early at {time}"), time=time(result.stopped_ns))]
     return [*map(Phrase, found), *(stressors(result) if result.is_load else ()), *stopped]
 

@@ -9,7 +9,6 @@ from simulator.reports import assumptions, quantities
 from simulator.reports.client_facts import client_facts, has_client_fault, units
 from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.facts import Fact
-from simulator.reports.limits import unrecorded_warning, utilisation_warning
 from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
@@ -80,7 +79,10 @@ def warnings_of(result: Result) -> tuple[str, ...]:
     """The caveats of the run's inputs, and those in its summary."""
     own = [result.sentence("guess_note"), result.sentence("unused_link"), None if result.timeline else Phrase(NO_TIMELINE)]
     own += [Phrase(IN_WARM_UP, time=time(result.start_ns))] if _has_fault_in_warm_up(result) else []
-    own += [unrecorded_warning(result.document), utilisation_warning(result)]
+    if result.document.system == "architecture":
+        from simulator.reports.limits import unrecorded_warning, utilisation_warning  # loads that system
+
+        own += [unrecorded_warning(result.document), utilisation_warning(result)]
     return tuple(dict.fromkeys([*result.warnings, *filter(None, own)]))
 
 
