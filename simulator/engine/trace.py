@@ -12,6 +12,9 @@ from hashlib import sha256
 from simulator.engine.plain import plain
 from simulator.engine.tracing.recorded_words import TABLES_WITH_SENTENCES, as_recorded
 
+SPELLED_AS_TODAY = ("6", "7")
+"""The older engines that hashed rows of JSON values as this one does."""
+
 _spelled = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False, check_circular=False, default=plain).encode
 
 
@@ -104,7 +107,9 @@ class Trace:
         self.settle()
         self._settle()
         whole = self._header.copy() if header is None else sha256(canonical(header))
-        hashes = self._hashes if header is None else self._hashes | (self.older or {})
+        hashes = self._hashes
+        if header is not None and header.get("engine") not in SPELLED_AS_TODAY:
+            hashes = hashes | (self.older or {})
         for table in sorted(hashes):
             whole.update(table.encode() + b"\0" + hashes[table].digest())
         return whole.hexdigest()

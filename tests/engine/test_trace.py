@@ -47,3 +47,12 @@ def test_the_digest_depends_on_header_tables_rows_and_their_order():
                digest({}, second, first), digest({}, ("other", {"at_ns": 1}))]
     assert len(set(digests)) == len(digests)
     assert all(len(one) == 64 for one in digests)
+
+
+@pytest.mark.parametrize(("engine", "is_same"), [("5", False), ("6", True), ("7", True)])
+def test_only_engines_up_to_5_spelled_rows_differently(engine, is_same):
+    then, now = Trace({"engine": engine}), Trace({"engine": "8"})
+    now.older = {}
+    for trace in (then, now):
+        trace.row("notes", {"at_ns": 1})
+    assert (now.digest({"engine": engine}) == then.digest()) == is_same

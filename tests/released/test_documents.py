@@ -60,6 +60,7 @@ def check_import(server, name: str) -> None:
         older = again["older"]
         assert (older["engine_version"], older["digest"]) == (document["engine_version"], document["digest"]), name
         assert again["digest"] != document["digest"] and any(row["before"] is not None for row in older["measures"]), name
+        assert older["same"] or document["engine_version"] != "7", f"the trace of {name} has changed"
 
 
 @pytest.fixture
