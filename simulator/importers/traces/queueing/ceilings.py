@@ -37,14 +37,12 @@ class Ceiling(NamedTuple):
 
     handover_ns: from the end of a span to the start of the next one that waited. The resource is in use then, too.
     is_clean: requests wait only at the ceiling, so there is one queue, and not one for each of several processes.
-    is_outside: the requests have no traced caller, so their waiting is not in the traces.
     """
 
     limit: int
     waits: Times
     handover_ns: float
     is_clean: bool = True
-    is_outside: bool = False
 
 
 class Handovers:
@@ -128,7 +126,7 @@ class Handovers:
             return None
         if lower - 3 * sqrt(expected_lower) > (1 - _CLEAN) * surplus:
             return None
-        return Ceiling(self.limit, np.zeros(len(top)), max(0.0, float(np.median(self._lags[top]))), is_outside=True)
+        return Ceiling(self.limit, np.zeros(len(top)), max(0.0, float(np.median(self._lags[top]))))
 
 
 def handovers(holds: Overlap, gaps: Gaps, limit: int) -> Handovers:
