@@ -57,6 +57,7 @@ class Trace:
         self._encode = encode
         self._header = sha256(canonical(header))
         self._hashes = {}
+        self._whole_blocks = {}  # where `older` is wanted: engines up to 7 had no checksums
         self._rows = defaultdict(list)
         self._hashed = {}  # how many of those rows are in the hashes
         self._watchers = {}
@@ -77,12 +78,14 @@ class Trace:
         self._rows[table].extend(rows)
         self.rows_total += len(rows)
 
-    def block(self, table: str, rows, count: int) -> None:
-        """Hash `count` rows given as one C-contiguous buffer of little-endian int64.
+    def block(self, table: str, rows, count: int, checksums=None) -> None:
+        """Hash `count` rows given as one C-contiguous buffer of little-endian int64, or their `checksums` in their place.
 
         The kernel keeps them (or a sample of them) for the viewer by itself.
         """
-        self._hash(table).update(rows)
+        self._hash(table).update(rows if checksums is None else checksums)
+        if checksums is not None and self.older is not None:
+            self._whole_blocks.setdefault(table, sha256()).update(rows)
         self.rows_total += count
         if table in self._watchers:
             self._watchers[table](rows)
@@ -110,6 +113,8 @@ class Trace:
         hashes = self._hashes
         if header is not None and header.get("engine") not in SPELLED_AS_TODAY:
             hashes = hashes | (self.older or {})
+        if header is not None:
+            hashes = hashes | self._whole_blocks
         for table in sorted(hashes):
             whole.update(table.encode() + b"\0" + hashes[table].digest())
         return whole.hexdigest()

@@ -16,6 +16,7 @@ from simulator.systems.architecture.kernel.records import Task
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.tracing.call_checksums import checksums
 from simulator.systems.architecture.tracing.call_messages import CALL, INBOUND, OUTBOUND, RESPONSE, is_in_window, message_rows
 from simulator.systems.architecture.tracing.call_messages import Direction as Direction
 from simulator.systems.architecture.tracing.call_sampler import NO_CALLS as NO_CALLS
@@ -91,7 +92,7 @@ class SegmentWriter:
         if count:
             calls, extract = state.call_log[:count], state.log_extract[:, :count].copy()
             state.cells["logged_calls"] = 0
-            self._run.trace.block("calls", calls, count)
+            self._run.trace.block("calls", calls, count, checksums(calls))
             self._sampler.add(calls, extract[ExtractColumn.INDEX_AT_CLIENT], extract[ExtractColumn.MESSAGES], self.at_most)
             self._extracts.append(extract)
             self._drained += count

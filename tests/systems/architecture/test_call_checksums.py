@@ -1,0 +1,34 @@
+"""The checksums that stand for an architecture's calls in its digest."""
+
+from itertools import combinations
+
+import numpy as np
+
+from simulator.engine.trace import Trace
+from simulator.systems.architecture.kernel.layout import LogColumn
+from simulator.systems.architecture.tracing.call_checksums import FACTORS, checksums
+
+ROW = np.arange(-2, len(LogColumn) - 2, dtype=np.int64) * 10**12
+
+
+def test_a_checksum_is_the_sum_of_products_modulo_2_to_the_64():
+    assert checksums(ROW[None]).tolist() == [sum(map(int.__mul__, ROW.tolist(), FACTORS.tolist())) % 2**64]
+
+
+def test_every_flipped_bit_and_every_swap_of_columns_changes_it():
+    rows = [ROW]
+    for column in LogColumn:
+        rows += [ROW ^ ((np.arange(len(ROW)) == column) << np.int64(bit)) for bit in range(64)]
+    for first, second in combinations(LogColumn, 2):
+        rows.append(ROW.copy())
+        rows[-1][[first, second]] = ROW[[second, first]]
+    original, *changed = checksums(np.array(rows)).tolist()
+    assert original not in changed
+
+
+def test_the_digest_of_engine_7_is_still_that_of_whole_rows():
+    then, now, calls = Trace({"engine": "7"}), Trace({"engine": "8"}), np.array([ROW, ROW + 1])
+    now.older = {}
+    then.block("calls", calls, 2)
+    now.block("calls", calls, 2, checksums(calls))
+    assert now.digest({"engine": "7"}) == then.digest() != now.digest()
