@@ -52,9 +52,11 @@ def deadlocked_calls(state: State) -> Ints:
 
 
 def _may_deadlock(state: State) -> bool:
-    """Whether calls are queued for a thread or a connection, and components call each other in a cycle."""
+    """Whether calls are queued for a thread or a connection, and components call each other in a cycle or hold transactions."""
     if not (state.nodes["thread_queue"].any() or state.connection_pools["queued"].any()):
         return False
+    if state.ops["keeps_connection"].any():
+        return True
     graph = TopologicalSorter[int]()
     for source, target in zip(state.links["source"].tolist(), state.links["target"].tolist(), strict=True):
         graph.add(source, target)
@@ -94,6 +96,7 @@ def _edges(state: State, forever: bool) -> Edges:
         has_thread, has_connection = tasks["holds_thread"][rows] > 0, tasks["holds_connection"][rows] > 0
         edges.append(np.array([rows, tasks["node"][rows], awaited])[:, has_thread])
         edges.append(np.array([rows[has_connection], _pool_of(state, rows[has_connection]), awaited[has_connection]]))
+        edges.append(np.array([rows, len(state.nodes) + tasks["kept_pool"][rows], awaited])[:, tasks["kept_pool"][rows] >= 0])
         callers = tasks["parent"][rows]
         waits = (
             (callers >= 0)

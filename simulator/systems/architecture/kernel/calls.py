@@ -14,7 +14,13 @@ from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.branching import choose_route
 from simulator.systems.architecture.kernel.breakers import acquire_permit, record_outcome, release_permit, would_permit
 from simulator.systems.architecture.kernel.call_log import log_call
-from simulator.systems.architecture.kernel.connection_pools import acquire_connection, leave_connection_queue, pool_of, release_connection
+from simulator.systems.architecture.kernel.connection_pools import (
+    acquire_connection,
+    keep_or_release_connection,
+    leave_connection_queue,
+    pool_of,
+    release_connection,
+)
 from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
 from simulator.systems.architecture.kernel.draws import call_draw
@@ -209,7 +215,9 @@ def receive_response(s: View, c: Cells, attempt_row: int) -> None:
     if task.id == attempt.parent_id and task.awaited_id == attempt.id:
         c.event = task.event = attempt.response_message
         task.awaited_id = task.timer = -1
-        if task.holds_connection:
+        if task.holds_connection and attempt.outcome == Outcome.OK:
+            keep_or_release_connection(s, c, row)
+        elif task.holds_connection:
             release_connection(s, c, row)
         count_response(s, attempt_row)
         if attempt.holds_permit:

@@ -1,14 +1,14 @@
 """The connection pools of links: one for each calling instance, with a FIFO queue of the tasks that wait for a connection.
 
-A task holds a connection for one attempt, until the response arrives or it stops waiting. An open connection stays open while its instance
-lives, and counts against the database's connection limit even when it is idle. A pool that the database refuses tries again with every
-call, and whenever an instance crashes.
+A task holds a connection for one attempt, until the response arrives or it stops waiting. In a transaction it keeps the connection after a
+success, for its next call. An open connection stays open while its instance lives, and counts against the database's connection limit even
+when it is idle. A pool that the database refuses tries again with every call, and whenever an instance crashes.
 """
 
 from simulator.engine.clock import NEVER
-from simulator.parts.jit.inner import plain
+from simulator.parts.jit.inner import inline, plain
 from simulator.systems.architecture.kernel.enums import NodeState, RetryMode, Stage, TimeUse
-from simulator.systems.architecture.kernel.events import add_time, make_ready, set_timer
+from simulator.systems.architecture.kernel.events import add_time, free_task, make_ready, set_timer
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.records import Cells
 
@@ -25,6 +25,10 @@ def acquire_connection(s: View, c: Cells, row: int) -> None:
     """Queue a task for a connection. It executes its CALL again once it holds one."""
     task, pool_id = s.tasks[row], pool_of(s, row)
     pool, op = s.connection_pools[pool_id], s.ops[task.pc]
+    if task.kept_pool == pool_id:
+        task.kept_pool, task.holds_connection = -1, True
+        make_ready(s, c, row, Stage.RUNNABLE)
+        return
     task.since = c.now
     task.stage = Stage.QUEUED_FOR_CONNECTION
     task.previous, task.next = pool.tail, -1
@@ -99,9 +103,41 @@ def open_connections(s: View, pool_id: int, wanted: int) -> int:
 @plain
 def release_connection(s: View, c: Cells, row: int) -> None:
     """Return a task's connection to its pool."""
-    pool_id = pool_of(s, row)
-    pool = s.connection_pools[pool_id]
     s.tasks[row].holds_connection = False
+    return_to_pool(s, c, pool_of(s, row))
+
+
+@plain
+def keep_or_release_connection(s: View, c: Cells, row: int) -> None:
+    """After a successful attempt. A task keeps at most one connection."""
+    task = s.tasks[row]
+    if s.ops[task.pc].keeps_connection and task.kept_pool < 0:
+        task.kept_pool, task.holds_connection = pool_of(s, row), False
+    else:
+        release_connection(s, c, row)
+
+
+@inline
+def end_transaction(s: View, c: Cells, row: int) -> None:
+    """Return the connection that a task has kept, if any."""
+    task = s.tasks[row]
+    pool_id = task.kept_pool
+    if pool_id >= 0:
+        task.kept_pool = -1
+        return_to_pool(s, c, pool_id)
+
+
+@plain
+def abandon_branch(s: View, c: Cells, row: int) -> None:
+    """Free a branch that will not reach its end."""
+    end_transaction(s, c, row)
+    free_task(s, c, row)
+
+
+@plain
+def return_to_pool(s: View, c: Cells, pool_id: int) -> None:
+    """Make a busy connection idle, or give it to the next task."""
+    pool = s.connection_pools[pool_id]
     pool.busy -= 1
     pool.busy_area += c.now
     dispatch_connections(s, c, pool_id)

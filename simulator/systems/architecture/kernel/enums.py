@@ -49,6 +49,8 @@ class Opcode(KernelEnum):
     ROUTE = 33  # continue at one of the next `count` JUMPs, which hold: weight (`probability`), component (`operand`), CALL (`otherwise`)
     JUMP_IF_FOUND = 34  # continue at `target` if the last CALL returned a value
     REPEAT = 35  # repeat from `target`, `count` times in all
+    # Transactions (connection_pools.py).
+    RELEASE = 36  # return the connection that the task has kept for `link`, if any
 
 
 class RetryMode(KernelEnum):

@@ -77,7 +77,7 @@ def init_call(c: Cells, task: Task, row: int) -> None:
     task.awaited_id = task.last_failure = task.failure_origin = -1
     task.in_flight = task.holds_thread = task.holds_stream = task.holds_permit = task.holds_connection = False
     task.single_flight = task.dead_letter = task.cache_miss = task.found = task.must_refresh = False
-    task.environment = task.timeout_at = task.timeout_timer = -1
+    task.kept_pool = task.environment = task.timeout_at = task.timeout_timer = -1
     task.version_written = task.version_read = -1
 
 

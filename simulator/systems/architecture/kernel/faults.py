@@ -44,7 +44,7 @@ def crash(s: View, c: Cells, node_id: int) -> None:
         if task.awaited_id >= 0 and s.tasks[task.awaited_row].stage == Stage.LOST:
             discard_lost_call(s, c, task.awaited_row)
         task.holds_thread = task.holds_connection = False
-        task.timer = task.awaited_id = -1
+        task.timer = task.awaited_id = task.kept_pool = -1
         if task.frame != row:
             free_task(s, c, row)
         elif s.endpoints[task.endpoint].recovery != Recovery.NONE:

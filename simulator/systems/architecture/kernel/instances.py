@@ -11,6 +11,7 @@ from simulator.systems.architecture.kernel.admission import admit_function_call,
 from simulator.systems.architecture.kernel.breakers import release_permit
 from simulator.systems.architecture.kernel.caches import end_single_flight
 from simulator.systems.architecture.kernel.call_log import log_call
+from simulator.systems.architecture.kernel.connection_pools import abandon_branch, end_transaction
 from simulator.systems.architecture.kernel.connections import close_stream
 from simulator.systems.architecture.kernel.counters import count_completion, count_refusal
 from simulator.systems.architecture.kernel.enums import EventKind, Invariant, NodeState, Outcome, Stage, ThreadUse, TimeUse
@@ -134,6 +135,7 @@ def respond(s: View, c: Cells, row: int, outcome: Outcome) -> None:
     call.left = c.now
     call.awaited_id = call.timer = -1
     count_completion(s, row)
+    end_transaction(s, c, row)
     if call.single_flight:
         end_single_flight(s, c, row)
     if call.environment >= 0:
@@ -167,7 +169,7 @@ def fail(s: View, c: Cells, row: int, outcome: Outcome) -> None:
     """Fail the call that a task belongs to at once, even if its other branches are still running."""
     frame, orphaned = s.tasks[row].frame, is_orphan(s, row)
     if frame != row:
-        free_task(s, c, row)
+        abandon_branch(s, c, row)
     if not orphaned:
         respond(s, c, frame, outcome)
 
@@ -259,7 +261,7 @@ def dispatch_cores(s: View, c: Cells, node_id: int) -> None:
         if node.slots and (orphaned or late):
             track_dropped_work(s, c, row)
         if orphaned:
-            free_task(s, c, row)
+            abandon_branch(s, c, row)
             continue
         add_time(s, row, task.component, TimeUse.WAITING, c.now - task.since)
         if late:
@@ -300,7 +302,7 @@ def finish_work(s: View, c: Cells, row: int) -> None:
     if node.slots and (cancelled or (orphaned and task.later_demand > 0.0)):
         track_cancelled_work(s, c, row)
     if orphaned:
-        free_task(s, c, row)
+        abandon_branch(s, c, row)
     elif cancelled:
         refuse(s, c, row, Outcome.LATE)
     else:

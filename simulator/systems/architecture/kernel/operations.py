@@ -7,7 +7,7 @@ from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.branching import execute_branch
 from simulator.systems.architecture.kernel.caches import cache_get, cache_invalidate, cache_put, end_refresh
 from simulator.systems.architecture.kernel.calls import start_call
-from simulator.systems.architecture.kernel.connection_pools import release_connection
+from simulator.systems.architecture.kernel.connection_pools import abandon_branch, end_transaction, pool_of, release_connection
 from simulator.systems.architecture.kernel.counters import count_error
 from simulator.systems.architecture.kernel.databases import flush, write
 from simulator.systems.architecture.kernel.draws import derive_draw
@@ -40,7 +40,7 @@ def execute(s: View, c: Cells, row: int) -> None:
     if task.frame != row and is_orphan(s, row):
         if task.holds_connection:
             release_connection(s, c, row)
-        free_task(s, c, row)
+        abandon_branch(s, c, row)
         return
     if s.nodes[task.node].state == NodeState.PAUSED:
         task.stage = Stage.SUSPENDED
@@ -81,7 +81,7 @@ def execute(s: View, c: Cells, row: int) -> None:
         execute_gateway_check(s, c, row, code)
     elif Opcode.ROUTE <= code <= Opcode.REPEAT:
         execute_branch(s, c, row, code)
-    elif code >= Opcode.RANDOM_BRANCH:
+    elif Opcode.RANDOM_BRANCH <= code <= Opcode.CHECK_TOKEN:
         execute_threat(s, c, row, code)
     else:
         execute_immediate(s, c, row, code)
@@ -114,6 +114,8 @@ def execute_immediate(s: View, c: Cells, row: int, code: Opcode) -> None:
         end_saga(s, row)
     elif code == Opcode.DEAD_LETTER:
         task.dead_letter = True
+    elif code == Opcode.RELEASE and task.kept_pool == pool_of(s, row):
+        end_transaction(s, c, row)
 
 
 @plain
@@ -147,7 +149,7 @@ def fork(s: View, c: Cells, row: int) -> None:
         branch.pc = s.branches[op.operand + index]
         branch.repetition = branch.attempts = branch.open_branches = 0
         branch.holds_thread = branch.in_flight = branch.single_flight = False
-        branch.awaited_id = branch.timer = branch.environment = -1
+        branch.kept_pool = branch.awaited_id = branch.timer = branch.environment = -1
         if task.repetition > 0:
             branch.draw = derive_draw(op.salt, task.draw, task.repetition)
         make_ready(s, c, branch_row, Stage.RUNNABLE)

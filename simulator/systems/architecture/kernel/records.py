@@ -118,6 +118,7 @@ class Task(Record):
     in_flight: bool = False  # it is counted in `State.in_flight`
     holds_thread: bool = False
     holds_connection: bool = False  # of the pool of its current CALL
+    kept_pool: int = -1  # whose connection it keeps between calls
     holds_permit: bool = False  # a circuit breaker let it through and has not seen its outcome
     holds_stream: bool = False  # it counts against the streams of its connection
     single_flight: bool = False  # it fetches a key for which other tasks may wait
@@ -165,6 +166,7 @@ class Op(Record):
     bypass: int = -1  # where to continue if a CALL finds no running instance; -1: that is a failure like any other
     route: int = -1  # the ROUTE that chose this CALL, and chooses again for a retry; -1: none
     retry: RetryMode = RetryMode.LINK_POLICY
+    keeps_connection: bool = False  # after a successful CALL, until a RELEASE
     position: int = 0  # index among the endpoint's calls and forks
     samples: int = -1  # its first entry of `samples`; -1: it has none
     sample_count: int = 0

@@ -55,6 +55,15 @@ class Call(Option, title=N_("Call")):
         omit_default=True,
         about=N_("Off: the call is asynchronous (fire and forget). The caller continues at once, and a failure is ignored."),
     )
+    held_steps: int = quantity(
+        0,
+        N_("Steps in the same transaction"),
+        ge=0,
+        le=MAX_STEPS,
+        when="wait",
+        omit_default=True,
+        about=N_("With a connection pool, the connection stays in use for this many following steps, and their calls on this link use it."),
+    )
     counts: Counts = quantity(
         "",
         N_("Calls per sample"),

@@ -45,7 +45,7 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
     has_cause = limit is not None and limit.resource not in (*FAULTS, "errors")
     if limit and has_cause:
         is_general = not all(passed.values()) and not limit.saturated
-        if found := guesses([_cause(parts, limit), *(part for part in parts if is_general or part.kind == "clients")]):
+        if found := guesses([*_causes(parts, limit), *(part for part in parts if is_general or part.kind == "clients")]):
             values["guesses"] = found
             affected |= {name for name, is_positive in passed.items() if not is_positive}
     if exceeded and (verdicts["served"] or (verdicts["stable"] and has_cause)):
@@ -57,12 +57,12 @@ def with_guess_note(verdicts: Verdicts, parts: Sequence[Drawn], limit: Bottlenec
     return _noted(verdicts, values, [name for name in passed if name in affected] + ["bottleneck_sentence"] * has_cause)
 
 
-def _cause(parts: Sequence[Drawn], limit: Bottleneck) -> Drawn:
-    """The component whose guesses decide the bottleneck. Threads and connections fill up however many cores there are."""
-    part = parts[limit.target if limit.resource == "connection_pool" else limit.component]
+def _causes(parts: Sequence[Drawn], limit: Bottleneck) -> list[Drawn]:
+    """The components whose guesses decide the bottleneck. Threads and connections fill up however many cores there are."""
     if limit.resource not in ("threads", "connection_pool", "max_connections"):
-        return part
-    return part.model_copy(update={"guessed": [option for option in part.guessed if option != "cores"]})
+        return [parts[limit.component]]
+    ends = [parts[number] for number in (limit.target, limit.component) if number >= 0]
+    return [part.model_copy(update={"guessed": [option for option in part.guessed if option != "cores"]}) for part in ends]
 
 
 def _noted(verdicts: Verdicts, values: dict[str, object], noted: list[str]) -> Verdicts:

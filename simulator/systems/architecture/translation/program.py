@@ -19,6 +19,7 @@ from simulator.systems.architecture.options.steps import Call, Saga, Step
 from simulator.systems.architecture.options.wiring import Wiring, first_server
 from simulator.systems.architecture.translation import attacks, caching, gateways, outbox, sample_tables
 from simulator.systems.architecture.translation.forwarding import emit_forward
+from simulator.systems.architecture.translation.transactions import with_transactions
 
 # The names of internal endpoints appear in traces and are part of the random seeds.
 DELIVER = "(hands on)"
@@ -231,7 +232,7 @@ class Program:
 
     def emit_steps(self, steps: Sequence[Step]) -> None:
         """Append the steps of a service or a function. `emit_return_and_handlers` has to follow."""
-        for step in steps:
+        for step in with_transactions(self, steps):
             if step.do == "work":
                 self.emit_work(step.time)
             elif step.do == "pause":
