@@ -11,7 +11,7 @@ from simulator.importers.traces.arrangement import ParallelGroup, Series, arrang
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.steps import Call, Parallel, Samples, Step, Wait, Work
 from simulator.importers.traces.timing import covered_ns
-from simulator.importers.traces.visits import Activity, Visit
+from simulator.importers.traces.visits import Activity, Visit, held_service
 
 _MIN_PAUSE_SHARE = 0.01
 """Pauses shorter than this fraction of the mean latency are ignored."""
@@ -109,12 +109,12 @@ class _Steps:
         return max(0, totals[bisect_right(ends, end_ns)] - totals[bisect_right(ends, start_ns)])
 
     def work(self, key: EndpointKey) -> Work:
-        """Work that runs in parallel with another activity."""
+        """Work that runs in parallel with another activity, or in a transaction."""
         samples, elapsed = np.zeros((2, len(self.visits)), np.int64)
         for number, occurrences in self.occurrences_by_key[key].items():
             samples[number] = min(_MAX_NS, sum(activity.end_ns - activity.start_ns for activity in occurrences.activities))
             elapsed[number] = covered_ns(activity[:2] for activity in occurrences.activities)
-        return Work(samples, self.concurrency(key), elapsed)
+        return Work(samples, self.concurrency(key), elapsed, held_service(key))
 
     def concurrency(self, key: EndpointKey) -> int:
         """The mean peak concurrency of an activity, over the visits that have it."""

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple, TypeAlias
 
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.visits import Activity, Visit
+from simulator.importers.traces.visits import Activity, Visit, held_service
 
 MAX_COMPARED = 100
 """Only this many of an endpoint's most frequent activities are compared. The others come last, sequentially."""
@@ -35,13 +35,13 @@ class Relations(NamedTuple):
 
 
 def arranged(visits: Sequence[Visit]) -> Series:
-    """Arrange all calls of an endpoint, and the work that overlaps them or other work."""
+    """Arrange all calls of an endpoint, the work in its transactions, and the work that overlaps calls or other work."""
     per_visit = [sorted([*visit.calls, *visit.work]) for visit in visits]
     counts = Counter(activity.key for activities in per_visit for activity in activities)
     compared = {key for key, _count in sorted(counts.items(), key=lambda item: (not item[0][0], -item[1], item[0]))[:MAX_COMPARED]}
     known = [[activity for activity in activities if activity.key in compared] for activities in per_visit]
     parallel = _parallel_keys(known)
-    keys = [key for key in counts if key[0] or key in parallel]
+    keys = [key for key in counts if key[0] or key in parallel or held_service(key)]
     order = _in_order([key for key in keys if key in compared], per_visit)
     late = sorted(key for key in keys if key not in compared)
     return (*_series(order, Relations(parallel, _follows(known))), *late)

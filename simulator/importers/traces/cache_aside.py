@@ -130,6 +130,7 @@ def _replace(accesses: list[_Access], backend: EndpointKey, retiming: Retiming) 
             fetches.append(retiming.merge(access.fetches) if access.fetches[1:] else access.fetches[0])
             own_ns = sum(map(retiming.length, _own_work(access, retiming)))
             retiming.cut(_own_work(access, retiming), own_ns)
+            own_ns += sum(retiming.held.pop(fetch, 0) for fetch in access.fetches)
             retiming.extend(retiming.callee(fetches[-1].activity), own_ns)
             retiming.replaced |= dict.fromkeys((fetches[-1], access.fill))
     key = next(

@@ -14,8 +14,9 @@ from simulator.importers.traces.steps import Samples
 
 MIN_CORES = 4
 _MIN_PIECES, _MIN_CROWDED_SHARE, _MIN_SLOWDOWN = 30, 0.25, 1.5
-_LITTLE_QUEUEING = 0.1
+LITTLE_QUEUEING = 0.1
 """The fraction of self time that may be put down to queueing without evidence."""
+_PLAUSIBLE_UTILISATION = 0.7
 
 
 class Load(NamedTuple):
@@ -51,11 +52,14 @@ def given_capacity(load: Load, cores: int, may_pause: bool) -> Capacity:
     """The shares of self time on a known number of cores.
 
     If that many cores would cause queueing which the traces do not show, most of the time cannot be CPU time, and becomes a pause.
+    Sampled traces cannot show it, so there it is enough that the cores would not have been nearly saturated.
     """
     if not load.concurrency:
         return Capacity(cores)
     work = busy_cores(cores, load.concurrency, load.scv) / load.concurrency
-    if work >= 1 - _LITTLE_QUEUEING or not may_pause or shows_queueing(load, cores):
+    if work >= 1 - LITTLE_QUEUEING or not may_pause or shows_queueing(load, cores):
+        return Capacity(cores, work)
+    if not load.is_complete and work * load.concurrency <= _PLAUSIBLE_UTILISATION * cores:
         return Capacity(cores, work)
     busy = min(0.4 * cores, load.concurrency)
     while queue_length(cores, busy, load.scv) > 0.01 * load.concurrency:

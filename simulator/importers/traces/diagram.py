@@ -9,8 +9,8 @@ import numpy as np
 
 from simulator.engine.clock import MS, S
 from simulator.importers.diagram.common import Json, rounded
-from simulator.importers.diagram.steps import parallel, sequential
-from simulator.importers.traces.capacity import Capacity, Load, given_capacity, guessed_capacity
+from simulator.importers.diagram.steps import MAX_STEPS, parallel, sequential
+from simulator.importers.traces.capacity import LITTLE_QUEUEING, Capacity, Load, given_capacity, guessed_capacity
 from simulator.importers.traces.components import is_external, is_service
 from simulator.importers.traces.demands import demands_ns
 from simulator.importers.traces.distributions import NO_TIME, SHORTEST_MS, distribution, option_ms
@@ -97,7 +97,8 @@ class Diagram:
         if service in self._cores:
             capacity = given_capacity(load, self._cores[service] // instances, is_service(self._graph, service))
             self.waiting += [name] * bool(capacity.pause)
-            return capacity, {"guessed": ["endpoints"] * bool(capacity.pause)}
+            is_guessed = capacity.pause > 0 or (not is_complete and capacity.work < 1 - LITTLE_QUEUEING)
+            return capacity, {"guessed": ["endpoints"] * is_guessed}
         capacity = guessed_capacity(load, self._infer_cores)
         self.queueing += [name] * (capacity.work < 1)
         bound = min(self._limits.min_cores.get(service, 0), capacity.cores, MAX_CORES)
@@ -125,6 +126,8 @@ class Diagram:
             shares = (capacity.work, capacity.pause) if share is None else (share, 1 - share)
             steps = _steps(self.replay.steps[key], Capacity(capacity.cores, factor * shares[0], factor * shares[1]))
             endpoints.append({"name": self.targets.of[key].endpoint, "steps": sequential(steps)})
+        if any(link[0] == service for link in self._limits.guessed_transactions):
+            known = merged(known, {"guessed": ["endpoints"]})
         split = self._splits[service] = ceil(capacity.cores / MAX_CORES)
         return {
             "kind": "service",
@@ -195,9 +198,23 @@ def _steps(planned: Iterable[Planned], capacity: Capacity) -> list[Json]:
         elif isinstance(step, Timed):
             shares = {"work": capacity.work, "pause": capacity.pause} if step.is_work else {"pause": 1.0}
             found += [{"do": do, "time": time} for do, share in shares.items() if (time := distribution(step.times_ns, share))]
+            _hold_connection(found, step.holds)
         else:
             found.append(step)
     return found
+
+
+def _hold_connection(steps: list[Json], part: str) -> None:
+    """Make a transaction of the last steps, from the first of the calls to `part` that no other call or transaction follows."""
+    first = None
+    for number in range(len(steps) - 1, -1, -1) if part else ():
+        step = steps[number]
+        if step.get("part") == part and not step.keys() & {"held_steps", "cache", "wait"}:
+            first = number
+        elif step["do"] not in ("work", "pause"):
+            break
+    if first is not None:
+        steps[first] = steps[first] | {"held_steps": min(MAX_STEPS, len(steps) - 1 - first)}
 
 
 def _work_in(planned: Iterable[Planned]) -> Iterator[Timed]:

@@ -27,9 +27,12 @@ def pool_options(limits: Limits, link: Link, instances: int) -> Json:
 
 
 def merged(first: Json, second: Json) -> Json:
-    """Both sets of options, with the names of all that were inferred."""
-    inferred = [name for options in (first, second) if isinstance(names := options.get("inferred"), list) for name in names]
-    return first | second | ({"inferred": inferred} if inferred else {})
+    """Both sets of options, with the names of all that were inferred or guessed."""
+    found = first | second
+    for origin in ("inferred", "guessed"):
+        if both := [name for options in (first, second) if isinstance(names := options.get(origin), list) for name in names]:
+            found[origin] = list(dict.fromkeys(both))
+    return found
 
 
 class Caches:

@@ -32,6 +32,7 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
         {
             "ambiguous": [names[name] for name, limit in own if limit.is_ambiguous],
             "outside": [names[name] for name, limit in own if limit.is_outside],
+            "guessed transactions": [*map(named, limits.guessed_transactions)],
             "contradicted": [f"{named(subject)} ({peak:,})" for subject, peak in limits.contradicted.items()],
         }
     )
@@ -41,6 +42,7 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
         yield "sampled", {}
     if limits.min_threads or limits.min_pools:
         yield "unknown limits", {}
+    yield from _lists({"possible transactions": [*map(named, limits.possible_transactions)]})
     yield from _cache_text(diagram)
 
 

@@ -5,7 +5,7 @@ A call step appends the visits that it caused to its callee's samples and refers
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import ceil
 
 from simulator.importers.diagram.bounds import check_calls
@@ -41,10 +41,11 @@ class TooManyValuesError(Exception):
 
 @dataclass
 class Timed:
-    """Work or a pause, with its time in each sample."""
+    """Work or a pause, with its time in each sample. holds: the component of Work.holds."""
 
     is_work: bool
     times_ns: list[float]
+    holds: str = ""
 
 
 @dataclass
@@ -137,10 +138,11 @@ class Replay:
                 found += self._call(samples, step, wait=True)
             else:
                 times = step.samples_ns if step.elapsed_ns is None else step.elapsed_ns
-                found += self._timed(samples, not isinstance(step, Wait), [float(times[sample.visit]) for sample in samples])
+                timed = self._timed(samples, not isinstance(step, Wait), [float(times[sample.visit]) for sample in samples])
+                found += [replace(each, holds=self._targets.components.get(step.holds, "")) for each in timed]
         return found
 
-    def _timed(self, samples: list[Sample], is_work: bool, times_ns: Sequence[float]) -> list[Planned]:
+    def _timed(self, samples: list[Sample], is_work: bool, times_ns: Sequence[float]) -> list[Timed]:
         latencies, pairs = self._graph.endpoints[samples[0].key].latency_ns, list(zip(samples, times_ns, strict=True))
         if all(time <= (0 if is_work else _NEGLIGIBLE * latencies[sample.visit]) for sample, time in pairs):
             return []
@@ -155,7 +157,7 @@ class Replay:
             return self._calls_to(self._targets.of[key], samples, call, made, wait)
         readers = [consumer for consumer in consumers(self._graph, key) if (samples[0].key, consumer) not in self.loops]
         if not readers:
-            return self._timed(samples, False, [covered_ns(activity[:2] for activity in calls) for calls in made]) if wait else []
+            return [*self._timed(samples, False, [covered_ns(activity[:2] for activity in calls) for calls in made])] if wait else []
         found: list[Planned] = []
         for consumer, (awaited, others) in zip(readers, self._messages(key, readers, made), strict=True):
             queue = self._targets.queues[key[0], consumer]

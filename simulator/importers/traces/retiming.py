@@ -8,7 +8,7 @@ from heapq import heappop, heappush
 from typing import NamedTuple
 
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.visits import Activity, Visit
+from simulator.importers.traces.visits import Activity, Visit, held_key
 
 VisitsByEndpoint = Mapping[EndpointKey, list[Visit]]
 
@@ -21,12 +21,17 @@ class Slot(NamedTuple):
 
 
 class Retiming:
-    """The changes to make. replaced: calls that take no time and go elsewhere instead, or with None are not made."""
+    """The changes to make.
+
+    replaced: calls that take no time and go elsewhere instead, or with None are not made.
+    held: work that is inserted after a call, and during which its connection stays in use.
+    """
 
     def __init__(self, visits: VisitsByEndpoint):
         self.visits = dict(visits)
         self.cuts: Counter[Slot] = Counter()
         self.replaced: dict[Slot, tuple[EndpointKey, int] | None] = {}
+        self.held: dict[Slot, int] = {}
         self._sorted_work: dict[Visit, list[Activity]] = {}
 
     def callee(self, call: Activity) -> Visit:
@@ -38,13 +43,14 @@ class Retiming:
         start, end, key, network_ns, _callee = slot.activity
         return (max(0, network_ns) if key[0] else end - start) - (self.cuts.get(slot, 0) if self.cuts else 0)
 
-    def cut(self, slots: Iterable[Slot], time_ns: float) -> None:
-        """Shorten the slots by up to this time in total, the longest first."""
+    def cut(self, slots: Iterable[Slot], time_ns: float) -> int:
+        """Shorten the slots by up to this time in total, the longest first. Returns by how much."""
         left = round(time_ns)
         for slot in sorted(slots, key=self.length, reverse=True):
             if (taken := min(left, self.length(slot))) > 0:
                 self.cuts[slot] += taken
                 left -= taken
+        return round(time_ns) - left
 
     def extend(self, visit: Visit, time_ns: float) -> None:
         """Lengthen the longest piece of a visit's work."""
@@ -72,7 +78,7 @@ class Retiming:
 
     def applied(self) -> VisitsByEndpoint:
         """The visits with these changes. Those that none affects are the same objects."""
-        changed = {slot.visit for slot in (*self.cuts, *self.replaced)}
+        changed = {slot.visit for slot in (*self.cuts, *self.replaced, *self.held)}
         done: dict[Visit, Visit] = {}
         pending = [(visit, False) for visits in self.visits.values() for visit in visits] if changed else []
         while pending:  # callees first, without recursion
@@ -96,7 +102,9 @@ class Retiming:
                 latest = last[0], max(latest[1], last[1])
             old, new = last if running else latest
             moved = self._moved(Slot(visit, activity), new + activity.start_ns - old, done)
-            heappush(running, (activity.end_ns, moved.end_ns))
+            if held_ns := self.held.get(Slot(visit, activity), 0):
+                work.append(Activity(moved.end_ns, moved.end_ns + held_ns, held_key(activity.key[0])))
+            heappush(running, (activity.end_ns, moved.end_ns + held_ns))
             if self.replaced.get(Slot(visit, activity), True):
                 (calls if moved.key[0] else work).append(moved)
         old, new = (max(ends) for ends in zip(latest, *running, strict=True))

@@ -21,11 +21,13 @@ class Work:
     samples_ns: the self time in each request to the endpoint; 0 where the step was skipped.
     concurrency: the number of threads that share the work, so that the response waits for only one share.
     elapsed_ns: with several threads, the time during which any of them was working.
+    holds: the component whose connection stays in use from the calls before it until its end.
     """
 
     samples_ns: Samples
     concurrency: int = 1
     elapsed_ns: Samples | None = None
+    holds: str = ""
 
     @property
     def mean_ns(self) -> float:

@@ -16,6 +16,7 @@ from simulator.importers.traces.trees import Node, subtree
 
 _ACQUISITION = re.compile(r"(?:[\w-]+[.:])*(?:connect|get_?connection|acquire(?:_?connection)?)", re.I)
 """The names of client spans that only get a connection, such as pg-pool.connect. They are the caller's waiting, and not a query."""
+_HELD = "\0holding "
 
 
 class Activity(NamedTuple):
@@ -30,6 +31,16 @@ class Activity(NamedTuple):
     key: EndpointKey
     network_ns: int = -1
     callee: int = 0
+
+
+def held_key(service: str) -> EndpointKey:
+    """The key of the work that a request does while it keeps a connection to `service`."""
+    return "", _HELD + service
+
+
+def held_service(key: EndpointKey) -> str:
+    """The reverse of `held_key`; empty for any other key."""
+    return key[1].removeprefix(_HELD) if not key[0] and key[1].startswith(_HELD) else ""
 
 
 @dataclass(slots=True, eq=False)

@@ -24,6 +24,8 @@ LIMITED = {
     "a pool with a span of its own": (Setup(rate=30, pool=3, pool_wait="span"), {"api->db": 3}),
     "a pool inside the queries": (Setup(rate=50, instances=2, pool=2, pool_wait="inside"), {"api.instances": 2, "api->db": 2}),
     "a pool of transactions": (Setup(rate=22, pool=3, queries=3), {"api->db": 3}),
+    "a pool of single queries": (Setup(rate=30, pool=3, queries=3, is_transaction=False), {"api->db": 3}),
+    "a pool that is kept for a long commit": (Setup(rate=65, pool=8, queries=3, commit_ms=20, requests=3000), {"api->db": 8}),
     "a pool of an HTTP client": (Setup(rate=35, instances=3, http_pool=4), {"api.instances": 3, "gateway->api": 4}),
     "a core in FIFO order": (Setup(work_ms=25, cores=1), {"api.cores": 1}),
     "shared cores": (Setup(rate=45, work_ms=25, cores=2, shares_cores=True, requests=3000), {"api.cores": 2}),
@@ -204,9 +206,42 @@ def test_a_pause_and_restarts_do_not_hide_a_ceiling():
         assert inferred(scenario_of_traces(call_graph(variant), "shop")) == {"api.threads": 2}
 
 
-def test_a_given_pool_does_not_merge_queries_without_evidence():
-    document = imported(Setup(rate=1, queries=3, requests=120), pools=10)
-    assert parts(document)["db"]["read"]["mean_ms"] == pytest.approx(50 / 3, rel=0.15)
+def held_ms(document):
+    """The caller's work during which it keeps its connection."""
+    steps = parts(document)["api"]["endpoints"][0]["steps"]
+    held = [step for at, call in enumerate(steps) for step in steps[at + 1 : at + 1 + call.get("held_steps", 0)]]
+    return sum(step["time"]["mean_ms"] for step in held if "time" in step)
+
+
+@pytest.mark.parametrize(("setup", "pools"), [(Setup(rate=1, requests=120), 10), (Setup(rate=22, pool=3, requests=500), None)])
+def test_a_transaction_keeps_its_queries_and_the_callers_work_apart(setup, pools):
+    document = imported(replace(setup, queries=3), pools=pools)
+    assert (parts(document)["db"]["read"]["mean_ms"], held_ms(document)) == pytest.approx((50 / 3, 20), rel=0.15)
+    is_guess = "guessed to keep one connection" in document["text"]["en"]
+    assert is_guess == ("endpoints" in parts(document)["api"]["guessed"]) == bool(pools)
+
+
+def test_queries_that_queue_singly_for_a_given_pool_are_no_transaction():
+    assert held_ms(imported(Setup(rate=30, pool=3, queries=3, is_transaction=False, requests=500), pools=3)) == 0
+
+
+def test_possible_transactions_of_an_unknown_pool_are_mentioned():
+    texts = [imported(Setup(rate=1, queries=queries, requests=120))["text"]["en"] for queries in (3, 1)]
+    assert ["may be transactions" in text for text in texts] == [True, False]
+
+
+@pytest.mark.proof
+def test_a_given_pool_without_queueing_has_the_capacity_of_its_transactions():
+    setup = Setup(rate=10, pool=8, queries=3)
+    assert_predicts(imported(setup, pools=8), setup, 10)
+
+
+@pytest.mark.proof
+def test_given_cores_of_sampled_traces_have_the_capacity_of_the_cpu():
+    setup = Setup(rate=50, cores=1, requests=6000, sampling=0.1)
+    document = imported(setup, cores={"api": 1}, sampling_rate=0.1)
+    assert parts(document)["api"]["guessed"] == ["endpoints"]
+    assert_predicts(document, setup, 1.5)
 
 
 def test_missing_server_spans_add_no_instance():

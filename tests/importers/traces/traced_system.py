@@ -20,6 +20,7 @@ class Setup:
     pool_wait: where the wait for a connection lies: "before" the query's span, "inside" it, or in a "span" of its own.
     shares_cores: time slices instead of FIFO. event_loop: spans too start and end only when the one core is free, on a clock of whole ms.
     workers: the processes of an instance accept from one socket, one request each. http_pool: of the gateway, inside its client span.
+    is_transaction: the queries keep one connection. commit_ms: it is kept for so long after the last one, without a span.
     """
 
     rate: float = 20
@@ -35,6 +36,8 @@ class Setup:
     work_ms: float = 10
     query_ms: float = 50
     queries: int = 1
+    commit_ms: float = 0
+    is_transaction: bool = True
     pool: int = MANY
     pool_wait: str = "before"
     http_pool: int = MANY
@@ -162,8 +165,16 @@ class System:
             yield from acquire()
         for number in range(setup.queries):
             yield from self.sleep(self.draw(10) if number else 0)
+            if number and not setup.is_transaction:
+                connection = self.pools[instance].request()
+                yield from acquire()
             yield from self.span(trace, parent, "api", "SELECT", "client", origin, execute, DATABASE)
-        self.pools[instance].release(connection)
+            if not setup.is_transaction:
+                self.pools[instance].release(connection)
+        if setup.commit_ms:
+            yield from self.sleep(self.draw(setup.commit_ms))
+        if setup.is_transaction:
+            self.pools[instance].release(connection)
 
 
 @cache

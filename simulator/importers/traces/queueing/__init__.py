@@ -5,6 +5,7 @@
     slowdowns.py    a queue inside a span: it takes longer when others are in progress, as FIFO service or shared cores predict
     instances.py    groups a service's processes into instances
     holds.py        the intervals for which requests hold a thread, a connection or a core, and the gaps before them
+    transactions.py the work during which a request keeps its connection
     inference.py    decides which limits explain the waiting; limits.py is its result
     bounds.py       what the traces prove about the other limits
 

@@ -87,6 +87,11 @@ class Handovers:
         top, (lower, deviation) = self.surplus(self.at_top)[0], self.surplus(self.anywhere & ~self.at_top)
         return top >= _CLEAN * (top + max(0.0, lower - 2 * deviation))
 
+    @property
+    def is_paired(self) -> bool:
+        """Whether nearly all long waits demonstrably end with a traced span."""
+        return (self.limit > 2 and self.is_clean and self.grows(self.at_top)) or (self.paired_share() or 0) >= _MIN_PAIRED
+
     def paired_share(self) -> float | None:
         """Of the longest waits, the share whose predecessor is in the traces: about the sampling rate. None if waits do not stand out."""
         count = max(_MIN_EVENTS, int(self.surplus(self.anywhere)[0] / 3))

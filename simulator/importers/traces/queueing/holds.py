@@ -1,5 +1,6 @@
 """The intervals for which traced requests hold a thread, a connection or a core, and the gaps in which they may have waited for it."""
 
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from typing import NamedTuple
@@ -46,6 +47,7 @@ class Holds:
         self.calls: defaultdict[Link, list[tuple[EndpointKey, Slot]]] = defaultdict(list)
         self._caller: dict[Visit, tuple[EndpointKey, Slot]] = {}
         self._work_by_end: dict[Visit, dict[int, Activity]] = {}
+        self._call_starts: dict[Visit, list[int]] = {}
         for key, visits in graph.visits.items():
             for visit in visits:
                 if not visit.is_peer or key[0] in graph.uninstrumented:  # otherwise its server span is missing
@@ -55,7 +57,7 @@ class Holds:
                     if call.key[0] != key[0] and graph.kinds[call.key[0]] != "queue":
                         self.calls[key[0], call.key[0]].append((key, Slot(visit, call)))
 
-    def _work_before(self, visit: Visit, at_ns: int) -> tuple[Slot, ...]:
+    def work_before(self, visit: Visit, at_ns: int) -> tuple[Slot, ...]:
         """The uninterrupted work that ends at this time."""
         if visit not in self._work_by_end:
             self._work_by_end[visit] = {piece.end_ns: piece for piece in visit.work if piece.end_ns > piece.start_ns}
@@ -70,7 +72,7 @@ class Holds:
         if visit not in self._caller:
             return None, None
         key, slot = self._caller[visit]
-        return key, (slot,) if slot.activity.network_ns >= 0 else self._work_before(slot.visit, slot.activity.start_ns)
+        return key, (slot,) if slot.activity.network_ns >= 0 else self.work_before(slot.visit, slot.activity.start_ns)
 
     def threads(self, service: str) -> list[Hold]:
         """The visits to a component."""
@@ -100,17 +102,30 @@ class Holds:
                 previous = call
         return found
 
-    def held_connections(self, link: Link) -> list[Hold]:
-        """The same as holds."""
-        keys = {slot.visit: key for key, slot in self.calls[link]}
-        return [self._connection(keys[calls[0].visit], calls) for calls in self.transactions(link)]
+    def held_connections(self, link: Link, commit_share: float = 0.0) -> list[Hold]:
+        """The same as holds. They include `commit_share` of the work that follows, such as a commit without a span."""
+        keys, found = {slot.visit: key for key, slot in self.calls[link]}, []
+        for calls in self.transactions(link):
+            hold, after = self._connection(keys[calls[0].visit], calls), self.work_after(calls[-1]) if commit_share else ()
+            found.append(
+                hold._replace(end_ns=hold.end_ns + round(commit_share * sum(piece.end_ns - piece.start_ns for _visit, piece in after)))
+            )
+        return found
+
+    def work_after(self, call: Slot) -> list[Slot]:
+        """The work from the end of a call to the next call, or to the end of the request."""
+        visit, end_ns = call.visit, call.activity.end_ns
+        if visit not in self._call_starts:
+            self._call_starts[visit] = [*sorted(other.start_ns for other in visit.calls), max(visit.end_ns, end_ns)]
+        starts = self._call_starts[visit]
+        return self._retiming.work_between(visit, end_ns, starts[bisect_left(starts, end_ns, hi=len(starts) - 1)])
 
     def _connection(self, key: EndpointKey, calls: Sequence[Slot]) -> Hold:
         (visit, first), last = calls[0], calls[-1].activity
         callee = self._retiming.callee(first)
         inside = tuple(Slot(callee, piece) for piece in callee.work) if first.key[0] in self._graph.uninstrumented else ()
         start_ns, end_ns = first.start_ns + visit.offset_ns, last.end_ns + visit.offset_ns
-        return Hold(start_ns, end_ns, visit.origin, (key, first.key), callee, self._work_before(visit, first.start_ns), inside)
+        return Hold(start_ns, end_ns, visit.origin, (key, first.key), callee, self.work_before(visit, first.start_ns), inside)
 
     def served_connections(self, link: Link) -> list[Hold]:
         """The server spans of a link, by calling process. Many HTTP clients wait for a connection within their own span."""

@@ -16,7 +16,7 @@ from simulator.engine.clock import S
 from simulator.importers.traces.components import is_service
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.queueing import bounds, ceilings, slowdowns
+from simulator.importers.traces.queueing import bounds, ceilings, slowdowns, transactions
 from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, Link, kinds
 from simulator.importers.traces.queueing.instances import Grouping, groupings
 from simulator.importers.traces.queueing.limits import Given, Limit, Limits
@@ -38,6 +38,7 @@ class Candidate(NamedTuple):
 
     subject: its service or link. waiters: the holds in whose gaps requests wait, if not its own.
     idle: the kinds of work that do not use it. via: a pool is seen in client spans, in runs of them, or in server spans.
+    commit_share: see Holds.held_connections.
     """
 
     option: Literal["threads", "cores", "pools"]
@@ -47,6 +48,7 @@ class Candidate(NamedTuple):
     waiters: Sequence[Hold] = ()
     idle: frozenset[Hashable] = frozenset()
     via: Literal["", "calls", "transactions", "callee"] = ""
+    commit_share: float = 0.0
 
 
 class Finding(NamedTuple):
@@ -75,16 +77,14 @@ class Inference:
         self._groupings = {name: groupings([visit for _key, visit in self._holds.visits[name]]) for name in self._services}
         self._accepted: dict[tuple[str, str | Link], Limit] = {}
         self._handovers: list[tuple[Candidate, Finding]] = []
-        self._transactions: list[Link] = []
+        self._transactions: list[tuple[Link, float, float]] = []  # the arguments of hold_work
         self._slowed: set[str] = set()  # the components inside whose spans a queue was found
         candidates = [candidate for candidate in self._pools_and_threads() if len(candidate.holds) >= MIN_HOLDS]
-        queues = [
-            (candidate, found) for candidate in candidates if traffic.is_complete and (found := ceilings.waiting(*self._arrays(candidate)))
-        ]
+        queues = self._queues(candidates) if traffic.is_complete else []
         self.limits.traced_share = ceilings.traced_share([found for _candidate, found in queues])
         is_complete = traffic.is_complete and self.limits.traced_share == 1
         self.limits.proves_complete = is_complete and ceilings.proves_complete([found for _candidate, found in queues])
-        pools = [candidate for candidate, _found in queues if candidate.via == "calls"]
+        pools = [candidate for candidate, _found in queues if candidate.via == "calls" or candidate.commit_share]
         self._take_given(candidates, is_complete)
         if is_complete:
             self._accept_best([*candidates, *self._event_loops(pools)], self._ceiling)
@@ -96,9 +96,10 @@ class Inference:
         self._bound()
         for candidate, finding in self._handovers:
             self._add_handover(candidate, finding)
-        for link in self._transactions:
-            for calls in self._holds.transactions(link):
-                self.retiming.merge(calls)
+        for transaction in self._transactions:
+            transactions.hold_work(self._holds, self.retiming, *transaction)
+        unknown = [found for found in candidates if found.subject in self.limits.min_pools and self._may_be_kept(found)]
+        self.limits.possible_transactions = [found.subject for found in unknown if isinstance(found.subject, tuple)]
 
     # Candidates
 
@@ -113,9 +114,13 @@ class Inference:
             yield from (Candidate("threads", service, visits, grouping) for grouping in self._distinct(service, "socket", "process"))
         for link in holds.calls:
             process, connections = self._groupings[link[0]].process, holds.connections(link)
-            if self._graph.kinds[link[1]] == "store" and len(held := holds.held_connections(link)) < 0.8 * len(connections):
+            held = holds.held_connections(link) if self._graph.kinds[link[1]] == "store" else []
+            if held and len(held) < 0.8 * len(connections):
                 yield Candidate("pools", link, held, process, via="transactions")
             yield Candidate("pools", link, connections, process, via="calls")
+            for share in transactions.COMMIT_SHARES if held else ():
+                if transactions.are_longer(committed := holds.held_connections(link, share), held):
+                    yield Candidate("pools", link, committed, process, via="transactions", commit_share=share)
             if link[1] not in self._graph.uninstrumented:
                 yield Candidate("pools", link, holds.served_connections(link), process, via="callee")
 
@@ -152,6 +157,12 @@ class Inference:
     def _arrays(self, candidate: Candidate) -> tuple[ceilings.Overlap, ceilings.Gaps]:
         axis = Axis(candidate.holds, candidate.grouping)
         return axis.overlap, self._holds.gaps(candidate.waiters or candidate.holds, axis)
+
+    def _queues(self, candidates: Sequence[Candidate]) -> list[tuple[Candidate, ceilings.Handovers]]:
+        """Where requests wait for others. A commit without a span hides their predecessors, which must not look like sampling."""
+        found = [(candidate, queue) for candidate in candidates if (queue := ceilings.waiting(*self._arrays(candidate)))]
+        commits = {candidate.subject: (candidate, queue) for candidate, queue in found if candidate.commit_share and queue.is_paired}
+        return [*commits.values(), *(pair for pair in found if not pair[0].commit_share and pair[0].subject not in commits)]
 
     def _ceiling(self, candidate: Candidate) -> Finding | None:
         found = ceilings.ceiling(*self._arrays(candidate))
@@ -222,7 +233,7 @@ class Inference:
         for hold, wait_ns in zip(candidate.waiters or candidate.holds, finding.waits.tolist(), strict=True):
             if wait_ns >= 1:
                 retiming.cut(hold.inside if finding.is_inside else hold.gap or (), wait_ns)
-        self._handovers += [(candidate, finding)] * bool(finding.handover_ns and candidate.via != "callee")
+        self._handovers += [(candidate, finding)] * bool(finding.handover_ns and candidate.via not in ("callee", "transactions"))
         if finding.is_inside and not finding.limit.is_given:
             limits.has_slowdowns = True
             self._slowed.add(subject if isinstance(subject, str) else subject[1])
@@ -232,8 +243,8 @@ class Inference:
             return
         limits.pools[subject] = finding.limit
         networks = [retiming.length(slot) for _key, slot in self._holds.calls[subject]] if candidate.via != "callee" else [0]
-        limits.held_ns[subject] = finding.handover_ns + float(np.median(networks))
-        self._transactions += [subject] * (candidate.via == "transactions")
+        limits.held_ns[subject] = finding.handover_ns * (candidate.via != "transactions") + float(np.median(networks))
+        self._transactions += [(subject, finding.handover_ns, candidate.commit_share)] * (candidate.via == "transactions")
 
     def _add_handover(self, candidate: Candidate, finding: Finding) -> None:
         """Move the time of a handover from the gap to the hold. Where threads share cores, it was measured with all of them at work."""
@@ -260,7 +271,10 @@ class Inference:
         for option, counts in (("threads", self._given.threads), ("pools", self._given.pools)):
             for subject, count in counts.items():
                 own = [candidate for candidate in candidates if candidate[:2] == (option, subject)] or [self._plain(subject)]
-                own = [candidate for candidate in own if self._is_usual(candidate) or (is_complete and self._shows(candidate, count))]
+                shown = [candidate.via for candidate in own if option == "pools" and is_complete and self._shows(candidate, count)]
+                kept = [candidate for candidate in own if not shown and self._may_be_kept(candidate) and self._needs(candidate) <= count]
+                self.limits.guessed_transactions += [subject] if kept and isinstance(subject, tuple) else []
+                own = kept or [found for found in own if self._is_usual(found) or (is_complete and self._shows(found, count))]
                 findings = list(map(partial(self._with_limit, count, is_complete), own))
                 fitting = [(candidate, finding) for candidate, finding in zip(own, findings, strict=True) if finding]
                 if fitting:
@@ -276,6 +290,16 @@ class Inference:
             usual = self._usual(candidate.subject)
             return not (usual and candidate.grouping) or usual.of == candidate.grouping.of
         return candidate.via != "transactions"
+
+    def _may_be_kept(self, candidate: Candidate) -> bool:
+        """Whether it matters if these runs of queries are transactions. Without queueing, traces do not show that."""
+        subject = candidate.subject
+        if candidate.via != "transactions" or candidate.commit_share or isinstance(subject, str):
+            return False
+        return transactions.are_longer(candidate.holds, self._holds.connections(subject))
+
+    def _needs(self, candidate: Candidate) -> int:
+        return bounds.highest_overlap(candidate.holds, candidate.grouping, self._per_traced_ns)
 
     def _shows(self, candidate: Candidate, count: int) -> bool:
         return bool((found := self._ceiling(candidate)) and found.limit.value == count)

@@ -43,6 +43,8 @@ class Limits:
 
     cpu_shares: for an endpoint of a service with inferred cores, the fraction of its self time that needs one.
     held_ns: the time for which a link's connection is held beyond the callee's own.
+    guessed_transactions: the links with a given pool whose consecutive queries are taken to keep one connection, without evidence.
+    possible_transactions: those with an unknown pool whose queries may.
     contradicted: the services and links whose traces show more overlap than their given limit, with that overlap.
     traced_share: below 1 if requests wait for others that are missing from traces which claim to be complete.
     proves_complete: nearly every long wait ends with a traced request, so none are missing.
@@ -58,6 +60,8 @@ class Limits:
     min_pools: dict[Link, int] = field(default_factory=dict)
     cpu_shares: dict[EndpointKey, float] = field(default_factory=dict)
     held_ns: dict[Link, float] = field(default_factory=dict)
+    guessed_transactions: list[Link] = field(default_factory=list)
+    possible_transactions: list[Link] = field(default_factory=list)
     contradicted: dict[str | Link, int] = field(default_factory=dict)
     traced_share: float = 1.0
     proves_complete: bool = False
