@@ -95,6 +95,11 @@ class Playing:
         except standstill.StandstillError as stopped:
             raise Mistake("config", Phrase(standstill.SENTENCE, at_s=stopped.at_s)) from None
 
+    def segment(self, number: int, lived: Callable[[], None] | None = None) -> Segment | None:
+        """Segment `number` alone, or None unless the system has a quick way to it. Nothing can be asked afterwards."""
+        skip_to = getattr(self._simulation, "skip_to", None)
+        return next(self.segments(number, lived)) if skip_to and skip_to(number * self.plan.window_ns) else None
+
     def rush(self, stop: Callable[[], bool | None] = lambda: False) -> None:
         """Run to the end without Segments, or until `stop()`, which is asked a hundred times on the way. Once only.
 

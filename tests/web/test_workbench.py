@@ -3,6 +3,7 @@
 import pytest
 
 from simulator.runs.models import Run
+from simulator.runs.runs import ahead, worker
 from tests.systems.architecture.test_names import NAMES, scenario
 
 pytestmark = pytest.mark.django_db
@@ -74,3 +75,18 @@ def test_only_the_owner_saves_a_layout(person, client_of):
     run = create(client_of(person()), visibility="unlisted")
     assert patch(client_of(person()), run, {"title": "Mine"}).status_code == 403
     assert Run.objects.get().document["title"] != "Mine"
+
+
+def test_a_segment_ahead_is_the_one_that_the_worker_stores(visitor, client_of):
+    run = create(visitor)
+    path = f"/api/runs/{run}/segments/40/"
+    early = visitor.get(f"{path}ahead/")
+    assert (early.status_code, visitor.get(path).status_code, client_of().get(f"{path}ahead/").status_code) == (200, 404, 404)
+    assert visitor.get(f"/api/runs/{run}/segments/100/ahead/").status_code == 204
+    worker.execute(Run.objects.get().pk, "test")
+    assert (visitor.get(path).content, visitor.get(f"{path}ahead/").status_code) == (early.content, 204)
+
+
+def test_a_segment_far_ahead_is_left_to_the_worker(visitor, monkeypatch):
+    monkeypatch.setattr(ahead, "MAX_EVENTS", 10)
+    assert visitor.get(f"/api/runs/{create(visitor)}/segments/40/ahead/").status_code == 204

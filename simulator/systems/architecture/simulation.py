@@ -36,6 +36,7 @@ from simulator.systems.architecture.results.summary import summary
 from simulator.systems.architecture.results.timeline_probe import TimelineProbe
 from simulator.systems.architecture.results.verdicts import take_account
 from simulator.systems.architecture.tracing.segment_writer import SegmentWriter
+from simulator.systems.architecture.tracing.skipping_writer import SkippingWriter
 from simulator.systems.architecture.translation.growth import with_larger_heap, with_more_tasks, with_more_timeouts
 from simulator.systems.architecture.translation.program import Program
 from simulator.systems.architecture.translation.recorded import recorded
@@ -290,6 +291,12 @@ class Architecture:
         """See Playing.check_only. The evidence for the verdicts costs more than the events."""
         self._has_verdicts = False
 
+    def skip_to(self, from_ns: int) -> bool:
+        """See Playing.segment. False while the kernel runs in plain Python, which is the slow part then."""
+        self.check_only()
+        self.recording = SkippingWriter(self, self.cut, from_ns)
+        return not self.interpreted
+
     def checks(self) -> dict[str, object]:
         """See Playing.checks."""
         return {"events": self.events, "breaches": list(invariants.violations(self).values()), "reached": {}}
@@ -299,9 +306,9 @@ class Architecture:
         self.recording.drain()
         return summary(self)
 
-    def probe(self) -> TimelineProbe:
-        """A new probe for the run's timeline."""
-        return TimelineProbe(self, self.cut)
+    def probe(self) -> TimelineProbe | None:
+        """A new probe for the run's timeline, unless samples are skipped."""
+        return None if isinstance(self.recording, SkippingWriter) else TimelineProbe(self, self.cut)
 
     def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for a response, requests that have failed so far)."""

@@ -32,6 +32,7 @@ urlpatterns = [
     path("runs/<uuid:id>/layout/", workbench.Layout.as_view()),
     path("runs/<uuid:id>/segments/", runs.Segments.as_view()),
     path("runs/<uuid:id>/segments/<int:number>/", runs.OneSegment.as_view(), name="api-segment"),
+    path("runs/<uuid:id>/segments/<int:number>/ahead/", workbench.SegmentAhead.as_view()),
     path("runs/<uuid:id>/report/", reports.RunReport.as_view()),
     path("runs/<uuid:id>/summary/", runs.Summary.as_view()),
     path("runs/<uuid:id>/requests.csv", exports.RequestsCSV.as_view()),

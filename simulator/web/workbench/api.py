@@ -1,17 +1,21 @@
-"""The REST route that saves the title and the card positions of a run."""
+"""The REST routes that only the workbench needs: the layout of a run, and a segment ahead of the worker."""
 
 from uuid import UUID
 
+from django.http import HttpResponse
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers
 from rest_framework.request import Request
 from rest_framework.response import Response
+from rest_framework.throttling import BaseThrottle
 
+from simulator.runs.runs.ahead import segment_ahead
 from simulator.runs.runs.layout import set_layout
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import Api, checked
-from simulator.web.api.schema import operation
+from simulator.web.api.schema import BINARY, operation
+from simulator.web.api.throttles import Heavy
 
 
 class LayoutChange(serializers.Serializer):
@@ -36,3 +40,21 @@ class Layout(Api):
         run = lookup.run(id, self.who)
         set_layout(run, checked(LayoutChange, request), self.who)
         return Response(shown.run(run, self.who))
+
+
+class SegmentAhead(Api):
+    """A segment that is not stored yet."""
+
+    def get_throttles(self) -> list[BaseThrottle]:
+        """The run is simulated up to the segment."""
+        return [*super().get_throttles(), Heavy()]
+
+    @operation(
+        N_("A segment of an architecture that the worker has not reached yet. Status 204 if it cannot be computed sooner."),
+        BINARY,
+        media="application/octet-stream",
+    )
+    def get(self, request: Request, id: UUID, number: int) -> HttpResponse:
+        """The same bytes as the stored segment will have."""
+        payload = segment_ahead(lookup.run(id, self.who), number)
+        return HttpResponse(payload or b"", content_type="application/octet-stream", status=200 if payload else 204)

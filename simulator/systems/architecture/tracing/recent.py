@@ -39,12 +39,12 @@ class Recent:
     highest: the highest of those. bottleneck: that of the last diagnosis.
     """
 
-    def __init__(self, run: Run) -> None:
+    def __init__(self, run: Run, skipped_samples: int = 0) -> None:
         self._run, self.backlog = run, current_backlog(run.state)
         self.utilisation, self.highest = [nan] * len(run.config.parts), nan
         self.has_queue = any(part.kind == "queue" for part in run.config.parts)
         self._snapshots = deque([snapshot(run.state, self.backlog)])
-        self.bottleneck, self._samples, self._last_action_ns = NONE, 0, -1
+        self.bottleneck, self._samples, self._last_action_ns = NONE, skipped_samples, -1
         self._rows: list[tuple[float, ...]] = []
         self._utilisations: list[list[float]] = []
 

@@ -50,9 +50,9 @@ class Samples(NamedTuple):
 
 
 class SampleBuffer:
-    """The samples since the last `take`. It starts with one of time 0."""
+    """The samples since the last `take`. It starts with one of `from_ns`."""
 
-    def __init__(self, state: State, backlog: Backlog) -> None:
+    def __init__(self, state: State, backlog: Backlog, from_ns: int = 0) -> None:
         self._is_hostile = state.clients["hostile"] > 0
         self._no_starts = np.zeros(len(state.nodes), np.int64)
         self._no_attack = None if self._is_hostile.any() else _attack_traffic(state, self._is_hostile)
@@ -60,7 +60,7 @@ class SampleBuffer:
         self._memory = [array.reshape(-1).view(np.uint8).data for array in _copied_arrays(state)]  # these arrays never grow
         self._copies: list[bytes] = []
         self._rows: list[tuple[int | Ints, ...]] = []
-        self.add(0, state, backlog, 0)
+        self.add(from_ns, state, backlog, 0)
 
     def add(self, t_ns: int, state: State, backlog: Backlog, logged: int) -> None:
         """Take a sample. This runs up to 2,000 times a run, so it only copies."""

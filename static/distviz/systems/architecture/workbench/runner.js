@@ -8,6 +8,9 @@ import { isGoing } from "../../../stage/run_progress.js";
 import { lanesOf } from "../../../stage/stage_state.js";
 import { setupOf } from "./documents.js";
 
+/** The worker reaches earlier segments as soon as they could be computed ahead of it. */
+const FIRST_AHEAD = 15;
+
 export class Runner {
   /** Whether a run or a save is on its way. */
   busy = signal(false);
@@ -16,6 +19,7 @@ export class Runner {
   #wanted = null;
   #coming = null;
   #sending = false;
+  #isAhead = false;
 
   /** `events`: {running(): the document of the run on the stage, entering(run, document), refused(error, document)}. */
   constructor(desk, acting, events) {
@@ -64,6 +68,18 @@ export class Runner {
     const [lane] = lanesOf([run], this.desk.system);
     this.#coming = { lane, document };
     this.desk.feed.watch(run.id, lane.store);
+    this.#fetchAhead(lane);
+  }
+
+  /** Asks for the segment at the cursor. It is only a shortcut, so a failure needs no message. */
+  async #fetchAhead({ run, store }) {
+    const number = store.numberAt(this.desk.cursor.peek());
+    if (this.#isAhead || number < FIRST_AHEAD || !isGoing(run)) return;
+    this.#isAhead = true;
+    const payload = await fetch(`/api/runs/${run.id}/segments/${number}/ahead/`).then((response) => response.status === 200 && response.arrayBuffer()).catch(() => null);
+    this.#isAhead = false;
+    if (payload) await store.put(number, new Uint8Array(payload));
+    this.stored();
   }
 
   #abandon() {
@@ -80,14 +96,14 @@ export class Runner {
     this.stored();
   }
 
-  /** Enters the coming run once it has the segments up to the cursor, or all that it will ever have. */
+  /** Enters the coming run once it has the segment at the cursor, or all that it will ever have. */
   stored() {
     if (!this.#coming || this.#sending) return;
     const { desk } = this;
     const { lane, document } = this.#coming;
     const needed = Math.min(lane.store.numberAt(desk.cursor.peek()), isGoing(lane.run) ? Infinity : lane.run.segments - 1);
     if (lane.run.duration_ns !== desk.duration_ns) return location.assign(addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)));
-    if (lane.store.contiguous < needed) return;
+    if (needed >= 0 && !lane.store.has(needed)) return;
     const before = this.#run;
     const replaces = this.#transient.has(before.id) && before.visibility === "private" && !before.kept && !desk.lesson?.state.peek();
     this.#coming = null;
