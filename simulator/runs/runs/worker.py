@@ -62,6 +62,9 @@ BATCH_S = 0.05
 BATCH_GROWTH = 8
 """The time between batches doubles up to this factor: the viewer is ahead by then, and each batch costs every web server a query."""
 
+EARLY_BATCHES = 20
+"""These many of a Run that is no Branch are stored without that growth. After an edit, the viewer waits for all up to the cursor."""
+
 BATCH_BYTES = 8 * 1024 * 1024
 
 
@@ -261,7 +264,8 @@ class Store:
         self._batch.append(Segment(run_id=self.run.pk, number=segment.number, from_ns=segment.from_ns,
                                    until_ns=segment.until_ns, payload=payload))
         self._batch_bytes += len(payload)
-        if time.monotonic() - self._flushed > BATCH_S * min(2 ** max(self.batches - 1, 0), BATCH_GROWTH) or self._batch_bytes > BATCH_BYTES:
+        early = EARLY_BATCHES if self.run.branch_at_ns is None else 1
+        if time.monotonic() - self._flushed > BATCH_S * min(2 ** max(self.batches - early, 0), BATCH_GROWTH) or self._batch_bytes > BATCH_BYTES:
             self.flush()
         else:
             bare = Run(pk=self.run.pk, runner=self.run.runner)

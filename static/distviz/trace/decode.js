@@ -22,7 +22,7 @@ export function readFrame(buffer) {
 /** A stored payload, inflated and unpacked: {number, from_ns, until_ns, keyframe, meta, tables};
  *  tables of columns as typed arrays, tables of rows as lists. */
 export async function decodeSegment(payload) {
-  const inflated = new Blob([payload]).stream().pipeThrough(new DecompressionStream("deflate"));
+  const inflated = new Response(payload).body.pipeThrough(new DecompressionStream("deflate")); // a Blob would go through the browser's main process
   return unpack(decode(new Uint8Array(await new Response(inflated).arrayBuffer())));
 }
 

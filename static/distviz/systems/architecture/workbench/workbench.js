@@ -14,7 +14,7 @@ import { importedComponents } from "../origins.js";
 import { differOnlyInNames, documentOf, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
 import { Runner } from "./runner.js";
 
-/** How long an edit of a field waits for the next keystroke. */
+/** How long an edit of a field waits for the next keystroke, or for the next of a series of clicks. */
 const TYPING_MS = 250;
 
 export class Workbench {
@@ -25,6 +25,7 @@ export class Workbench {
   /** run id -> what the stage knows about that run besides its results: {trial, scenario, beats, edited}. */
   #contexts = new Map();
   #timer = null;
+  #editedAt = -Infinity;
 
   constructor(desk, acting) {
     Object.assign(this, { desk, acting });
@@ -76,10 +77,12 @@ export class Workbench {
     desk.dialog.subscribe((dialog) => dialog === "share" && this.runner.keep());
   }
 
-  #schedule(document) {
+  #schedule(wanted) {
     clearTimeout(this.#timer);
-    performance.mark("edit");
-    this.#timer = setTimeout(() => this.runner.follow(document), this.editor.history.field ? TYPING_MS : 0);
+    const { startTime } = performance.mark("edit");
+    const mayContinue = document.activeElement?.matches("input, textarea") || startTime - this.#editedAt < 2 * TYPING_MS;
+    this.#editedAt = startTime;
+    this.#timer = setTimeout(() => this.runner.follow(wanted), this.editor.history.field && mayContinue ? TYPING_MS : 0);
   }
 
   /** An edit has produced `run`. The story and the suggested comparison no longer apply; the setup before the edit takes their place. */
