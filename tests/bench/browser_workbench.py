@@ -6,12 +6,24 @@ from playwright.sync_api import Page
 
 from tests.bench._browser import product_page
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.page_api import entry, mark, post
+from tests.browser.page_api import mark, post
 from tests.front.canvas import part
 
 EDITS, TARGET_MS = 9, 1000
 CASES = [(400, 35), (1000, 5), (1000, 30), (1000, 45), (1000, 60)]
 """(requests/s, the cursor in s). The run lasts 60 s."""
+PAUSE_MS = 500
+"""Before an edit, so that it is not taken for one of a series of clicks."""
+TIME_CLICK = """button => {
+    let clicked;
+    button.addEventListener("click", () => (clicked = performance.now()), { capture: true, once: true });
+    window.edited = new Promise((done) => new PerformanceObserver((entries, observer) => {
+        const [frame] = entries.getEntriesByName("edited frame");
+        if (frame) observer.disconnect();
+        if (frame) done(frame.startTime - clicked);
+    }).observe({ type: "mark" }));
+}"""
+"""The page reports the time itself, because polling it would take a third of a core."""
 
 
 def service(name: str, *calls: dict) -> dict:
@@ -46,12 +58,10 @@ def time_edit(page: Page) -> float:
     """Milliseconds from a click that adds an instance to the first frame of the new run."""
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     button = page.get_by_role("button", name="Increase: Instances")
-    button.evaluate("""button => {
-        performance.clearMarks();
-        button.addEventListener("click", () => performance.mark("clicked"), { capture: true, once: true });
-    }""")
+    page.wait_for_timeout(PAUSE_MS)
+    button.evaluate(TIME_CLICK)
     button.click()
-    return entry(page, "edited frame")["startTime"] - entry(page, "clicked")["startTime"]
+    return page.evaluate("window.edited")
 
 
 def main() -> None:
