@@ -247,10 +247,15 @@ class Inference:
         self._transactions += [(subject, finding.handover_ns, candidate.commit_share)] * (candidate.via == "transactions")
 
     def _add_handover(self, candidate: Candidate, finding: Finding) -> None:
-        """Move the time of a handover from the gap to the hold. Where threads share cores, it was measured with all of them at work."""
+        """Move the time of a handover from the gap to the hold.
+
+        Where threads share cores, it was measured with all of them at work. And whenever the cores were busy, it has slowed down other
+        spans, which therefore include it already.
+        """
         time_ns, cores = finding.handover_ns, self.limits.cores.get(str(candidate.subject))
         if candidate.option == "threads" and cores and cores.is_shared:
-            time_ns *= min(1.0, cores.total / finding.limit.total)
+            had_a_core = Axis(self._holds.work(str(candidate.subject)), cores.grouping).overlap.others < cores.value
+            time_ns *= min(1.0, cores.total / finding.limit.total) * float(had_a_core.mean())
         for hold in candidate.holds:
             self.retiming.cut(hold.gap or (), time_ns)
             if candidate.option == "threads":
