@@ -80,7 +80,7 @@ class Case:
     changes: tuple[Change, ...] = ()
     load: float = 1
     seconds: int = 60
-    runs: int = 2
+    runs: int = 3
     endpoint: str | None = None  # whose figures count; by default the system's first
     client_timeout_s: float = CLIENT_TIMEOUT_S
     overloaded: bool = False

@@ -3,7 +3,7 @@
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import combinations, pairwise
 from pathlib import Path
 
 from tests.validation.services import prediction, store
@@ -99,9 +99,9 @@ def measured(system: System, case: Case, folder: Path = store.FOLDER) -> Measure
 
 
 def repeatable_p99s(results: Sequence[Result]) -> list[bool]:
-    """For each steady case with two real runs, whether their p99s agree within the tolerance."""
+    """For each pair of real runs of a steady case, whether their p99s agree within the tolerance."""
     cases = [comparison.real for result in results for comparison in result.scored if comparison.real.case.is_steady]
-    return [abs(real.runs[1].p99_ms / real.runs[0].p99_ms - 1) <= TOLERANCE for real in cases if len(real.runs) == 2]
+    return [abs(second.p99_ms / first.p99_ms - 1) <= TOLERANCE for real in cases for first, second in combinations(real.runs, 2)]
 
 
 def evaluate(system: System, effort: Effort = FULL) -> Result:

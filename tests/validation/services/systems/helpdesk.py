@@ -18,18 +18,18 @@ def slowdown(attempts: int) -> tuple[Slower, Retries]:
 
 CASES = (
     Case(BASELINE, "As traced", seconds=180, runs=1),
-    Case("load-1.5", "Load ×1.5", load=1.5, seconds=70),
-    Case("load-1.8", "Load ×1.8", load=1.8, seconds=70),
-    Case("overload", "Load ×2.3", load=2.3, seconds=50, runs=1, overloaded=True),
-    Case("overload-impatient", "Load ×2.3, client timeout 1 s", load=2.3, seconds=50, runs=1, overloaded=True, client_timeout_s=1),
+    Case("load-1.5", "Load ×1.5", load=1.5, seconds=70, runs=5),
+    Case("load-1.8", "Load ×1.8", load=1.8, seconds=70, runs=5),
+    Case("overload", "Load ×2.3", load=2.3, seconds=50, overloaded=True),
+    Case("overload-impatient", "Load ×2.3, client timeout 1 s", load=2.3, seconds=50, overloaded=True, client_timeout_s=1),
     Case("db-slower", "Database 1.5× slower", (Slower(DATABASE, 1.5),), seconds=70),
     Case("pool-doubled", "Pools of `tickets` doubled, load ×1.8", (Pool("tickets", DATABASE, 4),), load=1.8, seconds=50),
     Case("tickets-added", "One `tickets` added, load ×1.8", (Instances("tickets", 4),), load=1.8),
     Case("tickets-killed", "One `tickets` killed", (Kill("tickets"),), seconds=70),
     Case("auth-slower", "`auth` 5× slower", (Slower("auth", 5),)),
     Case("cache-flushed", "Cache flushed every 15 s", (Flush(CACHE, 15),)),
-    Case("retry-3", "Database slowdown, 3 attempts", slowdown(3), seconds=65, runs=1),
-    Case("retry-1", "Database slowdown, 1 attempt", slowdown(1), seconds=65, runs=1),
+    Case("retry-3", "Database slowdown, 3 attempts", slowdown(3), seconds=65),
+    Case("retry-1", "Database slowdown, 1 attempt", slowdown(1), seconds=65),
 )
 SYSTEM = System(
     name="helpdesk",

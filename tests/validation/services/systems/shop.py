@@ -22,7 +22,7 @@ def slowdown(attempts: int, budget: int = 0) -> tuple[Slower, Retries]:
 
 CASES = (
     Case(BASELINE, "As traced", seconds=180, runs=1),
-    Case("load-1.5", "Load ×1.5", load=1.5, seconds=150),
+    Case("load-1.5", "Load ×1.5", load=1.5, seconds=150, runs=2),
     Case("load-1.8", "Load ×1.8", load=1.8, seconds=180, runs=1),
     Case("load-2.0", "Load ×2", load=2, seconds=180, runs=1),
     Case("overload", "Load ×2.6", load=2.6, seconds=50, runs=1, overloaded=True),
@@ -36,7 +36,7 @@ CASES = (
     Case("cache-flushed", "Cache flushed every 15 s", (Flush(CACHE, 15),), seconds=150, runs=1, endpoint="product"),
     Case("cache-down", "Cache down", (Kill(CACHE),), seconds=150, runs=1, endpoint="product"),
     Case("retry-3", "Database slowdown, 3 attempts", slowdown(3), seconds=110, runs=1),
-    Case("retry-2", "Database slowdown, 2 attempts", slowdown(2), seconds=110),
+    Case("retry-2", "Database slowdown, 2 attempts", slowdown(2), seconds=110, runs=2),
     Case("retry-1", "Database slowdown, 1 attempt", slowdown(1), seconds=70, runs=1),
     Case("retry-3-budget", "Database slowdown, 3 attempts, retry budget", slowdown(3, budget=10), seconds=70, runs=1),
 )

@@ -17,18 +17,18 @@ def slowdown(component: str, callee: str, attempts: int) -> tuple[Slower, Retrie
 
 CASES = (
     Case(BASELINE, "As traced", seconds=180, runs=1),
-    Case("load-1.5", "Load ×1.5", load=1.5, seconds=90),
-    Case("load-1.8", "Load ×1.8", load=1.8, seconds=90),
-    Case("overload", "Load ×2.3", load=2.3, seconds=50, runs=1, overloaded=True),
-    Case("overload-impatient", "Load ×2.3, client timeout 1 s", load=2.3, seconds=50, runs=1, overloaded=True, client_timeout_s=1),
+    Case("load-1.5", "Load ×1.5", load=1.5, seconds=90, runs=5),
+    Case("load-1.8", "Load ×1.8", load=1.8, seconds=90, runs=5),
+    Case("overload", "Load ×2.3", load=2.3, seconds=50, overloaded=True),
+    Case("overload-impatient", "Load ×2.3, client timeout 1 s", load=2.3, seconds=50, overloaded=True, client_timeout_s=1),
     Case("flights-slower", "`flights` 1.5× slower", (Slower("flights", 1.5),), seconds=70),
     Case("connections-doubled", "Connections to `flights` doubled, load ×1.8", (Pool("search", "flights", 12),), load=1.8),
     Case("pool-halved", "Database pools halved", (Pool("hotels", DATABASE, 1),), seconds=70),
     Case("hotels-killed", "One `hotels` killed", (Kill("hotels"),), seconds=70),
     Case("cache-flushed", "Cache flushed every 15 s", (Flush(CACHE, 15),)),
-    Case("retry-3", "Database slowdown, 3 attempts", slowdown(DATABASE, "hotels", 3), seconds=65, runs=1),
-    Case("retry-1", "Database slowdown, 1 attempt", slowdown(DATABASE, "hotels", 1), seconds=65, runs=1),
-    Case("flights-retry-3", "`flights` slowdown, 3 attempts", slowdown("flights", "flights", 3), seconds=65, runs=1),
+    Case("retry-3", "Database slowdown, 3 attempts", slowdown(DATABASE, "hotels", 3), seconds=65),
+    Case("retry-1", "Database slowdown, 1 attempt", slowdown(DATABASE, "hotels", 1), seconds=65),
+    Case("flights-retry-3", "`flights` slowdown, 3 attempts", slowdown("flights", "flights", 3), seconds=65),
 )
 SYSTEM = System(
     name="travel",
