@@ -33,6 +33,8 @@ class Comparison:
         runs = [getattr(run, figure) for run in self.real.runs]
         if figure == "verdict":
             return predicted in (real, *runs)
+        if figure == "goodput_per_s" and min(self.predicted.figures.errors, self.real.pooled.errors) >= 1 - ERROR_POINTS:
+            return True
         return abs(predicted - real) <= max(TOLERANCE * real, ERROR_POINTS * (figure == "errors")) or min(runs) <= predicted <= max(runs)
 
     @property

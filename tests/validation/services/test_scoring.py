@@ -47,6 +47,12 @@ def test_the_outcome_needs_goodput_errors_and_verdict(wrong):
     assert not compared("load-1.5", GOOD, replace(GOOD, **wrong)).hits["outcome"]
 
 
+@pytest.mark.parametrize(("errors", "matches"), [(0.995, True), (0.98, False)])
+def test_goodputs_match_where_nearly_everything_fails(errors, matches):
+    predicted = Figures(30 * (1 - errors), errors, MISSES)
+    assert compared("overload", Figures(0, 1, MISSES), predicted).matches("goodput_per_s") == matches
+
+
 def test_only_a_positive_verdict_that_no_real_run_had_is_too_optimistic():
     assert compared("load-1.5", BAD, GOOD).is_too_optimistic
     assert not compared("load-1.5", GOOD, BAD).is_too_optimistic
