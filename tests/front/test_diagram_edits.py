@@ -72,6 +72,13 @@ def test_removing_a_component_removes_references(edit):
     assert named(edit("remove", "shop"), "door")["target"] == ""
 
 
+def test_a_transaction_that_loses_a_step_does_not_take_in_the_next(edit):
+    steps = [{"do": "call", "part": "store", "held_steps": 2}, {"do": "call", "part": "bank"}, {"do": "work"}, {"do": "pause"}]
+    parts = [part | {"endpoints": [{"name": "buy", "steps": steps}]} if part["name"] == "shop" else part for part in SMALL["parts"]]
+    left = edit("remove", "bank", drawing=SMALL | {"parts": parts})
+    assert named(left, "shop")["endpoints"][0]["steps"] == [steps[0] | {"held_steps": 1}, *steps[2:]]
+
+
 def test_renaming_a_component_or_endpoint_updates_references(edit):
     now = edit("rename", "shop", "kiosk")
     assert named(now, "door")["target"] == "kiosk" and {link["source"] for link in now["links"]} == {"kiosk"}

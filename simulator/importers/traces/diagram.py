@@ -205,16 +205,19 @@ def _steps(planned: Iterable[Planned], capacity: Capacity) -> list[Json]:
 
 
 def _hold_connection(steps: list[Json], part: str) -> None:
-    """Make a transaction of the last steps, from the first of the calls to `part` that no other call or transaction follows."""
-    first = None
-    for number in range(len(steps) - 1, -1, -1) if part else ():
+    """Make a transaction of the last steps, from the first of the calls to `part` that no other call or transaction follows.
+
+    It must not reach into the branch in which `sequential` nests further steps, because that would need a second connection.
+    """
+    first, nested_from = None, (len(steps) - 1) // (MAX_STEPS - 1) * (MAX_STEPS - 1)
+    for number in range(len(steps) - 1, nested_from - 1, -1) if part else ():
         step = steps[number]
         if step.get("part") == part and not step.keys() & {"held_steps", "cache", "wait"}:
             first = number
         elif step["do"] not in ("work", "pause"):
             break
     if first is not None:
-        steps[first] = steps[first] | {"held_steps": min(MAX_STEPS, len(steps) - 1 - first)}
+        steps[first] = steps[first] | {"held_steps": len(steps) - 1 - first}
 
 
 def _work_in(planned: Iterable[Planned]) -> Iterator[Timed]:

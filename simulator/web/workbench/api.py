@@ -15,7 +15,7 @@ from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import BINARY, operation
-from simulator.web.api.throttles import Heavy
+from simulator.web.api.throttles import Writing
 
 
 class LayoutChange(serializers.Serializer):
@@ -46,8 +46,8 @@ class SegmentAhead(Api):
     """A segment that is not stored yet."""
 
     def get_throttles(self) -> list[BaseThrottle]:
-        """The run is simulated up to the segment."""
-        return [*super().get_throttles(), Heavy()]
+        """It costs less than starting the run again, and counts the same."""
+        return [Writing()]
 
     @operation(
         N_("A segment of an architecture that the worker has not reached yet. Status 204 if it cannot be computed sooner."),

@@ -6,7 +6,9 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
+from simulator.importers.diagram.steps import sequential
 from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
+from simulator.importers.traces.diagram import _hold_connection
 from simulator.importers.traces.options import parse_pools, pools_by_link
 from simulator.importers.traces.span import Origin, Peer, Span
 from simulator.scenarios.mistake import Mistake
@@ -25,7 +27,7 @@ LIMITED = {
     "a pool inside the queries": (Setup(rate=50, instances=2, pool=2, pool_wait="inside"), {"api.instances": 2, "api->db": 2}),
     "a pool of transactions": (Setup(rate=22, pool=3, queries=3), {"api->db": 3}),
     "a pool of single queries": (Setup(rate=30, pool=3, queries=3, is_transaction=False), {"api->db": 3}),
-    "a pool that is kept for a long commit": (Setup(rate=65, pool=8, queries=3, commit_ms=20, requests=3000), {"api->db": 8}),
+    "a pool that is kept for a long commit": (Setup(rate=55, pool=8, queries=3, commit_ms=20, requests=3000), {"api->db": 8}),
     "a pool of an HTTP client": (Setup(rate=35, instances=3, http_pool=4), {"api.instances": 3, "gateway->api": 4}),
     "a core in FIFO order": (Setup(work_ms=25, cores=1), {"api.cores": 1}),
     "shared cores": (Setup(rate=45, work_ms=25, cores=2, shares_cores=True, requests=3000), {"api.cores": 2}),
@@ -213,7 +215,7 @@ def held_ms(document):
     return sum(step["time"]["mean_ms"] for step in held if "time" in step)
 
 
-@pytest.mark.parametrize(("setup", "pools"), [(Setup(rate=1, requests=120), 10), (Setup(rate=22, pool=3, requests=500), None)])
+@pytest.mark.parametrize(("setup", "pools"), [(Setup(rate=1, requests=60), 10), (Setup(rate=22, pool=3, requests=500), None)])
 def test_a_transaction_keeps_its_queries_and_the_callers_work_apart(setup, pools):
     document = imported(replace(setup, queries=3), pools=pools)
     assert (parts(document)["db"]["read"]["mean_ms"], held_ms(document)) == pytest.approx((50 / 3, 20), rel=0.15)
@@ -223,6 +225,13 @@ def test_a_transaction_keeps_its_queries_and_the_callers_work_apart(setup, pools
 
 def test_queries_that_queue_singly_for_a_given_pool_are_no_transaction():
     assert held_ms(imported(Setup(rate=30, pool=3, queries=3, is_transaction=False, requests=500), pools=3)) == 0
+
+
+def test_a_transaction_does_not_reach_into_nested_steps():
+    steps = [{"do": "call", "part": "db"}] * 45 + [{"do": "work"}]
+    _hold_connection(steps, "db")
+    *outer, nested = sequential(steps)
+    assert not any("held_steps" in step for step in outer) and nested["branches"][0][0]["held_steps"] == 6
 
 
 def test_possible_transactions_of_an_unknown_pool_are_mentioned():

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.systems.architecture.diagrams import ROUGH, built, go
-from tests.systems.architecture.test_architecture_option_edges import pause
+from tests.systems.architecture.test_architecture_option_edges import call, pause
 from tests.systems.architecture.test_connection_pools import READ, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -36,6 +36,28 @@ def test_a_branch_that_needs_a_second_connection_deadlocks():
     config = shop(READ | {"held_steps": 1}, {"do": "together", "branches": [[READ], [pause(1)]]}, pool={"pool_timeout_ms": None})
     config["parts"][0]["patience_ms"] = None
     assert go(built(config), 10).summary()["bottleneck_details"]["resource"] == "deadlock"
+
+
+def parallel(*branches):
+    return {"do": "together", "branches": list(branches)}
+
+
+def test_a_saga_uses_the_connection_and_leaves_it_kept():
+    run = go(built(shop(READ | {"held_steps": 2}, {"do": "saga", "steps": [{"part": "db"}]}, pause(500))), 1.5)
+    assert run.state.connection_pools["busy"].tolist() == [1]
+
+
+def test_a_failure_in_an_inner_branch_ends_the_transaction_around_it():
+    config = shop(parallel([READ | {"held_steps": 1}, parallel([call("broken")], [pause(50)])], [pause(1)]))
+    config["parts"].append({"kind": "service", "name": "broken", "endpoints": [{"errors": 1.0, "steps": [pause(1)]}]})
+    pool = go(built(config), 3.9).state.connection_pools[0]
+    assert (pool.acquired, pool.busy) == (3, 0)
+
+
+def test_the_branches_of_a_quorum_read_return_their_connections():
+    config = shop(READ | {"held_steps": 1}, pause(10), pool={"pool_size": 6}, database={"instances": 3})
+    pool = go(built(config | {"threats": {"lying": {"store": "db", "asked": 3}}}), 3.9).state.connection_pools[0]
+    assert (pool.acquired, pool.busy) == (9, 0)
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3])

@@ -79,7 +79,9 @@ class Inference:
         self._handovers: list[tuple[Candidate, Finding]] = []
         self._transactions: list[tuple[Link, float, float]] = []  # the arguments of hold_work
         self._slowed: set[str] = set()  # the components inside whose spans a queue was found
-        candidates = [candidate for candidate in self._pools_and_threads() if len(candidate.holds) >= MIN_HOLDS]
+        resources = list(self._pools_and_threads())
+        self._runs = {found.subject: found for found in resources if self._may_be_kept(found)}
+        candidates = [candidate for candidate in resources if len(candidate.holds) >= MIN_HOLDS]
         queues = self._queues(candidates) if traffic.is_complete else []
         self.limits.traced_share = ceilings.traced_share([found for _candidate, found in queues])
         is_complete = traffic.is_complete and self.limits.traced_share == 1
@@ -98,8 +100,7 @@ class Inference:
             self._add_handover(candidate, finding)
         for transaction in self._transactions:
             transactions.hold_work(self._holds, self.retiming, *transaction)
-        unknown = [found for found in candidates if found.subject in self.limits.min_pools and self._may_be_kept(found)]
-        self.limits.possible_transactions = [found.subject for found in unknown if isinstance(found.subject, tuple)]
+        self.limits.possible_transactions = [link for link in self._holds.calls if link in self._runs and link in self.limits.min_pools]
 
     # Candidates
 
@@ -276,10 +277,11 @@ class Inference:
         for option, counts in (("threads", self._given.threads), ("pools", self._given.pools)):
             for subject, count in counts.items():
                 own = [candidate for candidate in candidates if candidate[:2] == (option, subject)] or [self._plain(subject)]
-                shown = [candidate.via for candidate in own if option == "pools" and is_complete and self._shows(candidate, count)]
-                kept = [candidate for candidate in own if not shown and self._may_be_kept(candidate) and self._needs(candidate) <= count]
-                self.limits.guessed_transactions += [subject] if kept and isinstance(subject, tuple) else []
-                own = kept or [found for found in own if self._is_usual(found) or (is_complete and self._shows(found, count))]
+                if isinstance(subject, tuple) and self._guesses_transactions(subject, own if is_complete else [], count):
+                    self.limits.guessed_transactions.append(subject)
+                    own = [self._runs[subject]]
+                else:
+                    own = [found for found in own if self._is_usual(found) or (is_complete and self._shows(found, count))]
                 findings = list(map(partial(self._with_limit, count, is_complete), own))
                 fitting = [(candidate, finding) for candidate, finding in zip(own, findings, strict=True) if finding]
                 if fitting:
@@ -303,8 +305,12 @@ class Inference:
             return False
         return transactions.are_longer(candidate.holds, self._holds.connections(subject))
 
-    def _needs(self, candidate: Candidate) -> int:
-        return bounds.highest_overlap(candidate.holds, candidate.grouping, self._per_traced_ns)
+    def _guesses_transactions(self, link: Link, candidates: Sequence[Candidate], count: int) -> bool:
+        """The worse case holds unless queueing shows how the pool is used, or the pool would have been too small."""
+        runs = self._runs.get(link)
+        if not runs or any(len(found.holds) >= MIN_HOLDS and self._shows(found, count) for found in candidates):
+            return False
+        return bounds.highest_overlap(runs.holds, runs.grouping, self._per_traced_ns) <= count
 
     def _shows(self, candidate: Candidate, count: int) -> bool:
         return bool((found := self._ceiling(candidate)) and found.limit.value == count)

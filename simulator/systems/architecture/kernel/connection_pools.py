@@ -129,8 +129,12 @@ def end_transaction(s: View, c: Cells, row: int) -> None:
 
 @plain
 def abandon_branch(s: View, c: Cells, row: int) -> None:
-    """Free a branch that will not reach its end."""
+    """Free a branch that will not reach its end. The branches around it then wait forever, so their transactions end too."""
+    inner = row
     end_transaction(s, c, row)
+    while s.tasks[inner].parent != s.tasks[row].frame and s.tasks[s.tasks[inner].parent].id == s.tasks[inner].parent_id:
+        inner = s.tasks[inner].parent
+        end_transaction(s, c, inner)
     free_task(s, c, row)
 
 

@@ -170,6 +170,7 @@ def join(s: View, c: Cells, row: int) -> None:
         parent.pc += 1
         parent.event = branch.event
         make_ready(s, c, branch.parent, Stage.RUNNABLE)
+    end_transaction(s, c, row)
     free_task(s, c, row)
 
 

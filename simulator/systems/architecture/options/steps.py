@@ -60,7 +60,7 @@ class Call(Option, title=N_("Call")):
         N_("Steps in the same transaction"),
         ge=0,
         le=MAX_STEPS,
-        when="wait",
+        when="wait & !cache",
         omit_default=True,
         about=N_("With a connection pool, the connection stays in use for this many following steps, and their calls on this link use it."),
     )

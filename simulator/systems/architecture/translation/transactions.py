@@ -18,14 +18,14 @@ def with_transactions(program: Program, steps: Sequence[Step]) -> Iterator[Step]
     pooled = {link.target for link in program.config.links if link.source == program.current[0] and link.pool_size}
     target, last = "", -1
     for number, step in enumerate(steps):
-        if number > last and step.do == "call" and step.held_steps and step.wait and step.part in pooled:
+        if number > last and step.do == "call" and step.held_steps and step.wait and not step.cache and step.part in pooled:
             target, last = step.part, min(number + step.held_steps, len(steps) - 1)
         first_pc = program.next_pc
         yield step
         if number > last:
             continue
         link = program.links[program.current[0], target]
-        if step.do == "call" and step.wait:
+        if step.do in ("saga", "publish") or (step.do == "call" and step.wait):
             for op in program.ops[first_pc:]:
                 op.keeps_connection = op.code == Opcode.CALL and op.link == link
         if number == last:

@@ -36,8 +36,11 @@ function changedCall(step, change) {
   return main ? { ...main, cache: lookup.part } : { ...call, part: lookup.part, endpoint: "" };
 }
 
+/** A transaction that loses steps does not extend over later ones. */
 function changedSteps(steps, change) {
-  return steps.map((step) => changedStep(step, change)).filter(Boolean);
+  const changed = steps.map((step) => changedStep(step, change));
+  const held = (step, at) => changed.slice(at + 1, at + 1 + step.held_steps).filter(Boolean).length;
+  return changed.map((step, at) => (step?.held_steps ? { ...step, held_steps: held(step, at) } : step)).filter(Boolean);
 }
 
 function changedStep(step, change) {

@@ -38,7 +38,7 @@ export function MainSettings({ form, node, path }) {
   const steps = mainSteps(component);
   const parallel = steps.some((step) => step.do === "together");
   const calls = steps.flatMap((step) => step.branches ?? [[step]]);
-  const isSimple = calls.every((branch) => branch.length === 1) && steps.filter((step) => step.do === "together").length <= 1; // else the steps editor applies
+  const isSimple = calls.every((branch) => branch.length === 1 && !branch[0].held_steps) && steps.filter((step) => step.do === "together").length <= 1; // else the steps editor applies
   return html`${kind === "attacker" && html`<${AttackType} form=${form} path=${path} />`}
     ${kind === "balancer" && html`<${Strategy} form=${form} node=${node.properties.strategy} path="${path}.strategy" />`}
     ${FIELDS[kind](component).map((setting) => html`<${Setting} key=${setting.field} ...${{ form, node, path, ...setting }} />`)}
