@@ -1,6 +1,6 @@
 """Builds the components and links of a call graph's diagram."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from math import ceil
 from statistics import mode
@@ -45,7 +45,7 @@ class Diagram:
     def __init__(self, graph: CallGraph, traffic: Traffic, cores: Mapping[str, int], infer_cores: bool = False, model: Model | None = None):
         self.model = model or Model(graph, Limits(), {})
         self._traced, self._graph, self._limits = graph, self.model.graph, self.model.limits
-        self.traffic, self._cores, self._infer_cores = traffic, cores, infer_cores
+        self.traffic, self.cores, self._infer_cores = traffic, cores, infer_cores
         self._per_traced_s = traffic.per_s / sum(graph.endpoints[key].root_requests for key in traffic.rates)
         self.caches = Caches(self.model, self._per_traced_s)
         self.targets = Targets(self._graph, self.caches.patterns)
@@ -81,21 +81,21 @@ class Diagram:
 
     def _capacity(self, service: str, work: Iterable[tuple[Sequence[Sample], Sequence[float]]]) -> tuple[Capacity, Json]:
         """The capacity of an instance for (samples, their times in ns) of each step of work, and the options that say how it is known."""
-        if is_external(self._graph, service) and service not in self._cores:
+        if is_external(self._graph, service) and service not in self.cores:
             return Capacity(1, work=0.0, pause=1.0), {"guessed": ["cores"]}
         pairs = [(sample.per_s, time / S) for samples, times in work for sample, time in zip(samples, times, strict=True) if time]
         per_s, seconds = np.array(pairs).reshape(-1, 2).T
         concurrency, instances = float(per_s @ seconds), self._limits.instance_count(service)
         if limit := self._limits.cores.get(service):
-            known: Json = {"guessed": []} | ({} if service in self._cores else {"inferred": ["cores"]})
+            known: Json = {"guessed": []} | ({} if service in self.cores else {"inferred": ["cores"]})
             if limit.is_shared and concurrency:
                 known["time_slice_ms"] = min(60_000, max(0.01, rounded(float(per_s @ seconds**2) / concurrency * S / MS / SLICES, 2)))
             return Capacity(self._limits.per_instance(service, limit)), known
         scv = max(0.0, float(per_s @ seconds**2 * per_s.sum()) / concurrency**2 - 1) if concurrency else 0.0
         is_complete = self.traffic.is_complete and self._limits.traced_share == 1
         load, name = Load(concurrency / instances, scv, self._pieces(service), is_complete), self.targets.components[service]
-        if service in self._cores:
-            capacity = given_capacity(load, self._cores[service] // instances, is_service(self._graph, service))
+        if service in self.cores:
+            capacity = given_capacity(load, self.cores[service] // instances, is_service(self._graph, service))
             self.waiting += [name] * bool(capacity.pause)
             is_guessed = capacity.pause > 0 or (not is_complete and capacity.work < 1 - LITTLE_QUEUEING)
             return capacity, {"guessed": ["endpoints"] * is_guessed}
@@ -121,13 +121,16 @@ class Diagram:
             service, [(self.replay.samples[self.targets.of[key]], times) for key in keys for times in work[key]]
         )
         endpoints: list[Json] = []
+        across = {self.targets.components[target] for source, target in self._limits.held_across_calls if source == service}
         for key in keys:
             factor, share = self._correction(self.targets.of[key], work[key]), self._limits.cpu_shares.get(key)
             shares = (capacity.work, capacity.pause) if share is None else (share, 1 - share)
-            steps = _steps(self.replay.steps[key], Capacity(capacity.cores, factor * shares[0], factor * shares[1]))
+            steps = _steps(self.replay.steps[key], Capacity(capacity.cores, factor * shares[0], factor * shares[1]), across)
             endpoints.append({"name": self.targets.of[key].endpoint, "steps": sequential(steps)})
         if any(link[0] == service for link in self._limits.guessed_transactions):
             known = merged(known, {"guessed": ["endpoints"]})
+        if service in self._limits.merged:
+            known = merged(known, {"guessed": ["instances"]})
         split = self._splits[service] = ceil(capacity.cores / MAX_CORES)
         return {
             "kind": "service",
@@ -190,22 +193,23 @@ class Diagram:
         ]
 
 
-def _steps(planned: Iterable[Planned], capacity: Capacity) -> list[Json]:
+def _steps(planned: Iterable[Planned], capacity: Capacity, across: Container[str]) -> list[Json]:
+    """across: the components whose connections are kept during other calls."""
     found: list[Json] = []
     for step in planned:
         if isinstance(step, Branches):
-            found += parallel([_steps(branch, capacity) for branch in step.branches])
+            found += parallel([_steps(branch, capacity, across) for branch in step.branches])
         elif isinstance(step, Timed):
             shares = {"work": capacity.work, "pause": capacity.pause} if step.is_work else {"pause": 1.0}
             found += [{"do": do, "time": time} for do, share in shares.items() if (time := distribution(step.times_ns, share))]
-            _hold_connection(found, step.holds)
+            _hold_connection(found, step.holds, step.holds in across)
         else:
             found.append(step)
     return found
 
 
-def _hold_connection(steps: list[Json], part: str) -> None:
-    """Make a transaction of the last steps, from the first of the calls to `part` that no other call or transaction follows.
+def _hold_connection(steps: list[Json], part: str, across_calls: bool = False) -> None:
+    """Make a transaction of the last steps, from the first of the calls to `part` that no other call follows, unless `across_calls`.
 
     It must not reach into the branch in which `sequential` nests further steps, because that would need a second connection.
     """
@@ -214,10 +218,15 @@ def _hold_connection(steps: list[Json], part: str) -> None:
         step = steps[number]
         if step.get("part") == part and not step.keys() & {"held_steps", "cache", "wait"}:
             first = number
-        elif step["do"] not in ("work", "pause"):
+        elif step["do"] not in ("work", "pause") and (not across_calls or "held_steps" in step or _calls(step, part)):
             break
     if first is not None:
         steps[first] = steps[first] | {"held_steps": len(steps) - 1 - first}
+
+
+def _calls(step: Json, part: str) -> bool:
+    branches = step.get("branches")
+    return any(_calls(inner, part) for branch in branches for inner in branch) if isinstance(branches, list) else step.get("part") == part
 
 
 def _work_in(planned: Iterable[Planned]) -> Iterator[Timed]:

@@ -33,6 +33,10 @@ def limit_text(diagram: Diagram) -> Iterator[Sentence]:
             "ambiguous": [names[name] for name, limit in own if limit.is_ambiguous],
             "outside": [names[name] for name, limit in own if limit.is_outside],
             "guessed transactions": [*map(named, limits.guessed_transactions)],
+            "across calls": [*map(named, limits.held_across_calls)],
+            "possibly across calls": [*map(named, limits.possibly_across_calls)],
+            "merged": [names[name] for name in limits.merged],
+            "rounded cores": [names[name] for name, cores in diagram.cores.items() if cores % limits.instance_count(name)],
             "contradicted": [f"{named(subject)} ({peak:,})" for subject, peak in limits.contradicted.items()],
         }
     )

@@ -28,6 +28,8 @@ LIMITED = {
     "a pool of transactions": (Setup(rate=22, pool=3, queries=3), {"api->db": 3}),
     "a pool of single queries": (Setup(rate=30, pool=3, queries=3, is_transaction=False), {"api->db": 3}),
     "a pool that is kept for a long commit": (Setup(rate=55, pool=8, queries=3, commit_ms=20, requests=3000), {"api->db": 8}),
+    "a pool that is kept across a call": (Setup(rate=20, pool=4, queries=2, call_ms=40), {"api->db": 4}),
+    "a pool that is free during a call": (Setup(rate=32, pool=3, queries=2, call_ms=40, is_transaction=False), {"api->db": 3}),
     "a pool of an HTTP client": (Setup(rate=35, instances=3, http_pool=4), {"api.instances": 3, "gateway->api": 4}),
     "a core in FIFO order": (Setup(work_ms=25, cores=1), {"api.cores": 1}),
     "shared cores": (Setup(rate=45, work_ms=25, cores=2, shares_cores=True, requests=3000), {"api.cores": 2}),
@@ -136,8 +138,11 @@ def test_a_given_limit_that_the_traces_exceed_is_reported():
 
 def test_given_cores_are_the_total_of_all_instances():
     setup = Setup(instances=2, requests=60)
-    shapes = [parts(imported(setup, cores={"api": total}))["api"] for total in (8, 3)]
-    assert [(part["instances"], part["cores"]) for part in shapes] == [(2, 4), (1, 3)]
+    documents = [imported(setup, cores={"api": total}, pools=pools) for total, pools in ((8, None), (3, None), (33, None), (3, 4))]
+    shapes = [parts(document)["api"] for document in documents]
+    assert [(part["instances"], part["cores"]) for part in shapes] == [(2, 4), (1, 3), (2, 16), (2, 1)]
+    assert ["instances" in part["guessed"] for part in shapes] == [False, True, False, False]
+    assert ["rounded down" in document["text"]["en"] for document in documents] == [False, False, True, True]
 
 
 def test_instances_that_replace_each_other_count_once():
@@ -232,6 +237,14 @@ def test_a_transaction_does_not_reach_into_nested_steps():
     _hold_connection(steps, "db")
     *outer, nested = sequential(steps)
     assert not any("held_steps" in step for step in outer) and nested["branches"][0][0]["held_steps"] == 6
+
+
+@pytest.mark.parametrize(("rate", "is_kept"), [(22, True), (1, False)])
+def test_a_connection_is_kept_across_a_call_only_if_the_queueing_shows_it(rate, is_kept):
+    document = imported(Setup(rate=rate, pool=4, queries=2, call_ms=40, requests=400), pools=4)
+    steps = parts(document)["api"]["endpoints"][0]["steps"]
+    held = [step.get("part") for at, call in enumerate(steps) for step in steps[at + 1 : at + 1 + call.get("held_steps", 0)]]
+    assert ("tax" in held, "taken to be free during other calls" in document["text"]["en"]) == (is_kept, not is_kept)
 
 
 def test_possible_transactions_of_an_unknown_pool_are_mentioned():

@@ -10,7 +10,7 @@ import simpy
 from simulator.importers.traces.span import Origin, Peer, Span
 
 MANY = 10_000
-DATABASE, CACHE = Peer("db", "store"), Peer("redis", "cache")
+DATABASE, CACHE, TAX = Peer("db", "store"), Peer("redis", "cache"), Peer("tax", "service")
 
 
 @dataclass(frozen=True)
@@ -21,6 +21,7 @@ class Setup:
     shares_cores: time slices instead of FIFO. event_loop: spans too start and end only when the one core is free, on a clock of whole ms.
     workers: the processes of an instance accept from one socket, one request each. http_pool: of the gateway, inside its client span.
     is_transaction: the queries keep one connection. commit_ms: it is kept for so long after the last one, without a span.
+    call_ms: an external service is called between the queries.
     """
 
     rate: float = 20
@@ -37,6 +38,7 @@ class Setup:
     query_ms: float = 50
     queries: int = 1
     commit_ms: float = 0
+    call_ms: float = 0
     is_transaction: bool = True
     pool: int = MANY
     pool_wait: str = "before"
@@ -165,6 +167,8 @@ class System:
             yield from acquire()
         for number in range(setup.queries):
             yield from self.sleep(self.draw(10) if number else 0)
+            if number and setup.call_ms:
+                yield from self.span(trace, parent, "api", "GET", "client", origin, lambda _: self.sleep(self.draw(setup.call_ms)), TAX)
             if number and not setup.is_transaction:
                 connection = self.pools[instance].request()
                 yield from acquire()

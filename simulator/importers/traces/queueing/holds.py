@@ -89,8 +89,8 @@ class Holds:
         """The client spans of a link."""
         return [self._connection(key, [slot]) for key, slot in self.calls[link]]
 
-    def transactions(self, link: Link) -> list[list[Slot]]:
-        """The calls of a link, in runs that no other call of their request interrupts or overlaps."""
+    def transactions(self, link: Link, across_calls: bool = False) -> list[list[Slot]]:
+        """The calls of a link, in runs that do not overlap. Other calls of their request end a run, unless it goes `across_calls`."""
         found: list[list[Slot]] = []
         for visit in dict.fromkeys(slot.visit for _key, slot in self.calls[link]):
             previous = None
@@ -99,13 +99,14 @@ class Holds:
                     found[-1].append(Slot(visit, call))
                 elif call.key[0] == link[1]:
                     found.append([Slot(visit, call)])
-                previous = call
+                if call.key[0] == link[1] or not across_calls:
+                    previous = call
         return found
 
-    def held_connections(self, link: Link, commit_share: float = 0.0) -> list[Hold]:
+    def held_connections(self, link: Link, commit_share: float = 0.0, across_calls: bool = False) -> list[Hold]:
         """The same as holds. They include `commit_share` of the work that follows, such as a commit without a span."""
         keys, found = {slot.visit: key for key, slot in self.calls[link]}, []
-        for calls in self.transactions(link):
+        for calls in self.transactions(link, across_calls):
             hold, after = self._connection(keys[calls[0].visit], calls), self.work_after(calls[-1]) if commit_share else ()
             found.append(
                 hold._replace(end_ns=hold.end_ns + round(commit_share * sum(piece.end_ns - piece.start_ns for _visit, piece in after)))

@@ -21,6 +21,7 @@ from simulator.importers.traces.queueing.holds import Axis, Hold, Holds, Link, k
 from simulator.importers.traces.queueing.instances import Grouping, groupings
 from simulator.importers.traces.queueing.limits import Given, Limit, Limits
 from simulator.importers.traces.queueing.overlap import Times
+from simulator.importers.traces.queueing.transactions import Extent
 from simulator.importers.traces.queueing.work import idle_kinds, serial_work
 from simulator.importers.traces.retiming import Retiming
 from simulator.importers.traces.sizing import queue_length
@@ -29,6 +30,7 @@ from simulator.importers.traces.traffic import Traffic
 MIN_HOLDS, MAX_INSTANCES = 100, 500
 _MIN_BUSY_UNTRACED = 0.4
 """A client span also grows when its caller is busy. So shared cores of a component without spans count only at this utilisation."""
+_ROUNDED_CORES = 0.1
 _SIMPLER = 1.2
 """The factor by which a candidate must explain more waiting than an earlier one to be preferred."""
 
@@ -38,7 +40,7 @@ class Candidate(NamedTuple):
 
     subject: its service or link. waiters: the holds in whose gaps requests wait, if not its own.
     idle: the kinds of work that do not use it. via: a pool is seen in client spans, in runs of them, or in server spans.
-    commit_share: see Holds.held_connections.
+    extent: of transactions that are more than a run of queries.
     """
 
     option: Literal["threads", "cores", "pools"]
@@ -48,7 +50,7 @@ class Candidate(NamedTuple):
     waiters: Sequence[Hold] = ()
     idle: frozenset[Hashable] = frozenset()
     via: Literal["", "calls", "transactions", "callee"] = ""
-    commit_share: float = 0.0
+    extent: Extent | None = None
 
 
 class Finding(NamedTuple):
@@ -77,7 +79,8 @@ class Inference:
         self._groupings = {name: groupings([visit for _key, visit in self._holds.visits[name]]) for name in self._services}
         self._accepted: dict[tuple[str, str | Link], Limit] = {}
         self._handovers: list[tuple[Candidate, Finding]] = []
-        self._transactions: list[tuple[Link, float, float]] = []  # the arguments of hold_work
+        self._transactions: list[tuple[Link, float, Extent]] = []  # the arguments of hold_work
+        self._queued_pools: set[Link] = set()  # those whose use the queueing shows
         self._slowed: set[str] = set()  # the components inside whose spans a queue was found
         resources = list(self._pools_and_threads())
         self._runs = {found.subject: found for found in resources if self._may_be_kept(found)}
@@ -86,7 +89,7 @@ class Inference:
         self.limits.traced_share = ceilings.traced_share([found for _candidate, found in queues])
         is_complete = traffic.is_complete and self.limits.traced_share == 1
         self.limits.proves_complete = is_complete and ceilings.proves_complete([found for _candidate, found in queues])
-        pools = [candidate for candidate, _found in queues if candidate.via == "calls" or candidate.commit_share]
+        pools = [candidate for candidate, _found in queues if candidate.via == "calls" or candidate.extent]
         self._take_given(candidates, is_complete)
         if is_complete:
             self._accept_best([*candidates, *self._event_loops(pools)], self._ceiling)
@@ -101,6 +104,8 @@ class Inference:
         for transaction in self._transactions:
             transactions.hold_work(self._holds, self.retiming, *transaction)
         self.limits.possible_transactions = [link for link in self._holds.calls if link in self._runs and link in self.limits.min_pools]
+        spanning = {found.subject for found in resources if found.extent == Extent(0.0, True)}
+        self.limits.possibly_across_calls = [link for link in self._holds.calls if link in spanning - self._queued_pools]
 
     # Candidates
 
@@ -119,9 +124,8 @@ class Inference:
             if held and len(held) < 0.8 * len(connections):
                 yield Candidate("pools", link, held, process, via="transactions")
             yield Candidate("pools", link, connections, process, via="calls")
-            for share in transactions.COMMIT_SHARES if held else ():
-                if transactions.are_longer(committed := holds.held_connections(link, share), held):
-                    yield Candidate("pools", link, committed, process, via="transactions", commit_share=share)
+            for extent, longer in transactions.extents(holds, link) if held else ():
+                yield Candidate("pools", link, longer, process, via="transactions", extent=extent)
             if link[1] not in self._graph.uninstrumented:
                 yield Candidate("pools", link, holds.served_connections(link), process, via="callee")
 
@@ -160,10 +164,10 @@ class Inference:
         return axis.overlap, self._holds.gaps(candidate.waiters or candidate.holds, axis)
 
     def _queues(self, candidates: Sequence[Candidate]) -> list[tuple[Candidate, ceilings.Handovers]]:
-        """Where requests wait for others. A commit without a span hides their predecessors, which must not look like sampling."""
+        """Where requests wait. A commit without a span, or a call inside a transaction, hides their predecessors, which must not look like sampling."""
         found = [(candidate, queue) for candidate in candidates if (queue := ceilings.waiting(*self._arrays(candidate)))]
-        commits = {candidate.subject: (candidate, queue) for candidate, queue in found if candidate.commit_share and queue.is_paired}
-        return [*commits.values(), *(pair for pair in found if not pair[0].commit_share and pair[0].subject not in commits)]
+        longer = {candidate.subject: (candidate, queue) for candidate, queue in found if candidate.extent and queue.is_paired}
+        return [*longer.values(), *(pair for pair in found if not pair[0].extent and pair[0].subject not in longer)]
 
     def _ceiling(self, candidate: Candidate) -> Finding | None:
         found = ceilings.ceiling(*self._arrays(candidate))
@@ -243,9 +247,12 @@ class Inference:
             limits.cpu_shares |= self._cpu_shares(subject, candidate.idle) if candidate.idle else {}
             return
         limits.pools[subject] = finding.limit
+        if not finding.limit.is_given or finding.handover_ns or finding.is_inside:
+            self._queued_pools.add(subject)
         networks = [retiming.length(slot) for _key, slot in self._holds.calls[subject]] if candidate.via != "callee" else [0]
         limits.held_ns[subject] = finding.handover_ns * (candidate.via != "transactions") + float(np.median(networks))
-        self._transactions += [(subject, finding.handover_ns, candidate.commit_share)] * (candidate.via == "transactions")
+        limits.held_across_calls += [subject] * bool(candidate.extent and candidate.extent.across_calls)
+        self._transactions += [(subject, finding.handover_ns, candidate.extent or Extent())] * (candidate.via == "transactions")
 
     def _add_handover(self, candidate: Candidate, finding: Finding) -> None:
         """Move the time of a handover from the gap to the hold.
@@ -301,7 +308,7 @@ class Inference:
     def _may_be_kept(self, candidate: Candidate) -> bool:
         """Whether it matters if these runs of queries are transactions. Without queueing, traces do not show that."""
         subject = candidate.subject
-        if candidate.via != "transactions" or candidate.commit_share or isinstance(subject, str):
+        if candidate.via != "transactions" or candidate.extent or isinstance(subject, str):
             return False
         return transactions.are_longer(candidate.holds, self._holds.connections(subject))
 
@@ -349,12 +356,15 @@ class Inference:
         return waits
 
     def _choose_instances(self) -> None:
-        """An instance is as large as its largest limit requires. Given cores must be divisible among the instances."""
+        """An instance is as large as its largest limit requires. Given cores that cannot be divided among them may merge them."""
         for service, found in self._groupings.items():
             own = [limit.grouping for (_option, subject), limit in self._accepted.items() if subject == service and limit.grouping]
             has_pool = any(link[0] == service for link in self.limits.pools)
             chosen = min(own, key=lambda grouping: grouping.running, default=found.process if has_pool else found.usual)
-            self.limits.instances[service] = found.whole if self._given.cores.get(service, 0) % chosen.running else chosen
+            cores = self._given.cores.get(service, chosen.running)
+            is_merged = cores < chosen.running or (cores % chosen.running > _ROUNDED_CORES * cores and not (own or has_pool))
+            self.limits.instances[service] = found.whole if is_merged else chosen
+            self.limits.merged += [service] * is_merged
         if sum(grouping.running for grouping in self.limits.instances.values()) > MAX_INSTANCES:
             self.limits.instances = {service: found.whole for service, found in self._groupings.items()}
 

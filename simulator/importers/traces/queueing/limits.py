@@ -45,6 +45,8 @@ class Limits:
     held_ns: the time for which a link's connection is held beyond the callee's own.
     guessed_transactions: the links with a given pool whose consecutive queries are taken to keep one connection, without evidence.
     possible_transactions: those with an unknown pool whose queries may.
+    held_across_calls: the links whose connections are kept during calls to other components. possibly_across_calls: they may be.
+    merged: the services that are one instance because their given cores cannot be divided.
     contradicted: the services and links whose traces show more overlap than their given limit, with that overlap.
     traced_share: below 1 if requests wait for others that are missing from traces which claim to be complete.
     proves_complete: nearly every long wait ends with a traced request, so none are missing.
@@ -62,6 +64,9 @@ class Limits:
     held_ns: dict[Link, float] = field(default_factory=dict)
     guessed_transactions: list[Link] = field(default_factory=list)
     possible_transactions: list[Link] = field(default_factory=list)
+    held_across_calls: list[Link] = field(default_factory=list)
+    possibly_across_calls: list[Link] = field(default_factory=list)
+    merged: list[str] = field(default_factory=list)
     contradicted: dict[str | Link, int] = field(default_factory=dict)
     traced_share: float = 1.0
     proves_complete: bool = False
