@@ -9,14 +9,14 @@ import pytest
 from tests.validation.services import report, store
 from tests.validation.services.figures import MEETS
 from tests.validation.services.rig.run import LATE_MS
-from tests.validation.services.scoring import TOLERANCE, Result, evaluate, highest_load_per_s, measured
+from tests.validation.services.scoring import Result, evaluate, highest_load_per_s, measured
 from tests.validation.services.systems import SYSTEMS
 
 pytestmark = pytest.mark.xdist_group("real services")  # one process computes each result once
 NAMES = [system.name for system in report.measured_systems()]
 PAGE = report.PAGE.read_text(encoding="utf-8").partition(report.HEADING)[2]
-REACHED_SHARE, MISSED_LOADS = 0.7, {"travel": 0.25}
-"""Where the targets of 80 % hits and 15 % for the highest load are missed, the results must not get worse."""
+REACHED_SHARE = 0.79
+"""The target of 80 % hits is missed by one prediction, and the results must not get worse."""
 
 
 @cache
@@ -95,8 +95,7 @@ def test_the_published_tables_are_current(name):
 @pytest.mark.parametrize("name", NAMES)
 def test_the_highest_load_and_the_bottleneck_are_right_and_no_confident_verdict_is_too_optimistic(name):
     score = result(name).score
-    assert (score.bottleneck_matches, score.confident) == (True, 0), score
-    assert score.predicted_per_s == pytest.approx(score.real_per_s, rel=MISSED_LOADS.get(name, TOLERANCE)), score
+    assert (score.load_matches, score.bottleneck_matches, score.confident) == (True, True, 0), score
 
 
 @pytest.mark.proof
@@ -108,6 +107,6 @@ def test_the_page_and_the_readme_count_all_systems():
 
 
 @pytest.mark.proof
-def test_seven_in_ten_predictions_are_hits():
+def test_nearly_four_in_five_predictions_are_hits():
     scores = [result(name).score for name in NAMES]
     assert sum(score.hits for score in scores) >= REACHED_SHARE * sum(score.predictions for score in scores)

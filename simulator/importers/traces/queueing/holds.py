@@ -103,15 +103,10 @@ class Holds:
                     previous = call
         return found
 
-    def held_connections(self, link: Link, commit_share: float = 0.0, across_calls: bool = False) -> list[Hold]:
-        """The same as holds. They include `commit_share` of the work that follows, such as a commit without a span."""
-        keys, found = {slot.visit: key for key, slot in self.calls[link]}, []
-        for calls in self.transactions(link, across_calls):
-            hold, after = self._connection(keys[calls[0].visit], calls), self.work_after(calls[-1]) if commit_share else ()
-            found.append(
-                hold._replace(end_ns=hold.end_ns + round(commit_share * sum(piece.end_ns - piece.start_ns for _visit, piece in after)))
-            )
-        return found
+    def held_connections(self, link: Link, across_calls: bool = False) -> list[Hold]:
+        """The same as holds."""
+        keys = {slot.visit: key for key, slot in self.calls[link]}
+        return [self._connection(keys[calls[0].visit], calls) for calls in self.transactions(link, across_calls)]
 
     def work_after(self, call: Slot) -> list[Slot]:
         """The work from the end of a call to the next call, or to the end of the request."""

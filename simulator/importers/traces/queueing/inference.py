@@ -67,6 +67,13 @@ def _is_entry(candidate: Candidate) -> bool:
     return candidate.option != "pools" and 2 * sum(hold.visit.is_root for hold in candidate.holds) > len(candidate.holds)
 
 
+def _is_worth_testing(candidate: Candidate) -> bool:
+    """A link has many extents of transactions, and a ceiling is the cheapest part of the evidence."""
+    if len(candidate.holds) < MIN_HOLDS:
+        return False
+    return not candidate.extent or bool(ceilings.hard_ceiling(Axis(candidate.holds, candidate.grouping).overlap))
+
+
 class Inference:
     """The `limits` of a call graph, and the `retiming` that removes the waiting for them. Without `by_slowdown`, only ceilings count."""
 
@@ -84,7 +91,7 @@ class Inference:
         self._slowed: set[str] = set()  # the components inside whose spans a queue was found
         resources = list(self._pools_and_threads())
         self._runs = {found.subject: found for found in resources if self._may_be_kept(found)}
-        candidates = [candidate for candidate in resources if len(candidate.holds) >= MIN_HOLDS]
+        candidates = [candidate for candidate in resources if _is_worth_testing(candidate)]
         queues = self._queues(candidates) if traffic.is_complete else []
         self.limits.traced_share = ceilings.traced_share([found for _candidate, found in queues])
         is_complete = traffic.is_complete and self.limits.traced_share == 1
@@ -104,7 +111,7 @@ class Inference:
         for transaction in self._transactions:
             transactions.hold_work(self._holds, self.retiming, *transaction)
         self.limits.possible_transactions = [link for link in self._holds.calls if link in self._runs and link in self.limits.min_pools]
-        spanning = {found.subject for found in resources if found.extent == Extent(0.0, True)}
+        spanning = {found.subject for found in resources if found.extent == Extent(across_calls=True)}
         self.limits.possibly_across_calls = [link for link in self._holds.calls if link in spanning - self._queued_pools]
 
     # Candidates
@@ -124,7 +131,7 @@ class Inference:
             if held and len(held) < 0.8 * len(connections):
                 yield Candidate("pools", link, held, process, via="transactions")
             yield Candidate("pools", link, connections, process, via="calls")
-            for extent, longer in transactions.extents(holds, link) if held else ():
+            for extent, longer in transactions.extents(holds, link, held) if held else ():
                 yield Candidate("pools", link, longer, process, via="transactions", extent=extent)
             if link[1] not in self._graph.uninstrumented:
                 yield Candidate("pools", link, holds.served_connections(link), process, via="callee")
@@ -164,7 +171,7 @@ class Inference:
         return axis.overlap, self._holds.gaps(candidate.waiters or candidate.holds, axis)
 
     def _queues(self, candidates: Sequence[Candidate]) -> list[tuple[Candidate, ceilings.Handovers]]:
-        """Where requests wait. A commit without a span, or a call inside a transaction, hides their predecessors, which must not look like sampling."""
+        """Where requests wait. A longer transaction hides their predecessors, which must not look like sampling."""
         found = [(candidate, queue) for candidate in candidates if (queue := ceilings.waiting(*self._arrays(candidate)))]
         longer = {candidate.subject: (candidate, queue) for candidate, queue in found if candidate.extent and queue.is_paired}
         return [*longer.values(), *(pair for pair in found if not pair[0].extent and pair[0].subject not in longer)]

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from simulator.importers.traces.queueing.holds import Hold, Holds, Link
 from simulator.importers.traces.retiming import Retiming
 
-_COMMIT_SHARES, _MATERIAL = (0.5, 0.75, 1.0), 1.05
+_COMMIT_SHARES, _MATERIAL = (0.5, 0.75, 1.0), 0.05
 
 
 class Extent(NamedTuple):
@@ -16,21 +16,32 @@ class Extent(NamedTuple):
     across_calls: bool = False
 
 
-def extents(holds: Holds, link: Link) -> Iterator[tuple[Extent, list[Hold]]]:
-    """The extents beyond a run of queries that would make a difference, with their holds."""
-    runs, whole = holds.held_connections(link), holds.held_connections(link, across_calls=True)
-    for across_calls, plain in [(False, runs), *[(True, whole)] * are_longer(whole, runs)]:
-        if across_calls:
-            yield Extent(0.0, True), plain
-        for share in _COMMIT_SHARES:
-            if are_longer(committed := holds.held_connections(link, share, across_calls), plain):
-                yield Extent(share, across_calls), committed
+def extents(holds: Holds, link: Link, runs: list[Hold]) -> Iterator[tuple[Extent, list[Hold]]]:
+    """The extents beyond these runs of queries that would make a difference, with their holds."""
+    yield from _with_commits(holds, link, runs, across_calls=False)
+    if len(holds.transactions(link, across_calls=True)) < len(runs):
+        whole = holds.held_connections(link, across_calls=True)
+        if are_longer(whole, runs):
+            yield Extent(across_calls=True), whole
+            yield from _with_commits(holds, link, whole, across_calls=True)
+
+
+def _with_commits(holds: Holds, link: Link, plain: list[Hold], across_calls: bool) -> Iterator[tuple[Extent, list[Hold]]]:
+    work = (holds.work_after(calls[-1]) for calls in holds.transactions(link, across_calls))
+    after_ns = [sum(piece.end_ns - piece.start_ns for _visit, piece in pieces) for pieces in work]
+    for share in _COMMIT_SHARES:
+        if share * sum(after_ns) > _MATERIAL * _total_ns(plain):
+            longer = [hold._replace(end_ns=hold.end_ns + round(share * time_ns)) for hold, time_ns in zip(plain, after_ns, strict=True)]
+            yield Extent(share, across_calls), longer
+
+
+def _total_ns(holds: Sequence[Hold]) -> int:
+    return sum(hold.end_ns - hold.start_ns for hold in holds)
 
 
 def are_longer(holds: Sequence[Hold], others: Sequence[Hold]) -> bool:
     """Whether they would keep a pool noticeably busier."""
-    first, second = (sum(hold.end_ns - hold.start_ns for hold in some) for some in (holds, others))
-    return first > _MATERIAL * second
+    return _total_ns(holds) > (1 + _MATERIAL) * _total_ns(others)
 
 
 def hold_work(holds: Holds, retiming: Retiming, link: Link, handover_ns: float, extent: Extent) -> None:
