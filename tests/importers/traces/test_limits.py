@@ -30,6 +30,8 @@ LIMITED = {
     "a pool that is kept for a long commit": (Setup(rate=55, pool=8, queries=3, commit_ms=20, requests=3000), {"api->db": 8}),
     "a pool that is kept across a call": (Setup(rate=20, pool=4, queries=2, call_ms=40), {"api->db": 4}),
     "a pool that is free during a call": (Setup(rate=32, pool=3, queries=2, call_ms=40, is_transaction=False), {"api->db": 3}),
+    "a pool of N+1 queries": (Setup(rate=42, pool=4, queries=6, between_ms=0.1, is_transaction=False), {"api->db": 4}),
+    "a small pool of N+1 queries": (Setup(rate=20, pool=2, queries=6, between_ms=0.1, is_transaction=False), {"api->db": 2}),
     "a pool of an HTTP client": (Setup(rate=35, instances=3, http_pool=4), {"api.instances": 3, "gateway->api": 4}),
     "a core in FIFO order": (Setup(work_ms=25, cores=1), {"api.cores": 1}),
     "shared cores": (Setup(rate=45, work_ms=25, cores=2, shares_cores=True, requests=3000), {"api.cores": 2}),

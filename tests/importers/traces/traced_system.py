@@ -37,6 +37,7 @@ class Setup:
     work_ms: float = 10
     query_ms: float = 50
     queries: int = 1
+    between_ms: float = 10
     commit_ms: float = 0
     call_ms: float = 0
     is_transaction: bool = True
@@ -166,7 +167,7 @@ class System:
         elif setup.pool_wait == "before":
             yield from acquire()
         for number in range(setup.queries):
-            yield from self.sleep(self.draw(10) if number else 0)
+            yield from self.sleep(self.draw(setup.between_ms) if number else 0)
             if number and setup.call_ms:
                 yield from self.span(trace, parent, "api", "GET", "client", origin, lambda _: self.sleep(self.draw(setup.call_ms)), TAX)
             if number and not setup.is_transaction:

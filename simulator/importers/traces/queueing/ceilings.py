@@ -167,7 +167,7 @@ def ceiling(holds: Overlap, gaps: Gaps) -> Ceiling | None:
 def waiting(holds: Overlap, gaps: Gaps) -> Handovers | None:
     """The handovers, if requests wait for the end of others, whether or not there is a ceiling."""
     found = handovers(holds, gaps, hard_ceiling(holds) or holds.peak)
-    return found if found.grows(found.anywhere) else None
+    return found if found.grows(found.anywhere) or found.grows(found.at_top) else None
 
 
 def traced_share(queues: Sequence[Handovers]) -> float:

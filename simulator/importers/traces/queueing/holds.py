@@ -48,10 +48,13 @@ class Holds:
         self._caller: dict[Visit, tuple[EndpointKey, Slot]] = {}
         self._work_by_end: dict[Visit, dict[int, Activity]] = {}
         self._call_starts: dict[Visit, list[int]] = {}
+        self._repeated: set[Slot] = set()  # calls in a loop, whose gaps are unlike that before the first
         for key, visits in graph.visits.items():
             for visit in visits:
                 if not visit.is_peer or key[0] in graph.uninstrumented:  # otherwise its server span is missing
                     self.visits[key[0]].append((key, visit))
+                firsts = {call.key: call for call in sorted(visit.calls, reverse=True)}
+                self._repeated.update(Slot(visit, call) for call in visit.calls if call is not firsts[call.key])
                 for call in sorted(visit.calls):
                     self._caller[retiming.callee(call)] = key, Slot(visit, call)
                     if call.key[0] != key[0] and graph.kinds[call.key[0]] != "queue":
@@ -121,7 +124,8 @@ class Holds:
         callee = self._retiming.callee(first)
         inside = tuple(Slot(callee, piece) for piece in callee.work) if first.key[0] in self._graph.uninstrumented else ()
         start_ns, end_ns = first.start_ns + visit.offset_ns, last.end_ns + visit.offset_ns
-        return Hold(start_ns, end_ns, visit.origin, (key, first.key), callee, self.work_before(visit, first.start_ns), inside)
+        kind = key, first.key, calls[0] in self._repeated
+        return Hold(start_ns, end_ns, visit.origin, kind, callee, self.work_before(visit, first.start_ns), inside)
 
     def served_connections(self, link: Link) -> list[Hold]:
         """The server spans of a link, by calling process. Many HTTP clients wait for a connection within their own span."""

@@ -171,10 +171,13 @@ class Inference:
         return axis.overlap, self._holds.gaps(candidate.waiters or candidate.holds, axis)
 
     def _queues(self, candidates: Sequence[Candidate]) -> list[tuple[Candidate, ceilings.Handovers]]:
-        """Where requests wait. A longer transaction hides their predecessors, which must not look like sampling."""
+        """Where requests wait. A wrong view of a pool hides their predecessors, which must not look like sampling if another fits."""
         found = [(candidate, queue) for candidate in candidates if (queue := ceilings.waiting(*self._arrays(candidate)))]
-        longer = {candidate.subject: (candidate, queue) for candidate, queue in found if candidate.extent and queue.is_paired}
-        return [*longer.values(), *(pair for pair in found if not pair[0].extent and pair[0].subject not in longer)]
+        best = {candidate.subject: (candidate, queue) for candidate, queue in found if candidate.extent and queue.is_paired}
+        calls = [(candidate, queue) for candidate, queue in found if candidate.via == "calls" and queue.is_clean]
+        best |= {candidate.subject: (candidate, queue) for candidate, queue in calls if queue.grows(queue.at_top)}
+        others = [pair for pair in found if not pair[0].extent and (pair[0].subject not in best or pair[0].via == "callee")]
+        return [*best.values(), *others]
 
     def _ceiling(self, candidate: Candidate) -> Finding | None:
         found = ceilings.ceiling(*self._arrays(candidate))
