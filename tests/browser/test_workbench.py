@@ -210,3 +210,20 @@ def test_dropped_files_are_imported(page):
 
     drop(page, "diagram.json", json.dumps({"format": "distviz-scenario/1", "system": "architecture"}))
     expect(part(page, "shop")).to_be_visible()
+
+
+@pytest.mark.proof
+def test_an_edit_late_in_the_run_appears_without_the_earlier_segments(page):
+    def forward_text(socket):
+        server = socket.connect_to_server()
+        server.on_message(lambda message: isinstance(message, str) and socket.send(message))
+
+    run = web_shop(page)
+    page.route_web_socket("**/ws/", forward_text)
+    page.route("**/ahead/", lambda route: route.fulfill(body=segment))  # the worker may be there first, and then the answer is empty
+    segment = page.request.get(f"/api/runs/{run['id']}/segments/50/?v=2").body()
+    page.goto(f"/runs/{run['id']}/?t=50.5")
+    part(page, names(run)[2]).click()
+    page.get_by_role("button", name="Increase: Instances").click()
+    page.wait_for_url(lambda url: run["id"] not in url)
+    expect(status(page)).to_contain_text("Loading the run up to this moment")
