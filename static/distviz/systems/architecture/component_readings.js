@@ -141,7 +141,7 @@ function instancesOf(row, { index, kind, part, nodes }, changes, stalled) {
     const drains = state === "up" && row.count("node_draining", place) > 0;
     return {
       id, state: drains ? "draining" : STATES[state] ?? state, slow, primary, full: row.count("node_full", place) > 0, stalled: state === "paused" || (state === "up" && hangs),
-      queued: levelOf(row, { nodes: [{ place }] }, "waiting", "outside"),
+      queued: levelOf(row, { nodes: [{ place }] }, "waiting", "outside") ?? fields.waiting ?? null, // the keyframe, before the first sample
     };
   });
 }
