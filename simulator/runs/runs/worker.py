@@ -63,7 +63,7 @@ BATCH_GROWTH = 8
 """The time between batches doubles up to this factor: the viewer is ahead by then, and each batch costs every web server a query."""
 
 EARLY_BATCHES = 20
-"""These many of a Run that is no Branch are stored without that growth. After an edit, the viewer waits for all up to the cursor."""
+"""These many of a Run that is no Branch are stored without that growth. After an edit, the status line needs all up to the cursor."""
 
 BATCH_BYTES = 8 * 1024 * 1024
 
