@@ -6,6 +6,8 @@ from typing import NamedTuple, Protocol, TypeAlias
 from simulator.maelstrom.messages import Message
 from simulator.maelstrom.values import Body, Json
 
+STARVED_S, STARVED_SHARE = 0.5, 0.2
+
 
 class Send(NamedTuple):
     """A message. Between nodes a large `body` is shortened, and only a host has the whole envelope, in `wire`."""
@@ -61,15 +63,31 @@ class Lag(NamedTuple):
     max_ms: float
 
 
+class CoreWait(NamedTuple):
+    """For how much of its lifetime a node's process was ready to run, but had no core."""
+
+    node: str
+    waited_s: float
+    lifetime_s: float
+
+    @property
+    def is_long(self) -> bool:
+        """Whether it may explain timeouts."""
+        return self.waited_s >= max(STARVED_S, STARVED_SHARE * self.lifetime_s)
+
+
 class Provenance(NamedTuple):
     """What is known only after a run. `repeatable`: whether a second deterministic run agreed, or None if there was none.
 
     `diagnosis` explains missing replies, such as output that appeared only when the program exited.
+    `shared_directory`: the nodes could not run in their own directories.
     """
 
     lag: Lag | None = None
     repeatable: bool | None = None
     diagnosis: Problem | None = None
+    starved: CoreWait | None = None
+    shared_directory: bool = False
 
 
 class Programs(Protocol):

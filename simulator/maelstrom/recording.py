@@ -18,7 +18,7 @@ from simulator.engine.words import N_
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.entries import EntryReader, RecordingError
 from simulator.maelstrom.messages import Message
-from simulator.maelstrom.outputs import Entry, Lag, Output, Problem, Provenance
+from simulator.maelstrom.outputs import CoreWait, Entry, Lag, Output, Problem, Provenance
 from simulator.maelstrom.problems import is_complete
 
 FORMAT: Literal["distviz-program/1"] = "distviz-program/1"
@@ -51,6 +51,8 @@ class Header(BaseModel):
     lag: Lag | None = None
     repeatable: bool | None = None
     diagnosis: tuple[str, dict[str, str]] | None = None
+    starved: CoreWait | None = None
+    shared_directory: bool = False
 
 
 @dataclass(frozen=True)
@@ -122,7 +124,8 @@ class ProgramRecording:
         ):
             raise RecordingError(FIXED)
         diagnosis = Problem(*header.diagnosis) if header.diagnosis else None
-        return Replay(self.entries(), config.deterministic, Provenance(header.lag, header.repeatable, diagnosis))
+        provenance = Provenance(header.lag, header.repeatable, diagnosis, header.starved, header.shared_directory)
+        return Replay(self.entries(), config.deterministic, provenance)
 
     def _lines(self) -> Iterator[bytes]:
         stream, rest, size = zlib.decompressobj(), bytearray(), 0

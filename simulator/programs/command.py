@@ -16,11 +16,15 @@ class ProgramError(Exception):
 
 @dataclass(frozen=True)
 class Command:
-    """`name` is for display, and has no directory in it. `memory_mb` limits each node with its child processes."""
+    """`name` is for display, and has no directory in it. `memory_mb` limits each node with its child processes.
+
+    shares_directory: the nodes run in the user's directory instead of their own. None: only if they cannot run in their own.
+    """
 
     argv: tuple[str, ...]
     name: str
     memory_mb: int = DEFAULT_MEMORY_MB
+    shares_directory: bool | None = None
 
 
 def find_command(program: str, arguments: Sequence[str] = (), memory_mb: int = DEFAULT_MEMORY_MB) -> Command:

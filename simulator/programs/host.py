@@ -10,6 +10,7 @@ from simulator.maelstrom.messages import Message
 from simulator.maelstrom.outputs import Output, Problem, Provenance, Send
 from simulator.maelstrom.values import dumps
 from simulator.programs.command import Command
+from simulator.programs.directories import NodeDirectories
 from simulator.programs.node_process import NodeProcess, start_failure
 from simulator.programs.recorder import Recorder
 from simulator.programs.stderr_lines import StderrLines
@@ -34,19 +35,27 @@ class Host:
         self.logs = [StderrLines(node, config, logging.folder, logging.write if logging.stderr else None) for node in config.nodes]
         self.processes: dict[int, NodeProcess] = {}
         self.provenance = Provenance()
+        self.directories = NodeDirectories(command)
 
     def launch(self, node: int) -> Problem | None:
         """Start the node's process, or return why that failed."""
+        name = self.config.nodes[node]
         try:
-            self.processes[node] = NodeProcess(self.config.nodes[node], self.command, self.config, self.logs[node])
+            self.processes[node] = NodeProcess(name, self.command, self.config, self.logs[node], self.directories.launch(name))
         except OSError as error:
-            return start_failure(self.config.nodes[node], error)
+            return start_failure(name, error)
         return None
 
     def kill(self, node: int) -> None:
         """Kill the node's process, if it has one."""
         if process := self.processes.pop(node, None):
+            self.check_starvation(process)
             process.kill()
+
+    def check_starvation(self, process: NodeProcess) -> None:
+        """Note in `provenance` if the process has waited for a core for long."""
+        if self.provenance.starved is None and (wait := process.core_wait()).is_long:
+            self.provenance = self.provenance._replace(starved=wait)
 
     def close(self) -> None:
         """Kill all processes. A second Ctrl-C waits for that."""
@@ -56,6 +65,7 @@ class Host:
                 self.kill(node)
             for log in self.logs:
                 log.close()
+            self.directories.remove()
         finally:
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
 

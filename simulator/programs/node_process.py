@@ -13,11 +13,12 @@ from time import monotonic
 
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.messages import Message
-from simulator.maelstrom.outputs import Output, Problem, Send
+from simulator.maelstrom.outputs import CoreWait, Output, Problem, Send
 from simulator.maelstrom.problems import problem
 from simulator.maelstrom.values import dumps
 from simulator.programs.command import Command
-from simulator.programs.process_groups import kill_group, resident_bytes, signal_group, start_group
+from simulator.programs.directories import Launch
+from simulator.programs.process_groups import core_wait_ns, kill_group, resident_bytes, signal_group, start_group
 from simulator.programs.stderr_lines import StderrLines
 from simulator.programs.stdout_lines import StdoutLines
 
@@ -30,9 +31,10 @@ EXIT_WAIT_S = 1.0
 class NodeProcess:
     """Raises OSError if the program cannot be started. `unsent` is the input that its pipe has not taken yet."""
 
-    def __init__(self, node: str, command: Command, config: Config, log: StderrLines) -> None:
+    def __init__(self, node: str, command: Command, config: Config, log: StderrLines, launch: Launch | None = None) -> None:
         self.node, self._command, self.log = node, command, log
-        self._process = process = start_group(command.argv)
+        self._process = process = start_group(*launch) if launch else start_group(command.argv)
+        self._started_s = monotonic()
         assert process.stdin and process.stdout and process.stderr
         self.stdin, self.stdout, self.stderr = process.stdin.fileno(), process.stdout.fileno(), process.stderr.fileno()
         for descriptor in (self.stdin, self.stdout, self.stderr):
@@ -107,6 +109,10 @@ class NodeProcess:
             if any(map(_is_reply_to_client, self.read(self.stdout, 0))) or self.lines.done:
                 return problem("unflushed", node=self.node)
         return self.lines.unterminated()
+
+    def core_wait(self) -> CoreWait:
+        """How long the process has waited for a core."""
+        return CoreWait(self.node, round(core_wait_ns(self._process.pid) / 1e9, 2), round(monotonic() - self._started_s, 2))
 
     def kill(self) -> None:
         """Kill the process and its children."""

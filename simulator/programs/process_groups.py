@@ -6,7 +6,8 @@ import secrets
 import signal
 import subprocess
 import sys
-from collections.abc import Sequence
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -20,17 +21,25 @@ class _Reaper(NamedTuple):
     process: subprocess.Popen[bytes]
     marker: str
     owner: int
+    scratch: str
 
 
 _reapers: list[_Reaper] = []
 """At most one, which forked workers share."""
 
 
-def start_group(argv: Sequence[str]) -> subprocess.Popen[bytes]:
+def start_group(argv: Sequence[str], cwd: str | None = None, variables: Mapping[str, str] | None = None) -> subprocess.Popen[bytes]:
     """Start a process with unbuffered pipes. Raises OSError."""
-    environment = {**os.environ, MARKER: _reaper().marker}
+    environment = {**os.environ, **(variables or {}), MARKER: _reaper().marker}
     process = subprocess.Popen(
-        argv, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=environment, start_new_session=True
+        argv,
+        bufsize=0,
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        cwd=cwd,
+        env=environment,
+        start_new_session=True,
     )
     _notify("\n".join([f"+{process.pid}", *(f"|{os.fstat(pipe.fileno()).st_ino}" for pipe in (process.stdout, process.stderr) if pipe)]))
     return process
@@ -52,15 +61,27 @@ def kill_group(process: subprocess.Popen[bytes]) -> None:
 
 def resident_bytes(pid: int) -> int:
     """The memory of a process and its descendants; 0 where the system has no /proc."""
-    total, waiting = 0, [str(pid)]
-    for _ in range(MAX_DESCENDANTS):
-        if not waiting:
-            break
-        current = waiting.pop()
-        with suppress(OSError, IndexError), open(f"/proc/{current}/statm", "rb", buffering=0) as sizes:
+    total = 0
+    for member in _family(pid):
+        with suppress(OSError, IndexError), open(f"/proc/{member}/statm", "rb", buffering=0) as sizes:
             total += int(sizes.read().split()[1]) * PAGE_BYTES
-            waiting += Path(f"/proc/{current}/task/{current}/children").read_text().split()
     return total
+
+
+def core_wait_ns(pid: int) -> int:
+    """The longest that one thread of a process or its descendants has waited for a core in total; 0 where the system does not report it."""
+    longest_ns = 0
+    for member in _family(pid):
+        with suppress(OSError, IndexError):
+            for thread in os.listdir(f"/proc/{member}/task"):
+                with suppress(FileNotFoundError), open(f"/proc/{member}/task/{thread}/schedstat", "rb", buffering=0) as times:
+                    longest_ns = max(longest_ns, int(times.read().split()[1]))
+    return longest_ns
+
+
+def scratch_directory() -> str:
+    """A directory that the reaper deletes."""
+    return _reaper().scratch
 
 
 @atexit.register
@@ -72,12 +93,22 @@ def stop_reaper() -> None:
             pass
 
 
+def _family(pid: int) -> Iterator[str]:
+    waiting = [str(pid)]
+    for _ in range(MAX_DESCENDANTS):
+        if not waiting:
+            break
+        yield (current := waiting.pop())
+        with suppress(OSError):
+            waiting += Path(f"/proc/{current}/task/{current}/children").read_text().split()
+
+
 def _reaper() -> _Reaper:
     if not _reapers:
-        marker = secrets.token_hex(16)
-        command = [sys.executable, "-I", "-S", str(Path(__file__).with_name("reaper.py")), f"{MARKER}={marker}"]
+        marker, scratch = secrets.token_hex(16), tempfile.mkdtemp(prefix="distviz-nodes-")
+        command = [sys.executable, "-I", "-S", str(Path(__file__).with_name("reaper.py")), f"{MARKER}={marker}", scratch]
         process = subprocess.Popen(command, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, start_new_session=True)
-        _reapers.append(_Reaper(process, marker, os.getpid()))
+        _reapers.append(_Reaper(process, marker, os.getpid(), scratch))
     return _reapers[0]
 
 

@@ -2,10 +2,11 @@
 
 This file runs as a script without site packages. It reads lines until "end" or the end of its input: "+GROUP" and "-GROUP" for process
 groups, and "|INODE" for a node's output pipes. On Linux it also finds processes that have left their group, by those pipes or by a random
-value in the environment that they inherited.
+value in the environment that they inherited. Last, it deletes the nodes' directories.
 """
 
 import os
+import shutil
 import signal
 import sys
 from contextlib import suppress
@@ -50,3 +51,4 @@ def _descends_from_node(pid: str, marker: bytes, pipes: set[str]) -> bool:
 
 if __name__ == "__main__":
     main(sys.argv[1].encode())
+    shutil.rmtree(sys.argv[2], ignore_errors=True)

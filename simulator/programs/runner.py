@@ -19,6 +19,7 @@ from simulator.maelstrom.recording import Header, ProgramRecording
 from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
 from simulator.programs.command import Command
+from simulator.programs.directories import misses_a_local_file
 from simulator.programs.host import Host, Logging
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
@@ -27,6 +28,8 @@ from simulator.programs.recorder import Recorder
 from simulator.programs.repeatability import first_difference
 
 REPORT_NS = 50 * MS
+STARTUP_FAILURES = ("exited", "signalled", "closed_stdout", "not_started", "not_json", "bad_setup_reply")
+"""How a program ends that misses a file. Some build tools print their errors on standard output."""
 
 
 @dataclass(frozen=True)
@@ -57,6 +60,9 @@ class Observer(Protocol):
 def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
     """Run the test. A deterministic one runs twice, to find out whether it is repeatable; `observer` follows the first run."""
     first, host = _run_once(trial, observer)
+    if trial.command.shares_directory is None and _may_need_local_files(first):
+        shared = run_test(_in_directory(trial, shared=True), observer)
+        return shared.with_header(shared_directory=shared.recording.header.start_ns is not None)
     if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
         return first
     second, other = _run_once(same_faults(first, trial.command), None)
@@ -73,6 +79,27 @@ def same_faults(recorded: RecordedRun, command: Command) -> Trial:
     return Trial(command, header.config, header.seed, recorded.document.deeds(), header.start_ns)
 
 
+def with_directory_chosen(trial: Trial, probe: RecordedRun | None = None) -> Trial:
+    """`trial` in the directories in which `probe` ran, so that it never has to start over. By default, a test without load finds out."""
+    if trial.command.shares_directory is not None:
+        return trial
+    if probe is not None:
+        return _in_directory(trial, probe.recording.header.shared_directory)
+    idle = trial.config.model_copy(update={"workload": "echo", "rate_per_s": 0.0, "time_limit_s": 0.001})
+    return _in_directory(trial, _may_need_local_files(_run_once(Trial(trial.command, idle, trial.seed), None)[0]))
+
+
+def _in_directory(trial: Trial, shared: bool) -> Trial:
+    return replace(trial, command=replace(trial.command, shares_directory=shared))
+
+
+def _may_need_local_files(recorded: RecordedRun) -> bool:
+    """A wrapper script or a build tool looks in the working directory for files that its command line does not name."""
+    if recorded.problem not in STARTUP_FAILURES:
+        return False
+    return recorded.recording.header.start_ns is None or any(map(misses_a_local_file, recorded.tails.values()))
+
+
 def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:
     config = trial.config
     recorder = Recorder(config, listener=observer.recorded if observer else None)
@@ -81,6 +108,7 @@ def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Hos
         run = MaelstromRun(SYSTEM, config, trial.seed, plan(MAX_NS), {}, False, host, check=False)
         applied = _drive(run, host, trial, observer)
         diagnosis = _diagnose(run, host) if isinstance(host, RealTimeHost) else None
+    problem = run.phases.problem
     header = Header(
         program=trial.command.name,
         config=config,
@@ -91,8 +119,8 @@ def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Hos
         start_ns=run.phases.start_ns,
         lag=host.lag.result() if isinstance(host, RealTimeHost) else None,
         diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None,
+        starved=host.provenance.starved if not config.deterministic or (problem and problem.kind in DEPEND_ON_TIMING) else None,
     )
-    problem = run.phases.problem
     tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
     return RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else ""), host
 
@@ -149,6 +177,8 @@ def _diagnose(run: MaelstromRun, host: RealTimeHost) -> Problem | None:
         working = {record.node for record in history if record.outcome == "ok"}
         node = next((record.node for record in history if record.error == TIMEOUT and record.node not in working), None)
     process = next((process for process in host.processes.values() if process.node == node), None)
+    if process:
+        host.check_starvation(process)  # the diagnosis ends it
     if process and problem and problem.kind == "no_init_ok" and process.has_unread_input():
         return problem._replace(kind="init_unread")
     return process.diagnose() if process else None

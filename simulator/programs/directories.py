@@ -1,0 +1,84 @@
+"""Gives each node a working directory that is empty at the start of a run and survives the node's kills."""
+
+import os
+import re
+import shutil
+import tempfile
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from simulator.programs.command import Command
+from simulator.programs.process_groups import scratch_directory
+
+VARIABLE = "DISTVIZ_NODE_DIR"
+SEARCH_PATHS = ("PATH", "PYTHONPATH", "CLASSPATH", "NODE_PATH", "RUBYLIB", "PERL5LIB", "LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH")
+_SEPARATORS = re.compile(r"([=:,]|^@)")
+_MISSING_FILE = re.compile(r"no such file|not ?found|cannot find|can't open|no module named", re.IGNORECASE)
+
+
+class Launch(NamedTuple):
+    """How to start a node's process. `environment` has only what changes."""
+
+    argv: tuple[str, ...]
+    cwd: str | None
+    environment: dict[str, str]
+
+
+class NodeDirectories:
+    """The directories of one run."""
+
+    def __init__(self, command: Command) -> None:
+        self._command = command
+        self._root: Path | None = None
+
+    def path(self, node: str) -> Path:
+        """The node's directory, which is created on first use."""
+        self._root = self._root or Path(tempfile.mkdtemp(dir=scratch_directory()))
+        (self._root / node).mkdir(exist_ok=True)
+        return self._root / node
+
+    def launch(self, node: str) -> Launch:
+        """The command, in a form whose relative paths still lead to the user's files."""
+        directory, (program, *arguments) = self.path(node), self._command.argv
+        if self._command.shares_directory:
+            return Launch(self._command.argv, None, {VARIABLE: str(directory)})
+        argv = (os.path.abspath(program) if os.sep in program else program, *(_argument(word, directory) for word in arguments))
+        return Launch(argv, str(directory), _search_paths(argv) | dict.fromkeys((VARIABLE, "PWD"), str(directory)))
+
+    def remove(self) -> None:
+        """Delete them all."""
+        if self._root:
+            shutil.rmtree(self._root, ignore_errors=True)
+        self._root = None
+
+
+def misses_a_local_file(stderr: str) -> bool:
+    """Whether a node's log reports as missing a relative path that exists in the user's directory."""
+    words = (word for line in stderr.splitlines() if _MISSING_FILE.search(line) for word in re.findall(r"[\w./-]*\w", line))
+    return any(not os.path.isabs(word) and (os.path.exists(word) or os.path.exists(f"{word}.py")) for word in words)
+
+
+def _argument(word: str, directory: Path) -> str:
+    """An argument may also hold paths, as in --config=a.json or the class path build:lib/*."""
+    return "".join(_relocated(part, directory) for part in ([word] if os.path.exists(word) else _SEPARATORS.split(word)))
+
+
+def _relocated(word: str, directory: Path) -> str:
+    first = word.removeprefix("./").partition("/")[0] or word
+    if os.path.isabs(word) or not os.path.exists(first):
+        return word
+    if "/" in word or "." in word:
+        return os.path.join(os.getcwd(), word)
+    with suppress(FileExistsError):  # a bare word may be a subcommand that only shares its name with a file, so it must not change
+        (directory / word).symlink_to(os.path.abspath(word))
+    return word
+
+
+def _search_paths(argv: tuple[str, ...]) -> dict[str, str]:
+    """With absolute entries. Java, and Python with -m or -c, search the working directory without being told to."""
+    paths = {name: os.environ[name].split(os.pathsep) for name in SEARCH_PATHS if os.environ.get(name)}
+    paths.setdefault("CLASSPATH", ["."])
+    if os.path.basename(argv[0]).startswith(("python", "pypy")) and {"-m", "-c"} & set(argv):
+        paths.setdefault("PYTHONPATH", []).insert(0, ".")
+    return {name: os.pathsep.join(map(os.path.abspath, entries)) for name, entries in paths.items()}
