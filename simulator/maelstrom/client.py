@@ -4,7 +4,9 @@ from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from simulator.engine.action import Action
 from simulator.engine.words import N_
+from simulator.maelstrom.config import TIMEOUT_NS
 from simulator.maelstrom.endpoints import Endpoint
 from simulator.maelstrom.messages import Message
 from simulator.maelstrom.post import Post
@@ -39,7 +41,7 @@ class Cause(NamedTuple):
 class ClientLog:
     """What all clients have seen. `events`: by operation, the event that ended it. `causes`: the most telling one for each `f`.
 
-    last_fault_ns: when a fault last started or stopped.
+    last_fault_ns: when a fault last started or stopped. faults: all actions that were applied. start_ns: of the load.
     """
 
     history: list[Record] = field(default_factory=list)
@@ -47,6 +49,8 @@ class ClientLog:
     causes: dict[str, Cause] = field(default_factory=dict)
     extra_field: Cause | None = None
     last_fault_ns: int | None = None
+    faults: list[Action] = field(default_factory=list)
+    start_ns: int = 0
 
 
 class Client:
@@ -75,6 +79,8 @@ class Client:
         record = Record(number, node.id, self._server, call.f, call.key, call.value, node.cluster.now_ns, final, detail=call.detail)
         self._log.history.append(record)
         self._open = call, record
+        if final:  # a shortened timeout is only for the load
+            self._timeout_ns = max(self._timeout_ns, TIMEOUT_NS)
         self._continue(None)
 
     def abandon(self) -> None:

@@ -27,6 +27,7 @@ HOST = "distviz"
 """The address of timers in the deterministic extension."""
 
 MAX_NODES, MAX_CLIENTS, MAX_TIME_LIMIT_S = 100, 400, 3600
+TIMEOUT_NS = 5 * S
 NODE_NAME = re.compile(r"[abd-zA-Z0-9]\w{0,19}", re.ASCII)
 MAELSTROM = "Maelstrom 0.2.4"
 
@@ -106,6 +107,16 @@ class Config(Option):
     nemesis: MaelstromNemesis = Field(default=MaelstromNemesis(), title=N_("Nemesis"))
     targets: Targets = Field(default=Targets(), title=N_("Targets"))
     deterministic: bool = quantity(False, N_("Deterministic"), about=N_("The program takes its timers and randomness from the simulator."))
+    client_timeout_s: float | None = quantity(None, N_("Client timeout"), "s", only_set=True, gt=0, le=600)
+    initial_keys: bool = quantity(
+        False, N_("Initial keys"), only_set=True, about=N_("Each kafka client is assigned keys before its first poll.")
+    )
+    adaptive: bool = quantity(
+        False,
+        N_("Adaptive requests"),
+        only_set=True,
+        about=N_("In lin-kv, written values are unique and a cas expects a recent one. In kafka, consumers follow the keys being written."),
+    )
     recording: str | None = quantity(None, N_("Recording"), only_set=True, pattern=r"^[0-9a-f]{16}$")
 
     @field_validator("nodes")
@@ -128,7 +139,9 @@ class Config(Option):
     @property
     def timeout_ns(self) -> int:
         """How long a client waits for a reply."""
-        return max(S, round(10 * self.network.latency_ms * MS)) if self.workload == "lin-kv" else 5 * S
+        if self.client_timeout_s:
+            return round(self.client_timeout_s * S)
+        return max(S, round(10 * self.network.latency_ms * MS)) if self.workload == "lin-kv" else TIMEOUT_NS
 
     def setup(self) -> Setup:
         """All nodes start at once, with exact clocks."""

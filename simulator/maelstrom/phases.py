@@ -56,6 +56,7 @@ class Phases:
         self._post, self._programs, self._finished, self._config = post, programs, finished, cluster.options
         self.workload = workload_class(self._config.workload)(self._config, Stream(cluster.seed, "workload"))
         self.log = ClientLog()
+        self.workload.faults = self.log.faults
         self.start_ns: int | None = None
         self.end_ns: int | None = None
         self.problem: Problem | None = None
@@ -99,13 +100,14 @@ class Phases:
 
     def _perform(self, action: Action, by: str) -> None:
         perform(self._cluster, _SPECS[action.kind], action, by)
+        self.log.faults.append(action)
         self.log.last_fault_ns = self._cluster.now_ns
         for server in self.servers:
             server.follow_engine()
 
     def _node_ready(self) -> None:
         if self.start_ns is None and all(server.is_ready for server in self.servers):
-            self.start_ns = next_step_ns(self._cluster.now_ns)
+            self.start_ns = self.log.start_ns = next_step_ns(self._cluster.now_ns)
             self._post.at(self.start_ns, partial(self._during, "setup", self._begin_load))
 
     def _during(self, phase: str, run: Callable[[], None]) -> None:

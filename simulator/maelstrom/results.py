@@ -74,6 +74,7 @@ def results_of(facts: Facts) -> Results:
     checked = facts.workload.check(facts.log.history)
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
+    figures["warnings"] = [*(replace(warning, witness=None).row() for warning in checked.warnings), *cast(list[Json], figures["warnings"])]
     figures = _with_lag_warning(figures | dict(checked.figures), facts)
     return Results([*checks, *_availability(facts), *_targets(facts, figures)], figures)
 
@@ -90,6 +91,7 @@ def _figures(facts: Facts) -> Body:
         "operations": {"count": len(history), "ok_fraction": _ok_fraction(history), "by_f": by_f},
         "net": {name: {"msg_count": count, "msgs_per_op": count / len(history) if history else None} for name, count in messages.items()},
         "host_lag_ms": {name.removesuffix("_ms"): ms for name, ms in provenance.lag._asdict().items()} if provenance.lag else None,
+        "faults": [action.document() for action in facts.log.faults],
         "warnings": [{"template": cause.template, "values": cause.values} for cause in _warnings(facts)],
     }
 

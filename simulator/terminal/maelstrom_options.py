@@ -115,6 +115,7 @@ def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
                 "init_timeout_s": options["init_timeout"],
                 "consistency_models": _words(str(options["consistency_models"])),
                 "deterministic": deterministic,
+                "initial_keys": options["workload"] == "kafka",
                 "network": {
                     "latency_ms": options["latency"],
                     "distribution": options["latency_dist"],

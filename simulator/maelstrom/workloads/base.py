@@ -4,6 +4,7 @@ from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import ClassVar, Literal, TypeAlias
 
+from simulator.engine.action import Action
 from simulator.engine.chance import Stream
 from simulator.judges.consistency.verdict import Verdict
 from simulator.maelstrom.config import Config
@@ -63,11 +64,13 @@ class Checked:
     """The checker's result. The run is valid if every verdict is "yes".
 
     titles: for each verdict's `model`, marked with N_. figures: JSON of a bounded size for `--json`.
+    warnings: wrong replies that Maelstrom accepts, each with its counterexample. They do not change the verdict.
     """
 
     verdicts: Sequence[Verdict]
     titles: Mapping[str, str]
     figures: Mapping[str, Json] = field(default_factory=dict)
+    warnings: Sequence[Verdict] = ()
 
 
 class Workload:
@@ -82,6 +85,8 @@ class Workload:
 
     def __init__(self, config: Config, random: Stream) -> None:
         self.config, self.random = config, random
+        self.faults: Sequence[Action] = ()
+        """The actions that have been applied."""
 
     def setup_request(self) -> Body | None:
         """What every node receives after `init`."""

@@ -30,6 +30,7 @@ class Echo(Workload):
         wrong = [record for record in echoed if record.result != record.value]
         unanswered = [record for record in history if record.outcome in ("fail", "info")]
         excused = any(fault in SILENCING_FAULTS for fault in self.config.nemesis.faults)
+        excused = excused or any(action.kind in ("crash", "pause") for action in self.faults)
         if wrong or (unanswered and not excused):
             verdict = _violation((wrong or unanswered)[0])
         elif echoed:

@@ -18,6 +18,7 @@ Messages: TypeAlias = "dict[str, list[list[Json]]]"
 """By key, pairs of offset and message."""
 
 ASSIGN_EVERY = 64
+INITIAL_KEYS = 3
 CRASH_INTERVAL_S = 30
 MAX_CRASH_PROBABILITY = 0.1
 KEYS_PER_FINAL_POLL = 16
@@ -54,6 +55,9 @@ class Kafka(Workload):
             keys = list(dict.fromkeys([*(() if self.random.below(3) else self._unread), str(self._pool.key())]))
             return Call("assign", None, [*keys], self._assign(client, keys, crashed), read_only=True)
         if self.random.below(2):
+            if self._needs_keys(client):
+                keys = [*map(str, self._pool.busiest(INITIAL_KEYS))]
+                return Call("assign", None, [*keys], self._assign(client, keys, False), read_only=True)
             return Call("poll", None, [["poll"]], self._poll(client), detail=excerpt({**self._positions[client]}, 40))
         number, message = self._pool.write()
         self._sends[str(number)] += 1
@@ -91,6 +95,12 @@ class Kafka(Workload):
     def check(self, history: Sequence[Record]) -> Checked:
         """See Workload."""
         return check_log(history)
+
+    def _needs_keys(self, client: int) -> bool:
+        """Whether a poll would ask for no key or, with adaptive requests, miss the busiest one."""
+        if self.config.adaptive:
+            return str(self._pool.busiest(1)[0]) not in self._positions[client]
+        return self.config.initial_keys and not self._positions[client]
 
     def _assign(self, client: int, keys: list[str], crashed: bool) -> Steps:
         committed = entries((yield {"type": "list_committed_offsets", "keys": [*keys]}), "offsets", OFFSETS)

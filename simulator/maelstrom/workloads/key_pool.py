@@ -18,6 +18,10 @@ class KeyPool:
         """A key to read."""
         return self._keys[self._slot()]
 
+    def busiest(self, count: int) -> list[int]:
+        """The keys that are most likely to be written next."""
+        return self._keys[::-1][:count]
+
     def write(self) -> tuple[int, int]:
         """A key to write, and a value that is new to it. The values of each key count from 1."""
         slot = self._slot()

@@ -12,6 +12,7 @@ from simulator.judges.consistency.judging import STEPS
 from simulator.judges.consistency.verdict import TITLES, YES
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.workloads import INVARIANTS
+from simulator.maelstrom.workloads.adaptive_registers import AdaptiveRegisters
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
 from simulator.maelstrom.workloads.histories import call_notation, completion, extended, history_of, with_operations
 from simulator.maelstrom.workloads.replies import acknowledged, fetched
@@ -37,9 +38,12 @@ class LinKv(Workload):
         self._group_size = 2 * len(config.nodes)
         self._keys = list(range(-(-config.clients // self._group_size)))
         self._outcomes: Counter[tuple[int, str | None]] = Counter()
+        self._adaptive = AdaptiveRegisters(config, random, MAX_INDETERMINATE) if config.adaptive else None
 
     def call(self, client: int) -> Call:
         """See Workload."""
+        if self._adaptive:
+            return self._adaptive.call()
         group, member = divmod(client, self._group_size)
         key, draw = self._keys[group], self.random.below
         is_complete = (group + 1) * self._group_size <= self.config.clients
@@ -53,6 +57,9 @@ class LinKv(Workload):
 
     def ended(self, client: int, record: Record) -> None:
         """Retire the group's key once it has had enough operations."""
+        if self._adaptive:
+            self._adaptive.ended(record)
+            return
         group = client // self._group_size
         key = self._keys[group]
         if record.key == str(key):
