@@ -1,5 +1,6 @@
 """A client of the workload: one request at a time, with Maelstrom's timeouts and error codes."""
 
+from bisect import bisect
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -51,6 +52,18 @@ class ClientLog:
     last_fault_ns: int | None = None
     faults: list[Action] = field(default_factory=list)
     start_ns: int = 0
+    periods: list[int] = field(default_factory=list)
+    """The times at which the cluster became faulty and healthy, in turn."""
+
+    @property
+    def faulty_ns(self) -> int:
+        """The total time under faults, once they have ended."""
+        return sum(self.periods[1::2]) - sum(self.periods[::2])
+
+    def met_fault(self, record: Record, settling_ns: int = 0) -> bool:
+        """Whether a fault was active during the operation, or at most `settling_ns` before it."""
+        changes = bisect(self.periods, record.invoked_ns - settling_ns)
+        return changes % 2 == 1 or changes < bisect(self.periods, record.completed_ns or record.invoked_ns)
 
 
 class Client:

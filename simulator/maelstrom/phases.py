@@ -101,6 +101,8 @@ class Phases:
     def _perform(self, action: Action, by: str) -> None:
         perform(self._cluster, _SPECS[action.kind], action, by)
         self.log.faults.append(action)
+        if any(repairs(self._cluster)) != len(self.log.periods) % 2:
+            self.log.periods.append(self._cluster.now_ns)
         self.log.last_fault_ns = self._cluster.now_ns
         for server in self.servers:
             server.follow_engine()

@@ -6,7 +6,7 @@ from typing import cast
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.cluster import Cluster
-from simulator.maelstrom.config import SERVER, Config
+from simulator.maelstrom.config import SERVER, SERVICES, Config
 from simulator.maelstrom.endpoints import Endpoint
 from simulator.maelstrom.messages import MAX_KINDS, Message, classify, envelope, message_class, shown
 from simulator.maelstrom.values import EXACT_IN_JAVASCRIPT, Json
@@ -18,7 +18,7 @@ class Post:
     def __init__(self, cluster: Cluster[Config], keep: bool) -> None:
         self.cluster, self._keep = cluster, keep
         self.kinds = cast(list[type[Message]], cluster.facts.messages)
-        self.client_messages = self.server_messages = 0
+        self.client_messages = self.server_messages = self.peer_messages = 0
         self._classes: dict[tuple[str, tuple[str, ...]], tuple[type[Message], tuple[str, ...]]] = {}
         self._other = self._declare(message_class("message", ("body",)))
         for node in cluster.of(SERVER):  # in Maelstrom, a node's messages to itself have latency too
@@ -31,6 +31,7 @@ class Post:
             self.client_messages += 1
         else:
             self.server_messages += 1
+            self.peer_messages += src != dest and src not in SERVICES and dest not in SERVICES
         kind, values = self._described(body) if self._keep else (self._other, ())
         Node.send(sender, dest, envelope(src, dest, body, wire, kind, values))
 

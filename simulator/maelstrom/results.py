@@ -5,33 +5,45 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple, cast
 
+from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
 from simulator.maelstrom.config import Config
+from simulator.maelstrom.coverage import coverage_warnings, exercised
 from simulator.maelstrom.latency_targets import lag_warning, latency_verdict
-from simulator.maelstrom.outputs import Problem, Provenance
+from simulator.maelstrom.outputs import CoreWait, Problem, Provenance
 from simulator.maelstrom.problems import EXPLAINED, LIMITS, SENTENCES
+from simulator.maelstrom.progress import PROGRESS, failure_counts, progress_verdict
 from simulator.maelstrom.values import Body, Json
 from simulator.maelstrom.workloads.base import Record, Workload
 
-PROTOCOL, WORKLOAD, PROGRESS, AVAILABILITY, TARGETS = "protocol", "workload", "progress", "availability", "targets"
-"""The groups of checks, in the order in which they are reported."""
+PROTOCOL, WORKLOAD, AVAILABILITY, TARGETS = "protocol", "workload", "availability", "targets"
+"""With PROGRESS, the groups of checks."""
 HIGH_LAG_MS = 100
+DEPEND_ON_SPEED = (PROGRESS, AVAILABILITY, "median_latency", "max_latency", *EXPLAINED, "init_unread", "no_done", "forgot_done")
 OUTCOMES = ("ok", "fail", "info")
+SHARED_DIRECTORY = N_(
+    "The program failed in a node's own directory, so all nodes ran in the current one, where files outlast the test. "
+    "Keep a node's files in $DISTVIZ_NODE_DIR, and pass --shared-dir to skip the first attempt."
+)
 
 
 class Check(NamedTuple):
-    """A verdict with its group and title."""
+    """A verdict with its group and title. since_ns: when its counterexample begins. during_ns: the span of the decisive operation."""
 
     group: str
     title: str
     verdict: Verdict
+    since_ns: int = 0
+    during_ns: tuple[int, int] | None = None
+    involves_final_read: bool = False
 
     def row(self) -> Body:
         """The check as JSON. The order that explains a valid history is left out, because it is as long as the history."""
-        return cast(Body, {"group": self.group, "title": self.title} | replace(self.verdict, witness=None).row())
+        times = {"since_ns": self.since_ns, "during_ns": [*self.during_ns]} if self.during_ns else {}
+        return cast(Body, {"group": self.group, "title": self.title, **times} | replace(self.verdict, witness=None).row())
 
 
 @dataclass(frozen=True)
@@ -45,14 +57,17 @@ class Facts:
     server_messages: int
     problem: Problem | None
     provenance: Provenance
+    peer_messages: int = 0
 
 
 @dataclass(frozen=True)
 class Results:
-    """`figures` is JSON. `valid` is "yes", "no" or "unknown"."""
+    """`figures` is JSON. `valid` is "yes", "no" or "unknown". `anomalies` are the checker's warnings."""
 
     checks: Sequence[Check]
     figures: Body
+    anomalies: Sequence[Verdict] = ()
+    faults: Sequence[Action] = ()
 
     @property
     def valid(self) -> str:
@@ -67,16 +82,22 @@ class Results:
 
 def results_of(facts: Facts) -> Results:
     """Check the test. After a problem, the history is incomplete and only that problem is reported."""
-    figures = _figures(facts)
+    figures, log = _figures(facts), facts.log
     if facts.problem:
-        return Results([_problem_check(facts.problem, facts.provenance)], _with_lag_warning(figures, facts))
-    progress = _progress(facts)
-    checked = facts.workload.check(facts.log.history)
+        return Results([_unless_starved(_problem_check(facts.problem, facts.provenance), facts)], _with_lag_warning(figures, facts))
+    progress = Check(PROGRESS, N_("Operations succeed"), progress_verdict(facts.workload, log, facts.provenance.diagnosis))
+    checked, coverage = facts.workload.check(log.history), exercised(facts.config, log, facts.peer_messages)
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
-    figures["warnings"] = [*(replace(warning, witness=None).row() for warning in checked.warnings), *cast(list[Json], figures["warnings"])]
-    figures = _with_lag_warning(figures | dict(checked.figures), facts)
-    return Results([*checks, *_availability(facts), *_targets(facts, figures)], figures)
+    figures |= {**checked.figures, "exercised": cast(Json, coverage)}
+    checks = [_located(_unless_starved(check, facts), log.history) for check in (*checks, *_availability(facts), *_targets(facts, figures))]
+    gaps = () if any(check.verdict.verdict == NO for check in checks) else coverage_warnings(coverage, facts.workload, log)
+    figures["warnings"] = [
+        *(replace(warning, witness=None).row() for warning in checked.warnings),
+        *cast(list[Json], figures["warnings"]),
+        *({"template": gap.template, "values": gap.values} for gap in gaps),
+    ]
+    return Results(checks, _with_lag_warning(figures, facts), checked.warnings, log.faults)
 
 
 def _figures(facts: Facts) -> Body:
@@ -104,6 +125,10 @@ def _warnings(facts: Facts) -> Iterator[Cause]:
     yield from _hung_nodes(facts.log)
     if facts.log.extra_field:
         yield facts.log.extra_field
+    if facts.provenance.starved:
+        yield _starvation(facts.provenance.starved)
+    if facts.provenance.shared_directory:
+        yield Cause(SHARED_DIRECTORY, {})
 
 
 def _with_lag_warning(figures: Body, facts: Facts) -> Body:
@@ -147,25 +172,40 @@ def _problem_check(problem: Problem, provenance: Provenance) -> Check:
     return Check(PROTOCOL, N_("Limits") if problem.kind in LIMITS else N_("Protocol"), verdict)
 
 
-def _progress(facts: Facts) -> Check:
-    """Like Jepsen's `stats` checker: each kind of operation must succeed at least once. So must a final read."""
-    history, title = facts.log.history, N_("Operations succeed")
-    succeeded = dict.fromkeys([*facts.workload.may_never_succeed, *(record.f for record in history if record.outcome == "ok")])
-    failed = next((record for record in history if record.f not in succeeded), None)
-    if not history:
-        return Check(PROGRESS, title, Verdict(PROGRESS, UNKNOWN, N_("The clients invoked no operation. Raise --rate or --time-limit.")))
-    finals = [record for record in history if record.final]
-    if failed is None and finals and all(record.outcome != "ok" for record in finals):
-        sentence = N_("No final read succeeded, although all faults had ended. The nodes may be deadlocked.")
-        return Check(PROGRESS, title, Verdict(PROGRESS, NO, sentence, {"node": finals[0].node}, conflict=(finals[0].id,)))
-    if failed is None:
-        return Check(PROGRESS, title, Verdict(PROGRESS, YES, N_("Each kind of operation succeeded at least once.")))
-    cause, diagnosis = facts.log.causes[failed.f], facts.provenance.diagnosis
-    why: Json = {"template": cause.template, "values": cause.values}
-    if diagnosis and failed.error == TIMEOUT and not cause.is_bug:
-        why = {"template": SENTENCES[diagnosis.kind], "values": dict(diagnosis.values)}
-    values = {"f": failed.f, "count": sum(record.f == failed.f for record in history), "why": why}
-    return Check(PROGRESS, title, Verdict(PROGRESS, NO, N_("No {f} succeeded ({count} invoked). {why}"), values, conflict=(failed.id,)))
+def _located(check: Check, history: Sequence[Record]) -> Check:
+    """With the times of its counterexample."""
+    records = [history[number] for number in check.verdict.conflict or ()]
+    if not records:
+        return check
+    number = check.verdict.more.get("decisive")
+    decisive = max(records, key=lambda record: record.completed_ns or 0) if number is None else history[number]
+    return check._replace(
+        since_ns=min(record.invoked_ns for record in records),
+        during_ns=(decisive.invoked_ns, decisive.completed_ns or decisive.invoked_ns),
+        involves_final_read=any(record.final for record in records),
+    )
+
+
+def _unless_starved(check: Check, facts: Facts) -> Check:
+    """Nodes without a core are slow through no fault of their own. A wrong reply is wrong on any machine."""
+    starved, verdict = facts.provenance.starved, check.verdict
+    if not starved or verdict.verdict != NO:
+        return check
+    is_unanswered_echo = verdict.model == "echo" and facts.log.history[verdict.conflict[0]].error == TIMEOUT
+    is_malformed = facts.provenance.diagnosis or any(cause.is_bug for cause in facts.log.causes.values())
+    if (verdict.model not in DEPEND_ON_SPEED and not is_unanswered_echo) or (is_malformed and check.group != PROTOCOL):
+        return check
+    first, second = ({"template": part.template, "values": part.values} for part in (_starvation(starved), verdict))
+    values = {"first": first, "second": second, "node": verdict.values.get("node", starved.node)}
+    return check._replace(verdict=Verdict(verdict.model, UNKNOWN, N_("{first} {second}"), values))
+
+
+def _starvation(wait: CoreWait) -> Cause:
+    sentence = N_(
+        "{node} waited for a CPU core for {waited} of {lifetime} s, which may explain timeouts and delays. "
+        "Close other programs, lower --node-count, or look for a busy loop."
+    )
+    return Cause(sentence, {"node": wait.node, "waited": f"{wait.waited_s:.1f}", "lifetime": f"{wait.lifetime_s:.1f}"})
 
 
 def _availability(facts: Facts) -> Iterator[Check]:
@@ -181,11 +221,9 @@ def _availability(facts: Facts) -> Iterator[Check]:
         sentence = N_("No verdict: the host itself lagged by up to {lag} ms, which could have caused the timeouts.")
         verdict = Verdict(AVAILABILITY, UNKNOWN, sentence, {"lag": round(lag.max_ms)})
     else:
-        cause = facts.log.causes[failed[0].f]
+        why = failure_counts(failed, facts.log, facts.config.time_limit_s)
         sentence = N_("Only {ok} of {count} operations succeeded, but {wanted} % are required. {why}")
-        verdict = Verdict(
-            AVAILABILITY, NO, sentence, values | {"why": {"template": cause.template, "values": cause.values}}, conflict=(failed[0].id,)
-        )
+        verdict = Verdict(AVAILABILITY, NO, sentence, values | {"why": why}, conflict=(failed[0].id,))
     yield Check(AVAILABILITY, N_("Availability"), verdict)
 
 

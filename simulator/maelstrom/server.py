@@ -27,6 +27,8 @@ class Server:
         self, node: Endpoint, post: Post, programs: Programs, fail: Callable[[Problem], None], started: Callable[["Server"], None]
     ) -> None:
         self.node, self._post, self._programs, self._fail, self._started = node, post, programs, fail, started
+        self.listener: Callable[[str, Json, Sequence[Output]], None] | None = None
+        """Gets the node's name, each input and its output in a deterministic run."""
         self.process_state = "down"
         self.stopped = self.is_ready = False
         self._hears_peers = self._was_paused = False
@@ -131,7 +133,10 @@ class Server:
             if len(self._requests) >= MAX_REQUESTS:
                 self._requests = dict(list(self._requests.items())[MAX_REQUESTS // 2 :])
             self._requests[message.src, number] = event
-        for output in self._programs.deliver(self.node.index, message, event, cluster.now_ns, Node.clock(self.node)):
+        outputs = self._programs.deliver(self.node.index, message, event, cluster.now_ns, Node.clock(self.node))
+        if self.listener:
+            self.listener(self.node.id, body, outputs)
+        for output in outputs:
             self._emit(output)
 
     def _emit(self, output: Output) -> None:

@@ -112,6 +112,7 @@ class MaelstromRun(Protocol):
                 post.server_messages,
                 phases.problem,
                 self._programs.provenance,
+                post.peer_messages,
             )
         )
         self.cluster.ghost[RESULTS] = results

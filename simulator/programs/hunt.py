@@ -1,99 +1,83 @@
-"""Searches seeds for a failing test of a deterministic program, and shrinks it: its length and its faults."""
+"""Searches seeds for a failing test of a deterministic program, and shrinks it."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
-from math import ceil
+from dataclasses import dataclass, field, replace
+from math import inf
 from typing import cast
 
-from simulator.engine.action import Action
-from simulator.engine.system import enlist_unlisted
-from simulator.maelstrom.definition import maelstrom_system
-from simulator.maelstrom.nemesis import schedule
-from simulator.maelstrom.phases import longest_ns
-from simulator.maelstrom.results import AVAILABILITY, PROGRESS, TARGETS
+from simulator.judges.consistency.verdict import NO, UNKNOWN
+from simulator.maelstrom.results import WORKLOAD
 from simulator.moved import forward
-from simulator.programs.host import Logging
-from simulator.programs.lock_step import LockStepHost
-from simulator.programs.recorded_run import scenario_of
-from simulator.programs.recorder import Recorder
 from simulator.programs.runner import Trial
-from simulator.python_api.hunt_search import Tally, search_with, shrink_with
+from simulator.programs.search.seeds import SeedResult, run_seed
+from simulator.programs.search.shrinking import DEPEND_ON_LENGTH as DEPEND_ON_LENGTH
+from simulator.programs.search.shrinking import STEPS_PER_S as STEPS_PER_S
+from simulator.programs.search.shrinking import shrink
+from simulator.programs.search.space import Space
+from simulator.python_api.hunt_search import Tally
 from simulator.python_api.pool import Pool, Progress
-from simulator.reports.hunt import Step
-from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.hunts import minimization
-from simulator.scenarios.hunts.search import search
+from simulator.reports.program_hunt import HuntCoverage
+from simulator.scenarios.hunts import search
 
 forward(__name__, "simulator.former.checks")
 
 KEY = "maelstrom_program"
-"""The system that starts the program. It exists only in the process of a hunt, and in the workers that it forks."""
-STEPS_PER_S = 10
-"""The time limit is shrunk to a multiple of a tenth of a second."""
-DEPEND_ON_LENGTH = (PROGRESS, AVAILABILITY, TARGETS)
-"""A very short test can violate these although the program is correct, so their time limit stays."""
+"""The key for a system that starts a program. A scenario cannot use it."""
 
 
 @dataclass(frozen=True)
 class Found:
-    """`tally` is as in scenarios/hunts. If a seed failed, it had `actions`, and `minimal` is the shrunk test."""
+    """`tally` is as in scenarios/hunts. If a seed failed, it had `actions` in `time_limit_s`, and `minimal` is the shrunk test."""
 
     tally: Tally
     actions: int
     minimal: Trial | None
+    coverage: HuntCoverage = field(default_factory=HuntCoverage)
+    time_limit_s: float = 0.0
+    is_minimal: bool = True
 
 
-def hunt(trial: Trial, seeds: range, jobs: int | None, stop_at_first: bool, step: Callable[[str, str], Progress | None]) -> Found:
-    """Run `trial` with each seed. `step(title, unit)` announces a step, and returns where to report its progress."""
-    command = trial.command
-    enlist_unlisted(maelstrom_system(KEY, command.name, lambda config: LockStepHost(command, config, Recorder(config, False), Logging())))
+def hunt(
+    trial: Trial,
+    seeds: range,
+    jobs: int | None,
+    stop_at_first: bool,
+    step: Callable[[str, str], Progress | None],
+    space: Space | None = None,
+    max_inputs: float = inf,
+) -> Found:
+    """Run `trial` with each seed; see `run_seed`. `step(title, unit)` announces a step, and returns where to report its progress."""
+    tally, coverage, progress = search.nothing(), HuntCoverage(), step("Searching", "seeds")
+    cheapest: SeedResult | None = None
     with Pool(jobs) as pool:
-        if not pool.forked.has_room():  # a fresh interpreter would not have the system
+        if not pool.forked.has_room():  # only forked workers share the reaper
             pool.jobs = 1
-        tally = search_with(pool, _scenario(trial), seeds, "", step("Searching", "seeds"), stop_at_first)
-        if not tally["earliest"]:
-            return Found(tally, 0, None)
-        earliest = cast(list[dict[str, object]], tally["earliest"])[0]
-        failing, invariant = replace(trial, seed=cast(int, earliest["seed"])), str(earliest["property"])
-        attempted = step("Shrinking", "attempts")
-        shorter = _shortest(failing, invariant, lambda candidate: candidate if _fails(candidate, invariant) else None)
-        shrinking = shrink_with(pool, _scenario(shorter), tally, cast(Callable[[int], None] | None, attempted))
-    assert shrinking is not None
-    before = len(schedule(trial.config, failing.seed, 0))
-    if shrinking["state"] == "lost":
-        return Found(tally, before, shorter)
-    quiet = shorter.config.model_copy(update={"nemesis": shorter.config.nemesis.model_copy(update={"faults": ()})})
-    minimal = _with_actions(replace(shorter, config=quiet), shrinking["actions"])
-    return Found(tally, before, _shortest(minimal, invariant, lambda candidate: _reproduced(candidate, invariant)))
+        for result in pool.map(run_seed, ((replace(trial, seed=seed), space, max_inputs) for seed in seeds)):
+            tally = search.merged(tally, _tally_of(result))
+            coverage.add(result.trial.seed, result.trial.config, result.results, result.check)
+            if progress:
+                progress(tally["done"], len(seeds))
+            if result.results.valid == NO:
+                cheapest = min(cheapest or result, result, key=lambda failing: failing.inputs)
+                if stop_at_first:
+                    break
+        if cheapest is None:
+            return Found(tally, 0, None, coverage)
+        shrunk = shrink(cheapest, space, pool.forked, cast(Callable[[int], None] | None, step("Shrinking", "attempts")))
+    return Found(tally, len(cheapest.trial.actions), shrunk.trial, coverage, cheapest.trial.config.time_limit_s, shrunk.is_minimal)
 
 
-def _scenario(trial: Trial) -> ScenarioDocument:
-    return scenario_of(trial.command.name, trial.config, trial.seed, longest_ns(trial.config), system=KEY)
-
-
-def _fails(trial: Trial, invariant: str) -> bool:
-    return invariant in search(_scenario(trial), [trial.seed])["properties"]
-
-
-def _reproduced(trial: Trial, invariant: str) -> Trial | None:
-    """`trial` without the actions that were refused, if its actions still cause the violation."""
-    document = _scenario(trial)
-    due = [action.document() for action in trial.actions if action.at_ns < document.duration_ns]
-    broken = minimization.attempt(document, trial.seed, due, invariant)
-    return _with_actions(trial, broken["actions"]) if broken else None
-
-
-def _with_actions(trial: Trial, actions: object) -> Trial:
-    return replace(trial, actions=[Action(**action) for action in cast(list[Step], actions)])
-
-
-def _shortest(trial: Trial, invariant: str, attempt: Callable[[Trial], Trial | None]) -> Trial:
-    """The failing test with the time limit that bisection finds. A shorter test begins with the same requests."""
-    passing, failing = 0, ceil(trial.config.time_limit_s * STEPS_PER_S)
-    while invariant not in DEPEND_ON_LENGTH and failing - passing > 1:
-        middle = (passing + failing) // 2
-        if shorter := attempt(replace(trial, config=trial.config.model_copy(update={"time_limit_s": middle / STEPS_PER_S}))):
-            trial, failing = shorter, middle
-        else:
-            passing = middle
-    return trial
+def _tally_of(result: SeedResult) -> Tally:
+    breaches = [
+        {
+            "at_ns": check.during_ns[1] if check.during_ns else 0,
+            "property": result.trial.config.workload.replace("-", "_") if check.group == WORKLOAD else check.group,
+            "template": check.verdict.template,
+            "values": check.verdict.values,
+            "node": check.verdict.values.get("node"),
+        }
+        for check in result.results.checks
+        if check.verdict.verdict == NO
+    ]
+    tally = search.tally_of(result.trial.seed, {"events": result.inputs, "breaches": breaches, "reached": {}})
+    return tally | ({"unchecked": 1} if result.results.valid == UNKNOWN else {})

@@ -89,43 +89,7 @@ def with_directory_chosen(trial: Trial, probe: RecordedRun | None = None) -> Tri
     return _in_directory(trial, _may_need_local_files(_run_once(Trial(trial.command, idle, trial.seed), None)[0]))
 
 
-def _in_directory(trial: Trial, shared: bool) -> Trial:
-    return replace(trial, command=replace(trial.command, shares_directory=shared))
-
-
-def _may_need_local_files(recorded: RecordedRun) -> bool:
-    """A wrapper script or a build tool looks in the working directory for files that its command line does not name."""
-    if recorded.problem not in STARTUP_FAILURES:
-        return False
-    return recorded.recording.header.start_ns is None or any(map(misses_a_local_file, recorded.tails.values()))
-
-
-def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:
-    config = trial.config
-    recorder = Recorder(config, listener=observer.recorded if observer else None)
-    host = (LockStepHost if config.deterministic else RealTimeHost)(trial.command, config, recorder, trial.logging)
-    with closing(host), _without_collections():
-        run = MaelstromRun(SYSTEM, config, trial.seed, plan(MAX_NS), {}, False, host, check=False)
-        applied = _drive(run, host, trial, observer)
-        diagnosis = _diagnose(run, host) if isinstance(host, RealTimeHost) else None
-    problem = run.phases.problem
-    header = Header(
-        program=trial.command.name,
-        config=config,
-        seed=trial.seed,
-        duration_ns=next_step_ns(run.phases.end_ns or 0),
-        actions=[action.document() for action in applied],
-        entries=recorder.count,
-        start_ns=run.phases.start_ns,
-        lag=host.lag.result() if isinstance(host, RealTimeHost) else None,
-        diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None,
-        starved=host.provenance.starved if not config.deterministic or (problem and problem.kind in DEPEND_ON_TIMING) else None,
-    )
-    tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
-    return RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else ""), host
-
-
-def _drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, observer: Observer | None) -> list[Action]:
+def drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, observer: Observer | None) -> list[Action]:
     """Advance `run` to its end, and return the actions that were applied."""
     phases, report_ns = run.phases, 0
     planned, applied = deque[Action](), list[Action]()
@@ -150,6 +114,42 @@ def _drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, o
             for action in observer.progress(now_ns - 1, phases.start_ns, phases.phase):
                 _inject(run, action, applied, observer)
     return applied
+
+
+def _in_directory(trial: Trial, shared: bool) -> Trial:
+    return replace(trial, command=replace(trial.command, shares_directory=shared))
+
+
+def _may_need_local_files(recorded: RecordedRun) -> bool:
+    """A wrapper script or a build tool looks in the working directory for files that its command line does not name."""
+    if recorded.problem not in STARTUP_FAILURES:
+        return False
+    return recorded.recording.header.start_ns is None or any(map(misses_a_local_file, recorded.tails.values()))
+
+
+def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:
+    config = trial.config
+    recorder = Recorder(config, listener=observer.recorded if observer else None)
+    host = (LockStepHost if config.deterministic else RealTimeHost)(trial.command, config, recorder, trial.logging)
+    with closing(host), _without_collections():
+        run = MaelstromRun(SYSTEM, config, trial.seed, plan(MAX_NS), {}, False, host, check=False)
+        applied = drive(run, host, trial, observer)
+        diagnosis = _diagnose(run, host) if isinstance(host, RealTimeHost) else None
+    problem = run.phases.problem
+    header = Header(
+        program=trial.command.name,
+        config=config,
+        seed=trial.seed,
+        duration_ns=next_step_ns(run.phases.end_ns or 0),
+        actions=[action.document() for action in applied],
+        entries=recorder.count,
+        start_ns=run.phases.start_ns,
+        lag=host.lag.result() if isinstance(host, RealTimeHost) else None,
+        diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None,
+        starved=host.provenance.starved if not config.deterministic or (problem and problem.kind in DEPEND_ON_TIMING) else None,
+    )
+    tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
+    return RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else ""), host
 
 
 def _shifted(trial: Trial, start_ns: int) -> deque[Action]:

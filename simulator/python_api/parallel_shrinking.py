@@ -18,7 +18,11 @@ Reproduced = dict[str, object] | None
 
 
 def finish(
-    shrinking: Shrinking, attempt: Callable[[Schedule], Reproduced], workers: ForkedWorkers, attempted: Callable[[int], None] | None = None
+    shrinking: Shrinking,
+    attempt: Callable[[Schedule], Reproduced],
+    workers: ForkedWorkers,
+    attempted: Callable[[int], None] | None = None,
+    max_attempts: int | None = None,
 ) -> Shrinking:
     """`shrinking` at its end. `attempt` must be picklable. If it fails in a worker, it is repeated here in its turn."""
     outcomes: dict[Hashable, Outcome] = {}
@@ -27,6 +31,8 @@ def finish(
         if schedule is None:
             shrinking = minimization.advanced(shrinking, None)
             continue
+        if shrinking["tried"] == max_attempts:
+            return shrinking | {"state": "exhausted"}
         key = repr(schedule)
         while key not in outcomes:
             _start_attempts(_likely_schedules(shrinking, outcomes), attempt, workers)

@@ -32,6 +32,9 @@ STATES = {
     "delay_link": N_("{target} delayed"),
     "lose": N_("{target} losing messages"),
     "duplicate_link": N_("{target} duplicating messages"),
+    "loss": N_("message loss"),
+    "duplication": N_("message duplication"),
+    "extra_delay": N_("message delay"),
     "cut_uplink": N_("the uplink of {target} down"),
     "zone_fails": N_("zone {zone} down"),
     "lose_rack": N_("rack {rack} down"),
@@ -67,6 +70,8 @@ ADDITIONS = {
     **dict.fromkeys(("add_worker", "add_data_node"), (N_("a node added"), N_("{count} nodes added"))),
 }
 LINK_FAULTS = ("cut", "delay_link", "lose", "duplicate_link")
+NETWORK_FAULTS = ("loss", "duplication", "extra_delay")
+"""In a program's test, the last three of LINK_FAULTS on all links."""
 RESTARTS = ("restart", "restart_wiped")
 ENDS = {
     **dict.fromkeys(RESTARTS, ("crash", "crash_at", "shut_down")),
@@ -78,11 +83,12 @@ ENDS = {
     "mend_uplink": ("cut_uplink",),
     "zone_returns": ("zone_fails",),
     "restore_rack": ("lose_rack",),
-    "heal": (*LINK_FAULTS, "isolate", "partition", "cut_uplink"),
+    "heal": (*LINK_FAULTS, *NETWORK_FAULTS, "isolate", "partition", "cut_uplink"),
     **{kind: (kind,) for kind in ("slow", "slower", "slow_disk", "rate", "attack", "poison", *LINK_FAULTS[1:])},
+    **{kind: (kind, on_link) for kind, on_link in zip(NETWORK_FAULTS, ("lose", "duplicate_link", "delay_link"), strict=True)},
 }
 """The states that an action ends: those of its target, or all if it has none."""
-NORMAL = {"factor": 1, "handling_ms": 0, "share": 0, "how": "none"}
+NORMAL = {"factor": 1, "handling_ms": 0, "share": 0, "ms": 0, "how": "none"}
 """With one of these values, an action restores the normal state."""
 WORKLOAD = ("write", "read", "append", "create", "delete", "send", "request", "propose", "submit", "set_value", "train", "stand")
 """If a scenario schedules these, they are what is being tested or they set the scene. They are not assumptions."""

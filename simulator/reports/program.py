@@ -6,13 +6,17 @@ from typing import NotRequired, TypedDict, cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.coverage import Exercised
 from simulator.maelstrom.problems import STDERR
-from simulator.maelstrom.results import OUTCOMES, PROTOCOL
+from simulator.maelstrom.results import OUTCOMES, PROTOCOL, WORKLOAD
 from simulator.reports import assumptions
 from simulator.reports.columns import FAILED, SUCCEEDED, UNKNOWN_OUTCOME, cell, column, value_at
 from simulator.reports.history import SEVERITIES
 from simulator.reports.hunt import SEEDS, Step, Tally, action_words, rate_sentence, timed
 from simulator.reports.model import Report, ReportFinding, Row, Severity, Table, worst_first
+from simulator.reports.program_faults import active_faults, exercised_faults
+from simulator.reports.program_hunt import options_of
 from simulator.reports.result import Result
 from simulator.reports.sentences import counted, joined, listed
 from simulator.reports.units import number, time
@@ -44,6 +48,8 @@ class Check(TypedDict):
     template: str
     values: dict[str, object]
     conflict: list[int] | None
+    since_ns: NotRequired[int]
+    during_ns: NotRequired[list[int]]
 
 
 class Operations(TypedDict):
@@ -61,6 +67,8 @@ class Output(TypedDict):
     warnings: list[dict[str, object]]
     repeatable: bool | None
     operations: Operations
+    faults: NotRequired[list[Step]]
+    exercised: NotRequired[Exercised]
     stable_latency_ms: NotRequired[dict[str, int] | None]
 
 
@@ -95,9 +103,9 @@ def program_report(result: Result) -> Report:
         "program",
         SEVERITIES[verdict],
         _headline(verdict, assumptions.main_assumptions(general, faults), claim_of(summary)),
-        _basis(output) if output else "",
+        joined(_decisive_fact(summary), _basis(output)) if output else "",
         tuple(assumptions.all_assumptions(general, faults)),
-        worst_first(_findings(output)) if output else (),
+        worst_first([*_findings(output), *_active_faults(result)]) if output else (),
         tuple(table for table in _tables(output) if table.rows) if output and output["checks"][0]["group"] != PROTOCOL else (),
         (*warnings_of(summary), *result.warnings),
         verdict,
@@ -139,8 +147,19 @@ def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: Sc
         short=time(shrunk.config["time_limit_s"] * 1e9),
     )
     lines = tuple(timed(step["at_ns"], action_words(shrunk.facts, step)) for step in steps)
-    schedule = ReportFinding("schedule", Severity.VIOLATION, title, test.basis, {"seed": shrunk.seed, "actions": len(steps)}, steps=lines)
-    return replace(hunt, findings=worst_first([*test.findings, schedule]), tables=test.tables, warnings=(*hunt.warnings, *test.warnings))
+    config = cast(Config, shrunk.options)
+    template = N_("This seed has {rate} requests/s, {clients} clients and {latency_ms} ms of mean latency ({distribution}).")
+    options = Phrase(
+        template, distribution=config.network.distribution, **{name: number(value) for name, value in options_of(config).items()}
+    )
+    schedule = ReportFinding("schedule", Severity.VIOLATION, title, options, {"seed": shrunk.seed, "actions": len(steps)}, steps=lines)
+    return replace(
+        hunt,
+        basis=joined(test.basis, hunt.basis),
+        findings=worst_first([*test.findings, schedule]),
+        tables=test.tables,
+        warnings=(*hunt.warnings, *test.warnings),
+    )
 
 
 def _output(summary: Mapping[str, object] | None) -> Output | None:
@@ -182,7 +201,25 @@ def _basis(output: Output) -> str:
     counts = {outcome: number(sum(counts[outcome] for counts in operations["by_f"].values())) for outcome in OUTCOMES}
     template = N_("Clients invoked {operations}: {ok} succeeded, {fail} failed, {info} indeterminate.")
     repeated = Phrase(N_("A second run with the same seed gave the same output.")) if output["repeatable"] else ""
-    return joined(Phrase(template, operations=counted(operations["count"], OPERATIONS), **counts) if operations["count"] else "", repeated)
+    invoked = Phrase(template, operations=counted(operations["count"], OPERATIONS), **counts) if operations["count"] else ""
+    return joined(invoked, exercised_faults(output["exercised"]) if "exercised" in output else "", repeated)
+
+
+def _decisive_fact(summary: Mapping[str, object]) -> str:
+    """The innermost sentence of a workload's failed check, without the operations and remarks that its finding adds."""
+    check = deciding_check(summary)
+    if not check or check["group"] != WORKLOAD or check["verdict"] != NO:
+        return ""
+    sentence: Mapping[str, object] = check
+    while inner := value_at(sentence, "values.sentence"):
+        sentence = cast(Mapping[str, object], inner)
+    return restored(dict(sentence))
+
+
+def _active_faults(result: Result) -> Iterator[ReportFinding]:
+    output, check = _output(result.raw), deciding_check(result.raw)
+    if output and output.get("faults") and check and check["verdict"] == NO and "during_ns" in check:
+        yield active_faults(result.document, output["faults"], check["since_ns"], check["during_ns"])
 
 
 def _findings(output: Output) -> Iterator[ReportFinding]:

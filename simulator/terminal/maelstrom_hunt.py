@@ -1,14 +1,18 @@
 """`distviz maelstrom hunt`: checks that the program is deterministic, searches seeds, and reports the minimal failing test."""
 
 import json
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, cast
 
 from simulator.maelstrom.phases import longest_ns
+from simulator.maelstrom.results import SHARED_DIRECTORY
 from simulator.programs.command import ProgramError
-from simulator.programs.hunt import hunt
-from simulator.programs.recorded_run import scenario_of
-from simulator.programs.runner import Trial, run_test
+from simulator.programs.hunt import Found, hunt
+from simulator.programs.recorded_run import RecordedRun, scenario_of
+from simulator.programs.runner import Trial, run_test, with_directory_chosen
+from simulator.programs.search.space import Space, with_faults
+from simulator.programs.search.traffic import has_leader
 from simulator.python_api.pool import MAX_JOBS
 from simulator.reports.hunt import Tally
 from simulator.reports.program import program_hunt_report, with_shrunk_test
@@ -24,6 +28,9 @@ if TYPE_CHECKING:
     from simulator.terminal.commands.maelstrom import Command
 
 MAX_SEEDS = 1_000_000
+MAX_INPUTS, MAX_GROWTH = 100_000, 10
+"""A varied test is stopped at this many messages and timers, plus a multiple of the first seed's: a retry storm could take minutes."""
+NOT_MINIMAL = "Shrinking stopped early, so fewer faults may be enough."
 
 
 def run_hunt(command: "Command") -> int:
@@ -37,9 +44,10 @@ def run_hunt(command: "Command") -> int:
     if options["jobs"] is not None and not 1 <= cast(int, options["jobs"]) <= MAX_JOBS:
         raise ProgramError(f"--jobs must be from 1 to {MAX_JOBS}.")
     trial = Trial(flags.command_of(options), flags.config_of(options, deterministic=True), first)
+    space = Space(flags.varied_options(options))
     with command.start() as progress, command.forking():
         progress.step("Running the first seed twice")
-        probe = run_test(trial)
+        probe = run_test(replace(trial, config=space.plain(trial.config)))
         if probe.difference:
             raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {first} differed. {probe.difference}")
         if probe.recording.header.start_ns is None or not probe.recording.header.repeatable:  # no other seed would change that
@@ -47,21 +55,34 @@ def run_hunt(command: "Command") -> int:
             progress.close()
             command.report(replayed, results, None)
             return EXIT_CODES[cast(bool | str, results["valid"])]
-        found = hunt(trial, range(first, first + count), cast(int | None, options["jobs"]), not options["all_seeds"], progress.step)
+        found = _search(command, with_directory_chosen(trial, probe), range(first, first + count), space, probe)
     tally = cast(Tally, found.tally)
-    report = program_hunt_report(_scenario(trial), tally, not options["all_seeds"])
+    tried = replace(trial, config=with_faults(trial.config, tuple(found.coverage.faults)))
+    report = found.coverage.extended(program_hunt_report(_scenario(tried), tally, not options["all_seeds"]))
+    remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory + [NOT_MINIMAL] * (not found.is_minimal)
+    report = replace(report, warnings=(*report.warnings, *remarks))
     counts: dict[str, object] = {"seeds": tally["done"], "failed": tally["violations"], "undecided": tally.get("unchecked", 0)}
     if minimal := found.minimal:
         counts |= {"time_limit_s": minimal.config.time_limit_s, "faults": [action.document() for action in minimal.actions]}
-        extend = partial(with_shrunk_test, report, found.actions, trial.config.time_limit_s, _scenario(minimal))
+        extend = partial(with_shrunk_test, report, found.actions, found.time_limit_s, _scenario(minimal))
         command.addition = HuntAddition(extend, {"hunt": counts})
         command.run_and_report(minimal)
     elif options["json"]:
-        command.stdout.write(json.dumps({"valid": VALID[report.outcome], "hunt": counts, "report": report.document(str)}))
+        results = {"valid": VALID[report.outcome], "hunt": counts, "exercised": found.coverage.document(), "report": report.document(str)}
+        command.stdout.write(json.dumps(results))
     else:
         write_report(page := Page(command.screen), report)
         command.stdout.write(page.render(), ending="")
     return EXIT_CODES[VALID[report.outcome]]
+
+
+def _search(command: "Command", trial: Trial, seeds: range, space: Space, probe: RecordedRun) -> Found:
+    options, recording = command.options, probe.recording
+    arguments = seeds, cast(int | None, options["jobs"]), not options["all_seeds"], command.progress.step
+    if options["strategy"] == "uniform":
+        return hunt(replace(trial, config=space.plain(trial.config)), *arguments)
+    observed = replace(space, has_leader=has_leader(trial.config.nodes, recording.entries()))
+    return hunt(trial, *arguments, observed, MAX_INPUTS + MAX_GROWTH * recording.header.entries)
 
 
 def _scenario(trial: Trial) -> ScenarioDocument:

@@ -2,7 +2,7 @@
 
 import re
 import secrets
-from argparse import SUPPRESS, ArgumentParser, ArgumentTypeError
+from argparse import SUPPRESS, Action, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Mapping
 from math import isfinite
 from typing import cast, get_args
@@ -15,7 +15,9 @@ from simulator.scenarios.spelling import did_you_mean
 
 MAX_OPERATIONS = 200_000
 DETERMINISTIC_JITTER_MS = 1.0
-HUNT_DEFAULTS = {"time_limit": 10.0, "nemesis": ("partition",), "nemesis_interval": 2.0}
+HUNT_DEFAULTS = {"time_limit": 10.0, "nemesis": ("partition", "pause", "loss", "delay"), "nemesis_interval": 2.0}
+VARIED = ("time_limit", "rate", "concurrency", "latency", "latency_dist", "key_count", "nemesis", "nemesis_interval", "recovery_time")
+"""A guided hunt chooses these options unless they are given."""
 TEST_DEFAULTS = {"time_limit": 60.0, "nemesis": (), "nemesis_interval": 10.0}
 _FLAGS = {
     "rate_per_s": "--rate",
@@ -40,6 +42,8 @@ def add_program(parser: ArgumentParser) -> None:
 
 def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
     """The options that describe a test."""
+    usual_faults = ",".join(cast(tuple[str, ...], defaults["nemesis"])) or "none"
+    parser.register("action", None, _Given)
     add = parser.add_argument_group("as in Maelstrom").add_argument
     add("-w", "--workload", choices=WORKLOADS, default="lin-kv", metavar="NAME", help=f"{', '.join(WORKLOADS)} (default: %(default)s)")
     add("--node-count", type=int, metavar="N", help="run the nodes n0, n1, ... (default: five, n1 to n5)")
@@ -53,9 +57,7 @@ def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
         "--nemesis",
         type=_faults,
         metavar="FAULTS",
-        help=(
-            f"any of {', '.join(FAULTS)}, separated by commas; or all, or none (default: {'partition' if defaults['nemesis'] else 'none'})"
-        ),
+        help=(f"any of {', '.join(FAULTS)}, separated by commas; or all, or none (default: {usual_faults})"),
     )
     add("--nemesis-interval", type=_positive, metavar="SECONDS", help="mean time until a fault starts or stops (default: %(default)g)")
     add("--topology", choices=get_args(Topology), default="grid", help="the neighbours that broadcast suggests (default: %(default)s)")
@@ -137,6 +139,19 @@ def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
         raise ProgramError(f"{flag}: {reason.rstrip('.')}.") from None
     _check_together(config)
     return config
+
+
+def varied_options(options: Mapping[str, object]) -> frozenset[str]:
+    """Those of VARIED that are not on the command line."""
+    return frozenset(VARIED).difference(cast(tuple[str, ...], options.get("given", ())))
+
+
+class _Given(Action):
+    """Stores a value, and lists its name in `given`: a flag counts as set even if it repeats the default."""
+
+    def __call__(self, parser: ArgumentParser, namespace: Namespace, values: object, option_string: str | None = None) -> None:
+        setattr(namespace, self.dest, values)
+        namespace.given = (*getattr(namespace, "given", ()), self.dest)
 
 
 def _check_together(config: Config) -> None:

@@ -69,6 +69,12 @@ class Command(TerminalCommand):
         hunt.add_argument("--first-seed", type=int, default=1, metavar="N", help="(default: %(default)s)")
         hunt.add_argument("--all-seeds", action="store_true", help="go on after the first failing seed, to estimate the failure rate")
         hunt.add_argument("--jobs", type=int, metavar="N", help="number of tests at a time (default: one per core)")
+        hunt.add_argument(
+            "--strategy",
+            choices=("guided", "uniform"),
+            default="guided",
+            help="guided aims faults, and varies the load and latency that you have not set; uniform does neither (default: %(default)s)",
+        )
         flags.add_test(hunt, flags.HUNT_DEFAULTS)
         again = verb("again", "run a program with the options, seed and faults of a saved test")
         _add_common(again)

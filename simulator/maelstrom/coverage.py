@@ -1,0 +1,91 @@
+"""What a test exercised, and warnings where that is much less than its options suggest."""
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import TypedDict
+
+from simulator.engine.clock import S
+from simulator.engine.words import N_
+from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
+from simulator.maelstrom.config import FAULTS, Config
+from simulator.maelstrom.progress import without_success
+from simulator.maelstrom.workloads.base import Workload
+
+FAULT_OF_ACTION = {
+    **dict.fromkeys(("partition", "isolate", "cut"), "partition"),
+    "crash": "kill",
+    "pause": "pause",
+    **dict.fromkeys(("loss", "lose", "drop"), "loss"),
+    **dict.fromkeys(("duplication", "duplicate_link", "duplicate"), "duplication"),
+    **dict.fromkeys(("extra_delay", "delay_link", "delay"), "delay"),
+}
+MIN_REQUESTED = 10
+"""Below this, chance alone may halve the number of operations."""
+
+
+class Exercised(TypedDict):
+    """requested, invoked: operations during the load. faults: how often each kind began. peer_messages: from node to node.
+
+    restarts_served: the restarts after which the new process completed an operation.
+    """
+
+    requested: int
+    invoked: int
+    ok: int
+    ok_under_faults: int
+    load_s: float
+    faulty_s: float
+    faults: dict[str, int]
+    restarts: int
+    restarts_served: int
+    peer_messages: int
+
+
+def exercised(config: Config, log: ClientLog, peer_messages: int) -> Exercised:
+    """The figures of a test that ran to its end. Faults of one kind that begin together count once."""
+    starts = {(action.at_ns, FAULT_OF_ACTION.get(action.kind)) for action in log.faults if all(action.params.values())}
+    counts, restarts = Counter(kind for _at_ns, kind in starts), _restarts(log).values()
+    succeeded = [record for record in log.history if record.outcome == "ok"]
+    return {
+        "requested": round(config.rate_per_s * config.time_limit_s),
+        "invoked": sum(not record.final for record in log.history),
+        "ok": len(succeeded),
+        "ok_under_faults": sum(map(log.met_fault, succeeded)),
+        "load_s": config.time_limit_s,
+        "faulty_s": round(log.faulty_ns / S, 3),
+        "faults": {kind: counts[kind] for kind in FAULTS if counts[kind]},
+        "restarts": sum(map(len, restarts)),
+        "restarts_served": sum(map(sum, restarts)),
+        "peer_messages": peer_messages,
+    }
+
+
+def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) -> Iterator[Cause]:
+    """Why a pass means less than it seems to."""
+    if figures["requested"] >= MIN_REQUESTED and 2 * figures["invoked"] < figures["requested"]:
+        sentence = N_(
+            "Only {count:,} of about {wanted:,} requested operations ran, because each client waits for its reply (timeouts: "
+            "{timeouts:,}). Raise --concurrency."
+        )
+        timeouts = sum(record.error == TIMEOUT for record in log.history)
+        yield Cause(sentence, {"count": figures["invoked"], "wanted": figures["requested"], "timeouts": timeouts})
+    if idle := [node for node, served in sorted(_restarts(log).items()) if not any(served)]:
+        sentence = N_("{nodes} served no operation after a restart, so recovery was hardly tested. Raise --time-limit or --concurrency.")
+        yield Cause(sentence, {"nodes": ", ".join(idle)})
+    for records in without_success(workload, log):
+        yield Cause(N_("No {f} succeeded, so its effect was not checked. Raise --rate or --time-limit."), {"f": records[0].f})
+    if missing := [kind for kind in workload.config.nemesis.faults if kind not in figures["faults"]]:
+        yield Cause(N_("These faults were requested, but never occurred: {kinds}."), {"kinds": ", ".join(missing)})
+
+
+def _restarts(log: ClientLog) -> dict[str, list[bool]]:
+    """By node, for each restart, whether an operation that was invoked before the next one succeeded."""
+    events = [(action.at_ns, False, action.target) for action in log.faults if action.kind == "restart"]
+    events += [(record.invoked_ns, True, record.node) for record in (log.history if events else ()) if record.outcome == "ok"]
+    found: dict[str, list[bool]] = {}
+    for _at_ns, is_operation, node in sorted(events):
+        if not is_operation:
+            found.setdefault(node, []).append(False)
+        elif node in found:
+            found[node][-1] = True
+    return found

@@ -1,0 +1,130 @@
+"""Checks that each kind of operation succeeds, and separates a program's failure from bad luck and from the effect of faults."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from functools import reduce
+
+from simulator.engine.clock import S
+from simulator.engine.words import N_
+from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
+from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
+from simulator.maelstrom.outputs import Problem
+from simulator.maelstrom.problems import SENTENCES
+from simulator.maelstrom.values import Body, Json
+from simulator.maelstrom.workloads.base import Record, Workload
+
+PROGRESS = "progress"
+KEY_DOES_NOT_EXIST, PRECONDITION_FAILED = 20, 22
+ERROR_NAMES = {
+    1: "node-not-found",
+    10: "not-supported",
+    11: "temporarily-unavailable",
+    12: "malformed-request",
+    13: "crash",
+    14: "abort",
+    20: "key-does-not-exist",
+    21: "key-already-exists",
+    22: "precondition-failed",
+    30: "txn-conflict",
+}
+NOT_IMPLEMENTED = (10, 12)
+SETTLING_NS = 2 * S
+"""After a fault, nodes may take this long to elect a leader or to catch up."""
+MIN_HEALTHY_FAILURES = 5
+"""In a test with faults, or where the others of its kind had a proper reply, fewer failures prove nothing."""
+MAX_REFUSALS = 100
+"""One cas in five matches, so this many in a row fail less than once in a billion tests."""
+MAX_LISTED = 4
+
+
+def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | None) -> Verdict:
+    """Like Jepsen's `stats` checker: each kind of operation must succeed at least once. So must a final read."""
+    if not log.history:
+        return Verdict(PROGRESS, UNKNOWN, N_("The clients invoked no operation. Raise --rate or --time-limit."))
+    verdicts = [_of_kind(records, workload, log, diagnosis) for records in without_success(workload, log)]
+    finals = [record for record in log.history if record.final]
+    if finals and all(record.outcome != "ok" for record in finals):
+        sentence = N_("No final read succeeded, although all faults had ended: {counts}. The nodes may be deadlocked.")
+        verdicts.append(Verdict(PROGRESS, NO, sentence, {"node": finals[0].node, "counts": _counts(finals)}, conflict=(finals[0].id,)))
+    passed = Verdict(PROGRESS, YES, N_("Each kind of operation succeeded at least once."))
+    return min(verdicts, key=lambda verdict: (NO, UNKNOWN, YES).index(verdict.verdict), default=passed)
+
+
+def without_success(workload: Workload, log: ClientLog) -> list[list[Record]]:
+    """The operations of each kind that never succeeded."""
+    succeeded = {*workload.may_never_succeed, *(record.f for record in log.history if record.outcome == "ok")}
+    kinds = dict.fromkeys(record.f for record in log.history if record.f not in succeeded)
+    return [[record for record in log.history if record.f == kind] for kind in kinds]
+
+
+def failure_counts(failed: Sequence[Record], log: ClientLog, time_limit_s: float) -> Body:
+    """A sentence with the errors and timeouts of `failed`, against the time under faults."""
+    if not log.periods:
+        return _phrase(N_("Outcomes: {counts}. No fault was injected."), counts=_counts(failed))
+    sentence = N_(
+        "Outcomes: {counts}. Faults were active for {faulty} of {load} s, and {count} of these operations ran during a fault "
+        "or within {settling} s after one."
+    )
+    times: Body = {"faulty": f"{round(log.faulty_ns / S, 2):g}", "load": f"{time_limit_s:g}", "settling": SETTLING_NS // S}
+    return _phrase(sentence, counts=_counts(failed), count=sum(log.met_fault(record, SETTLING_NS) for record in failed), **times)
+
+
+def _of_kind(records: list[Record], workload: Workload, log: ClientLog, diagnosis: Problem | None) -> Verdict:
+    kind, config = records[0].f, workload.config
+    cause = log.causes.get(kind)
+    if diagnosis and records[0].error == TIMEOUT and not (cause and cause.is_bug):
+        cause = Cause(SENTENCES[diagnosis.kind], dict(diagnosis.values), True)
+    refusals = set(_proper_refusals(log.history) if config.workload == "lin-kv" else ())
+    failed = [record for record in records if record.id not in refusals]
+    healthy = [record for record in failed if not log.met_fault(record, SETTLING_NS)]
+    is_answered = len(failed) < len(records)
+    values: Body = {"f": kind, "count": len(records), "why": failure_counts(records, log, config.time_limit_s)}
+    is_broken = (cause and cause.is_bug) or any(record.error in NOT_IMPLEMENTED for record in failed)
+    is_wrongly_refused = sum(record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED) for record in failed) >= MIN_HEALTHY_FAILURES
+    is_stuck = not is_answered and len(healthy) >= (MIN_HEALTHY_FAILURES if log.periods else 1)
+    if is_broken or is_wrongly_refused or is_stuck:
+        if cause and (cause.is_bug or len({record.error for record in records}) == 1):  # otherwise the first error may not be typical
+            values["why"] = _phrase(N_("{first} {second}"), first=_phrase(cause.template, **cause.values), second=values["why"])
+        first = (healthy or failed or records)[0]
+        values["node"] = cause.values["node"] if cause and cause.is_bug else first.node
+        return Verdict(PROGRESS, NO, N_("No {f} succeeded ({count} invoked). {why}"), values, conflict=(first.id,))
+    if is_answered:
+        sentence = N_("No {f} succeeded ({count} invoked), but the errors 20 and 22 are proper replies and count as progress. {why}")
+        return Verdict(PROGRESS, YES, sentence, values)
+    sentence = N_("No {f} succeeded ({count} invoked), but the faults may explain that. {why} Raise --time-limit or --nemesis-interval.")
+    return Verdict(PROGRESS, UNKNOWN, sentence, values | {"node": failed[0].node}, conflict=(failed[0].id,))
+
+
+def _proper_refusals(history: Sequence[Record]) -> Iterator[int]:
+    """The reads and cas operations whose error 20 or 22 agrees with the last acknowledged write of their key, and is not too frequent."""
+    written: dict[str | None, tuple[int, Json]] = {}  # when the key came to exist, and its last value
+    mismatches = 0
+    for record in sorted(history, key=lambda record: record.completed_ns or 0):
+        since_ns, value = written.get(record.key, (record.completed_ns or 0, None))
+        if record.f == "write":
+            if record.outcome == "ok":
+                written[record.key] = since_ns, record.value
+        elif record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED) and since_ns >= record.invoked_ns:
+            yield record.id
+        elif record.error == PRECONDITION_FAILED and isinstance(record.value, list) and record.value[0] != value:
+            mismatches += 1
+            if mismatches <= MAX_REFUSALS:
+                yield record.id
+
+
+def _counts(records: Sequence[Record]) -> Body:
+    counts = Counter(TIMEOUT if record.outcome is None else record.error for record in records).most_common()
+    parts = [_count(code, count) for code, count in counts[:MAX_LISTED]]
+    if others := sum(count for _code, count in counts[MAX_LISTED:]):
+        parts.append(_phrase(N_("{count:,} × another error"), count=others))
+    return reduce(lambda first, second: _phrase(N_("{first}, {second}"), first=first, second=second), parts)
+
+
+def _count(code: int | None, count: int) -> Body:
+    if not code:
+        return _phrase(N_("{count:,} × malformed reply") if code is None else N_("{count:,} × timeout"), count=count)
+    return _phrase(N_("{count:,} × error {code}"), count=count, code=f"{code} ({ERROR_NAMES[code]})" if code in ERROR_NAMES else str(code))
+
+
+def _phrase(template: str, **values: Json) -> Body:
+    return {"template": template, "values": values}

@@ -1,0 +1,75 @@
+"""Shrinks a failing test: its time limit, its faults, and its time limit again."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from math import ceil
+from typing import NamedTuple, cast
+
+from simulator.engine.action import Action
+from simulator.maelstrom.results import AVAILABILITY, PROGRESS, TARGETS
+from simulator.programs.runner import Trial
+from simulator.programs.search.seeds import LONG_RECOVERY_S, SeedResult, run_schedule, with_longer_recovery
+from simulator.programs.search.space import Space
+from simulator.python_api.forked_workers import ForkedWorkers
+from simulator.python_api.parallel_shrinking import Reproduced, Schedule, finish
+from simulator.reports.hunt import Step
+from simulator.scenarios.hunts.minimization import TRIES_AT_MOST
+
+STEPS_PER_S = 10
+"""The time limit is shrunk to a multiple of a tenth of a second."""
+DEPEND_ON_LENGTH = (PROGRESS, AVAILABILITY, TARGETS)
+"""A very short test can violate these although the program is correct, so their time limit stays."""
+MAX_INPUTS, INPUTS_PER_START, MIN_ATTEMPTS = 200_000, 300, 20
+"""Removing faults may cost this many messages and timers, where a node's start counts as several. A limit in seconds would not repeat."""
+
+
+class Shrunk(NamedTuple):
+    """`is_minimal`: no single fault could be removed."""
+
+    trial: Trial
+    is_minimal: bool
+
+
+def shrink(failing: SeedResult, space: Space | None, workers: ForkedWorkers, attempted: Callable[[int], None] | None) -> Shrunk:
+    """A smaller test in which a check of the same group fails."""
+    assert failing.check is not None
+    group = failing.check.group
+    shorter = _shortest(failing, group)
+    cost = shorter.inputs + INPUTS_PER_START * len(shorter.trial.config.nodes)
+    begun: dict[str, object] = {"state": "began", "actions": _schedule(shorter), "size": 0, "place": 0, "shorter": False, "tried": 0}
+    most = min(TRIES_AT_MOST, max(MIN_ATTEMPTS, MAX_INPUTS // cost))
+    ended = finish(begun, partial(_attempt, shorter.trial, group), workers, attempted, most)
+    minimal = shorter
+    if ended["actions"] != begun["actions"]:
+        minimal = _shortest(run_schedule(_with_actions(shorter.trial, cast(Schedule, ended["actions"]))), group)
+    if space and with_longer_recovery(minimal, space):  # shrinking has turned a loss into a mere delay
+        patient = replace(failing.trial, config=failing.trial.config.model_copy(update={"recovery_s": LONG_RECOVERY_S}))
+        return shrink(run_schedule(patient), None, workers, attempted)
+    return Shrunk(minimal.trial, ended["state"] == "done")
+
+
+def _attempt(trial: Trial, group: str, schedule: Schedule) -> Reproduced:
+    result = run_schedule(_with_actions(trial, schedule))
+    return {"actions": _schedule(result)} if result.fails(group) else None
+
+
+def _schedule(result: SeedResult) -> Schedule:
+    return [action.document() for action in result.trial.actions]
+
+
+def _with_actions(trial: Trial, schedule: Schedule) -> Trial:
+    return replace(trial, actions=[Action(**action) for action in cast(list[Step], schedule)])
+
+
+def _shortest(result: SeedResult, group: str) -> SeedResult:
+    """The failing test with the time limit that bisection finds. A shorter test begins with the same requests."""
+    passing, failing = 0, ceil(result.trial.config.time_limit_s * STEPS_PER_S)
+    while group not in DEPEND_ON_LENGTH and failing - passing > 1:
+        middle = (passing + failing) // 2
+        shorter = run_schedule(replace(result.trial, config=result.trial.config.model_copy(update={"time_limit_s": middle / STEPS_PER_S})))
+        if shorter.fails(group):
+            result, failing = shorter, middle
+        else:
+            passing = middle
+    return result

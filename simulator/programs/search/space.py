@@ -1,0 +1,93 @@
+"""Draws the options of each seed (swarm testing): a race needs a burst of requests, a failover needs time, and no one test has both."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Literal, NamedTuple, TypeAlias
+
+from simulator.maelstrom.config import MAX_CLIENTS, Config, Targets
+from simulator.programs.search.draws import Draws
+
+Style: TypeAlias = Literal["burst", "mixed", "failover"]
+
+PLAIN_EVERY, PLAIN_EVERY_WITH_TARGETS = 10, 2
+MAX_LATENCY_MS, MAX_CONSENSUS_LATENCY_MS = 100, 25
+"""Gossip Glomers runs at up to 100 ms. Raft's customary election timeout of 150 ms needs far less."""
+KEYED_WORKLOADS = ("lin-kv", "kafka", "txn-list-append", "txn-rw-register")
+
+
+class Size(NamedTuple):
+    """The ranges of a style."""
+
+    seconds: tuple[float, float]
+    operations: tuple[float, float]
+
+
+SIZES: dict[Style, Size] = {"burst": Size((0.3, 3), (30, 300)), "mixed": Size((2, 15), (15, 250)), "failover": Size((15, 30), (80, 300))}
+
+
+class Variant(NamedTuple):
+    """The test of one seed. Its nemesis options are those that the guided nemesis may use."""
+
+    config: Config
+    style: Style
+
+
+@dataclass(frozen=True)
+class Space:
+    """`varied` has the flags that the user has not set, such as "time_limit". `has_leader`: one node sends most of some message type."""
+
+    varied: Collection[str]
+    has_leader: bool = False
+
+    def plain(self, config: Config) -> Config:
+        """The test as Maelstrom would run it, to which alone targets and availability apply."""
+        return with_faults(config, ("partition",)) if "nemesis" in self.varied else config
+
+    def variant(self, config: Config, seed: int) -> Variant | None:
+        """None if the seed runs the plain test."""
+        has_targets = config.availability is not None or config.targets != Targets()
+        if seed % (PLAIN_EVERY_WITH_TARGETS if has_targets else PLAIN_EVERY) == 1:
+            return None
+        draw = Draws(seed, "hunt/options")
+        styles: list[Style] = ["burst", "mixed", "mixed"]
+        styles += ["failover", "failover", "failover"] if self.has_leader and config.nemesis.faults else []
+        style = draw.one_of(styles)
+        changes = self._load(config, SIZES[style], draw) | self._clients(config, draw)
+        changes |= {"network": config.network.model_copy(update=self._network(config, draw)), "availability": None, "targets": Targets()}
+        return Variant(config.model_copy(update=changes), style)
+
+    def _load(self, config: Config, size: Size, draw: Draws) -> dict[str, object]:
+        seconds, operations = draw.between(*size.seconds), draw.between(*size.operations)
+        if "rate" not in self.varied:
+            enough_s = round(min(config.time_limit_s, max(seconds, operations / (config.rate_per_s or 1))), 1)
+            return {"time_limit_s": enough_s} if "time_limit" in self.varied else {}
+        seconds = seconds if "time_limit" in self.varied else config.time_limit_s
+        return {"time_limit_s": seconds, "rate_per_s": float(f"{min(1000, max(2, operations / seconds)):.2g}")}
+
+    def _clients(self, config: Config, draw: Draws) -> dict[str, object]:
+        changes: dict[str, object] = {}
+        if "concurrency" in self.varied:
+            changes["concurrency"] = min(MAX_CLIENTS, len(config.nodes) * draw.one_of((2, 2, 4)))
+        if config.workload in ("lin-kv", "kafka"):
+            changes["adaptive"] = draw.happens(0.9)
+        if "key_count" in self.varied and config.workload in KEYED_WORKLOADS:
+            changes["key_count"] = draw.one_of((1, 2, 3, 6))
+        if config.workload == "lin-kv":  # a reply that comes after a failover is seen only by a client that still waits
+            changes["client_timeout_s"] = draw.one_of((None, max(5.0, config.timeout_ns / 1e9)))
+        elif "kill" in config.nemesis.faults:  # a restarted node gets no request while its clients wait for the old process
+            changes["client_timeout_s"] = draw.one_of((None, 0.5, 1.0))
+        return changes
+
+    def _network(self, config: Config, draw: Draws) -> dict[str, object]:
+        changes: dict[str, object] = {}
+        if "latency" in self.varied:
+            most_ms = MAX_CONSENSUS_LATENCY_MS if config.workload == "lin-kv" else MAX_LATENCY_MS
+            changes["latency_ms"] = draw.between(2, most_ms) if draw.happens(0.9) else 0.0
+        if "latency_dist" in self.varied:
+            changes["distribution"] = draw.one_of(("constant", "uniform", "exponential", "exponential"))
+        return changes
+
+
+def with_faults(config: Config, faults: tuple[str, ...]) -> Config:
+    """`config` with other kinds of random faults."""
+    return config.model_copy(update={"nemesis": config.nemesis.model_copy(update={"faults": faults})})
