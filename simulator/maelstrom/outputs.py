@@ -80,7 +80,7 @@ class Provenance(NamedTuple):
     """What is known only after a run. `repeatable`: whether a second deterministic run agreed, or None if there was none.
 
     `diagnosis` explains missing replies, such as output that appeared only when the program exited.
-    `shared_directory`: the nodes could not run in their own directories.
+    `shared_directory`: the nodes could not run in their own directories. `module`: the SHA-256 of a WebAssembly program.
     """
 
     lag: Lag | None = None
@@ -88,6 +88,7 @@ class Provenance(NamedTuple):
     diagnosis: Problem | None = None
     starved: CoreWait | None = None
     shared_directory: bool = False
+    module: str | None = None
 
 
 class Programs(Protocol):

@@ -36,7 +36,7 @@ FIXED = N_(
 class Header(BaseModel):
     """What the run depends on besides the programs' output, and what the host found out.
 
-    program: only a name to show. start_ns: when the load began, or None if it did not.
+    program: only a name to show. start_ns: when the load began, or None if it did not. module: the SHA-256 of a WebAssembly program.
     """
 
     model_config = ConfigDict(extra="forbid", strict=True, allow_inf_nan=False, frozen=True)
@@ -53,6 +53,7 @@ class Header(BaseModel):
     diagnosis: tuple[str, dict[str, str]] | None = None
     starved: CoreWait | None = None
     shared_directory: bool = False
+    module: str | None = Field(default=None, pattern="^[0-9a-f]{64}$")
 
 
 @dataclass(frozen=True)
@@ -124,7 +125,7 @@ class ProgramRecording:
         ):
             raise RecordingError(FIXED)
         diagnosis = Problem(*header.diagnosis) if header.diagnosis else None
-        provenance = Provenance(header.lag, header.repeatable, diagnosis, header.starved, header.shared_directory)
+        provenance = Provenance(header.lag, header.repeatable, diagnosis, header.starved, header.shared_directory, header.module)
         return Replay(self.entries(), config.deterministic, provenance)
 
     def _lines(self) -> Iterator[bytes]:

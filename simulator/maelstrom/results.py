@@ -109,6 +109,7 @@ def _figures(facts: Facts) -> Body:
         "workload": facts.config.workload,
         "deterministic": facts.config.deterministic,
         "repeatable": provenance.repeatable,
+        **({"module": provenance.module} if provenance.module else {}),
         "operations": {"count": len(history), "ok_fraction": _ok_fraction(history), "by_f": by_f},
         "net": {name: {"msg_count": count, "msgs_per_op": count / len(history) if history else None} for name, count in messages.items()},
         "host_lag_ms": {name.removesuffix("_ms"): ms for name, ms in provenance.lag._asdict().items()} if provenance.lag else None,

@@ -26,6 +26,7 @@ from simulator.scenarios.mistake import Phrase, restored
 HEADLINES = {YES: N_("Valid: {claim}."), NO: N_("Invalid: {claim}."), UNKNOWN: N_("No verdict: {claim}.")}
 TITLES = {YES: N_("Passed: {title}"), NO: N_("Failed: {title}"), UNKNOWN: N_("Undecided: {title}")}
 OPERATIONS = (N_("{count} operation"), N_("{count} operations"))
+HIDDEN_RACES = N_("WebAssembly runs on one thread, so data races stay hidden: also test a native build (go build -race) in real time.")
 FIGURES = (
     column("operations.ok_fraction", N_("Availability"), "share", 1),
     column("net.servers.msg_count", N_("Messages between nodes and services")),
@@ -66,6 +67,7 @@ class Output(TypedDict):
     checks: list[Check]
     warnings: list[dict[str, object]]
     repeatable: bool | None
+    module: NotRequired[str]
     operations: Operations
     faults: NotRequired[list[Step]]
     exercised: NotRequired[Exercised]
@@ -202,7 +204,8 @@ def _basis(output: Output) -> str:
     template = N_("Clients invoked {operations}: {ok} succeeded, {fail} failed, {info} indeterminate.")
     repeated = Phrase(N_("A second run with the same seed gave the same output.")) if output["repeatable"] else ""
     invoked = Phrase(template, operations=counted(operations["count"], OPERATIONS), **counts) if operations["count"] else ""
-    return joined(invoked, exercised_faults(output["exercised"]) if "exercised" in output else "", repeated)
+    races = Phrase(HIDDEN_RACES) if "module" in output and invoked else ""
+    return joined(invoked, exercised_faults(output["exercised"]) if "exercised" in output else "", repeated, races)
 
 
 def _decisive_fact(summary: Mapping[str, object]) -> str:
