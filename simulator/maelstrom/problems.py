@@ -52,6 +52,7 @@ ERRORS = {
     "no_newline": N_("{node} did not end its message with a newline: {line}. Write a newline after every message, then flush."),
     "exited": N_("{node} exited with status {status}. A node must run until its standard input is closed."),
     "signalled": N_("{node} crashed with the signal {signal}."),
+    "trapped": N_("{node} crashed with a WebAssembly trap: {reason}."),
     "not_started": N_("{node} could not be started: {reason}."),
     "not_executable": N_(
         "{node} could not be started: the file is neither a program for this machine nor a script that begins with a "
@@ -83,6 +84,14 @@ LIMITS = {
     ),
     "input_limit": N_("{node} has more than {most} MB of unread input: it reads too slowly, or not at all."),
     "memory_limit": N_("{node} uses more than {most} MB of memory. Raise --memory-limit if it needs that much."),
+    "disk_limit": N_("{node} has more than {most} MB of files."),
+    "busy_loop": N_(
+        "{node} was interrupted in a busy loop in {function}. Virtual time passes only while a program waits, so block on a channel "
+        "or sleep in the loop. A build with --go tolerates signal.Notify and loops that poll with select, a mutex or the clock."
+    ),
+    "no_threads": N_(
+        "{node} tried to start a thread, which a WebAssembly module cannot do. Test a native build in real time, or use the adapter."
+    ),
     "time_limit": N_(
         "The simulation took more than {seconds} s; {node} had the last input. Look for very short timers, or lower --time-limit."
     ),

@@ -8,6 +8,7 @@ from pathlib import Path
 
 DEFAULT_MEMORY_MB = 2048
 MAX_NAME = 100
+WASM_MAGIC = b"\0asm"
 
 
 class ProgramError(Exception):
@@ -25,6 +26,22 @@ class Command:
     name: str
     memory_mb: int = DEFAULT_MEMORY_MB
     shares_directory: bool | None = None
+    module: str = ""
+    """The SHA-256 of a WebAssembly module, which runs instead of a process; see wasi/."""
+
+
+def is_module(program: str) -> bool:
+    """Whether `program` is a WebAssembly file."""
+    path = os.path.expanduser(program)
+    if not (os.path.isfile(path) and os.access(path, os.R_OK)):
+        return False
+    with open(path, "rb") as file:
+        return file.read(len(WASM_MAGIC)) == WASM_MAGIC
+
+
+def display_name(path: str) -> str:
+    """The `name` of a command."""
+    return "".join(character if character.isprintable() else "?" for character in os.path.basename(path))[:MAX_NAME]
 
 
 def find_command(program: str, arguments: Sequence[str] = (), memory_mb: int = DEFAULT_MEMORY_MB) -> Command:
@@ -34,7 +51,7 @@ def find_command(program: str, arguments: Sequence[str] = (), memory_mb: int = D
     if not on_path:
         _check(program, path)
     script = next((word for word in arguments if on_path and os.path.isfile(word)), program)  # as in --bin python3 node.py
-    name = "".join(character if character.isprintable() else "?" for character in os.path.basename(script))[:MAX_NAME]
+    name = display_name(script)
     return Command((on_path or os.path.abspath(path), *arguments), name, memory_mb)
 
 
@@ -43,6 +60,8 @@ def _check(program: str, path: Path) -> None:
         first, _space, rest = program.partition(" ")
         hint = f" Pass a program's arguments separately: --bin {first} -- {rest}" if rest and shutil.which(first) else ""
         raise ProgramError(f"--bin: {program} does not exist.{hint}")
+    if any(path.glob("*.go")) if path.is_dir() else path.suffix == ".go" and not os.access(path, os.X_OK):
+        raise ProgramError(f"--bin: {program} is Go source code. Compile it first, or use --go {program}")
     if path.is_dir():
         raise ProgramError(f"--bin: {program} is a folder. Name the executable file.")
     if not os.access(path, os.X_OK):

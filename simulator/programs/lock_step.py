@@ -1,4 +1,4 @@
-"""Hosts programs that use the deterministic extension: one input at a time, in virtual time."""
+"""Hosts programs that use the deterministic extension, and WebAssembly modules: one input at a time, in virtual time."""
 
 import zlib
 from array import array
@@ -14,11 +14,10 @@ from simulator.maelstrom.values import dumps, excerpt
 from simulator.programs.command import Command
 from simulator.programs.host import Host, Logging
 from simulator.programs.node_process import NodeProcess
-from simulator.programs.recorder import Recorder
+from simulator.programs.recorder import MAX_STEP_OUTPUTS, Recorder
 
 MAX_RUN_S = 600
 CHECK_S = 0.2
-MAX_STEP_OUTPUTS = 100_000
 
 
 class LockStepHost(Host):
@@ -30,10 +29,30 @@ class LockStepHost(Host):
         self._failures: dict[int, Problem | None] = {}
         self._end_s = monotonic() + MAX_RUN_S
         self._check_s = [monotonic() + CHECK_S] * len(config.nodes)
+        self._modules = None
+        if command.module:
+            from simulator.programs.wasi.nodes import ModuleNodes  # it needs an optional package
+
+            self._modules = ModuleNodes(command, config, self.logs)
 
     def start(self, node: int) -> None:
         """See Programs."""
-        self._failures[node] = self.launch(node)
+        if self._modules:
+            self._modules.start(node)
+        else:
+            self._failures[node] = self.launch(node)
+
+    def kill(self, node: int) -> None:
+        """See Host."""
+        if self._modules:
+            self._modules.kill(node)
+        super().kill(node)
+
+    def close(self) -> None:
+        """See Host."""
+        if self._modules:
+            self._modules.close()
+        super().close()
 
     def set_state(self, node: int, state: str) -> None:
         """See Programs. A paused program gets no input, so it does nothing."""
@@ -43,8 +62,13 @@ class LockStepHost(Host):
     def deliver(self, node: int, message: Message, event: int, now_ns: int, clock_ns: int) -> Sequence[Output]:
         """See Programs."""
         self.log_received(message)
-        if failure := self._failures[node]:
-            outputs: list[Output] = [failure]
+        if self._modules:
+            outputs = self._modules.running[node].step(message, event, now_ns, clock_ns)
+            if (now_s := monotonic()) > self._check_s[node]:
+                self._check_s[node] = now_s + CHECK_S
+                outputs += self._limits(node, self._modules.peak_mb())
+        elif failure := self._failures[node]:
+            outputs = [failure]
         else:
             process = self.processes[node]
             process.enqueue(message, event, b'"time":%d,' % max(0, clock_ns))
@@ -76,15 +100,15 @@ class LockStepHost(Host):
                 return [problem("message_limit", node=process.node, most=f"{MAX_STEP_OUTPUTS:,}")]
             if now_s > self._check_s[node] or process.stdout in process.closed_pipes:
                 self._check_s[node] = now_s + CHECK_S
-                written += process.check(now_ns) or self._limits(process)
+                written += process.check(now_ns) or self._limits(node)
             elif now_s > until_s and not process.lines.done:
                 written.append(process.diagnose() or self._no_done(process, message))
         return [*logged, *process.drain_log(now_ns), *written]
 
-    def _limits(self, process: NodeProcess) -> list[Output]:
+    def _limits(self, node: int, modules_mb: float = 0) -> list[Output]:
         if monotonic() > self._end_s:
-            return [problem("time_limit", node=process.node, seconds=MAX_RUN_S)]
-        return [found] if (found := self.recorder.memory_problem()) else []
+            return [problem("time_limit", node=self.config.nodes[node], seconds=MAX_RUN_S)]
+        return [found] if (found := self.recorder.memory_problem(modules_mb)) else []
 
     def _no_done(self, process: NodeProcess, message: Message) -> Problem:
         request = excerpt(message.body.get("type") if isinstance(message.body, dict) else message.body)

@@ -45,8 +45,7 @@ class NodeProcess:
 
     def enqueue(self, message: Message, event: int, extra: bytes = b"") -> None:
         """Add `message` to the input, with `extra` fields in its envelope."""
-        wire = message.wire or dumps({"src": message.src, "dest": message.dest, "body": message.body})
-        self.unsent += b'{"id":%d,%b%b\n' % (event, extra, wire[1:])
+        self.unsent += input_line(message, event, extra)
 
     def flush(self) -> None:
         """Write as much input as the pipe takes."""
@@ -135,6 +134,12 @@ class NodeProcess:
             return problem("exited", status=status, **values)
         known = {number.value: number.name for number in signal.Signals}
         return problem("signalled", signal=known.get(-status, -status), **values)
+
+
+def input_line(message: Message, event: int, extra: bytes = b"") -> bytes:
+    """`message` as a program reads it."""
+    wire = message.wire or dumps({"src": message.src, "dest": message.dest, "body": message.body})
+    return b'{"id":%d,%b%b\n' % (event, extra, wire[1:])
 
 
 def start_failure(node: str, error: OSError) -> Problem:

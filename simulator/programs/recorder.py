@@ -10,7 +10,7 @@ from simulator.maelstrom.entries import entry_line
 from simulator.maelstrom.outputs import Entry, Output, Problem
 from simulator.maelstrom.problems import problem
 
-MAX_OUTPUTS = 3_000_000
+MAX_OUTPUTS, MAX_STEP_OUTPUTS = 3_000_000, 100_000
 MAX_MB, MAX_ENTRY_MB = 250, 32
 """Below the limits for reading a recording."""
 MAX_HOST_MB = 3000
@@ -45,9 +45,10 @@ class Recorder:
             self._listener(line)
         return entry
 
-    def memory_problem(self) -> Problem | None:
-        """The problem, if the host has grown too much."""
-        return problem("host_memory", most=f"{MAX_HOST_MB:,}") if _peak_memory_mb() - self._memory_before_mb > MAX_HOST_MB else None
+    def memory_problem(self, modules_mb: float = 0) -> Problem | None:
+        """The problem, if the host has grown too much. `modules_mb` of its memory have limits of their own."""
+        grown_mb = _peak_memory_mb() - self._memory_before_mb - modules_mb
+        return problem("host_memory", most=f"{MAX_HOST_MB:,}") if grown_mb > MAX_HOST_MB else None
 
     def packed(self) -> bytes:
         """All entries, compressed. Nothing can be added afterwards."""

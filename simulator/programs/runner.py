@@ -138,6 +138,7 @@ def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Hos
     problem = run.phases.problem
     header = Header(
         program=trial.command.name,
+        module=trial.command.module or None,
         config=config,
         seed=trial.seed,
         duration_ns=next_step_ns(run.phases.end_ns or 0),

@@ -10,7 +10,8 @@ from typing import cast, get_args
 from pydantic import ValidationError
 
 from simulator.maelstrom.config import FAULTS, MAX_CLIENTS, MAX_NODES, WORKLOADS, Config, Distribution, Topology
-from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command
+from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command, is_module
+from simulator.programs.wasi.commands import go_command, module_command
 from simulator.scenarios.spelling import did_you_mean
 
 MAX_OPERATIONS = 200_000
@@ -33,7 +34,9 @@ _FLAGS = {
 
 def add_program(parser: ArgumentParser) -> None:
     """The options that name the program."""
-    parser.add_argument("--bin", required=True, metavar="FILE", help="the program that runs a node")
+    program = parser.add_mutually_exclusive_group(required=True)
+    program.add_argument("--bin", metavar="FILE", help="the program that runs a node; a WebAssembly module runs in virtual time")
+    program.add_argument("--go", metavar="DIR", help="build this Go program as WebAssembly, and run it unchanged in virtual time")
     parser.add_argument(
         "--memory-limit", type=_positive, default=DEFAULT_MEMORY_MB, metavar="MB", help="for each node, on Linux (default: %(default)s)"
     )
@@ -78,7 +81,20 @@ def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
 
 def command_of(options: Mapping[str, object]) -> Command:
     """The program. Raises ProgramError."""
-    return find_command(str(options["bin"]), cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"])))
+    flag, program = program_flag(options)
+    find = go_command if flag == "--go" else module_command if is_module(program) else find_command
+    return find(program, cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"])))
+
+
+def program_flag(options: Mapping[str, object]) -> tuple[str, str]:
+    """--bin or --go, and its value."""
+    return ("--bin", str(options["bin"])) if options.get("go") is None else ("--go", str(options["go"]))
+
+
+def names_module(options: Mapping[str, object]) -> bool:
+    """Whether the program is WebAssembly, or will be built as that."""
+    flag, program = program_flag(options)
+    return flag == "--go" or is_module(program)
 
 
 def mistyped_flags(options: Mapping[str, object]) -> list[str]:

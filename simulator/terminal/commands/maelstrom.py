@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, cast
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import S
+from simulator.programs.command import Command as Program
 from simulator.programs.command import ProgramError
 from simulator.programs.host import Logging
 from simulator.python_api.errors import DistvizError
@@ -106,6 +107,14 @@ class Command(TerminalCommand):
             self.stdout.flush()
             raise SystemExit(code)
 
+    def program(self) -> Program:
+        """The program that the options name. A first build takes a while, so it shows progress."""
+        if not flags.names_module(self.options):
+            return flags.command_of(self.options)
+        with self.start() as progress:
+            progress.step("Compiling")
+            return flags.command_of(self.options)
+
     def run_and_report(self, trial: Trial) -> int:
         """Run one test, save and print its results, and return the exit code."""
         from simulator.programs.runner import run_test
@@ -189,7 +198,7 @@ class Command(TerminalCommand):
             return
         yield f"Watch the run; {folder / store.PAGE} is the same page as a file:", command_line(["maelstrom", "serve", str(folder)])
         arguments = cast(list[str], self.options["arguments"])
-        again = ["maelstrom", "again", "--run", str(folder), "--bin", str(self.options["bin"]), *(["--", *arguments] if arguments else [])]
+        again = ["maelstrom", "again", "--run", str(folder), *flags.program_flag(self.options), *(["--", *arguments] if arguments else [])]
         exact = "Repeat it exactly, for example after a fix:"
         yield exact if header.repeatable else "Run again with the same faults; the timing will differ:", command_line(again)
 
@@ -200,8 +209,8 @@ class Command(TerminalCommand):
         count = cast(int, options["test_count"])
         if not 1 <= count <= 10**6:
             raise ProgramError("--test-count must be from 1 to 1,000,000.")
-        config = flags.config_of(options, bool(options["deterministic"]))
-        trial = Trial(flags.command_of(options), config, flags.seed_of(options))
+        config = flags.config_of(options, bool(options["deterministic"]) or flags.names_module(options))
+        trial = Trial(self.program(), config, flags.seed_of(options))
         for warning in flags.mistyped_flags(options):
             self.say(warning)
         codes = (self.run_and_report(replace(trial, seed=trial.seed + number)) for number in range(count))
@@ -214,9 +223,12 @@ class Command(TerminalCommand):
 
     def _again(self) -> int:
         from simulator.programs import store
-        from simulator.programs.runner import same_faults
+        from simulator.terminal.maelstrom_again import repeated
 
-        return self.run_and_report(same_faults(store.load(self._saved_run()), flags.command_of(self.options)))
+        trial, difference = repeated(store.load(self._saved_run()), self.program())
+        if difference:
+            self.say(difference)
+        return self.run_and_report(trial)
 
     def _serve(self) -> int:
         from simulator.programs import store

@@ -1,0 +1,37 @@
+"""Names the reason why a module stopped."""
+
+import re
+
+from simulator.maelstrom.outputs import Problem
+from simulator.maelstrom.problems import problem
+from simulator.programs.wasi.instance import Instance
+
+OUT_OF_MEMORY = re.compile(rb"^(fatal error: (runtime: )?(out of|cannot allocate) memory|memory allocation of \d+ bytes failed)", re.M)
+NO_THREADS = b"failed to spawn thread"
+"""What the runtimes of Go and Rust print."""
+GO_LIBRARY = re.compile(r"(runtime|internal|sync|time|syscall|context|os|fmt|log|math|sort|reflect|encoding|wasm|_rt0|python)[._]")
+MAX_TEXT = 200
+
+
+def busy_loop(node: str, stack: list[str]) -> Problem:
+    """The problem for a module that was interrupted in `stack`. It names the innermost function that looks like the user's."""
+    if "os_signal.signal_recv" in stack or "runtime.notetsleepg" in stack:
+        return problem("busy_loop", node=node, function="signal.Notify")
+    qualified = [name for name in stack if "." in name]
+    main, others = (name for name in qualified if name.startswith("main.")), (name for name in qualified if not GO_LIBRARY.match(name))
+    name = next(filter(None, (*main, *others, *qualified, *stack)), "_start")
+    method = re.sub(r"\.__(\w+)_\.", r".(*\1).", name[:MAX_TEXT])  # Go's linker replaces punctuation
+    return problem("busy_loop", node=node, function=method)
+
+
+def ending(node: str, instance: Instance, status: int | None, last_stderr: bytes, tail: str, memory_mb: int) -> Problem:
+    """The problem for a module that exited with `status`, returned or trapped."""
+    if OUT_OF_MEMORY.search(last_stderr) or "exceeds memory limits" in instance.error:
+        return problem("memory_limit", node=node, most=min(memory_mb, 4096))
+    if NO_THREADS in last_stderr:
+        return problem("no_threads", node=node, stderr=tail)
+    if status is not None or not instance.error:
+        return problem("exited", node=node, status=status or 0, stderr=tail)
+    cause = instance.error.partition("Stack backtrace")[0].strip().splitlines()[-1]
+    reason = re.sub(r"^\s*(\d+: )?(wasm trap: )?", "", cause)[:MAX_TEXT]
+    return problem("trapped" if instance.has_started else "not_started", node=node, reason=reason, stderr=tail)
