@@ -108,6 +108,7 @@ class Config(Option):
     targets: Targets = Field(default=Targets(), title=N_("Targets"))
     deterministic: bool = quantity(False, N_("Deterministic"), about=N_("The program takes its timers and randomness from the simulator."))
     client_timeout_s: float | None = quantity(None, N_("Client timeout"), "s", only_set=True, gt=0, le=600)
+    warm_up_s: float = quantity(0.0, N_("Warm-up"), "s", only_set=True, ge=0, le=600)
     initial_keys: bool = quantity(
         False, N_("Initial keys"), only_set=True, about=N_("Each kafka client is assigned keys before its first poll.")
     )

@@ -33,7 +33,7 @@ _SPECS = {spec.kind: spec for spec in ACTIONS}
 def longest_ns(config: Config, start_ns: int | None = None) -> int:
     """When a test ends at the latest if its load starts at `start_ns`; by default, if the setup takes as long as it may."""
     if start_ns is None:
-        start_ns = 2 * (ns_from_s(config.init_timeout_s) + 2 * ns_from_ms(config.network.jitter_ms)) + STEP_NS
+        start_ns = 2 * (ns_from_s(config.init_timeout_s) + 2 * ns_from_ms(config.network.jitter_ms)) + ns_from_s(config.warm_up_s) + STEP_NS
     waits_ns = MAX_REQUESTS_PER_OPERATION * config.timeout_ns
     if workload_class(config.workload).final_reads:
         waits_ns = max(waits_ns, ns_from_s(config.recovery_s)) + FINAL_READ_NS
@@ -109,7 +109,7 @@ class Phases:
 
     def _node_ready(self) -> None:
         if self.start_ns is None and all(server.is_ready for server in self.servers):
-            self.start_ns = self.log.start_ns = next_step_ns(self._cluster.now_ns)
+            self.start_ns = self.log.start_ns = next_step_ns(self._cluster.now_ns + ns_from_s(self._config.warm_up_s))
             self._post.at(self.start_ns, partial(self._during, "setup", self._begin_load))
 
     def _during(self, phase: str, run: Callable[[], None]) -> None:

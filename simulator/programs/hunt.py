@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
-from math import inf
 from typing import cast
 
 from simulator.judges.consistency.verdict import NO, UNKNOWN
@@ -44,7 +43,6 @@ def hunt(
     stop_at_first: bool,
     step: Callable[[str, str], Progress | None],
     space: Space | None = None,
-    max_inputs: float = inf,
 ) -> Found:
     """Run `trial` with each seed; see `run_seed`. `step(title, unit)` announces a step, and returns where to report its progress."""
     tally, coverage, progress = search.nothing(), HuntCoverage(), step("Searching", "seeds")
@@ -52,7 +50,7 @@ def hunt(
     with Pool(jobs) as pool:
         if not pool.forked.has_room():  # only forked workers share the reaper
             pool.jobs = 1
-        for result in pool.map(run_seed, ((replace(trial, seed=seed), space, max_inputs) for seed in seeds)):
+        for result in pool.map(run_seed, ((replace(trial, seed=seed), space) for seed in seeds)):
             tally = search.merged(tally, _tally_of(result))
             coverage.add(result.trial.seed, result.trial.config, result.results, result.check)
             if progress:

@@ -12,7 +12,6 @@ from simulator.programs.hunt import Found, hunt
 from simulator.programs.recorded_run import RecordedRun, scenario_of
 from simulator.programs.runner import Trial, run_test, with_directory_chosen
 from simulator.programs.search.space import Space, with_faults
-from simulator.programs.search.traffic import has_leader
 from simulator.python_api.pool import MAX_JOBS
 from simulator.reports.hunt import Tally
 from simulator.reports.program import program_hunt_report, with_shrunk_test
@@ -28,8 +27,6 @@ if TYPE_CHECKING:
     from simulator.terminal.commands.maelstrom import Command
 
 MAX_SEEDS = 1_000_000
-MAX_INPUTS, MAX_GROWTH = 100_000, 10
-"""A varied test is stopped at this many messages and timers, plus a multiple of the first seed's: a retry storm could take minutes."""
 NOT_MINIMAL = "Shrinking stopped early, so fewer faults may be enough."
 
 
@@ -77,12 +74,11 @@ def run_hunt(command: "Command") -> int:
 
 
 def _search(command: "Command", trial: Trial, seeds: range, space: Space, probe: RecordedRun) -> Found:
-    options, recording = command.options, probe.recording
+    options = command.options
     arguments = seeds, cast(int | None, options["jobs"]), not options["all_seeds"], command.progress.step
     if options["strategy"] == "uniform":
         return hunt(replace(trial, config=space.plain(trial.config)), *arguments)
-    observed = replace(space, has_leader=has_leader(trial.config.nodes, recording.entries()))
-    return hunt(trial, *arguments, observed, MAX_INPUTS + MAX_GROWTH * recording.header.entries)
+    return hunt(trial, *arguments, space.fitted(probe))
 
 
 def _scenario(trial: Trial) -> ScenarioDocument:

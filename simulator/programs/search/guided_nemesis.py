@@ -19,7 +19,7 @@ from simulator.programs.search.traffic import Moment, Traffic
 WEIGHTS = {"partition": 3, "kill": 2}
 MIN_FAULT_NS = 5 * MS
 """Longer than a restarted node's setup, whose messages would otherwise reach its next process."""
-MAX_ELECTION_NS = 5 * S
+MIN_ELECTION_NS = 2 * S
 
 
 class Wait(NamedTuple):
@@ -102,9 +102,9 @@ class GuidedNemesis:
         """Stop each leader, often just after it has taken over, and bring back the one before."""
         draw, request_ns = self._draw, round(S / max(1, self._config.rate_per_s))
         at_once, comeback = draw.one_of((0.2, 0.5)), draw.one_of((0, 0.8))
-        yield Wait(MAX_ELECTION_NS, lambda moment: bool(moment.began))
-        yield Wait(S // 2 + draw.around(S // 2))
-        heartbeat, previous, current = self._traffic.heartbeat(), None, Episode([], [])
+        election_ns = max(MIN_ELECTION_NS, ns_from_s(self._config.warm_up_s))
+        yield Wait(draw.around(S))
+        previous, current = None, Episode([], [])
         leader = self._traffic.hub() or self._config.nodes[0]
         while True:
             self._apply(current.stop)
@@ -115,13 +115,16 @@ class GuidedNemesis:
                 current = self._start(partition([[leader], *([previous, node] for node in others if node != previous)]))
             else:
                 current = self._start(partition([[leader], others]))
-            moment = yield Wait(MAX_ELECTION_NS // 2 + draw.around(MAX_ELECTION_NS // 4), lambda moment: moment.began == heartbeat)
+            moment = yield Wait(election_ns + draw.around(S // 2), self._is_takeover)
             previous, leader = leader, moment.node if moment else self._traffic.hub() or leader
             if not draw.happens(at_once):
                 yield Wait(draw.around(draw.one_of((self._hop_ns, 4 * self._hop_ns, request_ns, 5 * request_ns))))
                 if draw.happens(0.3):
                     self._apply(current.stop)
                     yield Wait(MIN_FAULT_NS + draw.around(5 * request_ns))
+
+    def _is_takeover(self, moment: Moment) -> bool:
+        return moment.began is not None and moment.began == self._traffic.heartbeat()
 
     def _episode(self, fault: Fault, target: str, receivers: Sequence[str]) -> Episode:
         """As with the uniform nemesis, at most a minority is stopped."""

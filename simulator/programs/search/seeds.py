@@ -2,7 +2,6 @@
 
 from contextlib import closing
 from dataclasses import dataclass, replace
-from math import inf
 from typing import cast
 
 from simulator.engine.clock import MAX_NS, ns_from_s
@@ -26,7 +25,6 @@ HEALTHY_S = 30.0
 
 TOO_BUSY = N_("The nodes handled over {count:,} messages and timers, so the test was stopped.")
 SLOW_RECOVERY = N_("The test failed after {short} s of recovery, but not after {long} s. Set --recovery-time to require a limit.")
-OVERLOADED = N_("{sentence} That did not recur in a longer test without the hunt's load and latency.")
 
 
 @dataclass(frozen=True)
@@ -48,11 +46,11 @@ class SeedResult:
         return any(check.group == group and check.verdict.verdict == NO for check in self.results.checks)
 
 
-def run_seed(trial: Trial, space: Space | None, max_inputs: float = inf) -> SeedResult:
-    """The result of `trial.seed`. Without `space`, every seed runs the options of `trial`. `max_inputs` limits a varied test."""
+def run_seed(trial: Trial, space: Space | None) -> SeedResult:
+    """The result of `trial.seed`. Without `space`, every seed runs the options of `trial`."""
     variant = space.variant(trial.config, trial.seed) if space else None
     if space and variant:
-        result = _run_guided(trial, variant, "nemesis_interval" not in space.varied, max_inputs)
+        result = _run_guided(trial, variant, "nemesis_interval" not in space.varied, space.max_inputs)
     else:
         result = run_schedule(replace(trial, config=space.plain(trial.config)) if space else trial)
     if space and (slow := with_longer_recovery(result, space)):
@@ -92,12 +90,10 @@ def _with_progress_confirmed(result: SeedResult, given: Trial) -> SeedResult:
     longer = run_schedule(replace(result.trial, config=mild, actions=result.results.faults))
     if longer.fails(PROGRESS):
         return longer
-    sentence = {"template": check.verdict.template, "values": check.verdict.values}
-    undecided = check._replace(verdict=Verdict(PROGRESS, UNKNOWN, OVERLOADED, {"sentence": sentence}))
-    return replace(result, results=replace(result.results, checks=[undecided]))
+    return replace(result, results=replace(result.results, checks=[other for other in result.results.checks if other is not check]))
 
 
-def _run_guided(given: Trial, variant: Variant, keeps_interval: bool, max_inputs: float) -> SeedResult:
+def _run_guided(given: Trial, variant: Variant, keeps_interval: bool, max_inputs: int) -> SeedResult:
     trial = replace(given, config=with_faults(variant.config, ()))
     with closing(host := _host(trial)):
         run = MaelstromRun(SYSTEM, trial.config, trial.seed, plan(MAX_NS), {}, False, host)

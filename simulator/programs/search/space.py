@@ -2,16 +2,24 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from typing import Literal, NamedTuple, TypeAlias
+from math import ceil
+from typing import Literal, NamedTuple, TypeAlias, cast
 
+from simulator.engine.clock import MS, S
 from simulator.maelstrom.config import MAX_CLIENTS, Config, Targets
+from simulator.programs.recorded_run import RecordedRun
+from simulator.programs.replay import replay
 from simulator.programs.search.draws import Draws
+from simulator.programs.search.traffic import has_leader
 
 Style: TypeAlias = Literal["burst", "mixed", "failover"]
 
 PLAIN_EVERY, PLAIN_EVERY_WITH_TARGETS = 10, 2
 MAX_LATENCY_MS, MAX_CONSENSUS_LATENCY_MS = 100, 25
 """Gossip Glomers runs at up to 100 ms. Raft's customary election timeout of 150 ms needs far less."""
+MAX_INPUTS, MAX_GROWTH = 100_000, 10
+"""A varied test is stopped at this many messages and timers, plus a multiple of the plain test's: a retry storm could take minutes."""
+MAX_STARTUP_S = 5
 KEYED_WORKLOADS = ("lin-kv", "kafka", "txn-list-append", "txn-rw-register")
 
 
@@ -34,10 +42,24 @@ class Variant(NamedTuple):
 
 @dataclass(frozen=True)
 class Space:
-    """`varied` has the flags that the user has not set, such as "time_limit". `has_leader`: one node sends most of some message type."""
+    """`varied` has the flags that the user has not set, such as "time_limit". `startup_s`: a first election takes about so long."""
 
     varied: Collection[str]
     has_leader: bool = False
+    max_inputs: int = MAX_INPUTS
+    startup_s: float = 0.0
+
+    def fitted(self, plain: RecordedRun) -> "Space":
+        """With what a run of the plain test shows of the program."""
+        header = plain.recording.header
+        updates = [row for row in replay(plain, with_trace=False).history if row["f"] in ("write", "send", "txn")]
+        first = next((row for row in updates if row["outcome"] == "ok"), None)
+        was_prompt = first and first is updates[0] and cast(int, first["completed_ns"]) - cast(int, first["invoked_ns"]) < 100 * MS
+        is_led = header.config.workload in KEYED_WORKLOADS and has_leader(header.config.nodes, plain.recording.entries())
+        startup_s = min(MAX_STARTUP_S, ceil(cast(int, first["completed_ns"]) / S) if first else MAX_STARTUP_S)
+        return Space(
+            self.varied, is_led, MAX_INPUTS + MAX_GROWTH * header.entries, float(startup_s if is_led or (updates and not was_prompt) else 0)
+        )
 
     def plain(self, config: Config) -> Config:
         """The test as Maelstrom would run it, to which alone targets and availability apply."""
@@ -53,6 +75,7 @@ class Space:
         styles += ["failover", "failover", "failover"] if self.has_leader and config.nemesis.faults else []
         style = draw.one_of(styles)
         changes = self._load(config, SIZES[style], draw) | self._clients(config, draw)
+        changes["warm_up_s"] = self.startup_s if style != "mixed" or draw.happens(0.8) else 0.0
         changes |= {"network": config.network.model_copy(update=self._network(config, draw)), "availability": None, "targets": Targets()}
         return Variant(config.model_copy(update=changes), style)
 
