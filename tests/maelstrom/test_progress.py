@@ -1,0 +1,111 @@
+"""Who is blamed for a lack of progress, and what a pass says that it exercised."""
+
+import io
+from dataclasses import replace
+
+import pytest
+
+from simulator.engine.action import Action
+from simulator.engine.chance import Stream
+from simulator.engine.clock import MS, S
+from simulator.maelstrom.client import ClientLog
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.outputs import CoreWait, Provenance
+from simulator.maelstrom.problems import problem
+from simulator.maelstrom.progress import progress_verdict
+from simulator.maelstrom.results import Facts, results_of
+from simulator.maelstrom.workloads.base import Record
+from simulator.maelstrom.workloads.lin_kv import LinKv
+from simulator.programs import node_process, process_groups
+from simulator.scenarios.mistake import restored
+from simulator.terminal.maelstrom_report import report_of
+from tests.maelstrom.hosting import program, replayed, results
+
+WORKLOAD = LinKv(Config(time_limit_s=20.0), Stream(1, "workload"))
+WRITE, READ = ("write", 1, None), ("read", None, None)
+COUNTER = "count += 1; reply(**({'id': [me, count]} if kind == 'generate' else {}))", "count = 0"
+
+
+def log_of(operations, periods=()):
+    """One operation a second, each as f, value and error. Reads return 1."""
+    history = [
+        Record(number, "c1", "n1", f, "0", value, number * S, False, number * S + MS, {None: "ok", 0: "info"}.get(error, "fail"), 1, error)
+        for number, (f, value, error) in enumerate(operations)
+    ]
+    return ClientLog(history, periods=[seconds * S for seconds in periods])
+
+
+@pytest.mark.parametrize(
+    ("operations", "periods", "verdict"),
+    [
+        ([("cas", [0, 1], 20), WRITE, *[("cas", [2, 3], 22)] * 30], (), "yes"),
+        ([*[("read", None, 20)] * 9, WRITE], (), "yes"),
+        ([WRITE, *[("cas", [1, 3], 22)] * 5, ("cas", [2, 3], 22)], (), "no"),
+        ([("read", None, 20), WRITE, *[("read", None, 20)] * 5], (), "no"),
+        ([WRITE, *[("cas", [2, 3], 22)] * 200], (), "no"),
+        ([WRITE, *[("cas", [1, 3], 0)] * 9], (), "no"),
+        ([WRITE, *[("cas", [1, 3], 0)] * 9], (0, 8), "unknown"),
+        ([WRITE, *[("cas", [1, 3], 0)] * 9], (0, 1), "no"),
+        ([WRITE, ("cas", [1, 3], 10)], (0, 8), "no"),
+    ],
+)
+def test_only_failures_that_neither_chance_nor_faults_explain_are_invalid(operations, periods, verdict):
+    assert progress_verdict(WORKLOAD, log_of(operations, periods), None).verdict == verdict
+
+
+def test_failures_are_counted_against_the_time_under_faults():
+    text = restored(progress_verdict(WORKLOAD, log_of([("write", 1, 11)] * 3 + [("write", 1, 0)] * 9, (1, 2, 8, 10)), None).row())
+    assert "9 × timeout, 3 × error 11 (temporarily-unavailable). Faults were active for 3 of 20 s, and 7 of these" in text
+
+
+@pytest.mark.parametrize(
+    ("operations", "ended_by", "verdict"),
+    [
+        ([("write", 1, 0)] * 9, None, "unknown"),
+        ([], problem("init_unread", node="n1", seconds=10), "unknown"),
+        ([], problem("exited", node="n1", status=1), "no"),
+        ([WRITE, ("write", 2, None), READ], None, "no"),
+    ],
+)
+def test_nodes_without_a_core_are_blamed_only_for_wrong_replies_and_crashes(operations, ended_by, verdict):
+    facts = Facts(WORKLOAD.config, WORKLOAD, log_of(operations), 0, 0, ended_by, Provenance())
+    assert results_of(facts).valid == "no"
+    assert results_of(replace(facts, provenance=Provenance(starved=CoreWait("n1", 6, 10)))).valid == verdict
+
+
+def test_the_wait_for_a_core_is_that_of_the_worst_thread(monkeypatch):
+    files = {"/proc/0/task/1/schedstat": b"900 70 3", "/proc/0/task/2/schedstat": b"5 200 1"}
+    monkeypatch.setattr(process_groups.os, "listdir", lambda _path: ["1", "2"])
+    monkeypatch.setattr(process_groups, "open", lambda path, *_mode, **_options: io.BytesIO(files[path]), raising=False)
+    assert process_groups.core_wait_ns(0) == 200
+
+
+def test_the_recording_keeps_the_wait_for_a_core(tmp_path, monkeypatch):
+    monkeypatch.setattr(node_process, "core_wait_ns", lambda _pid: 500 * S)
+    found = results(program(tmp_path, "pass"), init_timeout_s=0.05)
+    assert found["valid"] == "unknown" and "n0 waited for a CPU core for 500.0 of" in found["checks"][0]["message"]
+
+
+def test_a_pass_warns_of_blocked_clients_and_an_idle_restarted_node(tmp_path):
+    kill = [Action(400 * MS, "crash", "n0"), Action(900 * MS, "restart", "n0")]
+    run = replayed(program(tmp_path, *COUNTER), workload="unique-ids", time_limit_s=2, actions=kill, deterministic=True)
+    report = report_of(run)
+    assert report.outcome == "yes" and "Faults (1 × kill) were active for 500 ms of 2 s" in report.basis
+    few, idle = report.warnings
+    assert few.startswith(f"Only {len(run.history)} of about 100 requested") and idle.startswith("n0 served no operation after a restart")
+
+
+def test_a_counterexample_names_the_active_faults_and_the_earlier_ones(tmp_path):
+    actions = [
+        Action(150 * MS, "loss", "", {"share": 0.5}),
+        Action(200 * MS, "loss", "", {"share": 0.0}),
+        Action(300 * MS, "partition", "", {"groups": "n0|n1"}),
+        Action(400 * MS, "crash", "n0"),
+        Action(400 * MS, "restart", "n0"),
+        Action(1000 * MS, "pause", "n1"),
+    ]
+    options = {"workload": "unique-ids", "nodes": ("n0", "n1"), "time_limit_s": 1, "deterministic": True}
+    report = report_of(replayed(program(tmp_path, *COUNTER), actions=actions, **options))
+    (faults,) = (finding for finding in report.findings if finding.kind == "faults")
+    assert report.basis.startswith("n0 generated the ID") and faults.title.endswith(": a network partition from 300 ms to 1.1 s (n0 | n1)")
+    assert [step.split()[:2] for step in faults.steps] == [["Message", "loss"], ["n0", "restarted"]]
