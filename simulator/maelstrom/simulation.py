@@ -1,6 +1,6 @@
 """A test as a run of the actor kernel."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import cast
 
@@ -8,17 +8,20 @@ from simulator.engine.action import Action
 from simulator.engine.actor import snake
 from simulator.engine.clock import NEVER
 from simulator.engine.cluster import Cluster
+from simulator.engine.plain import plain
 from simulator.engine.properties import Breach
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
-from simulator.judges.consistency.verdict import NO, UNKNOWN
+from simulator.engine.tracing.recorded_words import RestatedTemplate
+from simulator.judges.consistency.verdict import NO, UNKNOWN, Verdict
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.endpoints import SETUP_CLIENT
 from simulator.maelstrom.outputs import Programs
 from simulator.maelstrom.phases import Phases
 from simulator.maelstrom.post import Post
 from simulator.maelstrom.results import Check, Facts, Results, results_of
+from simulator.maelstrom.workloads.counterexamples import Restated
 
 VERDICT = "verdict"
 """What the invariants watch. Each finds its violation in `world.ghost`, under its group of checks."""
@@ -121,16 +124,31 @@ class MaelstromRun(Protocol):
                 self._violate(check)
 
     def _violate(self, check: Check) -> None:
-        """Report the violation for the node and event that ended the counterexample's last operation, so that Why? starts there."""
-        cluster, log, verdict = self.cluster, self.phases.log, check.verdict
-        ended = [number for number in verdict.conflict or () if number in log.events]
-        last = max(ended, key=lambda number: log.history[number].completed_ns or 0, default=None)
-        name = str(verdict.values.get("node")) if last is None else log.history[last].node
-        cause, cluster.event = cluster.event, cluster.event if last is None else log.events[last]
-        breach = cluster.ghost[check.group] = Breach(verdict.template)
+        """Report the violation for the node and event that ended the decisive operation, so that Why? starts there.
+
+        The digest gets the checker's own sentence and the last operation, so a better explanation does not change it.
+        """
+        cluster, verdict = self.cluster, check.verdict
+        original = (verdict.original if isinstance(verdict, Restated) else None) or verdict
+        node, event = self._end_of(original, original.conflict or ())
+        template = RestatedTemplate(verdict.template)
+        template.recorded = {"template": original.template, "values": plain(_with_tuples(original.values)), "node": node, "event": event}
+        if "decisive" in verdict.more:
+            node, event = self._end_of(verdict, [verdict.more["decisive"]])
+        cause, cluster.event = cluster.event, event
+        breach = cluster.ghost[check.group] = Breach(template)
         breach.values = {name: _with_tuples(value) for name, value in verdict.values.items()}
-        cluster.telling.ask(cluster, cluster.nodes.get(name) or cluster.nodes[SETUP_CLIENT], (VERDICT,))
+        cluster.telling.ask(cluster, cluster.nodes[node], (VERDICT,))
         cluster.event = cause
+
+    def _end_of(self, verdict: Verdict, operations: Sequence[int]) -> tuple[str, int]:
+        """The node and the event of the last of `operations` to end. Without one, the verdict's node and the present event."""
+        log = self.phases.log
+        if ended := [number for number in operations if number in log.events]:
+            last = max(ended, key=lambda number: log.history[number].completed_ns or 0)
+            return log.history[last].node, log.events[last]
+        node = str(verdict.values.get("node"))
+        return node if node in self.cluster.nodes else SETUP_CLIENT, self.cluster.event
 
 
 def _with_tuples(value: object) -> object:

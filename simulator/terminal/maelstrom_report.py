@@ -7,6 +7,7 @@ from typing import NamedTuple, cast
 from simulator.maelstrom.problems import STDERR
 from simulator.maelstrom.results import PROGRESS, PROTOCOL
 from simulator.maelstrom.values import Json, excerpt
+from simulator.maelstrom.workloads.counterexamples import including
 from simulator.programs.replay import Replayed
 from simulator.reports.columns import value_at
 from simulator.reports.model import Report
@@ -47,6 +48,7 @@ def results_document(replayed: Replayed, folder: Path | None) -> dict[str, objec
             "valid": VALID[check["verdict"]],
             "message": str(restored(dict(check))),
             "counterexample": _counterexample(replayed, check),
+            "decisive": check.get("decisive"),
             **_stderr(replayed, check),
         }
         for check in checks_of(replayed.summary)
@@ -56,6 +58,15 @@ def results_document(replayed: Replayed, folder: Path | None) -> dict[str, objec
         "valid": VALID[verdict_of(replayed.summary)],
         "checks": checks,
         "warnings": [*map(str, warnings_of(replayed.summary))],
+        "wrong_replies": [
+            {
+                "kind": warning["model"],
+                "message": str(restored(dict(warning))),
+                "counterexample": _counterexample(replayed, warning),
+                "decisive": warning.get("decisive"),
+            }
+            for warning in _wrong_replies(replayed)
+        ],
         "difference": replayed.recorded.difference or None,
         "program": header.program,
         "seed": header.seed,
@@ -69,6 +80,8 @@ def write_test_report(page: Page, replayed: Replayed, report: Report) -> None:
     write_report(page, report, [*_context(replayed)], tables=False)
     if check := deciding_check(replayed.summary):
         _write_evidence(page, replayed, check)
+    for warning in _wrong_replies(replayed):
+        _write_counterexample(page, f"Counterexample of the warning ({warning['model'].replace('_', ' ')})", replayed, warning)
     for table in report.tables:
         write_table(page, table)
 
@@ -99,16 +112,32 @@ def _write_evidence(page: Page, replayed: Replayed, check: Check) -> None:
         page.section(f"Last lines of {log['node']} on standard error")
         for line in cast(list[str], log["stderr"]):
             page.code(line)
-    rows = _counterexample(replayed, check) if check["group"] != PROGRESS else []
-    page.section("Counterexample")
-    page.table(("Invoked", "Completed", "Node", "Operation"), map(_operation, rows[:MAX_ROWS]), ">><<")
+    if check["group"] != PROGRESS:
+        _write_counterexample(page, "Counterexample", replayed, check)
+
+
+def _wrong_replies(replayed: Replayed) -> list[Check]:
+    """The warnings that have a counterexample."""
+    return [warning for warning in cast(list[Check], (replayed.results or {}).get("warnings", [])) if warning.get("conflict")]
+
+
+def _write_counterexample(page: Page, title: str, replayed: Replayed, check: Check) -> None:
+    rows = {cast(int, row["id"]): row for row in _counterexample(replayed, check)}
+    decisive, excerpts = cast(int | None, check.get("decisive")), cast(Mapping[str, str], check.get("excerpts", {}))
+    shown = [_operation(rows[number], excerpts.get(str(number))) for number in including(rows, decisive, MAX_ROWS)]
+    page.section(title)
+    page.table(("Invoked", "Completed", "Node", "Operation"), shown, ">><<")
     if len(rows) > MAX_ROWS:
         page.prose(Styled(f"And {len(rows) - MAX_ROWS:,} more.", "dim"))
 
 
-def _operation(row: Mapping[str, object]) -> tuple[str, str, str, str]:
+def _operation(row: Mapping[str, object], quoted: str | None) -> tuple[str, str, str, str]:
+    """quoted: the part of the result that matters."""
     value, result = ("" if row[name] is None else excerpt(cast(Json, row[name]), 70) for name in ("value", "result"))
-    call = " ".join(filter(None, (f"key {row['key']}:" if row["key"] else "", str(row["f"]), "" if row["f"] == "poll" else value)))
-    outcome = {"ok": result or "ok", "fail": "failed"}.get(str(row["outcome"]))
+    if row["f"] == "txn":
+        call, result, quoted = f"T{row['id']} {quoted or result or value}", "", None
+    else:
+        call = " ".join(filter(None, (f"key {row['key']}:" if row["key"] else "", str(row["f"]), "" if row["f"] == "poll" else value)))
+    outcome = quoted or {"ok": result or ("null" if row["f"] == "read" else "ok"), "fail": "failed"}.get(str(row["outcome"]))
     completed = moment(cast(int, row["completed_ns"])) if outcome else ""
     return moment(cast(int, row["invoked_ns"])), completed, str(row["node"]), f"{call} → {outcome or 'indeterminate'}"

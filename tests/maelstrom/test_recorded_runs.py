@@ -58,7 +58,7 @@ def test_a_violated_isolation_level_comes_with_its_cycle():
 
 def test_a_stale_read_is_flagged_where_linearizability_is_required():
     found, flags = verdicts("stale_read")
-    assert found["verdicts"][0]["sentence"].startswith("Key 0") and "stale" in {flag["kind"] for flag in flags}
+    assert found["verdicts"][0]["sentence"].startswith("Stale read: n0") and "stale" in {flag["kind"] for flag in flags}
     assert distviz.simulate(path_of("stale_read")).violations[0].message == found["verdicts"][0]["sentence"]
 
 

@@ -118,6 +118,7 @@ def test_an_exhausted_search_falls_back_on_elles_inference():
 def test_the_sentence_names_the_anomaly_and_the_nodes():
     history = transactions([["append", 1, 1]], [["r", 1, None]], overlapping=False)
     assert complaint(workload("txn-list-append").check(history)) == (
+        "T1 read key 1 without T0's 1, and T0 completed before T1 began. "
         "Anomaly G-single-item-realtime: One of these transactions missed a write that had been committed before it began. "
         'Operations: T0@n0 [["append", 1, 1]]; T1@n1 [["r", 1, null]].'
     )

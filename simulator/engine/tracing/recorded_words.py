@@ -22,6 +22,12 @@ class Sentence(str):
     recorded: str
 
 
+class RestatedTemplate(str):
+    """The template of a row that has changed in more than its wording. `recorded` has the released values of the changed fields."""
+
+    recorded: Mapping[str, object]
+
+
 def sentence(template: str, values: Mapping[str, object]) -> Sentence:
     """Fill `template` with `values`."""
     made = Sentence(template.format(**values) if values else template)
@@ -37,6 +43,8 @@ def recorded(template: str) -> str:
 def as_recorded(row: Mapping[str, object]) -> Mapping[str, object]:
     """A row of one of TABLES_WITH_SENTENCES as the digest sees it."""
     template, said = row.get("template"), row.get("said")
+    if isinstance(template, RestatedTemplate):
+        return as_recorded({**row, **template.recorded})
     if isinstance(said, Sentence):
         return {**row, "said": said.recorded}
     return {**row, "template": RECORDED[template]} if isinstance(template, str) and template in RECORDED else row

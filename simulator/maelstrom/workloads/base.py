@@ -6,6 +6,7 @@ from typing import ClassVar, Literal, TypeAlias
 
 from simulator.engine.action import Action
 from simulator.engine.chance import Stream
+from simulator.engine.clock import MS, S
 from simulator.judges.consistency.verdict import Verdict
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.values import Body, Json
@@ -87,6 +88,11 @@ class Workload:
         self.config, self.random = config, random
         self.faults: Sequence[Action] = ()
         """The actions that have been applied."""
+
+    @property
+    def replication_lag_ns(self) -> int:
+        """The time after which, without faults, a warning may assume that a write should have reached some other node."""
+        return round(2 * S + 10 * MS * self.config.network.latency_ms)
 
     def setup_request(self) -> Body | None:
         """What every node receives after `init`."""

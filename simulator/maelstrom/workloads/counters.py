@@ -1,7 +1,8 @@
-"""The g-counter and pn-counter workloads: clients add to an eventually consistent counter. Only the final reads are checked."""
+"""The g-counter and pn-counter workloads: clients add to an eventually consistent counter. Only final reads decide the verdict."""
 
 import re
 from collections.abc import Sequence
+from functools import reduce
 from typing import ClassVar, NamedTuple, cast
 
 from simulator.engine.words import N_
@@ -9,6 +10,8 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.values import Json, excerpt, shortened
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload
+from simulator.maelstrom.workloads.counter_explanation import explained
+from simulator.maelstrom.workloads.counterexamples import completed_at, counterexample, precedes, sentence
 from simulator.maelstrom.workloads.replies import acknowledged, integer
 
 MODEL = "counter"
@@ -24,6 +27,10 @@ class Sums(NamedTuple):
     def includes(self, value: int) -> bool:
         """Whether the counter may end with `value`."""
         return 0 <= value - self.lowest < self.mask.bit_length() and bool(self.mask >> (value - self.lowest) & 1)
+
+    def with_optional(self, delta: int) -> "Sums":
+        """The values after an add that may or may not count."""
+        return Sums(self.lowest + min(0, delta), self.mask | self.mask << abs(delta))
 
     def ranges(self) -> list[tuple[int, int]]:
         """The values as closed intervals, in ascending order."""
@@ -56,7 +63,7 @@ class PnCounter(Workload):
         reads = [record for record in history if record.final and record.outcome == "ok"]
         wrong = next((read for read in reads if not sums.includes(cast(int, read.result))), None)
         if wrong is not None:
-            verdict = _violation(wrong, certain, sums)
+            verdict = explained(_violation(wrong, certain, sums), wrong, history, sums.ranges())
         elif reads:
             verdict = Verdict(MODEL, YES, N_("Every final read returned a possible sum of the adds: {sums}."), {"sums": _written(sums)})
         else:
@@ -66,7 +73,7 @@ class PnCounter(Workload):
             "final_reads": [shortened(read.result) for read in reads],
             "acceptable": [[low, high] for low, high in sums.ranges()[:MAX_RANGES]],
         }
-        return Checked([verdict], {MODEL: N_("Final counter value")}, figures)
+        return Checked([verdict], {MODEL: N_("Final counter value")}, figures, _impossible_read(history))
 
 
 class GCounter(PnCounter):
@@ -78,10 +85,22 @@ class GCounter(PnCounter):
 
 def possible_sums(certain: int, indeterminate: Sequence[int]) -> Sums:
     """`certain` plus the sum of any subset of `indeterminate`."""
-    mask = 1
-    for delta in indeterminate:
-        mask |= mask << abs(delta)
-    return Sums(certain + sum(delta for delta in indeterminate if delta < 0), mask)
+    return reduce(Sums.with_optional, indeterminate, Sums(certain, 1))
+
+
+def _impossible_read(history: Sequence[Record]) -> list[Verdict]:
+    """A warning of the first read during the load that is wrong, however stale it may be."""
+    waiting = [record for record in reversed(history) if record.f == "add" and record.outcome != "fail"]
+    reads = [record for record in history if record.f == "read" and record.outcome == "ok" and not record.final]
+    sums = Sums(0, 1)
+    for read in sorted(reads, key=lambda record: (record.completed_ns, record.id)):
+        while waiting and not precedes(read, waiting[-1]):
+            sums = sums.with_optional(cast(int, waiting.pop().value))
+        if not sums.includes(cast(int, read.result)):
+            template = N_("A read on {node} returned {value} at {time}, which no subset of the adds until then gives. Possible: {sums}.")
+            fact = sentence(template, node=read.node, value=excerpt(read.result), time=completed_at(read), sums=_written(sums))
+            return [counterexample("impossible_sum", fact, read)]
+    return []
 
 
 def _read() -> Steps:

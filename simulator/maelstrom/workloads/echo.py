@@ -48,4 +48,4 @@ def _violation(record: Record) -> Verdict:
         template, values["code"] = N_("{node} was asked to echo {sent}, but replied with error {code}."), excerpt(record.error)
     else:
         template = N_("{node} was asked to echo {sent}, but no valid reply arrived in time.")
-    return Verdict(MODEL, NO, template, values, conflict=(record.id,))
+    return Verdict(MODEL, NO, template, values, conflict=(record.id,), more={"decisive": record.id})

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Generator, Sequence
+from dataclasses import replace
 from typing import TypeAlias, cast
 
 from simulator.engine.chance import Stream
@@ -11,6 +12,7 @@ from simulator.maelstrom.values import Body, Json, excerpt
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
 from simulator.maelstrom.workloads.kafka_checker import check_log
+from simulator.maelstrom.workloads.kafka_offsets import CommittedOffsets
 from simulator.maelstrom.workloads.key_pool import KeyPool
 from simulator.maelstrom.workloads.replies import entries, integer
 
@@ -46,6 +48,7 @@ class Kafka(Workload):
         self._unread: dict[str, dict[int, None]] = {}
         """By key, the acknowledged offsets that no poll has returned."""
         self._read: set[tuple[str, int]] = set()
+        self._committed = CommittedOffsets()
 
     def call(self, client: int) -> Call:
         """See Workload."""
@@ -76,6 +79,7 @@ class Kafka(Workload):
 
     def ended(self, client: int, record: Record) -> None:
         """Keep track of the records that remain to be read."""
+        self._committed.ended(client, record)
         if record.outcome != "ok":
             return
         if record.f == "send":
@@ -94,7 +98,8 @@ class Kafka(Workload):
 
     def check(self, history: Sequence[Record]) -> Checked:
         """See Workload."""
-        return check_log(history)
+        warnings = self._committed.warnings() or ([] if self.faults else self._committed.unshared(self.replication_lag_ns))
+        return replace(check_log(history), warnings=warnings)
 
     def _needs_keys(self, client: int) -> bool:
         """Whether a poll would ask for no key or, with adaptive requests, miss the busiest one."""
@@ -106,6 +111,7 @@ class Kafka(Workload):
         committed = entries((yield {"type": "list_committed_offsets", "keys": [*keys]}), "offsets", OFFSETS)
         if any(type(offset) is not int for offset in committed.values()):
             raise MalformedReplyError("offsets", OFFSETS)
+        self._committed.note(client, dict.fromkeys(keys) | cast(dict[str, int], committed))
         self._positions[client] = {key: 0 if crashed else self._positions[client].get(key, 0) for key in keys}
         return None
 
@@ -114,6 +120,7 @@ class Kafka(Workload):
         messages = yield from _fetch(positions)
         last = _last_offsets(messages)
         if last:
+            self._committed.note(client, last)
             yield {"type": "commit_offsets", "offsets": {**last}}
         # Only now, because the records of a poll whose commit fails are not in the history, and would appear to be skipped.
         positions |= {key: max(offset + 1, positions.get(key, 0)) for key, offset in last.items()}

@@ -13,7 +13,8 @@ from simulator.judges.delivery.delivery import unread
 from simulator.judges.delivery.partition import partitions
 from simulator.maelstrom.values import excerpt
 from simulator.maelstrom.workloads.base import Checked, Record
-from simulator.maelstrom.workloads.histories import call_notation, history_of, with_operations
+from simulator.maelstrom.workloads.histories import history_of
+from simulator.maelstrom.workloads.kafka_explanation import explained
 
 TITLES = {guarantee: judging.TITLES[guarantee] for guarantee in ("one_log", "at_least_once", "in_order")} | {
     "at_most_once": N_("No duplicates")
@@ -35,7 +36,7 @@ def check_log(records: Sequence[Record]) -> Checked:
     for guarantee, template in SATISFIED.items():
         if found[guarantee].verdict == YES:
             found[guarantee] = replace(found[guarantee], template=template)
-    verdicts = [with_operations(found[guarantee], records, call_notation) for guarantee in TITLES]
+    verdicts = [explained(found[guarantee], records) for guarantee in TITLES]
     acknowledged = sum(record.f == "send" and record.outcome == "ok" for record in records)
     return Checked(
         verdicts,

@@ -15,10 +15,11 @@ from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.adaptive_registers import AdaptiveRegisters
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
 from simulator.maelstrom.workloads.histories import call_notation, completion, extended, history_of, with_operations
+from simulator.maelstrom.workloads.lin_kv_errors import KEY_DOES_NOT_EXIST, wrong_errors
+from simulator.maelstrom.workloads.lin_kv_explanation import explained
 from simulator.maelstrom.workloads.replies import acknowledged, fetched
 
 VALUES = 5
-KEY_DOES_NOT_EXIST = 20
 MAX_OPERATIONS, MAX_INDETERMINATE = 1000, 10
 """A key is retired after this many successful operations or indeterminate updates. The search is exponential in the latter."""
 STEPS_PER_OPERATION = 50
@@ -27,8 +28,8 @@ STEPS_PER_OPERATION = 50
 class LinKv(Workload):
     """Each group of 2n clients shares a key, and the first n of them only read. Clients of an incomplete group both read and update.
 
-    As in Maelstrom, an operation that fails with error 20 or 22 had no effect and observed nothing: correct programs also pass on these
-    codes from a service, where they refer to another key.
+    As in Maelstrom, an operation that fails with error 20 or 22 had no effect and observed nothing: programs also pass on these
+    codes from a service, where they refer to another key. An error that is untrue of the client's key only gets a warning.
     """
 
     invariant = INVARIANTS["lin-kv"]
@@ -80,9 +81,10 @@ class LinKv(Workload):
             )
             verdict = extended(verdict, template, node=denied[0].node, key=denied[0].key)
         return Checked(
-            [verdict],
+            [explained(verdict, history)],
             {by_key.MODEL: TITLES[by_key.MODEL]},
             {"keys": len({record.key for record in history}), "written_keys_reported_missing": len(denied)},
+            wrong_errors(converted, history) if verdict.verdict == YES else (),
         )
 
 

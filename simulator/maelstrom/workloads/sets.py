@@ -14,6 +14,7 @@ from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Wor
 from simulator.maelstrom.workloads.histories import extended, history_of
 from simulator.maelstrom.workloads.replies import acknowledged, items
 from simulator.maelstrom.workloads.set_full import Analysis, Timeline, analyse, integers_in, quantiles
+from simulator.maelstrom.workloads.set_reads import about_element, unadded_elements
 from simulator.maelstrom.workloads.topologies import neighbours
 
 MODEL = "set_full"
@@ -74,7 +75,7 @@ class GSet(Workload):
         verdict = _verdict(analysis, missing, history)
         if is_unfinished and verdict.verdict != NO:
             verdict = Verdict(MODEL, UNKNOWN, N_("Undecided: no final read succeeded."))
-        return Checked([verdict], {MODEL: N_("No lost elements")}, figures)
+        return Checked([verdict], {MODEL: N_("No lost elements")}, figures, unadded_elements(analysis, history))
 
     def _read(self) -> Steps:
         elements = items((yield {"type": "read"}), self.read_field, N_("a list"))
@@ -118,7 +119,8 @@ def _verdict(analysis: Analysis, missing: dict[int, Operation], history: Sequenc
             if type(unexpected) is int
             else N_("A read on {node} returned {element}, which no client had added. Clients add only integers.")
         )
-        return Verdict(MODEL, NO, template, {"node": history[read.id].node, "element": excerpt(unexpected)}, conflict=(read.id,))
+        values = {"node": history[read.id].node, "element": excerpt(unexpected)}
+        return Verdict(MODEL, NO, template, values, conflict=(read.id,), more=about_element(unexpected, read))
     if missing:
         element = min(missing)
         return _loss(analysis.timelines[element], missing[element], len(missing), history)
@@ -145,4 +147,4 @@ def _loss(timeline: Timeline, read: Operation, count: int, history: Sequence[Rec
         proof = timeline.known
         template = N_("A read on {source} returned {element}, but the last read on {node} misses it. Missing elements: {count:,}.")
     values = {"source": history[proof.id].node, "element": add.value, "node": history[read.id].node, "count": count}
-    return Verdict(MODEL, NO, template, values, conflict=(proof.id, read.id))
+    return Verdict(MODEL, NO, template, values, conflict=(proof.id, read.id), more=about_element(add.value, read, proof))

@@ -16,9 +16,12 @@ from simulator.maelstrom.values import MAX_TEXT, Json, excerpt
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
 from simulator.maelstrom.workloads.consistency_models import TITLES, isolation_levels
+from simulator.maelstrom.workloads.counterexamples import with_note
 from simulator.maelstrom.workloads.dirty_writes import write_cycle
 from simulator.maelstrom.workloads.histories import extended, history_of, with_operations
 from simulator.maelstrom.workloads.key_pool import KeyPool
+from simulator.maelstrom.workloads.transaction_explanation import explained
+from simulator.maelstrom.workloads.transaction_warnings import Reads
 
 REPLIES = "txn_replies"
 STEPS_PER_TRANSACTION = 20
@@ -61,7 +64,7 @@ class Transactions(Workload):
                 "wanted": {"template": mismatch[1], "values": {}},
             }
             template = N_("{node} completed the transaction {request} as {reply}. The field txn of the reply must be {wanted}.")
-            self._first_mismatch = Verdict(REPLIES, NO, template, values, conflict=(record.id,))
+            self._first_mismatch = Verdict(REPLIES, NO, template, values, conflict=(record.id,), more={"decisive": record.id})
 
     def check(self, history: Sequence[Record]) -> Checked:
         """See Workload."""
@@ -70,7 +73,11 @@ class Transactions(Workload):
         verdicts, anomalies = self._isolation(history, levels)
         if self._first_mismatch is not None:
             verdicts, titles[REPLIES] = [self._first_mismatch, *verdicts], N_("Replies match requests")
-        return Checked(verdicts, titles, {"anomalies": [*anomalies]})
+        return Checked(verdicts, titles, {"anomalies": [*anomalies]}, () if anomalies else self._warnings(history))
+
+    def _warnings(self, history: Sequence[Record]) -> list[Verdict]:
+        reads = Reads(history)
+        return reads.warnings() + ([] if self.faults else reads.unreplicated(self.replication_lag_ns))
 
     def _isolation(self, history: Sequence[Record], levels: Sequence[str]) -> tuple[list[Verdict], list[str]]:
         """A verdict for each level, and the names of the anomalies that violate any of them."""
@@ -81,7 +88,8 @@ class Transactions(Workload):
             verdicts = [verdict if verdict.verdict == NO else replace(violation, model=verdict.model) for verdict in verdicts]
         names = [found.name for found in result.anomalies if any(level in anomaly.VIOLATED_LEVELS[found.name] for level in levels)]
         names += [verdict.more["anomaly"] for verdict in verdicts if "anomaly" in verdict.more]
-        return [with_operations(verdict, history, _notation) for verdict in verdicts], list(dict.fromkeys(names))
+        verdicts = [explained(with_operations(verdict, history, _notation), result.anomalies, history) for verdict in verdicts]
+        return verdicts, list(dict.fromkeys(names))
 
     def _violation_of_all_levels(self, history: History, result: CheckResult) -> Verdict | None:
         """A violation of read uncommitted that the general checker does not count as one."""
@@ -139,7 +147,8 @@ class RwRegister(Transactions):
         if not self._has_read_zero:
             return checked
         note = N_("{sentence} Reads of 0 were taken as null, which is what a key without a write should return.")
-        return replace(checked, verdicts=[extended(verdict, note) for verdict in checked.verdicts])
+        verdicts, warnings = ([with_note(verdict, note) for verdict in group] for group in (checked.verdicts, checked.warnings))
+        return replace(checked, verdicts=verdicts, warnings=warnings)
 
     def _execute(self, client: int, txn: list[list[Json]]) -> Steps:
         completed = cast("list[list[Json]]", (yield from super()._execute(client, txn)))

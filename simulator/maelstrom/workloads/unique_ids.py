@@ -7,6 +7,7 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.values import excerpt, identity
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
+from simulator.maelstrom.workloads.counterexamples import last_completed
 from simulator.maelstrom.workloads.replies import fetched
 
 MODEL = "unique_ids"
@@ -36,7 +37,9 @@ class UniqueIds(Workload):
                 else N_("{first} and {second} both generated the ID {id}. Duplicated IDs: {count:,}.")
             )
             values = {"first": first.node, "second": second.node, "id": excerpt(first.result), "count": len(duplicated)}
-            verdict = Verdict(MODEL, NO, template, values, conflict=(first.id, second.id))
+            verdict = Verdict(
+                MODEL, NO, template, values, conflict=(first.id, second.id), more={"decisive": last_completed((first, second)).id}
+            )
         elif generated:
             verdict = Verdict(MODEL, YES, N_("All IDs are distinct. IDs generated: {count:,}."), {"count": len(generated)})
         else:

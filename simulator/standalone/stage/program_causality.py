@@ -50,15 +50,22 @@ class ProgramCausality(Causality):
         return [reason for reason in super().why(event, watch, most) if reason.what != "write" or reason.event == event]
 
     def why_broken(self, breach: dict[str, object], watch: tuple[str, ...]) -> list[Reason]:
-        """See Causality."""
+        """The decisive operation in full. Of the others in the counterexample, only their replies and the messages that were lost."""
         own = super().why_broken(breach, watch)
         if not own:
             return own
         ends = [event for event in self._counterexample(breach) if self._place[event] < self._place[own[-1].event]]
-        most = MOST // (len(ends) + 1)
-        reasons = {reason.event: reason for event in (*ends, own[-1].event) for reason in self.why(event, (), most)}
+        context = [reason for event in ends for reason in self._outline(event, str(breach["node"]))]
+        reasons = {reason.event: reason for reason in (*context, *self.why(own[-1].event, (), MOST - len(context)))}
         reasons[own[-1].event] = own[-1]
         return sorted(reasons.values(), key=lambda reason: self._place[reason.event])
+
+    def _outline(self, end: int, node: str) -> list[Reason]:
+        """The end of an operation, after the last event in its past whose message did not reach `node`, or else any other node."""
+        *past, reply = self.why(end, (), MOST // 2)
+        lossy = [reason for reason in past if reason.event in self._undelivered]
+        direct = [reason for reason in lossy if any(lost.dst == node for lost in self._undelivered[reason.event])]
+        return [*(direct or lossy)[-1:], reply]
 
     def _counterexample(self, breach: Mapping[str, object]) -> list[int]:
         """The events that completed its last operations."""
