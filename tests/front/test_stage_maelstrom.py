@@ -251,7 +251,7 @@ def test_recording_on_a_server_shows_its_evidence_and_offers_no_faults(page, sit
     page.keyboard.press("Escape")
     page.get_by_role("button", name="Show the counterexample").first.click()
     expect(page.locator(".verdict-part li")).to_have_count(2)
-    expect(page.locator(".verdict-part li").last).to_contain_text("elements: ")
+    expect(page.locator(".verdict-part li").last).to_contain_text(", …]")
 
 
 def test_violation_takes_the_translation_of_the_check_with_its_template_and_values(page, site):

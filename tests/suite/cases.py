@@ -30,6 +30,7 @@ SUBJECT_OF_FILE = {
     "tests/systems/test_truth_strategies.py": "load_balancer",
     "tests/front/test_stage_edge.py": "edge",
     "tests/front/test_stage_federation.py": "federated_learning",
+    "tests/front/test_stage_counterexample.py": "maelstrom",
     "tests/front/test_stage_maelstrom.py": "maelstrom",
     "tests/browser/test_course_exercises.py": "maelstrom",
     "tests/browser/test_live_page.py": "maelstrom",

@@ -19,6 +19,8 @@ const RULER = 26;
 const FEET = 6;
 const ROWS_AT_MOST = 14;
 const HIT_PX = 4;
+const MARKED_SHARE = 0.7;
+const LEAST_MARKED_NS = 1e6;
 const LOOKS = { ok: "ok", info: "unknown", fail: "failed" };
 
 export class HistoryChart {
@@ -160,12 +162,30 @@ export class HistoryChart {
     view.set({ width: this.size[0], height: this.size[1], end_ns: desk.duration_ns, unit_ns: this.state.model.unit_ns, lanes: this.#lanes(), warp: view.warp });
     if (!this.drawn) view.fit();
     this.drawn = true;
+    this.#zoomToMarked();
     context.clearRect(0, 0, ...this.size);
     const paper = new Paper(new CanvasPen(context, theme), view, theme);
     this.#paintGround(paper);
     this.#paintOperations(paper);
     this.#placeCursor();
     this.changed();
+  }
+
+  /** A long run is loaded in parts, so this is repeated when more of the marked operations arrive. */
+  #zoomToMarked() {
+    const { view, desk, state } = this;
+    const marked = state.marked.peek();
+    if (!marked?.zoom) return;
+    const operations = state.model.operations.filter(({ id }) => marked.places.has(id));
+    if (operations.length <= (marked.loaded ?? 0) || desk.playing.peek()) return;
+    Object.assign(marked, { loaded: operations.length, zoom: operations.length < marked.places.size });
+    const endOf = ({ completed_ns, invoked_ns }) => completed_ns ?? invoked_ns;
+    const decisive = operations.find(({ id }) => id === marked.decisive) ?? operations.at(-1);
+    desk.seek(endOf(decisive));
+    const [from_ns, until_ns] = [operations[0].invoked_ns, Math.max(...operations.map(endOf))];
+    view.zoom((MARKED_SHARE * view.length) / view.px_per_u / Math.max(LEAST_MARKED_NS, until_ns - from_ns));
+    view.reveal((from_ns + until_ns) / 2, 0.5);
+    view.pan(0, view.breadth / 2 - view.across(this.places.get(this.rows.get(decisive.id))));
   }
 
   #paintGround(paper) {

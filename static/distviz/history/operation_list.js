@@ -25,7 +25,8 @@ export function HistoryList({ desk, operations, all, choose }) {
   const duration = desk.duration_ns;
   return html`<div class="history-list">
     <${Pane}><table class="table">
-      <thead><tr><th scope="col">${t("Invoked")}</th><th scope="col">${t("Client")}</th><th scope="col">${t("Operation")}</th><th scope="col">${t("Key")}</th><th scope="col">${t("Value")}</th>
+      <thead><tr><th scope="col">${t("Invoked")}</th><th scope="col">${t("Client")}</th>
+        ${operations[0].server && html`<th scope="col">${t("Node")}</th>`}<th scope="col">${t("Operation")}</th><th scope="col">${t("Key")}</th><th scope="col">${t("Value")}</th>
         <th scope="col">${t("Outcome")}</th><th scope="col">${t("Output")}</th><th scope="col" class="number">${t("Latency")}</th></tr></thead>
       <tbody>${operations.slice(shown * PAGE, (shown + 1) * PAGE).map((operation, place) => html`<${Row} key=${operation.id} operation=${operation} duration=${duration}
         now=${shown * PAGE + place === current} chosen=${operation.id === chosen} choose=${choose} />`)}</tbody>
@@ -56,7 +57,7 @@ function Row({ operation, duration, now, chosen, choose }) {
   const { value, result } = f === "txn" ? { value: transactionWords(operation) } : operation;
   return html`<tr ref=${row} class=${chosen ? "chosen" : ""} aria-current=${now ? "true" : null} onClick=${() => choose(operation)}>
     <td><button type="button" class="link-button" aria-pressed=${chosen ? "true" : "false"}>${moment(invoked_ns, duration)}</button></td>
-    <td>${client}</td><td>${f}</td><td>${plain(key)}</td><td>${plain(value)}</td>
+    <td>${client}</td>${operation.server && html`<td>${operation.server}</td>`}<td>${f}</td><td>${plain(key)}</td><td>${plain(value)}</td>
     <td><span class=${`tag ${TONES[outcome] ?? "stopped"}`}>${outcomeWords(outcome)}</span></td>
     <td>${operation.resultText?.(4) ?? plain(result)}</td><td class="number">${completed_ns === null ? "" : span(completed_ns - invoked_ns)}</td></tr>`;
 }

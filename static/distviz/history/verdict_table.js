@@ -76,18 +76,20 @@ function Marked({ marked, operations, choose, duration, close }) {
   const listed = [...marked.places.keys()].map((id) => byId.get(id)).filter(Boolean);
   return html`<div class="verdict-part">
     <div class="verdict-part-head"><h3>${marked.title}</h3><button type="button" class="button small quiet" onClick=${close}>${t("Close")}</button></div>
-    <ol>${listed.slice(0, LISTED_AT_MOST).map((one) => html`<li key=${one.id}><button type="button" class="link-button" onClick=${() => choose(one)}>${lineOf(one, duration)}</button></li>`)}</ol>
+    <ol>${listed.slice(0, LISTED_AT_MOST).map((one) => html`<li key=${one.id} class=${one.id === marked.decisive ? "decisive" : null}>
+      <button type="button" class="link-button" onClick=${() => choose(one)}>${lineOf(one, duration, marked.excerpts?.[one.id])}</button></li>`)}</ol>
     ${listed.length > LISTED_AT_MOST && html`<p class="quiet-text small">${t("and {count} more", { count: number(listed.length - LISTED_AT_MOST) })}</p>`}
   </div>`;
 }
 
 /** One operation in words: who asked for what, when, and what came back. */
-function lineOf(operation, duration) {
+function lineOf(operation, duration, excerpt) {
   const { client, f, outcome, result, invoked_ns } = operation;
   const hasResult = ANSWERED.includes(f) || (operation.server && result !== null && f !== "txn");
-  const answer = outcome !== "ok" ? outcomeWords(outcome) : hasResult ? t("returned {value}", { value: operation.resultText?.() ?? JSON.stringify(result) }) : outcomeWords(outcome);
+  const answer = excerpt && f !== "txn" ? excerpt : outcome !== "ok" ? outcomeWords(outcome) : hasResult ? t("returned {value}", { value: operation.resultText?.() ?? JSON.stringify(result) }) : outcomeWords(outcome);
+  const words = excerpt && f === "txn" ? `T${operation.id} ${excerpt}` : operationWords(operation);
   const who = /^\d+$/.test(client) ? t("process {number}", { number: client }) : operation.server ? `${client}@${operation.server}` : client;
-  return t("{client}: {operation}, {answer}, invoked at {time}", { client: who, operation: operationWords(operation), answer, time: moment(invoked_ns, duration) });
+  return t("{client}: {operation}, {answer}, invoked at {time}", { client: who, operation: words, answer, time: moment(invoked_ns, duration) });
 }
 
 export function verdictWords(verdict) {

@@ -20,6 +20,11 @@ function Causes({ desk, why }) {
       .then(setTold, (error) => error.name !== "AbortError" && setTold({ error: error.message }));
     return () => leaving.abort();
   }, [run.id, why.event]);
+  useEffect(() => {
+    if (!why.seeks || !told?.slice) return;
+    why.seeks = false; // only once, because the reader may move on
+    desk.seek(told.at_ns);
+  }, [why, told]);
   return html`<section class="why" aria-labelledby="why-title">
     <header class="why-head"><h3 id="why-title">${t("Why?")}</h3>
       <button type="button" class="button quiet icon small" aria-label=${t("Close the explanation")} onClick=${() => (desk.why.value = null)}>${icon("close")}</button></header>

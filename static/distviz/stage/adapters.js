@@ -44,6 +44,7 @@
 //   Outcome                       {desk, lane, system, alone}: the system's own sections below the report, on the Results view
 //   ownTables                     the keys of the report's tables that Outcome replaces
 //   evidenceOf(finding, lane)     optional: {title, run(desk)}, the link of a finding that has no moment
+//   isFoundLater(run, event)      optional: whether the event's violation has a later time, so that Why? must seek to the event
 //   files(run), histogram(summary)   the exports and the latency distribution there
 //
 //   ExtraCharts                   optional: {lanes}, shown before the time series

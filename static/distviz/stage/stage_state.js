@@ -233,9 +233,10 @@ export class Desk {
   /** Go to an event and ask why it happened: {event, at_ns, node?, lane?}. */
   explain({ event, at_ns, node = null, lane = 0 }) {
     this.pause();
-    this.seek(at_ns);
     const known = this.explains({ event, lane });
-    this.select(node ? { node } : known ? { event, t_ns: at_ns, lane } : null, known ? { event, at_ns, lane } : null);
+    const seeks = known && this.kernel.isFoundLater?.(this.lanes.peek()[lane].run, event);
+    if (!seeks) this.seek(at_ns);
+    this.select(node ? { node } : known ? { event, t_ns: at_ns, lane } : null, known ? { event, at_ns, lane, seeks } : null);
   }
 
   /** The state of lane `index` at the readout, or null. */

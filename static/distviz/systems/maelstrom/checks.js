@@ -3,18 +3,18 @@
 import { html } from "../../lib/html.js";
 import { sentences } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
-import { checksOf } from "./phases.js";
-import { sentenceText } from "./program_text.js";
+import { checksOf, wrongReplies } from "./phases.js";
+import { isSameSentence, sentenceText } from "./program_text.js";
 import { showCounterexample } from "./status.js";
 
-const STATES = { yes: "held", no: "broken", unknown: "open" };
+const STATES = { yes: "held", no: "broken", unknown: "open", warning: "open" };
 const AGAIN = "distviz maelstrom again --run run.json --bin PROGRAM";
 
 /** For the inspector, so without the sentences of checks that passed. */
 export function Checks({ desk, run }) {
-  const titles = { yes: t("Passed:"), no: t("Failed:"), unknown: t("Undecided:") };
-  return html`<ul class="promises">${checksOf(run).map((check, index) => {
-    const breach = check.verdict === "no" && run.summary.breaches.find(({ template }) => template === check.template);
+  const titles = { yes: t("Passed:"), no: t("Failed:"), unknown: t("Undecided:"), warning: t("Warning:") };
+  return html`<ul class="promises">${[...checksOf(run), ...wrongReplies(run)].map((check, index) => {
+    const breach = check.verdict === "no" && breachOf(run, check);
     return html`<li key=${index} class=${`promise ${STATES[check.verdict]}`}><span class="promise-sign" aria-hidden="true"></span>
       <div><p><b>${titles[check.verdict]}</b> ${check.title}</p>
         ${check.verdict !== "yes" && html`<p class="promise-how">${sentenceText(check)}</p>`}
@@ -26,11 +26,23 @@ export function Checks({ desk, run }) {
   })}</ul>`;
 }
 
+/** The failed check that Why? is explaining. It comes first, because the steps that lead to it can fill the inspector. */
+export function ExplainedCheck({ desk, run }) {
+  const why = desk.why.value;
+  const check = why && checksOf(run).find((one) => one.conflict?.length && breachOf(run, one)?.event === why.event);
+  return check && html`<section class="explained-check"><h3>${t("Failed:")} ${check.title}</h3>
+    <p class="promise-how">${sentenceText(check)}</p></section>`;
+}
+
 /** Whether the run can be repeated, and the command that runs it again. */
 export function Provenance({ run }) {
   return html`<p>${repeatability(run)}</p>
     ${run.config.recording && html`<p>${t("To run it again with the same options and faults, give the saved test and your program to:")}</p>
       <pre class="program-text">${AGAIN}</pre>`}`;
+}
+
+function breachOf(run, check) {
+  return run.summary.breaches.find((breach) => isSameSentence(breach, check));
 }
 
 function repeatability({ config, summary }) {

@@ -17,13 +17,13 @@ export function History({ desk }) {
     const isNew = state.judged.peek()?.run !== run.id;
     if (isNew) showChecks(desk, state, run);
     const check = requested ?? (isNew ? decidingCheck(run) : null);
-    if (check?.conflict?.length) mark(state, check);
-    if (!requested) return;
+    if (check?.conflict?.length) mark(state, check, Boolean(requested));
     requestedCheck.value = null;
-    const last = state.model.operations.findLast(({ id }) => requested.conflict.includes(id));
-    desk.pause();
-    if (last) desk.seek(last.completed_ns ?? last.invoked_ns);
   }, [run.id, Boolean(run.summary), requested]);
+  useLayoutEffect(() => state.marked.subscribe((marked) => { // the table of verdicts marks only the operations
+    const check = marked && !marked.excerpts && checksOf(run).find(({ model, conflict }) => conflict && model === marked.key);
+    if (check) mark(state, check, true);
+  }), [run]);
   return html`<${ActorHistory} desk=${desk} />`;
 }
 
@@ -41,8 +41,12 @@ async function showChecks(desk, state, run) {
   }
 }
 
-function mark(state, { model, title, conflict, smallest }) {
+/** `zoom`: the chart is to zoom to the operations, and move the cursor to the decisive one. */
+function mark(state, { model, title, conflict, smallest, decisive, during_ns, excerpts = {} }, zoom) {
+  if (zoom) state.desk.pause();
+  if (zoom && during_ns) state.desk.seek(during_ns[1]); // a long run loads the part at the cursor
   state.marked.value = {
     key: model, title: smallest ? t("{title}: minimal counterexample", { title }) : t("{title}: counterexample", { title }),
+    decisive, excerpts, zoom,
     places: new Map(conflict.toSorted((a, b) => a - b).map((id, place) => [id, String(place + 1)])) };
 }

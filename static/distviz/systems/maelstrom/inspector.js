@@ -14,7 +14,7 @@ import { operationText } from "../../inspector/node.js";
 import { condition } from "../../marks/node.js";
 import { findMessage } from "../../trace/messages.js";
 import { illsOf } from "../../trace/usual.js";
-import { Checks, Provenance } from "./checks.js";
+import { Checks, ExplainedCheck, Provenance } from "./checks.js";
 import { CLIENT, SERVER } from "./cluster.js";
 import { failedNode, verdictTitle } from "./phases.js";
 import { jsonBlock } from "./program_text.js";
@@ -33,7 +33,7 @@ export function Body({ desk, selection, t_ns, version }) {
   const Page = !selection ? Overview : selection.message !== undefined ? Message : node ? (node.role === CLIENT ? Client : Node) : null;
   if (!Page || desk.lanes.value.length > 1) return html`<${ActorBody} ...${{ desk, selection, t_ns, version }} />`;
   const isInferred = desk.why.value && !lane.run.config.deterministic;
-  return html`<${Why} desk=${desk} />
+  return html`<${ExplainedCheck} desk=${desk} run=${lane.run} /><${Why} desk=${desk} />
     ${isInferred && html`<p class="quiet-text small">${t("The causes of messages other than replies are inferred.")}</p>`}
     ${frame && html`<${Page} ...${{ desk, lane, frame, node, selection, version }} />`}`;
 }
@@ -65,9 +65,15 @@ function Overview({ desk, lane: { run }, frame }) {
       [t("load"), t("{rate}/s for {time}", { rate: number(config.rate_per_s, 2), time: span(config.time_limit_s * 1e9) })],
       [t("latency"), config.network.latency_ms ? `${span(config.network.latency_ms * 1e6)}, ${config.network.distribution}` : t("none")],
       config.workload === "broadcast" && [t("suggested topology"), config.topology],
-      [t("nemesis"), config.nemesis.faults.join(", ") || t("none")],
+      [t("nemesis"), nemesisText(run)],
     ]} /></section>
     <section class="inspector-text provenance"><${Provenance} run=${run} /></section>`;
+}
+
+/** A shrunk test has a schedule instead of random faults, and a live test may have both. */
+function nemesisText({ config, actions = [], journal = [] }) {
+  const kinds = [...new Set([...actions, ...journal].map(({ kind }) => kind))].join(", ");
+  return [config.nemesis.faults.join(", "), kinds && t("scheduled: {kinds}", { kinds })].filter(Boolean).join(t("; ")) || t("none");
 }
 
 function Node({ desk, lane, frame, node }) {

@@ -31,6 +31,7 @@ export function adapt(kernel) {
     standing: statusLine,
     keyMeasure: (store, system) => (store.config.network.latency_ms ? kernel.keyMeasure(store, system) : throughputMeasure()),
     evidenceOf,
+    isFoundLater: ({ summary }, event) => summary?.breaches.some((breach) => breach.event === event),
     Outcome: results.component("Outcome"),
     panels: { Trail: TestTrail },
     tabs: () => kernel.tabs().map((tab) => (tab.key === "history" ? { ...tab, View: History } : tab)),

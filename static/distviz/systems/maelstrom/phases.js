@@ -37,6 +37,12 @@ export function checksOf({ summary }) {
     : checks;
 }
 
+/** The warnings of a finished run that have a counterexample, in the form of checks. */
+export function wrongReplies({ summary }) {
+  return (summary?.output?.warnings ?? []).filter(({ conflict }) => conflict?.length)
+    .map((warning) => ({ ...warning, verdict: "warning", title: t("Wrong reply") }));
+}
+
 /** The verdict of a finished run: "yes", "no" or "unknown". */
 export function verdictOf(run) {
   return decidingCheck(run)?.verdict ?? "yes";

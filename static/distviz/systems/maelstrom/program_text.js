@@ -40,6 +40,12 @@ export function sentenceText({ said, template, values }) {
   });
 }
 
+/** Whether a violation and a check have the same template and values. The order of the values depends on how each was stored. */
+export function isSameSentence(one, other) {
+  const english = ({ template, values }) => sentenceText({ template, values });
+  return one.template === other.template && english(one) === english(other);
+}
+
 /** The result of reading a set, with consecutive integers as ranges, so that gaps stand out: "5 elements: 0–3, 7". */
 export function setText(elements, maxRanges = Infinity) {
   if (!elements.length) return t("no elements");

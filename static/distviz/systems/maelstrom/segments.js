@@ -1,7 +1,7 @@
 // Adapts the segments of a test to the stage as they are decoded.
 
 import { CLIENT, homeOf } from "./cluster.js";
-import { jsonLine, sentenceText, setText } from "./program_text.js";
+import { isSameSentence, jsonLine, sentenceText, setText } from "./program_text.js";
 
 /** The name of a message's only field, which holds its body. It is empty, so that tooltips show just the body. */
 export const BODY = "";
@@ -42,7 +42,7 @@ export function talkingPairs(store) {
 }
 
 function translated(row, checks) {
-  return checks.find(({ template, values }) => template === row.template && jsonLine(values) === jsonLine(row.values)) ?? row;
+  return checks.find((check) => isSameSentence(check, row)) ?? row;
 }
 
 function kindNumber(kinds, title) {
