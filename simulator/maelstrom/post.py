@@ -19,6 +19,7 @@ class Post:
         self.cluster, self._keep = cluster, keep
         self.kinds = cast(list[type[Message]], cluster.facts.messages)
         self.client_messages = self.server_messages = self.peer_messages = 0
+        self.received = {"clients": 0, "servers": 0}
         self._classes: dict[tuple[str, tuple[str, ...]], tuple[type[Message], tuple[str, ...]]] = {}
         self._other = self._declare(message_class("message", ("body",)))
         for node in cluster.of(SERVER):  # in Maelstrom, a node's messages to itself have latency too
@@ -48,6 +49,10 @@ class Post:
             cluster.later(at_ns, run)
         cluster.event = cause
 
+    def _deliver(self, node: Endpoint, message: Message, sender: str) -> None:
+        self.received["clients" if message.src[0] == "c" or message.dest[0] == "c" else "servers"] += 1
+        node.on_message(message, sender)
+
     def _described(self, body: Json) -> tuple[type[Message], tuple[object, ...]]:
         form = classify(body)
         if form is not None and form not in self._classes and len(self.kinds) < MAX_KINDS:
@@ -62,5 +67,5 @@ class Post:
         number = self.cluster.message_kinds[kind] = len(self.kinds)
         self.kinds.append(kind)
         for handlers in self.cluster.kinds_of.values():
-            handlers[kind] = number, Endpoint.on_message
+            handlers[kind] = number, self._deliver
         return kind

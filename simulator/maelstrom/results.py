@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple, cast
 
 from simulator.engine.action import Action
@@ -58,6 +58,7 @@ class Facts:
     problem: Problem | None
     provenance: Provenance
     peer_messages: int = 0
+    received: dict[str, int] = field(default_factory=lambda: {"clients": 0, "servers": 0})
 
 
 @dataclass(frozen=True)
@@ -105,13 +106,17 @@ def _figures(facts: Facts) -> Body:
     counts = Counter[tuple[str, str]]([(record.f, record.outcome or "info") for record in history])
     by_f: Body = {f: {outcome: counts[f, outcome] for outcome in OUTCOMES} for f in sorted({record.f for record in history})}
     messages = {"all": facts.client_messages + facts.server_messages, "clients": facts.client_messages, "servers": facts.server_messages}
+    received = {"all": sum(facts.received.values()), **facts.received}
     return {
         "workload": facts.config.workload,
         "deterministic": facts.config.deterministic,
         "repeatable": provenance.repeatable,
         **({"module": provenance.module} if provenance.module else {}),
         "operations": {"count": len(history), "ok_fraction": _ok_fraction(history), "by_f": by_f},
-        "net": {name: {"msg_count": count, "msgs_per_op": count / len(history) if history else None} for name, count in messages.items()},
+        "net": {
+            name: {"msg_count": count, "recv_count": received[name], "msgs_per_op": count / len(history) if history else None}
+            for name, count in messages.items()
+        },
         "host_lag_ms": {name.removesuffix("_ms"): ms for name, ms in provenance.lag._asdict().items()} if provenance.lag else None,
         "faults": [action.document() for action in facts.log.faults],
         "warnings": [{"template": cause.template, "values": cause.values} for cause in _warnings(facts)],

@@ -116,6 +116,7 @@ class MaelstromRun(Protocol):
                 phases.problem,
                 self._programs.provenance,
                 post.peer_messages,
+                post.received,
             )
         )
         self.cluster.ghost[RESULTS] = results
