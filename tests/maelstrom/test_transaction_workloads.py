@@ -48,8 +48,8 @@ def test_keys_are_exponentially_distributed_and_written_with_unique_values():
 
 def test_consistency_models_have_elles_names():
     assert isolation_levels(["PL-2", " strong-serializable", "read-committed"]) == ("strict-serializable", "read-committed")
-    with pytest.raises(ValueError, match=r'"causal" cannot be checked\. Choose from: strict-serializable, '):
-        isolation_levels(["serializable", "causal"])
+    with pytest.raises(ValueError, match=r'"casual" cannot be checked\. Choose from: strict-serializable, '):
+        isolation_levels(["serializable", "casual"])
 
 
 @pytest.mark.proof

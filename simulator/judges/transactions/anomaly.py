@@ -13,6 +13,8 @@ WR = "wr"
 RW = "rw"
 RT = "rt"
 """Dependency types: write-write, write-read, read-write (anti-dependency) and real-time."""
+PROCESS = "process"
+"""The real-time order within one client's session. Its Link has the kind RT."""
 
 READ_UNCOMMITTED, READ_COMMITTED, REPEATABLE_READ = "read-uncommitted", "read-committed", "repeatable-read"
 SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE = "snapshot-isolation", "serializable", "strict-serializable"

@@ -10,7 +10,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from simulator.judges.consistency.verdict import Budget
-from simulator.judges.transactions.anomaly import RT, RW, WR, WW
+from simulator.judges.transactions.anomaly import PROCESS, RT, RW, WR, WW
 from simulator.judges.transactions.dependencies import Edge
 from simulator.judges.transactions.transaction import Transaction
 
@@ -44,13 +44,20 @@ REAL_TIME = (
     Shape("G-nonadjacent-item-realtime", RW, _NONADJACENT | {(state, RT): _NONADJACENT[state, WR] for state in range(4)}, (3,)),
     Shape("G2-item-realtime", RW, _ADJACENT | {(1, RT): 1}, (1,)),
 )
+SESSION = tuple(
+    shape._replace(
+        name=shape.name.replace("realtime", PROCESS),
+        then={(state, PROCESS if kind == RT else kind): after for (state, kind), after in shape.then.items()},
+    )
+    for shape in REAL_TIME
+)
 
 
 DEPTHS = (1, 2, 4, 16, 10**9)
 """Iterative deepening: the limits on the number of edges after the first."""
 MAX_FIRST_EDGES = 200_000
 """The number of edges that are tried as the first of a cycle."""
-RANKS = {WW: 0, WR: 1, RW: 2, RT: 3}
+RANKS = {WW: 0, WR: 1, PROCESS: 2, RW: 3, RT: 4}
 
 
 class Cycle(NamedTuple):
@@ -182,10 +189,10 @@ class Graph:
         return path[::-1]
 
     def _cycle(self, path: tuple[Edge, ...]) -> tuple[Edge, ...] | None:
-        """The path without junctions; None if it visits a transaction twice."""
+        """The path without junctions and the inner steps of a session; None if it visits a transaction twice."""
         edges: list[Edge] = []
         for edge in path:
-            if edge.source < self.count:
+            if edge.source < self.count and not (edge.kind == PROCESS == edges[-1].kind):
                 edges.append(edge)
             else:
                 edges[-1] = edges[-1]._replace(target=edge.target)

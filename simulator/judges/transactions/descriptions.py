@@ -3,7 +3,7 @@
 from itertools import pairwise
 
 from simulator.engine.words import N_
-from simulator.judges.transactions.anomaly import RT, RW, WR, WW, Anomaly, Link
+from simulator.judges.transactions.anomaly import PROCESS, RT, RW, WR, WW, Anomaly, Link
 from simulator.judges.transactions.cycles import Cycle
 from simulator.judges.transactions.dependencies import Edge
 from simulator.judges.transactions.observed import Observed
@@ -45,6 +45,9 @@ def anomaly(observed: Observed, cycle: Cycle, inferred: dict[tuple[int, int], bo
     """Describe a cycle. `inferred` holds the writer pairs whose order no read shows."""
     links = tuple(link(observed, edge, _is_inferred(observed, edge, inferred)) for edge in cycle.edges)
     concerned = tuple(dependency.source for dependency in links)
+    if cycle.name.endswith(PROCESS):
+        template = N_("The reads and writes of these transactions contradict the order in which their clients ran them.")
+        return Anomaly(cycle.name, template, {}, concerned, links, len(links) == 2, N_("Session order violation"))
     if cycle.name == "G-single-item-realtime" and not _stale(observed, cycle):
         return Anomaly(cycle.name, REAL_TIME_SKEW, {}, concerned, links, cycle.smallest, N_("Real-time read skew"))
     return Anomaly(cycle.name, MEANINGS[cycle.name], {}, concerned, links, cycle.smallest)
@@ -70,6 +73,10 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
     """Describe an edge."""
     source, target, kind, key = edge
     values: dict[str, object] = {"one": observed.name_of(source), "other": observed.name_of(target)}
+    if kind == PROCESS and values["one"] == values["other"]:
+        return Link(source, target, RT, None, N_("{one} ran these two micro-operations in this order."), values)
+    if kind == PROCESS:
+        return Link(source, target, RT, None, N_("{one} completed before the same client began {other}."), values)
     if kind == RT or key is None:
         return Link(source, target, RT, None, N_("{one} completed before {other} began."), values)
     values["key"] = key

@@ -113,7 +113,7 @@ class _Checker:
         ranks = {name: rank for rank, name in enumerate(VIOLATED_LEVELS)}
         self.explanation.anomalies.sort(key=lambda candidate: (ranks[candidate.name], len(candidate.links)))
         ids = [transaction.id for transaction in self.observed.transactions]
-        anomalies = [_with_ids(found, ids) for found in self.explanation.anomalies]
+        anomalies = [with_ids(found, ids) for found in self.explanation.anomalies]
         return CheckResult(
             [self._verdict(model, anomalies, ids) for model in MODELS if model in models], anomalies, dict(self.observed.counts)
         )
@@ -220,7 +220,7 @@ class _Checker:
         return None
 
 
-def _with_ids(anomaly: Anomaly, ids: Sequence[int]) -> Anomaly:
+def with_ids(anomaly: Anomaly, ids: Sequence[int]) -> Anomaly:
     """Replace transaction indices with IDs."""
     links = tuple(replace(link, source=ids[link.source], target=ids[link.target]) for link in anomaly.links)
     return replace(anomaly, concerned=tuple(ids[index] for index in anomaly.concerned), links=links)

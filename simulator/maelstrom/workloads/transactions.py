@@ -10,7 +10,9 @@ from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.verdict import NO, Verdict
 from simulator.judges.transactions import anomaly
-from simulator.judges.transactions.judging import STEPS, CheckResult, judge
+from simulator.judges.transactions.judging import STEPS, CheckResult
+from simulator.judges.transactions.model_checks import judge_models, violations
+from simulator.judges.transactions.models import FURTHER_MODELS
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.values import MAX_TEXT, Json, excerpt
 from simulator.maelstrom.workloads import INVARIANTS
@@ -82,11 +84,11 @@ class Transactions(Workload):
     def _isolation(self, history: Sequence[Record], levels: Sequence[str]) -> tuple[list[Verdict], list[str]]:
         """A verdict for each level, and the names of the anomalies that violate any of them."""
         converted = history_of(history)
-        result = judge(converted, levels, STEPS + STEPS_PER_TRANSACTION * len(history), as_elle=True)
+        result = judge_models(converted, levels, STEPS + STEPS_PER_TRANSACTION * len(history))
         verdicts = [*map(_named, map(Evidence.of(converted.operations).applied, result.verdicts))]
-        if any(verdict.verdict != NO for verdict in verdicts) and (violation := self._violation_of_all_levels(converted, result)):
-            verdicts = [verdict if verdict.verdict == NO else replace(violation, model=verdict.model) for verdict in verdicts]
-        names = [found.name for found in result.anomalies if any(level in anomaly.VIOLATED_LEVELS[found.name] for level in levels)]
+        if any(map(_may_have_dirty_writes, verdicts)) and (violation := self._violation_of_all_levels(converted, result)):
+            verdicts = [replace(violation, model=verdict.model) if _may_have_dirty_writes(verdict) else verdict for verdict in verdicts]
+        names = [found.name for found in violations(result)]
         names += [verdict.more["anomaly"] for verdict in verdicts if "anomaly" in verdict.more]
         verdicts = [explained(with_operations(verdict, history, _notation), result.anomalies, history) for verdict in verdicts]
         return verdicts, list(dict.fromkeys(names))
@@ -158,6 +160,11 @@ class RwRegister(Transactions):
 
     def _violation_of_all_levels(self, history: History, result: CheckResult) -> Verdict | None:
         return write_cycle(history)
+
+
+def _may_have_dirty_writes(verdict: Verdict) -> bool:
+    """Whether the model is not yet violated, and implies read uncommitted."""
+    return verdict.verdict != NO and (verdict.model in anomaly.MODELS or FURTHER_MODELS[verdict.model].is_transactional)
 
 
 def _completes(requested: list[Json], step: Json) -> bool:

@@ -6,8 +6,12 @@ from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History
 from simulator.judges.transactions.anomaly import LEVELS, MODELS, TITLES, Anomaly, Link
 from simulator.judges.transactions.judging import STEPS, judge
+from simulator.judges.transactions.models import FURTHER_MODELS
 from simulator.scenarios.mistake import Phrase
 from simulator.standalone.histories.sentences import sentence
+
+PROGRAM_MODELS = tuple(FURTHER_MODELS)
+"""The models that only a program's test can request."""
 
 
 def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> dict[str, object]:

@@ -6,11 +6,11 @@ from typing import cast
 from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.verdict import NO
-from simulator.judges.transactions.anomaly import MODELS as LEVELS
-from simulator.judges.transactions.anomaly import VIOLATED_LEVELS
-from simulator.judges.transactions.judging import STEPS, judge
+from simulator.judges.transactions.judging import STEPS
+from simulator.judges.transactions.model_checks import judge_models, violations
 from simulator.maelstrom.results import PROTOCOL, WORKLOAD
 from simulator.maelstrom.workloads.base import Record
+from simulator.maelstrom.workloads.consistency_models import TITLES
 from simulator.maelstrom.workloads.histories import history_of
 from simulator.maelstrom.workloads.transactions import STEPS_PER_TRANSACTION
 from simulator.moved import forward
@@ -32,7 +32,7 @@ RECORD_FIELDS = ("id", "client", "f", "key", "value", "invoked_ns", "completed_n
 def program_verdicts(workload: str, summary: Mapping[str, object], operations: Operations) -> Row:
     """{"verdict", "verdicts", "anomalies", "isolation", "workload"}. Titles and sentences are Phrases."""
     checks = checks_of(summary)
-    levels = [check for check in checks if check["model"] in LEVELS]
+    levels = [check for check in checks if workload.startswith("txn-") and check["model"] in TITLES]
     return {
         "verdict": verdict_of(summary),
         "verdicts": [*map(_row, checks)],
@@ -48,7 +48,13 @@ def program_flags(workload: str, summary: Mapping[str, object], operations: Oper
     if workload not in FLAGGED_WORKLOADS or not is_violated:
         return []
     rows = operations()
-    return flags(_history(rows)) if len(rows) <= OPERATIONS_AT_MOST else []
+    return flags(history_of_rows(rows)) if len(rows) <= OPERATIONS_AT_MOST else []
+
+
+def history_of_rows(rows: Sequence[Row]) -> History:
+    """The operations of a run as the checkers take them."""
+    record = cast(Callable[..., Record], Record)
+    return history_of([record(node="", **{name: row[name] for name in RECORD_FIELDS}) for row in rows])
 
 
 def _row(check: Check) -> Row:
@@ -59,18 +65,13 @@ def _row(check: Check) -> Row:
 
 def _isolation(levels: Sequence[Check], operations: Operations) -> list[Row]:
     """The anomalies that violate a requested level, found as the test found them."""
-    violated = [check["model"] for check in levels if check["verdict"] == NO]
-    if not violated:
+    if all(check["verdict"] != NO for check in levels):
         return []
-    history, named = _history(operations()), [check.get("anomaly") for check in levels]
-    result = judge(history, [check["model"] for check in levels], STEPS + STEPS_PER_TRANSACTION * len(history.operations), True)
+    history, named = history_of_rows(operations()), [check.get("anomaly") for check in levels]
+    result = judge_models(history, [check["model"] for check in levels], STEPS + STEPS_PER_TRANSACTION * len(history.operations))
+    violating = violations(result)
     return [
         anomaly_row(anomaly, result.counts.get(anomaly.name, 1))
         for anomaly in result.anomalies
-        if anomaly.name in named or any(level in VIOLATED_LEVELS[anomaly.name] for level in violated)
+        if anomaly.name in named or anomaly in violating
     ]
-
-
-def _history(rows: Sequence[Row]) -> History:
-    record = cast(Callable[..., Record], Record)
-    return history_of([record(node="", **{name: row[name] for name in RECORD_FIELDS}) for row in rows])

@@ -23,6 +23,25 @@ def levels(transactions):
     return {level: None if blind and level in ("repeatable-read", "read-committed") else holds for level, holds in found.items()}
 
 
+def ordered_levels(transactions):
+    """Like `levels`, for those with session or real-time order. A client's name must change after an indeterminate transaction."""
+    sure = [transaction for transaction in transactions if transaction.outcome == "ok"]
+    open_ = [transaction for transaction in transactions if transaction.outcome == "info"]
+    choices = [[*sure, *some] for size in range(len(open_) + 1) for some in combinations(open_, size)]
+
+    def in_time(earlier, later):
+        return earlier.outcome == "ok" and earlier.ends < later.begins
+
+    def in_session(earlier, later):
+        return earlier.client == later.client and in_time(earlier, later)
+
+    return {
+        "strong-session-serializable": any(_snapshots(choice, in_session, serial=True) for choice in choices),
+        "strong-snapshot-isolation": any(_snapshots(choice, in_time) for choice in choices),
+        "strong-session-snapshot-isolation": any(_snapshots(choice, in_session) for choice in choices),
+    }
+
+
 def _play(txn, state):
     """The state after a transaction, or None if its reads are impossible in this state."""
     state = dict(state)
@@ -48,7 +67,7 @@ def _serial(rest, state, done, timed):
     return False
 
 
-def _snapshots(choice):
+def _snapshots(choice, precedes=lambda _earlier, _later: False, serial=False):
     """Try every order of start and commit points."""
     writes = {txn.id: {key for f, key, _value in txn.steps if f != READ} for txn in choice}
 
@@ -64,6 +83,8 @@ def _snapshots(choice):
             if go(waiting, left, after):
                 return True
         for txn in waiting:
+            if (serial and running) or any(precedes(other, txn) for other in (*waiting, *running)):
+                continue
             if any(writes[txn.id] & writes[other.id] for other in running) or _play(txn, state) is None:
                 continue
             if go([other for other in waiting if other is not txn], [*running, txn], state):
