@@ -15,6 +15,8 @@ from simulator.judges.delivery import micro_ops
 
 ENDS = ("ok", "fail", "info")
 BEGINNINGS = ("start", "kill", "pause", "partition", "bump", "crash", "isolate")
+UNDOES = {"start": "kill", "resume": "pause", "stop-partition": "start-partition", "stop-packet": "start-packet"}
+"""The faults of Jepsen's combined nemesis overlap, and each of these ends only its own kind."""
 MICRO = {"r": "read", "w": "write", "append": "append"}
 
 
@@ -143,7 +145,14 @@ def _bands(nemesis: list[tuple[int, str]]) -> list[dict]:
         again, last = f == last, None if f == last else f
         if again:
             continue
-        if f.startswith(BEGINNINGS):
+        ended = [band for band in opened if band["what"] == UNDOES.get(f)]
+        if ended:
+            for band in ended:
+                band["until_ns"] = at
+            opened = [band for band in opened if band["until_ns"] is None]
+        elif f in UNDOES and any(band["what"] == UNDOES[f] for band in bands):
+            continue
+        elif f.startswith(BEGINNINGS):
             opened.append({"from_ns": at, "until_ns": None, "what": f})
             bands.append(opened[-1])
         else:
