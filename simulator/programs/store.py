@@ -7,25 +7,30 @@ from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 
-from simulator.judges.telling.jepsen import edn_lines
 from simulator.maelstrom.entries import RecordingError
 from simulator.maelstrom.outputs import Log
 from simulator.maelstrom.recording import FORMAT, ProgramRecording
 from simulator.programs.command import ProgramError
+from simulator.programs.jepsen_files.history import history_entries, text_line
+from simulator.programs.jepsen_files.layout import flat
+from simulator.programs.jepsen_files.results import CLOSING_LINES, results_edn
 from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import Replayed
+from simulator.reports.program import verdict_of
 
 RUN, PAGE, RESULTS, HISTORY, LOGS, LATEST = "run.json", "run.html", "results.json", "history.edn", "node-logs", "latest"
+RESULTS_EDN, HISTORY_TEXT, JEPSEN_LOG, CURRENT = "results.edn", "history.txt", "jepsen.log", "current"
 
 
 def new_folder(store: Path, workload: str) -> Path:
-    """Create the folder for one test, with its folder of logs."""
+    """Create the folder for one test, with its folder of logs, and point `current` at it."""
     stamp = datetime.now().strftime("%Y%m%dT%H%M%S.%f")
     folder = store / workload / stamp
     try:
         (folder / LOGS).mkdir(parents=True)
     except OSError as error:
         raise ProgramError(f"{error.filename}: {error.strerror}. Choose another folder with --store, or pass --no-store.") from None
+    _point(store / CURRENT, folder)
     return folder
 
 
@@ -33,14 +38,17 @@ def save(folder: Path, replayed: Replayed, results: Mapping[str, object]) -> Non
     """Write the run, its results and its history, and point `latest` at them."""
     (folder / RUN).write_text(json.dumps(replayed.recorded.exported(replayed.summary)) + "\n", encoding="utf-8")
     (folder / RESULTS).write_text(json.dumps(results, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-    with (folder / HISTORY).open("w", encoding="utf-8") as file:
-        file.writelines(edn_lines(replayed.history))
-    link = folder.parents[1] / LATEST
-    with suppress(OSError):  # something else has that name, or the file system has no links
-        temporary = link.with_name(f".{LATEST}-{os.getpid()}")
-        if link.is_symlink() or not link.exists():
-            temporary.symlink_to(folder.relative_to(link.parent))
-            temporary.replace(link)
+    entries, text = history_entries(replayed), results_edn(replayed)
+    for name, lines in (
+        (HISTORY, map(flat, entries)),
+        (HISTORY_TEXT, map(text_line, entries)),
+        (RESULTS_EDN, [text]),
+        (JEPSEN_LOG, [text, "", "", " ".join(CLOSING_LINES[verdict_of(replayed.summary)])]),
+    ):
+        with (folder / name).open("w", encoding="utf-8", errors="backslashreplace") as file:
+            file.writelines(f"{line}\n" for line in lines)
+    for link in (folder.parents[1] / CURRENT, folder.parents[1] / LATEST, folder.parent / LATEST):
+        _point(link, folder)
 
 
 def write_recorded_logs(folder: Path, recording: ProgramRecording) -> None:
@@ -69,3 +77,11 @@ def load(path: Path) -> RecordedRun:
         return RecordedRun(ProgramRecording.from_document(found))
     except RecordingError as error:
         raise ProgramError(f"{file}: {error}") from None
+
+
+def _point(link: Path, folder: Path) -> None:
+    with suppress(OSError):  # something else has that name, or the file system has no links
+        temporary = link.with_name(f".{link.name}-{os.getpid()}")
+        if link.is_symlink() or not link.exists():
+            temporary.symlink_to(folder.relative_to(link.parent))
+            temporary.replace(link)

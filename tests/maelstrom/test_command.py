@@ -75,7 +75,7 @@ def test_flag_with_a_typographic_dash_is_pointed_out():
         ("--nodes a,a", "--nodes: "),
         ("--nodes c1", "--nodes: "),
         ("--availability 2", "--availability: "),
-        ("--consistency-models causal", "--consistency-models: "),
+        ("--consistency-models casual", "--consistency-models: "),
         ("--rate 10000", "the limit is 200,000"),
         ("-w echo --max-latency 5", "Only broadcast"),
         ("--nemesis partitions", "partition"),
@@ -91,7 +91,8 @@ def test_valid_test_writes_its_files_and_runs_again(tmp_path):
     node, store = program(tmp_path, f"print('\\x1b[2Jhello', file=sys.stderr); {ECHO}"), tmp_path / "store"
     result = processes.run("maelstrom", "test", "--bin", node, *SHORT, "--store", store, terminal=True)
     assert result.code == 0 and "Valid: every check passed" in result.out and "Run again with the same faults" in result.out
-    assert {path.name for path in (store / "latest").iterdir()} == {"run.json", "run.html", "results.json", "history.edn", "node-logs"}
+    names = {"run.json", "run.html", "results.json", "results.edn", "history.edn", "history.txt", "jepsen.log", "node-logs"}
+    assert {path.name for path in (store / "latest").iterdir()} == names
     saved = json.loads((store / "latest/results.json").read_text())
     assert "hello" in (store / "latest/node-logs/n0.log").read_text() and str(tmp_path) not in (store / "latest/run.json").read_text()
     wrong = program(tmp_path, "reply(echo='something else')")

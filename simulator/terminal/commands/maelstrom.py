@@ -20,7 +20,6 @@ from simulator.python_api.errors import DistvizError
 from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, write_kit
 from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
-from simulator.terminal.browser import show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
@@ -47,6 +46,7 @@ class Command(TerminalCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
+        parser.add_argument("--edn", action="store_true", help="also print results.edn after a test's report, as Maelstrom does")
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="COMMAND")
 
         def verb(name: str, purpose: str, epilog: str = EPILOG) -> ArgumentParser:
@@ -80,8 +80,10 @@ class Command(TerminalCommand):
         again = verb("again", "run a program with the options, seed and faults of a saved test")
         _add_common(again)
         again.add_argument("--run", metavar="PATH", help="the test's folder or run.json (default: the latest)")
-        serve = verb("serve", "show a saved test in the browser", "")
-        serve.add_argument("run", nargs="?", metavar="PATH", help="the test's folder or run.json (default: the latest)")
+        serve = verb("serve", "list the saved tests on a local port, or show one in the browser", "")
+        serve.add_argument("run", nargs="?", metavar="PATH", help="a test's folder or run.json: open it as a file, and exit")
+        serve.add_argument("-p", "--port", type=int, metavar="N", help="0 takes any free port (default: 8080)")
+        serve.add_argument("-b", "--host", metavar="HOST", help="only 127.0.0.1 or localhost")
         serve.add_argument("--store", default="store", metavar="DIR", help="the folder of results (default: %(default)s)")
         new = verb("new", "write a starter node, an adapter and examples into a folder", "")
         new.add_argument("folder", metavar="DIR")
@@ -96,6 +98,8 @@ class Command(TerminalCommand):
         try:
             with closing(self.live):
                 code = getattr(self, f"_{options['verb']}")()
+                if options["verb"] in ("test", "again") and not options["json"]:
+                    self._write_closing_line(code)
                 self.live.serve()
         except (ProgramError, DistvizError, Mistake) as error:
             raise CommandError(str(error), returncode=NO_VERDICT) from None
@@ -178,6 +182,7 @@ class Command(TerminalCommand):
 
     def report(self, replayed: Replayed, results: Mapping[str, object], folder: Path | None) -> None:
         """Print the results."""
+        from simulator.programs.jepsen_files.results import results_edn
         from simulator.terminal.maelstrom_report import report_of, write_test_report
         from simulator.terminal.report_page import write_ending
 
@@ -188,6 +193,8 @@ class Command(TerminalCommand):
         write_test_report(page, replayed, report)
         write_ending(page, report, self.next_steps(replayed, folder))
         self.stdout.write(page.render(), ending="")
+        if self.options["edn"]:
+            self.stdout.write("\n".join(["", *map(self.screen.safe, results_edn(replayed).split("\n"))]))
 
     def next_steps(self, replayed: Replayed, folder: Path | None) -> Iterator[tuple[str, str]]:
         """Commands to type next, each with its purpose."""
@@ -231,11 +238,9 @@ class Command(TerminalCommand):
         return self.run_and_report(trial)
 
     def _serve(self) -> int:
-        from simulator.programs import store
-        from simulator.programs.replay import replay
+        from simulator.terminal.maelstrom_serve import run_serve
 
-        recorded = store.load(self._saved_run())
-        show(self, lambda: replay(recorded, with_trace=True).html(), recorded.recording.header.config.workload)
+        run_serve(self)
         return 0
 
     def _new(self) -> int:
@@ -252,6 +257,14 @@ class Command(TerminalCommand):
         )
         self.stdout.write(page.render(), ending="")
         return 0
+
+    def _write_closing_line(self, code: int) -> None:
+        """Once for all tests of --test-count, so that a search for the line of success agrees with the exit code."""
+        from simulator.programs.jepsen_files.results import CLOSING_LINES
+        from simulator.terminal.maelstrom_report import EXIT_CODES, VALID
+
+        sentence, emoticon = next(line for verdict, line in CLOSING_LINES.items() if EXIT_CODES[VALID[verdict]] == code)
+        self.stdout.write(f"\n{sentence} {emoticon}" if self.screen.can_show(emoticon) else f"\n{sentence}")
 
     def _saved_run(self) -> Path:
         from simulator.programs import store

@@ -1,0 +1,1 @@
+"""The files that Maelstrom writes for a test, for the scripts that read them."""
