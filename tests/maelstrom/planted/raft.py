@@ -105,7 +105,7 @@ class Raft:
             if BUG == "stale-append-truncates" or self.log[body.previous : end] != body.entries:
                 self.log[body.previous :] = body.entries
             self._commit(min(body.commit, end))
-        index = end if success else min(self.commit, len(self.log))
+        index = end if success else max(0, min(self.commit, len(self.log), body.previous - 1))
         node.send(message.src, {"type": "appended", "term": self.term, "round": body.round, "success": success, "index": index})
 
     def _appended(self, message: Message) -> None:
