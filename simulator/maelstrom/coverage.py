@@ -43,7 +43,7 @@ class Exercised(TypedDict):
 
 def exercised(config: Config, log: ClientLog, peer_messages: int) -> Exercised:
     """The figures of a test that ran to its end. Faults of one kind that begin together count once."""
-    starts = {(action.at_ns, FAULT_OF_ACTION.get(action.kind)) for action in log.faults if all(action.params.values())}
+    starts = dict.fromkeys((action.at_ns, FAULT_OF_ACTION.get(action.kind)) for action in log.faults if all(action.params.values()))
     counts, restarts = Counter(kind for _at_ns, kind in starts), _restarts(log).values()
     succeeded = [record for record in log.history if record.outcome == "ok"]
     return {

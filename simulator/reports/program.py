@@ -214,7 +214,7 @@ def _decisive_fact(summary: Mapping[str, object]) -> str:
     if not check or check["group"] != WORKLOAD or check["verdict"] != NO:
         return ""
     sentence: Mapping[str, object] = check
-    while inner := value_at(sentence, "values.sentence"):
+    while inner := cast(Mapping[str, object], sentence["values"]).get("sentence"):
         sentence = cast(Mapping[str, object], inner)
     return restored(dict(sentence))
 

@@ -4,6 +4,7 @@ import re
 import secrets
 from argparse import SUPPRESS, Action, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Mapping
+from dataclasses import replace
 from math import isfinite
 from typing import cast, get_args
 
@@ -40,6 +41,7 @@ def add_program(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--memory-limit", type=_positive, default=DEFAULT_MEMORY_MB, metavar="MB", help="for each node, on Linux (default: %(default)s)"
     )
+    parser.add_argument("--shared-dir", action="store_true", help="run all nodes in the current directory, not each in an empty one")
     parser.add_argument("arguments", nargs="*", metavar="ARGUMENT", help="for the program; put -- before any that begins with a dash")
 
 
@@ -83,7 +85,10 @@ def command_of(options: Mapping[str, object]) -> Command:
     """The program. Raises ProgramError."""
     flag, program = program_flag(options)
     find = go_command if flag == "--go" else module_command if is_module(program) else find_command
-    return find(program, cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"])))
+    if options.get("shared_dir") and find is not find_command:
+        raise ProgramError("--shared-dir: a WebAssembly module has only its node's files.")
+    command = find(program, cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"])))
+    return replace(command, shares_directory=True) if options.get("shared_dir") else command
 
 
 def program_flag(options: Mapping[str, object]) -> tuple[str, str]:

@@ -73,7 +73,11 @@ def test_valid_broadcast_has_maelstroms_lines_and_links(tmp_path):
 
 
 def test_faults_are_in_the_history_and_dropped_messages_are_not_received(tmp_path):
-    actions = (Action(4 * 10**8, "partition", "", {"groups": "n0|n1"}), Action(5 * 10**8, "crash", "n1"), Action(6 * 10**8, "restart", "n1"))
+    actions = (
+        Action(4 * 10**8, "partition", "", {"groups": "n0|n1"}),
+        Action(5 * 10**8, "crash", "n1"),
+        Action(6 * 10**8, "restart", "n1"),
+    )
     run = replay(run_test(trial(program(tmp_path, FLOOD, "seen = []"), actions=actions, **FLOODED)), False)
     folder = saved(tmp_path, run)
     text = (folder / "history.edn").read_text()
