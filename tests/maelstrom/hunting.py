@@ -11,6 +11,7 @@ from simulator.programs.search.space import Space
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.management.commands.maelstrom import Command
 from tests.maelstrom.in_process import KIT, in_process
+from tests.maelstrom.planted.catalogue import FOLDER
 
 SOLUTIONS = {
     "echo": "solutions/echo.py",
@@ -48,3 +49,7 @@ def seed_results(trial, space, seeds):
         with in_process():
             result = run_seed(replace(trial, seed=seed), space)
         yield result
+
+
+def planted_words(bug, correct=False):
+    return ["-w", bug.workload, "--node-count", str(bug.node_count), *bug.flags, str(FOLDER / bug.file), *[bug.name] * (not correct)]

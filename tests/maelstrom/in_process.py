@@ -47,7 +47,7 @@ class InProcessHost:
         self.nodes, self.times = {}, []
 
     def start(self, node):
-        with patch.object(sys, "argv", self.argv):
+        with patch.multiple(sys, argv=self.argv, path=[str(Path(self.argv[0]).parent), *sys.path]):
             exec(compiled(self.argv[0]), {"__name__": "__main__"})
         self.nodes[node] = Node.running
 
