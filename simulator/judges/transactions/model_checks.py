@@ -23,7 +23,7 @@ FORBIDDEN_SHAPES = {anomaly.READ_UNCOMMITTED: 1, anomaly.READ_COMMITTED: 2, anom
 CYCLES = {READ_SKEW: NONADJACENT[0], CAUSALITY: Shape(READ_SKEW, RW, {(0, WR): 0}, (0,))}
 ORDERS = {RT: N_("real-time order"), PROCESS: N_("each client's order")}
 
-SATISFIED = N_("The transactions satisfy {level} in an order that respects {order}.")
+SATISFIED = N_("The history satisfies the level {level}, also with {order} added to its dependencies.")
 VIOLATED = N_("No order that respects {order} explains every read.")
 UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 SINGLE_OPERATIONS = N_("An order of the micro-operations explains every read and respects {order}. This model does not require atomicity.")

@@ -7,7 +7,7 @@ from itertools import pairwise
 from simulator.engine.words import N_
 from simulator.judges.transactions.anomaly import PROCESS, Anomaly
 from simulator.judges.transactions.dependencies import Edge
-from simulator.judges.transactions.models import FURTHER_MODELS, MONOTONIC_READS, MONOTONIC_WRITES, READ_YOUR_WRITES, WRITES_FOLLOW_READS
+from simulator.judges.transactions.models import MONOTONIC_READS, MONOTONIC_WRITES, READ_YOUR_WRITES, WRITES_FOLLOW_READS
 from simulator.judges.transactions.observed import Observed
 from simulator.judges.transactions.transaction import APPEND, READ, Name, Step, named
 
@@ -32,7 +32,7 @@ def session_violations(observed: Observed, guarantee: str) -> Iterator[Anomaly]:
 
     def violation(reader: int, key: str, value: Name, earlier: int, **more: str) -> Anomaly:
         names = {"reader": observed.name_of(reader), "earlier": observed.name_of(earlier), "key": key, "value": str(value)}
-        return Anomaly(guarantee, SENTENCES[guarantee], {**names, **more}, (earlier, reader), title=FURTHER_MODELS[guarantee].title)
+        return Anomaly(guarantee, SENTENCES[guarantee], {**names, **more}, (earlier, reader), title=N_("Session order violation"))
 
     if guarantee in (READ_YOUR_WRITES, MONOTONIC_READS):
         for index, step, known in steps:
