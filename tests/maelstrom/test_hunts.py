@@ -75,7 +75,7 @@ def test_a_new_leader_is_recognised_by_its_messages():
     *_, usual = (multicast("a", "timer", "append") for _ in range(20))
     multicast("b", "timer", "request_vote")
     won = multicast("b", "vote", "append")
-    assert (traffic.hub(), usual.began, usual.is_rare, won.began, won.is_rare) == ("a", None, False, traffic.heartbeat(), True)
+    assert (traffic.hub(), usual.began, won.began, len(traffic.reactions)) == ("a", None, traffic.heartbeat(), 3)
 
 
 @pytest.mark.parametrize("faults", ["none", "loss", "kill", "partition,duplication"])

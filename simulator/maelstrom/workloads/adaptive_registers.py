@@ -8,7 +8,7 @@ from simulator.maelstrom.config import Config
 from simulator.maelstrom.workloads.base import Call, Record
 from simulator.maelstrom.workloads.replies import acknowledged, fetched
 
-READ_SHARES = (0.4, 0.6, 0.8)
+READ_SHARES = (0.3, 0.5, 0.7)
 
 
 class AdaptiveRegisters:
@@ -17,15 +17,20 @@ class AdaptiveRegisters:
     def __init__(self, config: Config, random: Stream, max_indeterminate: int) -> None:
         self._random, self._max_indeterminate = random, max_indeterminate
         self._read_share = READ_SHARES[random.below(len(READ_SHARES))]
+        self._has_writers = [True] * len(config.nodes)
+        if config.clients >= len(config.nodes) and random.below(2):  # a pending write can keep a deposed leader from serving stale reads
+            first = random.below(len(config.nodes))
+            self._has_writers = [index == first or bool(random.below(2)) for index in range(len(config.nodes))]
         self._keys = list(range(config.key_count or 1))
         self._seen: dict[int, int] = {}
         self._indeterminate: Counter[int] = Counter()
         self._value = 0
 
-    def call(self) -> Call:
-        """The next operation of any client."""
+    def call(self, client: int) -> Call:
+        """The next operation of a client."""
         key = self._keys[self._random.below(len(self._keys))]
-        if self._random.uniform() < self._read_share * (1 if key in self._seen else 0.5):
+        may_write = self._has_writers[client % len(self._has_writers)]
+        if not may_write or self._random.uniform() < self._read_share * (1 if key in self._seen else 0.5):
             return Call("read", str(key), None, fetched({"type": "read", "key": key}, "value"), read_only=True)
         value = self._value = self._value + 1
         if self._random.below(2) or key not in self._seen:

@@ -15,7 +15,7 @@ LINK_FAULTS: dict[Fault, tuple[str, str, str]] = {
 }
 """The action for all links, that for one link, and their parameter."""
 SHARES = (0.1, 0.3, 0.5)
-DELAYS_MS = (50, 2000)
+DELAYS_MS = (20, 5000)
 MAX_LINKS = 4
 
 
@@ -42,6 +42,11 @@ def episode(fault: Fault, target: str, others: Sequence[str], draw: Draws) -> Ep
     allies = draw.one_of(range(max(1, (len(others) + 1) // 2)))
     has_bridge = len(others) > allies + 1 and draw.happens(0.2)
     return partition([[target, *others[: allies + has_bridge]], others[allies:]])
+
+
+def delay(source: str, receivers: Sequence[str], ms: float) -> Episode:
+    """What `source` sends meanwhile arrives later, even after the episode has stopped."""
+    return Episode(*([Action(0, "delay_link", f"{source}->{to}", {"ms": value}) for to in receivers[:MAX_LINKS]] for value in (ms, 0.0)))
 
 
 def partition(groups: Sequence[Sequence[str]]) -> Episode:

@@ -1,5 +1,6 @@
 """Draws the options of each seed (swarm testing): a race needs a burst of requests, a failover needs time, and no one test has both."""
 
+from collections import Counter
 from collections.abc import Collection
 from dataclasses import dataclass
 from math import ceil
@@ -12,7 +13,7 @@ from simulator.programs.replay import replay
 from simulator.programs.search.draws import Draws
 from simulator.programs.search.traffic import has_leader
 
-Style: TypeAlias = Literal["burst", "mixed", "failover"]
+Style: TypeAlias = Literal["burst", "mixed", "timeouts", "outage", "failover"]
 
 PLAIN_EVERY, PLAIN_EVERY_WITH_TARGETS = 10, 2
 MAX_LATENCY_MS, MAX_CONSENSUS_LATENCY_MS = 100, 25
@@ -30,7 +31,14 @@ class Size(NamedTuple):
     operations: tuple[float, float]
 
 
-SIZES: dict[Style, Size] = {"burst": Size((0.3, 3), (30, 300)), "mixed": Size((2, 15), (15, 250)), "failover": Size((15, 30), (80, 300))}
+SIZES: dict[Style, Size] = {
+    "burst": Size((0.3, 3), (60, 500)),
+    "mixed": Size((2, 12), (20, 400)),
+    "timeouts": Size((10, 30), (150, 600)),
+    "outage": Size((20, 60), (20, 120)),
+    "failover": Size((15, 30), (120, 350)),
+}
+"""Faults are short in the first two styles, last seconds with "timeouts", and most of the test with "outage"."""
 
 
 class Variant(NamedTuple):
@@ -71,9 +79,10 @@ class Space:
         if seed % (PLAIN_EVERY_WITH_TARGETS if has_targets else PLAIN_EVERY) == 1:
             return None
         draw = Draws(seed, "hunt/options")
-        styles: list[Style] = ["burst", "mixed", "mixed"]
-        styles += ["failover", "failover", "failover"] if self.has_leader and config.nemesis.faults else []
-        style = draw.one_of(styles)
+        weights: dict[Style, int] = {"burst": 3, "mixed": 3}
+        if config.nemesis.faults:
+            weights |= {"timeouts": 3, "outage": 1 if config.workload in KEYED_WORKLOADS else 2, "failover": 7 * self.has_leader}
+        style = draw.one_of([*Counter(weights).elements()])
         changes = self._load(config, SIZES[style], draw) | self._clients(config, draw)
         changes["warm_up_s"] = self.startup_s if style != "mixed" or draw.happens(0.8) else 0.0
         changes |= {"network": config.network.model_copy(update=self._network(config, draw)), "availability": None, "targets": Targets()}
@@ -85,12 +94,12 @@ class Space:
             enough_s = round(min(config.time_limit_s, max(seconds, operations / (config.rate_per_s or 1))), 1)
             return {"time_limit_s": enough_s} if "time_limit" in self.varied else {}
         seconds = seconds if "time_limit" in self.varied else config.time_limit_s
-        return {"time_limit_s": seconds, "rate_per_s": float(f"{min(1000, max(2, operations / seconds)):.2g}")}
+        return {"time_limit_s": seconds, "rate_per_s": float(f"{min(1000, max(1, operations / seconds)):.2g}")}
 
     def _clients(self, config: Config, draw: Draws) -> dict[str, object]:
         changes: dict[str, object] = {}
         if "concurrency" in self.varied:
-            changes["concurrency"] = min(MAX_CLIENTS, len(config.nodes) * draw.one_of((2, 2, 4)))
+            changes["concurrency"] = min(MAX_CLIENTS, len(config.nodes) * draw.one_of((2, 4, 6)))
         if config.workload in ("lin-kv", "kafka"):
             changes["adaptive"] = draw.happens(0.9)
         if "key_count" in self.varied and config.workload in KEYED_WORKLOADS:
@@ -107,7 +116,7 @@ class Space:
             most_ms = MAX_CONSENSUS_LATENCY_MS if config.workload == "lin-kv" else MAX_LATENCY_MS
             changes["latency_ms"] = draw.between(2, most_ms) if draw.happens(0.9) else 0.0
         if "latency_dist" in self.varied:
-            changes["distribution"] = draw.one_of(("constant", "uniform", "exponential", "exponential"))
+            changes["distribution"] = draw.one_of(("constant", "uniform", "uniform", "exponential", "exponential", "exponential"))
         return changes
 
 

@@ -1,4 +1,4 @@
-"""Finds leaders and rare events in the messages of a program, without knowing its protocol."""
+"""Finds leaders and the steps of a protocol in the messages of a program, without knowing either."""
 
 from collections import Counter, deque
 from collections.abc import Iterable, Sequence
@@ -14,13 +14,13 @@ LEADER_SHARE = 0.8
 class Moment(NamedTuple):
     """A node has sent messages. `peers` are the other nodes among their receivers.
 
-    is_rare: this reaction to this type of input is less frequent than the average one. An election is rare; a heartbeat is not.
+    reaction: the type of its input, and those of its messages.
     began: the type that it has sent to several nodes, if it sent them another type before, as a candidate does when it has won.
     """
 
     node: str
     peers: tuple[str, ...]
-    is_rare: bool
+    reaction: tuple[str, ...]
     began: str | None
 
 
@@ -29,8 +29,8 @@ class Traffic:
 
     def __init__(self, nodes: Sequence[str]) -> None:
         self._nodes = frozenset(nodes)
-        self._reactions: Counter[tuple[str, ...]] = Counter()
-        self._total = 0
+        self.reactions: dict[tuple[str, ...], None] = {}
+        """Those seen so far that leave a message to a node or service in flight."""
         self._recent: deque[tuple[str, str]] = deque(maxlen=RECENT_PER_NODE * len(nodes))
         self._multicasts: Counter[str] = Counter()
         self._last_multicast: dict[str, str] = {}
@@ -41,8 +41,8 @@ class Traffic:
         if not sent:
             return None
         reaction = (_type_of(received), *sorted({kind for _dest, kind in sent}))
-        self._reactions[reaction] += 1
-        self._total += 1
+        if any(dest[0] != "c" for dest, _kind in sent):
+            self.reactions[reaction] = None
         to_peers = {dest: kind for dest, kind in sent if dest in self._nodes and dest != node}
         self._recent.extend((node, kind) for kind in to_peers.values())
         began = None
@@ -51,7 +51,7 @@ class Traffic:
             began = kind if self._last_multicast.get(node) != kind else None
             self._last_multicast[node] = kind
             self._multicasts[kind] += 1
-        return Moment(node, tuple(to_peers), 2 * self._reactions[reaction] * len(self._reactions) <= self._total, began)
+        return Moment(node, tuple(to_peers), reaction, began)
 
     def hub(self) -> str | None:
         """The node that has recently sent the most, which is usually the leader. None until nodes have sent each other a message."""

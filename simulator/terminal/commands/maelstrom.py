@@ -66,7 +66,7 @@ class Command(TerminalCommand):
         flags.add_test(test, flags.TEST_DEFAULTS)
         hunt = verb("hunt", "search seeds for a failing test of a deterministic program, and shrink it")
         _add_common(hunt)
-        hunt.add_argument("--seeds", type=int, default=100, metavar="N", help="(default: %(default)s)")
+        hunt.add_argument("--seeds", type=int, default=200, metavar="N", help="(default: %(default)s)")
         hunt.add_argument("--first-seed", type=int, default=1, metavar="N", help="(default: %(default)s)")
         hunt.add_argument("--all-seeds", action="store_true", help="go on after the first failing seed, to estimate the failure rate")
         hunt.add_argument("--jobs", type=int, metavar="N", help="number of tests at a time (default: one per core)")
