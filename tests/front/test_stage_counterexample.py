@@ -46,7 +46,7 @@ def test_why_and_the_counterexample_stay_at_the_stale_read(page, tmp_path):
     expect(inspector.locator(".why-step").last).to_contain_text(f"{read['client']} received read_ok")
 
     page.get_by_role("slider", name="Time").press("End")
-    page.get_by_role("button", name="Show the counterexample").first.click()
+    inspector.get_by_role("button", name="Show the counterexample").click()
     expect_cursor_at(page, read)
     expect(page.locator(".verdict-part .decisive")).to_contain_text(f"{read['client']}@{node}")
     expect(page.locator(".history-list th").nth(2)).to_have_text("Node")

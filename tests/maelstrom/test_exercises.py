@@ -69,7 +69,7 @@ def shape(body):
 
 
 def assert_meets_targets(results, check):
-    assert (failures(results), results["valid"]) == ([], True)
+    assert (failures(results), results["wrong_replies"], results["valid"]) == ([], [], True)
     assert 0 < len(check.targets) == sum(found["check"] in TARGET_CHECKS for found in results["checks"])
 
 

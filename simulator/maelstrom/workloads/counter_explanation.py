@@ -1,6 +1,7 @@
 """Explains a wrong final value of a counter. Adds are not distinguishable, so it can only name those that would account for it."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from typing import cast
 
 from simulator.engine.words import N_
@@ -40,7 +41,8 @@ def explained(verdict: Verdict, read: Record, history: Sequence[Record], possibl
     causes = [*_causes(read, adds, lambda error: any(low <= value - error <= high for low, high in possible))]
     suspects = [add for _fact, candidates in causes for add in candidates]
     shown = [*others[:1], *(suspects if len(suspects) <= MAX_SUSPECTS else ())]
-    return restated(verdict, counterexample(verdict.model, joined([*facts, *(fact for fact, _candidates in causes)]), read, shown))
+    found = counterexample(verdict.model, joined([*facts, *(fact for fact, _candidates in causes)]), read, shown)
+    return replace(restated(verdict, found), smallest=not shown)
 
 
 def _causes(read: Record, adds: Sequence[Record], fits: Callable[[int], bool]) -> Iterator[tuple[Sentence, list[Record]]]:

@@ -19,8 +19,7 @@ export function Checks({ desk, run }) {
       <div><p><b>${titles[check.verdict]}</b> ${check.title}</p>
         ${check.verdict !== "yes" && html`<p class="promise-how">${sentenceText(check)}</p>`}
         <p class="check-links">
-          ${check.conflict?.length > 0 && html`<button type="button" class="link-button" onClick=${() => showCounterexample(desk, check)}>
-            ${t("Show the counterexample")}</button>`}
+          ${check.conflict?.length > 0 && counterexampleLink(desk, check)}
           ${breach && desk.explains(breach) && html`<button type="button" class="link-button" onClick=${() => desk.explain(breach)}>
             ${t("Why?")}</button>`}</p></div></li>`;
   })}</ul>`;
@@ -31,7 +30,7 @@ export function ExplainedCheck({ desk, run }) {
   const why = desk.why.value;
   const check = why && checksOf(run).find((one) => one.conflict?.length && breachOf(run, one)?.event === why.event);
   return check && html`<section class="explained-check"><h3>${t("Failed:")} ${check.title}</h3>
-    <p class="promise-how">${sentenceText(check)}</p></section>`;
+    <p class="promise-how">${sentenceText(check)}</p><p>${counterexampleLink(desk, check)}</p></section>`;
 }
 
 /** Whether the run can be repeated, and the command that runs it again. */
@@ -39,6 +38,11 @@ export function Provenance({ run }) {
   return html`<p>${repeatability(run)}</p>
     ${run.config.recording && html`<p>${t("To run it again with the same options and faults, give the saved test and your program to:")}</p>
       <pre class="program-text">${AGAIN}</pre>`}`;
+}
+
+function counterexampleLink(desk, check) {
+  return html`<button type="button" class="link-button" onClick=${() => showCounterexample(desk, check)}>
+    ${t("Show the counterexample")}</button>`;
 }
 
 function breachOf(run, check) {
