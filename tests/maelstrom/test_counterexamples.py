@@ -106,7 +106,9 @@ def test_a_skipped_offset():
 @pytest.mark.parametrize("name", ["txn-rw-register", "txn-list-append"])
 def test_the_dependencies_of_a_cycle(name):
     anomalies = Counter()
-    for text, verdict, decisive, history in violations(name, Snapshots, None, 14, 40, consistency_models=("serializable", "pl-ss")):
+    for text, verdict, decisive, history in violations(
+        name, Snapshots, None, 14, 40, consistency_models=("serializable", "pl-ss", "sequential")
+    ):
 
         def values(number, key, is_read, history=history):
             record = history[int(number)]

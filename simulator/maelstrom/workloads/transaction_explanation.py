@@ -38,10 +38,12 @@ def explained(verdict: Verdict, anomalies: Sequence[Anomaly], history: Sequence[
     if verdict.verdict != NO or not verdict.conflict:
         return verdict
     conflict, fact = [history[number] for number in verdict.conflict], cast(Sentence, verdict.values["sentence"])
-    found = next((one for one in anomalies if (one.name, one.concerned) == (verdict.more.get("anomaly"), verdict.conflict)), None)
+    named = (one for one in anomalies if one.name == verdict.more.get("anomaly"))
+    found = next((one for one in named if frozenset(one.concerned) == frozenset(verdict.conflict)), None)
     decisive, details = last_completed(conflict), [found.values] if found else []
     if found and len(found.links) > 1:
-        links = _from_decisive_read(found.links)
+        # Under a model without atomicity, a cycle also passes from one micro-operation to the next.
+        links = _from_decisive_read([link for link in found.links if link.kind != RT or link.source != link.target])
         decisive, details = history[_observer(links[0])], [link.values for link in links]
         fact = _led_by([sentence(CLAUSES[link.kind], **link.values) for link in links], fact)
     elif found:
@@ -91,7 +93,7 @@ def _from_decisive_read(links: Sequence[Link]) -> list[Link]:
 
 def _led_by(clauses: Sequence[Sentence], meaning: Sentence) -> Sentence:
     *first, last = clauses[:MAX_LISTED]
-    facts = sentence(N_("{first}, and {second}"), first=joined(first, N_("{first}, {second}")), second=last)
+    facts = sentence(N_("{first}, and {second}"), first=joined(first, N_("{first}, {second}")), second=last) if first else last
     return sentence(N_("{facts}. {sentence}"), facts=facts, sentence=meaning)
 
 
