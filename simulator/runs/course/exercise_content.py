@@ -102,11 +102,8 @@ def page(key: str) -> Page:
 
 def _check(exercise: Exercise, title: str, flags: str) -> Check:
     commands = {language: exercise.command(PROGRAM[language].format("starter"), flags) for language in LANGUAGES}
-    return Check(
-        title,
-        {language: f"{BUILD[language]} && {command}" if language in BUILD else command for language, command in commands.items()},
-        _targets(flags),
-    )
+    commands |= {"go": exercise.go_command("starter", flags), "rust": f"{BUILD['rust']} && {commands['rust']}"}
+    return Check(title, commands, _targets(flags))
 
 
 def _targets(flags: str) -> list[tuple[str, str]]:

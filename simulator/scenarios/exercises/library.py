@@ -28,6 +28,10 @@ class Exercise:
         """The command that tests `program` in a kit's folder, with the exercise's flags unless others are given."""
         return f"distviz maelstrom test -w {self.step.workload} --bin {program} {flags or self.flags} --deterministic"
 
+    def go_command(self, package: str, flags: str = "") -> str:
+        """Like `command`, for the folder of a Go program."""
+        return f"distviz maelstrom test -w {self.step.workload} --go {package} {flags or self.flags}"
+
     def bug_command(self) -> str:
         """The command that exposes the planted bug."""
         return f"{self.command(f'bugs/{self.step.name}.py')} --seed {BUG_SEED}"

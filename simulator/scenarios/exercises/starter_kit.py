@@ -14,6 +14,31 @@ PROGRAM = {"python": "./{}.py", "javascript": "./{}.mjs", "go": "bin/{}", "rust"
 
 _SOURCE_SUFFIXES = (".py", ".mjs", ".go", ".mod", ".rs")
 _PYTHON_ADAPTER = "distviz_node.py"
+_GO_README = """# Your own node
+
+Edit `starter/main.go`; its comments say what to build next. The broadcast example shows retries.
+
+```sh
+distviz maelstrom test -w echo --go starter --node-count 1 --time-limit 5
+distviz maelstrom test -w broadcast --go broadcast --node-count 5 --time-limit 20 --nemesis partition
+distviz maelstrom hunt -w broadcast --go broadcast --seeds 10
+```
+
+`--go` builds the folder as WebAssembly and runs it in virtual time, so every run repeats exactly. Ordinary Go is allowed:
+goroutines, channels, timers, maps and `math/rand`. You can use Maelstrom's Go library instead of the package `node`.
+It needs Go 1.21 or later and the Python package `wasmtime`; the first test says how to install that.
+
+## Native builds
+
+Under `--go`, goroutines never run in parallel, so data races stay hidden. Look for them in real time:
+
+```sh
+go build -race -o bin/ ./...
+GORACE=halt_on_error=1 distviz maelstrom test -w broadcast --bin bin/broadcast --time-limit 5 --rate 100
+```
+
+A native build also runs under Maelstrom, and with `--deterministic` if it keeps to the rules at the top of `node/node.go`.
+"""
 
 
 def write_kit(folder: Path, language: str) -> list[Path]:
@@ -55,7 +80,7 @@ def kit_files(language: str) -> dict[str, str]:
         files["solutions/README.md"] = "# The planted bugs\n" + "".join(
             f"\n## {exercise.step.name}\n\n{exercise.page.question.explanation.en}\n" for exercise in exercises().values()
         )
-    return files | {"README.md": _readme(language)}
+    return files | {"README.md": _GO_README if language == "go" else _readme(language)}
 
 
 def _planted(step: Step, solution: str) -> str:
@@ -74,6 +99,8 @@ def _readme(language: str) -> str:
         "# Your own node\n\nEdit the starter node; its comments say what to build next. The broadcast example shows retries.\n"
         "Without `--deterministic` the same programs run in real time, and they also run under Maelstrom.\n\n" + _shell(commands)
     )
+    if language == "rust":
+        text += "\nA program with threads or Tokio cannot run as WebAssembly. For virtual time, port it to the adapter.\n"
     if language == "python":
         text += (
             "\n## Find the bug\n\nEach node in `bugs/` has one planted bug, which its command below exposes. Add `--open` to see "

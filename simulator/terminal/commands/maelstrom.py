@@ -251,11 +251,11 @@ class Command(TerminalCommand):
             page = Page(self.screen)
         page.prose(f"Wrote {len(files)} files into {folder}. Its README.md says what to try.")
         page.section("Next")
-        page.command("Go there:", " && ".join([shlex.join(["cd", str(folder)]), *filter(None, [BUILD.get(language)])]))
-        page.command(
-            "Test the starter node:",
-            f"distviz maelstrom test -w echo --bin {PROGRAM[language].format('starter')} --node-count 1 --time-limit 5",
-        )
+        build, program = BUILD.get(language), f"--bin {PROGRAM[language].format('starter')}"
+        if language == "go":
+            build, program = None, "--go starter"
+        page.command("Go there:", " && ".join(filter(None, [shlex.join(["cd", str(folder)]), build])))
+        page.command("Test the starter node:", f"distviz maelstrom test -w echo {program} --node-count 1 --time-limit 5")
         self.stdout.write(page.render(), ending="")
         return 0
 

@@ -1,6 +1,6 @@
 // Broadcast that survives partitions: pass each new message to the neighbours, and retry with exponential backoff.
 //
-// Build it with: go build -o bin/ ./...
+//	distviz maelstrom test -w broadcast --go broadcast --time-limit 20 --nemesis partition
 package main
 
 import (

@@ -1,11 +1,12 @@
 // Package node is a node of Maelstrom's protocol that runs unchanged in real time and in the virtual time of
-// `distviz maelstrom --deterministic`.
+// `distviz maelstrom`.
 //
 // Copy this file into your module. It needs only the standard library. Handlers and callbacks run one at a time on the
-// goroutine that called Run, so they need no locks and must not block.
+// goroutine that called Run, so they need no locks and must not block. Other goroutines may use Send, Reply, Fail, Call
+// and Logf; guard what they share with the handlers.
 //
-// A run repeats only if the program does. Use Now, Rand and the node's timers instead of time.Now, time.Sleep, the global
-// generator and goroutines. Sort the keys of a map before you range over it, because Go randomizes the order.
+// With --go, ordinary Go repeats exactly. A native build with --deterministic repeats only if it uses Now, Rand and the
+// node's timers instead of time.Now, time.Sleep, the global generator and goroutines, and never relies on the order of a map.
 package node
 
 import (
@@ -17,6 +18,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"sync"
 	"time"
 )
 
@@ -87,6 +89,8 @@ type Node struct {
 	deadlines  deadlines
 	beforeInit []func()
 	reported   map[string]string
+	tasks      chan func()
+	writing    sync.Mutex // guards output, and changes of virtual
 	output     *bufio.Writer
 	lastMsgID  int64
 	lastTimer  Timer
@@ -102,6 +106,7 @@ func New() *Node {
 		calls:    map[int64]call{},
 		timers:   map[Timer]timerEntry{},
 		reported: map[string]string{},
+		tasks:    make(chan func()),
 		output:   bufio.NewWriter(os.Stdout),
 		started:  time.Now(),
 	}
@@ -151,6 +156,19 @@ func (n *Node) RPC(dest string, body Body, timeout time.Duration, callback func(
 	msgID := n.lastMsgID
 	n.Send(dest, merged(body, Body{"msg_id": msgID}))
 	n.calls[msgID] = call{callback, n.After(timeout, func() { n.endCall(msgID, Message{}, &Error{Timeout, dest + " did not reply"}) })}
+}
+
+// Call is like RPC, but blocks until the reply or the timeout. Use it in a goroutine that you started, never in a handler.
+func (n *Node) Call(dest string, body Body, timeout time.Duration) (reply Message, err error) {
+	ended := make(chan struct{})
+	n.tasks <- func() {
+		n.RPC(dest, body, timeout, func(message Message, failure error) {
+			reply, err = message, failure
+			close(ended)
+		})
+	}
+	<-ended
+	return reply, err
 }
 
 // After calls a function once. Timers set before init start with it.
@@ -206,13 +224,14 @@ func (n *Node) Run() {
 				return
 			}
 			n.receive(line)
+		case task := <-n.tasks:
+			task()
 		case <-due:
 		}
 		stop()
 		for now := n.Now(); len(n.deadlines) > 0 && n.deadlines[0].at < now; {
 			n.fire(heap.Pop(&n.deadlines).(deadline).timer)
 		}
-		check(n.output.Flush())
 	}
 }
 
@@ -238,7 +257,9 @@ func (n *Node) receive(line []byte) {
 	check(json.Unmarshal(line, &envelope))
 	var fields map[string]json.RawMessage
 	check(json.Unmarshal(envelope.Body, &fields))
+	n.writing.Lock()
 	n.virtual = envelope.Time
+	n.writing.Unlock()
 	message := Message{envelope.Src, envelope.Dest, field(fields, "type", ""), envelope.Body, fields["msg_id"]}
 	switch {
 	case n.ID != "":
@@ -335,8 +356,13 @@ func (n *Node) fire(timer Timer) {
 }
 
 func (n *Node) write(src, dest string, body Body) {
+	n.writing.Lock()
+	defer n.writing.Unlock()
 	_, err := n.output.Write(append(encode(Body{"src": src, "dest": dest, "body": body}), '\n'))
 	check(err)
+	if n.virtual == nil || (dest == host && body["type"] == "done") {
+		check(n.output.Flush())
+	}
 }
 
 // field returns a body's field, or the fallback if it is missing, null or of another type.

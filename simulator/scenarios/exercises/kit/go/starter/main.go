@@ -1,7 +1,8 @@
 // Your node. It passes the echo workload:
 //
-//	go build -o bin/ ./...
-//	distviz maelstrom test -w echo --bin bin/starter --time-limit 5 --deterministic
+//	distviz maelstrom test -w echo --go starter --time-limit 5
+//
+// Ordinary Go is allowed: goroutines, channels, time, math/rand and maps all repeat exactly.
 package main
 
 import "kit/node"
@@ -30,6 +31,7 @@ func main() {
 	//
 	//	n.Send(peer, node.Body{"type": "gossip", "message": 7})                       no reply is expected
 	//	n.RPC(peer, body, time.Second, func(reply node.Message, err error) { ... })   calls back exactly once
+	//	go func() { reply, err := n.Call(peer, body, time.Second); ... }()            blocks, which a handler must not
 	//	n.Every(200*time.Millisecond, callback), n.After(time.Second, callback)       timers
 	//	return &node.Error{Code: node.TemporarilyUnavailable, Text: "no leader"}      reply with an error
 
