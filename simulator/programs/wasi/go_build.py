@@ -1,5 +1,6 @@
 """Builds a Go program for WASI, without writing into its folder."""
 
+import logging
 import os
 import re
 import shutil
@@ -14,6 +15,10 @@ from simulator.programs.wasi.go_overlay import REJECTED, write_overlay
 
 OLDEST = (1, 21)
 INSTALL = "Install Go 1.21 or later: https://go.dev/dl/"
+NO_ADDITIONS = (
+    "Warning: distviz could not add preemption to this release of Go. Polling loops and signal.Notify will end the test, "
+    "and os.Getpid is the same on all nodes."
+)
 TARGET = {"GOOS": "wasip1", "GOARCH": "wasm", "CGO_ENABLED": "0"}
 REPRODUCIBLE = ("-trimpath", "-buildvcs=false")
 """The same source gives the same module in another folder, and after a commit."""
@@ -48,6 +53,8 @@ def build(path: Path) -> bytes:
                 raise ProgramError(f"--go: {path} does not build with GOOS=wasip1 GOARCH=wasm:\n{_quoted(done.stderr)}")
         if not (content := output.read_bytes()).startswith(WASM_MAGIC):
             raise _no_main(path)
+        if not additions:
+            logging.getLogger(__name__).warning(NO_ADDITIONS)
         return content
 
 

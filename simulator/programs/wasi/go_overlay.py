@@ -3,6 +3,7 @@
 - Preemption: a goroutine that polls in a loop would starve all others; see preempt.go.
 - `signal.Notify` starts a goroutine that busy-waits. No signal ever arrives, so it blocks instead.
 - `os.Getpid` is a constant, which would give all nodes the same seeds and ids.
+- Growing a stack is slow, and a handler that decodes JSON would do it twice for each message. So reused goroutines start with more.
 """
 
 import json
@@ -11,10 +12,12 @@ from pathlib import Path
 
 POLL = "distvizPoll()"
 PID = 'if text, ok := Getenv("DISTVIZ_PID"); ok { pid := 0; for _, digit := range text { pid = 10*pid + int(digit-48) }; return pid }'
+STACK = "startingStackSize = max(startingStackSize, 8192)"
 STATEMENTS = {
     "runtime/chan.go": {"selectnbrecv": POLL, "selectnbsend": POLL},
     "runtime/select.go": {"selectgo": POLL},
-    "runtime/proc.go": {"Gosched": POLL, "gopark": "distvizBlock()", "goexit1": "getg().distvizPolls = 0"},
+    "runtime/proc.go": {"Gosched": POLL, "gopark": "distvizBlock()", "goexit1": "getg().distvizPolls = 0", "gfget": STACK},
+    "runtime/netpoll_wasip1.go": {"netpoll": "if delay != 0 { distvizWaits++ }"},
     "runtime/sigqueue.go": {"signal_recv": "block()", "signalWaitUntilIdle": "return"},
     "sync/mutex.go": {"(m *Mutex) Lock": POLL, "(m *Mutex) TryLock": POLL},
     "sync/rwmutex.go": {"(rw *RWMutex) RLock": POLL},

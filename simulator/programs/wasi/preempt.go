@@ -11,10 +11,14 @@ const (
 	distvizSpinPolls, distvizSpinNs = 1_000, 10_000_000
 )
 
+// How often the scheduler has been idle.
+var distvizWaits uint64
+
 // distvizPoll is called by the operations that a busy-waiting loop repeats. Yielding would not do: the scheduler looks for
 // input, and virtual time passes, only while no goroutine is runnable.
 //
 //go:linkname distvizPoll
+//go:yeswritebarrierrec
 func distvizPoll() {
 	gp := getg()
 	gp.distvizPolls++
@@ -23,7 +27,9 @@ func distvizPoll() {
 		every, ns = distvizSpinPolls, distvizSpinNs
 	}
 	if polls%every == 0 && gp == gp.m.curg && canPreemptM(gp.m) && !isSystemGoroutine(gp, false) {
-		timeSleep(ns)
+		for waits := distvizWaits; waits == distvizWaits; { // several such goroutines must not keep taking turns
+			timeSleep(ns)
+		}
 		gp.distvizPolls = polls
 	}
 }
