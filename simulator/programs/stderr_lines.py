@@ -17,6 +17,7 @@ MAX_PARTIAL = 1_000_000
 MAX_FILE_BYTES = 200_000_000
 """Of all nodes' log files together."""
 TAIL_LINES = 12
+GO_CRASH = (b"panic: ", b"fatal error: ")
 
 
 class StderrLines:
@@ -28,13 +29,14 @@ class StderrLines:
         self._file_room = MAX_FILE_BYTES // len(config.nodes)
         self._per_ns = LINES_PER_RUN / len(config.nodes) / ((config.time_limit_s + config.recovery_s) * S)
         self._allowance, self._at_ns, self._omitted = float(BURST), 0, 0
-        self._partial = b""
+        self._partial = self._crash = b""
         self._tail: deque[bytes] = deque(maxlen=TAIL_LINES)
 
     @property
     def tail(self) -> str:
-        """The last lines."""
-        return "\n".join(_text(line) for line in (*self._tail, self._partial) if line.strip())
+        """The last lines. Go prints the reason of a crash before its stack traces, so that line is kept too."""
+        reason = (self._crash, b"...") if self._crash and self._crash not in self._tail else ()
+        return "\n".join(_text(line) for line in (*reason, *self._tail, self._partial) if line.strip())
 
     def feed(self, chunk: bytes, now_ns: int) -> Iterator[Output]:
         """The output in the lines that `chunk` completes."""
@@ -50,6 +52,8 @@ class StderrLines:
                 yield state
             elif line:
                 self._tail.append(line)
+                if line.startswith(GO_CRASH):
+                    self._crash = line
                 if self._allowance < 1:
                     self._omitted += 1
                     continue

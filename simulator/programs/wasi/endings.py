@@ -6,8 +6,8 @@ from simulator.maelstrom.outputs import Problem
 from simulator.maelstrom.problems import problem
 from simulator.programs.wasi.instance import Instance
 
-OUT_OF_MEMORY = re.compile(rb"^(fatal error: (runtime: )?(out of|cannot allocate) memory|memory allocation of \d+ bytes failed)", re.M)
-NO_THREADS = b"failed to spawn thread"
+OUT_OF_MEMORY = re.compile(r"^(fatal error: (runtime: )?(out of|cannot allocate) memory|memory allocation of \d+ bytes failed)", re.M)
+NO_THREADS = "failed to spawn thread"
 """What the runtimes of Go and Rust print."""
 GO_LIBRARY = re.compile(r"(runtime|internal|sync|time|syscall|context|os|fmt|log|math|sort|reflect|encoding|wasm|_rt0|python)[._]")
 MAX_TEXT = 200
@@ -24,11 +24,11 @@ def busy_loop(node: str, stack: list[str]) -> Problem:
     return problem("busy_loop", node=node, function=method)
 
 
-def ending(node: str, instance: Instance, status: int | None, last_stderr: bytes, tail: str, memory_mb: int) -> Problem:
+def ending(node: str, instance: Instance, status: int | None, tail: str, memory_mb: int) -> Problem:
     """The problem for a module that exited with `status`, returned or trapped."""
-    if OUT_OF_MEMORY.search(last_stderr) or "exceeds memory limits" in instance.error:
+    if OUT_OF_MEMORY.search(tail) or "exceeds memory limits" in instance.error:
         return problem("memory_limit", node=node, most=min(memory_mb, 4096))
-    if NO_THREADS in last_stderr:
+    if NO_THREADS in tail:
         return problem("no_threads", node=node, stderr=tail)
     if status is not None or not instance.error:
         return problem("exited", node=node, status=status or 0, stderr=tail)

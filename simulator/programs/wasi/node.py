@@ -26,8 +26,6 @@ from simulator.programs.wasi.system_calls import SystemCalls
 
 MAX_SPIN_NS = S // 2
 """A module that watches the clock for this long is in a busy loop. It is less than a client's timeout, which would blame the program."""
-MAX_SEARCHED_BYTES = 1 << 20
-"""Of a step's standard error, for the reason of a crash."""
 FIRST_PID = 1000
 
 
@@ -43,7 +41,7 @@ class ModuleNode:
         variables["DISTVIZ_PID"] = str(FIRST_PID + starts * len(config.nodes) + index)
         argv = (command.name, *command.argv[1:])
         self._calls = SystemCalls(disk, GuestMemory(self._instance.memory), self._write, argv, variables)
-        self._unread, self._step_stderr = bytearray(), b""
+        self._unread = bytearray()
         self._logged: list[Output] = []
         self._written: list[Output] = []
         self._problem: Problem | None = None
@@ -59,7 +57,7 @@ class ModuleNode:
         """The log lines and the messages that `message` causes, and then a timer or a problem."""
         instance, is_timer = self._instance, message.src == HOST
         self._now_ns, self._clock_ns = now_ns, clock_ns
-        self._logged, self._written, self._step_bytes, self._step_stderr = [], [], 0, b""
+        self._logged, self._written, self._step_bytes = [], [], 0
         if not self._seed:  # the first input is init, whose seed differs for each node and restart
             self._seed = f"{self._name}/{self._starts}/{message.body.get('seed') if isinstance(message.body, dict) else ''}"
             instance.resume(self._limit_s)
@@ -126,8 +124,6 @@ class ModuleNode:
 
     def _parse(self, stream: int, data: bytes) -> None:
         if stream == STDERR:
-            if len(self._step_stderr) < MAX_SEARCHED_BYTES:
-                self._step_stderr += data
             self._logged += self._log.feed(data, self._now_ns)
         elif not self._problem:
             self._step_bytes += len(data)
@@ -147,7 +143,7 @@ class ModuleNode:
         if instance.has_ended:
             if instance.was_interrupted or self._spun_ns > MAX_SPIN_NS:
                 return endings.busy_loop(self._name, instance.stack)
-            return endings.ending(self._name, instance, self._calls.status, self._step_stderr, self._log.tail, self._memory_mb)
+            return endings.ending(self._name, instance, self._calls.status, self._log.tail, self._memory_mb)
         if len(self._unread) > MAX_UNREAD_MB * 1_000_000:
             return problem("input_limit", node=self._name, most=MAX_UNREAD_MB)
         return self._lines.unterminated() if self._lines.partial and instance.box.deadline_ns == NEVER else None
