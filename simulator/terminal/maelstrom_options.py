@@ -5,7 +5,7 @@ import secrets
 from argparse import SUPPRESS, Action, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Mapping
 from dataclasses import replace
-from math import isfinite
+from math import isfinite, prod
 from typing import cast, get_args
 
 from pydantic import ValidationError
@@ -16,6 +16,8 @@ from simulator.programs.wasi.commands import go_command, module_command
 from simulator.scenarios.spelling import did_you_mean
 
 MAX_OPERATIONS = 200_000
+OPTIMIZED_OPERATIONS = 2000
+"""From this size on, and in a hunt, a module is worth the slower compiler."""
 DETERMINISTIC_JITTER_MS = 1.0
 HUNT_DEFAULTS = {"time_limit": 10.0, "nemesis": ("partition", "pause", "loss", "delay"), "nemesis_interval": 2.0}
 VARIED = ("time_limit", "rate", "concurrency", "latency", "latency_dist", "key_count", "nemesis", "nemesis_interval", "recovery_time")
@@ -84,11 +86,15 @@ def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
 def command_of(options: Mapping[str, object]) -> Command:
     """The program. Raises ProgramError."""
     flag, program = program_flag(options)
-    find = go_command if flag == "--go" else module_command if is_module(program) else find_command
-    if options.get("shared_dir") and find is not find_command:
+    arguments, memory_mb = cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"]))
+    if not names_module(options):
+        command = find_command(program, arguments, memory_mb)
+        return replace(command, shares_directory=True) if options.get("shared_dir") else command
+    if options.get("shared_dir"):
         raise ProgramError("--shared-dir: a WebAssembly module has only its node's files.")
-    command = find(program, cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"])))
-    return replace(command, shares_directory=True) if options.get("shared_dir") else command
+    operations = prod(cast(float, options.get(name) or 1) for name in ("rate", "time_limit", "test_count"))
+    optimize = "seeds" in options or operations >= OPTIMIZED_OPERATIONS
+    return (go_command if flag == "--go" else module_command)(program, arguments, memory_mb, optimize)
 
 
 def program_flag(options: Mapping[str, object]) -> tuple[str, str]:

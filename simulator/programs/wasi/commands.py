@@ -1,4 +1,4 @@
-"""The commands for `--bin node.wasm` and `--go DIR`."""
+"""The commands for `--bin node.wasm` and `--go DIR`. With `optimize`, compiling takes seconds longer, which pays in long tests."""
 
 import os
 import shlex
@@ -14,17 +14,19 @@ REQUIREMENT = "wasmtime>=51,<52"
 """As in pyproject.toml."""
 
 
-def module_command(program: str, arguments: Sequence[str], memory_mb: int) -> Command:
+def module_command(program: str, arguments: Sequence[str], memory_mb: int, optimize: bool = False) -> Command:
     """The command for a module's file. Raises ProgramError."""
-    return _command("--bin", program, Path.read_bytes, arguments, memory_mb)
+    return _command("--bin", program, Path.read_bytes, arguments, memory_mb, optimize)
 
 
-def go_command(package: str, arguments: Sequence[str], memory_mb: int) -> Command:
+def go_command(package: str, arguments: Sequence[str], memory_mb: int, optimize: bool = False) -> Command:
     """Build a Go program, and return its command. Raises ProgramError."""
-    return _command("--go", package, build, arguments, memory_mb)
+    return _command("--go", package, build, arguments, memory_mb, optimize)
 
 
-def _command(flag: str, given: str, content_of: Callable[[Path], bytes], arguments: Sequence[str], memory_mb: int) -> Command:
+def _command(
+    flag: str, given: str, content_of: Callable[[Path], bytes], arguments: Sequence[str], memory_mb: int, optimize: bool
+) -> Command:
     try:
         from simulator.programs.wasi.module import load
     except ImportError as error:
@@ -35,5 +37,5 @@ def _command(flag: str, given: str, content_of: Callable[[Path], bytes], argumen
             f"{flag}: running WebAssembly needs the optional package wasmtime. Install it with:\n{shlex.join([*pip, REQUIREMENT])}"
         ) from None
     path = Path(os.path.expanduser(given))
-    absolute, module = os.path.abspath(path), load(content_of(path), f"{flag}: {given}")
+    absolute, module = os.path.abspath(path), load(content_of(path), f"{flag}: {given}", optimize)
     return Command((absolute, *arguments), display_name(absolute), memory_mb, shares_directory=False, module=module)

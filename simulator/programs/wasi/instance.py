@@ -12,7 +12,7 @@ import wasmtime
 from simulator.programs.wasi.compiler import STACK_BYTES
 from simulator.programs.wasi.glue import PAGE_BYTES, back_source, front_source
 from simulator.programs.wasi.mailbox import Mailbox
-from simulator.programs.wasi.module import Module, engine
+from simulator.programs.wasi.module import Module
 
 CHECK_S = 0.05
 PYTHON_STACK_BYTES = 8 << 20
@@ -28,7 +28,7 @@ class Instance:
 
     def __init__(self, module: Module, memory_bytes: int, prepare: Callable[[], None], serve: Callable[[], None]) -> None:
         self._module, self._prepare, self._serve = module, prepare, serve
-        self._store = wasmtime.Store(engine())
+        self._store = wasmtime.Store(module.engine)
         self._store.set_limits(memory_size=min(memory_bytes, 1 << 32), table_elements=MAX_TABLE_ELEMENTS)
         self.box, self._view = Mailbox(), memoryview(b"")
         self.has_started = self.has_ended = self.was_interrupted = self._is_running = self._is_closing = False
@@ -54,7 +54,7 @@ class Instance:
             until_s = process_time() + limit_s
             while not self._suspended.acquire(timeout=CHECK_S):
                 if process_time() > until_s:
-                    engine().increment_epoch()
+                    self._module.engine.increment_epoch()
         self._is_running = False
         if self._raised:
             raise self._raised
@@ -77,7 +77,7 @@ class Instance:
         while self._thread.is_alive():
             self.box.stop = True
             if self._is_running:
-                engine().increment_epoch()
+                self._module.engine.increment_epoch()
             if self._resumed.locked():
                 self._resumed.release()
             self._thread.join(CHECK_S)
@@ -103,7 +103,7 @@ class Instance:
             self._suspended.release()
 
     def _instantiate(self) -> wasmtime.Func:
-        store, (front, back) = self._store, _glue()
+        store, (front, back) = self._store, _glue(self._module.engine)
         calls = wasmtime.Instance(store, front, []).exports(store)
         exports = wasmtime.Instance(store, self._module.compiled, [calls[name] for name in self._module.imports]).exports(store)
         self._memory = cast(wasmtime.Memory, exports["memory"])
@@ -125,5 +125,5 @@ class Instance:
 
 
 @cache
-def _glue() -> tuple[wasmtime.Module, wasmtime.Module]:
-    return wasmtime.Module(engine(), front_source()), wasmtime.Module(engine(), back_source())
+def _glue(engine: wasmtime.Engine) -> tuple[wasmtime.Module, wasmtime.Module]:
+    return wasmtime.Module(engine, front_source()), wasmtime.Module(engine, back_source())
