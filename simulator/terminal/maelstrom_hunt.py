@@ -14,7 +14,7 @@ from simulator.programs.runner import Trial, run_test, with_directory_chosen
 from simulator.programs.search.space import Space, with_faults
 from simulator.python_api.pool import MAX_JOBS
 from simulator.reports.hunt import Tally
-from simulator.reports.program import program_hunt_report, with_shrunk_test
+from simulator.reports.program import HIDDEN_RACES, program_hunt_report, with_shrunk_test
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.search import check_seeds
 from simulator.scenarios.mistake import Mistake
@@ -40,7 +40,7 @@ def run_hunt(command: "Command") -> int:
         raise ProgramError(f"--{str(error).replace('first_seed', 'first-seed', 1)}") from None
     if options["jobs"] is not None and not 1 <= cast(int, options["jobs"]) <= MAX_JOBS:
         raise ProgramError(f"--jobs must be from 1 to {MAX_JOBS}.")
-    trial = Trial(flags.command_of(options), flags.config_of(options, deterministic=True), first)
+    trial = Trial(command.program(), flags.config_of(options, deterministic=True), first)
     space = Space(flags.varied_options(options))
     with command.start() as progress, command.forking():
         progress.step("Running the first seed twice")
@@ -57,6 +57,7 @@ def run_hunt(command: "Command") -> int:
     tried = replace(trial, config=with_faults(trial.config, tuple(found.coverage.faults)))
     report = found.coverage.extended(program_hunt_report(_scenario(tried), tally, not options["all_seeds"]))
     remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory + [NOT_MINIMAL] * (not found.is_minimal)
+    remarks += [HIDDEN_RACES] * bool(trial.command.module and not found.minimal)  # a failing test says so itself
     report = replace(report, warnings=(*report.warnings, *remarks))
     counts: dict[str, object] = {"seeds": tally["done"], "failed": tally["violations"], "undecided": tally.get("unchecked", 0)}
     if minimal := found.minimal:

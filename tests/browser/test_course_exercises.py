@@ -55,3 +55,7 @@ def test_the_static_site_copies_commands_and_keeps_the_language_and_the_answer(p
     page.locator(".exercise-check").get_by_role("button", name="Copy").click()
     expect(page.get_by_text("Copied.")).to_be_visible()
     assert page.evaluate("navigator.clipboard.readText()") == exercises()[KEY].command("./starter.mjs")
+    expect(page.get_by_text("Ordinary Go is allowed: goroutines, timers")).to_be_hidden()
+    page.get_by_role("button", name="Go", exact=True).click()
+    expect(page.get_by_text("Ordinary Go is allowed: goroutines, timers")).to_be_visible()
+    expect(page.locator(".exercise-check code:visible")).to_contain_text("--go starter")

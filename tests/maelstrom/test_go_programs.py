@@ -138,7 +138,8 @@ def test_a_branch_has_the_past_of_its_parent(built):
 
 def test_a_hunt_finds_the_planted_bug_and_its_printed_command_repeats_it(tmp_path):
     words = ("maelstrom", "hunt", "-w", "broadcast", "--go", GOSSIP, "--node-count", "3", "--time-limit", "4", "--seeds", "4")
-    assert processes.run(*words, "--jobs", "2", "--no-store").code == 0
+    clean = processes.run(*words, "--jobs", "2", "--no-store")
+    assert clean.code == 0 and "data races stay hidden" in clean.out
     found = processes.run(*words, "--jobs", "2", "--store", tmp_path, "--", "-once")
     assert found.code == 1 and "was shrunk" in found.out
     printed = shlex.split(found.out.partition("maelstrom again")[2].splitlines()[0])

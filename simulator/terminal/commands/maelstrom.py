@@ -206,6 +206,8 @@ class Command(TerminalCommand):
         yield f"Watch the run; {folder / store.PAGE} is the same page as a file:", command_line(["maelstrom", "serve", str(folder)])
         arguments = cast(list[str], self.options["arguments"])
         again = ["maelstrom", "again", "--run", str(folder), *flags.program_flag(self.options)]
+        if (memory_mb := self.options["memory_limit"]) != flags.DEFAULT_MEMORY_MB:
+            again += ["--memory-limit", f"{memory_mb:g}"]
         again += ["--shared-dir"] * bool(self.options.get("shared_dir")) + (["--", *arguments] if arguments else [])
         exact = "Repeat it exactly, for example after a fix:"
         yield exact if header.repeatable else "Run again with the same faults; the timing will differ:", command_line(again)
