@@ -209,13 +209,13 @@ def _basis(output: Output) -> str:
 
 
 def _decisive_fact(summary: Mapping[str, object]) -> str:
-    """The innermost sentence of a workload's failed check, without the operations and remarks that its finding adds."""
+    """The sentence of a workload's failed check, without the operations and remarks that its finding adds."""
     check = deciding_check(summary)
     if not check or check["group"] != WORKLOAD or check["verdict"] != NO:
         return ""
     sentence: Mapping[str, object] = check
-    while inner := cast(Mapping[str, object], sentence["values"]).get("sentence"):
-        sentence = cast(Mapping[str, object], inner)
+    while str(sentence["template"]).startswith("{sentence}"):
+        sentence = cast(Mapping[str, Mapping[str, object]], sentence["values"])["sentence"]
     return restored(dict(sentence))
 
 

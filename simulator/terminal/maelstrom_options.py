@@ -20,7 +20,18 @@ OPTIMIZED_OPERATIONS = 2000
 """From this size on, and in a hunt, a module is worth the slower compiler."""
 DETERMINISTIC_JITTER_MS = 1.0
 HUNT_DEFAULTS = {"time_limit": 10.0, "nemesis": ("partition", "pause", "loss", "delay"), "nemesis_interval": 2.0}
-VARIED = ("time_limit", "rate", "concurrency", "latency", "latency_dist", "key_count", "nemesis", "nemesis_interval", "recovery_time")
+VARIED = (
+    "time_limit",
+    "rate",
+    "concurrency",
+    "latency",
+    "latency_dist",
+    "key_count",
+    "max_writes_per_key",
+    "nemesis",
+    "nemesis_interval",
+    "recovery_time",
+)
 """A guided hunt chooses these options unless they are given."""
 TEST_DEFAULTS = {"time_limit": 60.0, "nemesis": (), "nemesis_interval": 10.0}
 _FLAGS = {

@@ -1,14 +1,18 @@
 """Requests for lin-kv that leave a stale or lost value fewer ways to hide than Maelstrom's five values on one key do."""
 
 from collections import Counter
+from collections.abc import Sequence
 from typing import cast
 
+from simulator.engine.action import Action
 from simulator.engine.chance import Stream
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.workloads.base import Call, Record
 from simulator.maelstrom.workloads.replies import acknowledged, fetched
 
 READ_SHARES = (0.3, 0.5, 0.7)
+SPLITS = (None, (1.0, 0.4), (0.1, 0.9), (0.1, 0.9))
+"""The share of reads on isolated nodes and on the others. Reads there can be stale; writes there conflict, unless they are overwritten."""
 
 
 class AdaptiveRegisters:
@@ -17,20 +21,19 @@ class AdaptiveRegisters:
     def __init__(self, config: Config, random: Stream, max_indeterminate: int) -> None:
         self._random, self._max_indeterminate = random, max_indeterminate
         self._read_share = READ_SHARES[random.below(len(READ_SHARES))]
-        self._has_writers = [True] * len(config.nodes)
-        if config.clients >= len(config.nodes) and random.below(2):  # a pending write can keep a deposed leader from serving stale reads
-            first = random.below(len(config.nodes))
-            self._has_writers = [index == first or bool(random.below(2)) for index in range(len(config.nodes))]
+        self._nodes, self._split = config.nodes, SPLITS[random.below(len(SPLITS))]
         self._keys = list(range(config.key_count or 1))
         self._seen: dict[int, int] = {}
         self._indeterminate: Counter[int] = Counter()
         self._value = 0
 
-    def call(self, client: int) -> Call:
+    def call(self, client: int, faults: Sequence[Action]) -> Call:
         """The next operation of a client."""
         key = self._keys[self._random.below(len(self._keys))]
-        may_write = self._has_writers[client % len(self._has_writers)]
-        if not may_write or self._random.uniform() < self._read_share * (1 if key in self._seen else 0.5):
+        share = self._read_share * (1 if key in self._seen else 0.5)
+        if self._split and (isolated := _isolated(faults)):
+            share = self._split[self._nodes[client % len(self._nodes)] not in isolated]
+        if self._random.uniform() < share:
             return Call("read", str(key), None, fetched({"type": "read", "key": key}, "value"), read_only=True)
         value = self._value = self._value + 1
         if self._random.below(2) or key not in self._seen:
@@ -48,3 +51,11 @@ class AdaptiveRegisters:
             self._indeterminate[key] += 1
             if self._indeterminate[key] == self._max_indeterminate:
                 self._keys[self._keys.index(key)] = max(self._keys) + 1
+
+
+def _isolated(faults: Sequence[Action]) -> list[str]:
+    """The node that the last action has paused, or the smallest group of its partition."""
+    if not faults or faults[-1].kind not in ("pause", "partition"):
+        return []
+    groups = str(faults[-1].params.get("groups", faults[-1].target)).split("|")
+    return min((group.split(",") for group in groups), key=len)

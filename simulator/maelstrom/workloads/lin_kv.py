@@ -44,7 +44,7 @@ class LinKv(Workload):
     def call(self, client: int) -> Call:
         """See Workload."""
         if self._adaptive:
-            return self._adaptive.call(client)
+            return self._adaptive.call(client, self.faults)
         group, member = divmod(client, self._group_size)
         key, draw = self._keys[group], self.random.below
         is_complete = (group + 1) * self._group_size <= self.config.clients

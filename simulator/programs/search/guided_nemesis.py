@@ -83,7 +83,7 @@ class GuidedNemesis:
         if self._style == "outage":
             return [self._episodes(stopping)]
         if self._style == "failover" and stopping:
-            return [self._failovers(self._mix(stopping)), *[self._episodes()] * draw.happens(0.15)]
+            return [self._failovers(stopping), *[self._episodes()] * draw.happens(0.15)]
         late = [self._late_messages() for _ in range(draw.one_of((0, 0, 1, 2)) if "delay" in self._faults else 0)]
         return [*late, *(self._episodes() for _ in range(draw.one_of((0, 0, 1, 2) if late or self._style == "burst" else (1, 1, 1, 2, 3))))]
 
@@ -125,30 +125,32 @@ class GuidedNemesis:
         yield Wait(within_ns, lambda moment: moment.node == source and receivers[0] in moment.peers)
         self._apply(held.stop)
 
-    def _failovers(self, mix: Sequence[Fault]) -> Script:
+    def _failovers(self, faults: Sequence[Fault]) -> Script:
         """Depose a few leaders in a row, each before or just after its first round trip. Then let the clients see what is left."""
         draw, current, previous = self._draw, Episode([], []), None
         election_ns = max(MIN_ELECTION_NS, ns_from_s(self._config.warm_up_s))
         while True:
             yield Wait(MIN_FAULT_NS + draw.around(4 * self._request_ns))
             leader = self._traffic.hub() or self._config.nodes[0]
-            if "delay" in self._faults and draw.happens(0.5):  # a message that outlives its sender's term
+            fault: Fault = "partition" if "partition" in faults and draw.happens(0.6) else draw.one_of(faults)
+            if "delay" in self._faults and draw.happens(0.1 if fault == "partition" else 0.8):  # a message that outlives its sender's term
                 followers = [node for node in self._config.nodes if node != leader]
                 yield from self._hold_next(leader, followers, late_ms := draw.between(200, 2000), S)
                 yield Wait(round(late_ms * MS * draw.between(0.4, 1)))
-            for left in reversed(range(draw.one_of((1, 2, 3, 3, 3, 4)))):
+            count = draw.one_of((1, 3, 3, 4, 4) if fault != "pause" else (1, 1, 2))
+            for number in range(1, count + 1):
                 self._apply(current.stop)
-                current = self._start(self._deposal(draw.one_of(mix), leader, previous))
+                current = self._start(self._deposal(fault, leader, previous))
                 moment = yield Wait(election_ns + draw.around(S // 2), self._is_takeover)
                 previous, leader = leader, moment.node if moment else self._traffic.hub() or leader
-                if left and draw.happens(0.8 if left == 1 else 0.2):
+                if number < count and draw.happens(0.2 if number == 1 else 0.8):
                     yield Wait(draw.around(4 * self._hop_ns) + draw.one_of((0, draw.around(2 * self._request_ns))))
             yield Wait(MIN_FAULT_NS + draw.around(8 * self._request_ns))
             self._apply(current.stop)
 
     def _deposal(self, fault: Fault, leader: str, previous: str | None) -> Episode:
         others = [node for node in self._config.nodes if node != leader]
-        if fault != "partition" or self._draw.happens(0.2):
+        if fault != "partition" or self._draw.happens(0.1):
             return self._episode(fault, leader, ())
         if previous in others and len(others) > 2 and self._draw.happens(0.7):  # only the former leader can reach a majority
             return partition([[leader], *([str(previous), node] for node in others if node != previous)])

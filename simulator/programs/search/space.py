@@ -83,7 +83,7 @@ class Space:
         if config.nemesis.faults:
             weights |= {"timeouts": 3, "outage": 1 if config.workload in KEYED_WORKLOADS else 2, "failover": 7 * self.has_leader}
         style = draw.one_of([*Counter(weights).elements()])
-        changes = self._load(config, SIZES[style], draw) | self._clients(config, draw)
+        changes = self._load(config, SIZES[style], draw) | self._clients(config, style, draw)
         changes["warm_up_s"] = self.startup_s if style != "mixed" or draw.happens(0.8) else 0.0
         changes |= {"network": config.network.model_copy(update=self._network(config, draw)), "availability": None, "targets": Targets()}
         return Variant(config.model_copy(update=changes), style)
@@ -96,14 +96,16 @@ class Space:
         seconds = seconds if "time_limit" in self.varied else config.time_limit_s
         return {"time_limit_s": seconds, "rate_per_s": float(f"{min(1000, max(1, operations / seconds)):.2g}")}
 
-    def _clients(self, config: Config, draw: Draws) -> dict[str, object]:
+    def _clients(self, config: Config, style: Style, draw: Draws) -> dict[str, object]:
         changes: dict[str, object] = {}
         if "concurrency" in self.varied:
-            changes["concurrency"] = min(MAX_CLIENTS, len(config.nodes) * draw.one_of((2, 4, 6)))
+            changes["concurrency"] = min(MAX_CLIENTS, len(config.nodes) * draw.one_of((4, 8) if style == "failover" else (2, 4, 6)))
         if config.workload in ("lin-kv", "kafka"):
             changes["adaptive"] = draw.happens(0.9)
         if "key_count" in self.varied and config.workload in KEYED_WORKLOADS:
-            changes["key_count"] = draw.one_of((1, 2, 3, 6))
+            changes["key_count"] = draw.one_of((2, 3, 6) if style == "failover" else (1, 2, 3, 6))
+        if "max_writes_per_key" in self.varied and config.workload.startswith("txn"):  # nobody reads a late write to a retired key
+            changes["max_writes_per_key"] = draw.one_of((16, 100))
         if config.workload == "lin-kv":  # a reply that comes after a failover is seen only by a client that still waits
             changes["client_timeout_s"] = draw.one_of((None, max(5.0, config.timeout_ns / 1e9)))
         elif "kill" in config.nemesis.faults:  # a restarted node gets no request while its clients wait for the old process
