@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import reduce
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
@@ -10,8 +9,9 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
 from simulator.maelstrom.outputs import Problem
 from simulator.maelstrom.problems import SENTENCES
-from simulator.maelstrom.values import Body, Json
+from simulator.maelstrom.values import Json
 from simulator.maelstrom.workloads.base import Record, Workload
+from simulator.maelstrom.workloads.counterexamples import Sentence, joined, sentence
 
 PROGRESS = "progress"
 KEY_DOES_NOT_EXIST, PRECONDITION_FAILED = 20, 22
@@ -44,8 +44,9 @@ def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | No
     verdicts = [_of_kind(records, workload, log, diagnosis) for records in without_success(workload, log)]
     finals = [record for record in log.history if record.final]
     if finals and all(record.outcome != "ok" for record in finals):
-        sentence = N_("No final read succeeded, although all faults had ended: {counts}. The nodes may be deadlocked.")
-        verdicts.append(Verdict(PROGRESS, NO, sentence, {"node": finals[0].node, "counts": _counts(finals)}, conflict=(finals[0].id,)))
+        stuck = sentence(N_("No final read succeeded, although all faults had ended. The nodes may be deadlocked."))
+        values = {"node": finals[0].node, "sentence": stuck, "counts": _counts(finals)}
+        verdicts.append(Verdict(PROGRESS, NO, N_("{sentence} Outcomes: {counts}."), values, conflict=(finals[0].id,)))
     passed = Verdict(PROGRESS, YES, N_("Each kind of operation succeeded at least once."))
     return min(verdicts, key=lambda verdict: (NO, UNKNOWN, YES).index(verdict.verdict), default=passed)
 
@@ -57,16 +58,16 @@ def without_success(workload: Workload, log: ClientLog) -> list[list[Record]]:
     return [[record for record in log.history if record.f == kind] for kind in kinds]
 
 
-def failure_counts(failed: Sequence[Record], log: ClientLog, time_limit_s: float) -> Body:
+def failure_counts(failed: Sequence[Record], log: ClientLog, time_limit_s: float) -> Sentence:
     """A sentence with the errors and timeouts of `failed`, against the time under faults."""
     if not log.periods:
-        return _phrase(N_("Outcomes: {counts}. No fault was injected."), counts=_counts(failed))
-    sentence = N_(
+        return sentence(N_("Outcomes: {counts}. No fault was injected."), counts=_counts(failed))
+    template = N_(
         "Outcomes: {counts}. Faults were active for {faulty} of {load} s, and {count} of these operations ran during a fault "
         "or within {settling} s after one."
     )
-    times: Body = {"faulty": f"{round(log.faulty_ns / S, 2):g}", "load": f"{time_limit_s:g}", "settling": SETTLING_NS // S}
-    return _phrase(sentence, counts=_counts(failed), count=sum(log.met_fault(record, SETTLING_NS) for record in failed), **times)
+    times = {"faulty": f"{round(log.faulty_ns / S, 2):g}", "load": f"{time_limit_s:g}", "settling": SETTLING_NS // S}
+    return sentence(template, counts=_counts(failed), count=sum(log.met_fault(record, SETTLING_NS) for record in failed), **times)
 
 
 def _of_kind(records: list[Record], workload: Workload, log: ClientLog, diagnosis: Problem | None) -> Verdict:
@@ -78,21 +79,21 @@ def _of_kind(records: list[Record], workload: Workload, log: ClientLog, diagnosi
     failed = [record for record in records if record.id not in refusals]
     healthy = [record for record in failed if not log.met_fault(record, SETTLING_NS)]
     is_answered = len(failed) < len(records)
-    values: Body = {"f": kind, "count": len(records), "why": failure_counts(records, log, config.time_limit_s)}
+    values: dict[str, object] = {"f": kind, "count": len(records), "why": failure_counts(records, log, config.time_limit_s)}
     is_broken = (cause and cause.is_bug) or any(record.error in NOT_IMPLEMENTED for record in failed)
     is_wrongly_refused = sum(record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED) for record in failed) >= MIN_HEALTHY_FAILURES
     is_stuck = not is_answered and len(healthy) >= (MIN_HEALTHY_FAILURES if log.periods else 1)
     if is_broken or is_wrongly_refused or is_stuck:
         if cause and (cause.is_bug or len({record.error for record in records}) == 1):  # otherwise the first error may not be typical
-            values["why"] = _phrase(N_("{first} {second}"), first=_phrase(cause.template, **cause.values), second=values["why"])
+            values["why"] = sentence(N_("{first} {second}"), first=sentence(cause.template, **cause.values), second=values["why"])
         first = (healthy or failed or records)[0]
         values["node"] = cause.values["node"] if cause and cause.is_bug else first.node
         return Verdict(PROGRESS, NO, N_("No {f} succeeded ({count} invoked). {why}"), values, conflict=(first.id,))
     if is_answered:
-        sentence = N_("No {f} succeeded ({count} invoked), but the errors 20 and 22 are proper replies and count as progress. {why}")
-        return Verdict(PROGRESS, YES, sentence, values)
-    sentence = N_("No {f} succeeded ({count} invoked), but the faults may explain that. {why} Raise --time-limit or --nemesis-interval.")
-    return Verdict(PROGRESS, UNKNOWN, sentence, values | {"node": failed[0].node}, conflict=(failed[0].id,))
+        template = N_("No {f} succeeded ({count} invoked), but the errors 20 and 22 are proper replies and count as progress. {why}")
+        return Verdict(PROGRESS, YES, template, values)
+    template = N_("No {f} succeeded ({count} invoked), but the faults may explain that. {why} Raise --time-limit or --nemesis-interval.")
+    return Verdict(PROGRESS, UNKNOWN, template, values | {"node": failed[0].node}, conflict=(failed[0].id,))
 
 
 def _proper_refusals(history: Sequence[Record]) -> Iterator[int]:
@@ -112,19 +113,15 @@ def _proper_refusals(history: Sequence[Record]) -> Iterator[int]:
                 yield record.id
 
 
-def _counts(records: Sequence[Record]) -> Body:
+def _counts(records: Sequence[Record]) -> Sentence:
     counts = Counter(TIMEOUT if record.outcome is None else record.error for record in records).most_common()
     parts = [_count(code, count) for code, count in counts[:MAX_LISTED]]
     if others := sum(count for _code, count in counts[MAX_LISTED:]):
-        parts.append(_phrase(N_("{count:,} × another error"), count=others))
-    return reduce(lambda first, second: _phrase(N_("{first}, {second}"), first=first, second=second), parts)
+        parts.append(sentence(N_("{count:,} × another error"), count=others))
+    return joined(parts, N_("{first}, {second}"))
 
 
-def _count(code: int | None, count: int) -> Body:
+def _count(code: int | None, count: int) -> Sentence:
     if not code:
-        return _phrase(N_("{count:,} × malformed reply") if code is None else N_("{count:,} × timeout"), count=count)
-    return _phrase(N_("{count:,} × error {code}"), count=count, code=f"{code} ({ERROR_NAMES[code]})" if code in ERROR_NAMES else str(code))
-
-
-def _phrase(template: str, **values: Json) -> Body:
-    return {"template": template, "values": values}
+        return sentence(N_("{count:,} × malformed reply") if code is None else N_("{count:,} × timeout"), count=count)
+    return sentence(N_("{count:,} × error {code}"), count=count, code=f"{code} ({ERROR_NAMES[code]})" if code in ERROR_NAMES else str(code))
