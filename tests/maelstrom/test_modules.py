@@ -161,6 +161,16 @@ def test_the_reason_of_an_ending_is_named(tmp_path, sentence):
     assert sentence in SENTENCES[found.kind].format_map(found.values)
 
 
+def test_a_busy_loop_is_named_although_it_sleeps_briefly(tmp_path):
+    work = """(local.set $size (i32.const 10_000_000))
+        (loop $work (br_if $work (local.tee $size (i32.sub (local.get $size) (i32.const 1)))))"""
+    with hosted(module(tmp_path, f"(loop $again (call $sleep (i64.const 1000)) {work} (br $again))"), init_timeout_s=0.1) as host:
+        now_ns, (output,) = 0, host.send()
+        while isinstance(output, Timer) and now_ns < S:
+            (output,) = host.fire(now_ns := now_ns + output.after_ns)
+    assert output.kind == "busy_loop"
+
+
 def test_a_long_stack_trace_does_not_hide_the_panic(tmp_path):
     text = "panic: planted\n" + "frame\n" * 30
     with hosted(module(tmp_path, f"{write(2, len(text))} (call $proc_exit (i32.const 2))", text)) as host:

@@ -9,7 +9,10 @@ from simulator.programs.wasi.instance import Instance
 OUT_OF_MEMORY = re.compile(r"^(fatal error: (runtime: )?(out of|cannot allocate) memory|memory allocation of \d+ bytes failed)", re.M)
 NO_THREADS = "failed to spawn thread"
 """What the runtimes of Go and Rust print."""
-GO_LIBRARY = re.compile(r"(runtime|internal|sync|time|syscall|context|os|fmt|log|math|sort|reflect|encoding|wasm|_rt0|python)[._]")
+GO_LIBRARY = re.compile(
+    r"(runtime|internal|sync|time|syscall|context|os|fmt|log|math|sort|reflect|encoding|strconv|strings|bytes|slices|maps|errors|wasm|_rt0|python)[._]"
+    r"|github.com_jepsen_io_maelstrom_demo_go\."
+)
 MAX_TEXT = 200
 
 

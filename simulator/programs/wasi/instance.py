@@ -14,7 +14,7 @@ from simulator.programs.wasi.glue import PAGE_BYTES, back_source, front_source
 from simulator.programs.wasi.mailbox import Mailbox
 from simulator.programs.wasi.module import Module
 
-CHECK_S = 0.05
+CHECK_S, SHORTEST_CHECK_S = 0.05, 0.0005
 PYTHON_STACK_BYTES = 8 << 20
 MAX_TABLE_ELEMENTS = 1_000_000
 MAX_FRAMES = 50
@@ -48,11 +48,11 @@ class Instance:
     def resume(self, limit_s: float) -> None:
         """Run until the module suspends or ends. It is interrupted after `limit_s` of CPU time, so a busy machine does not matter."""
         self._store.set_epoch_deadline(1)
-        self._is_running = True
+        self._is_running, check_s = True, CHECK_S if limit_s > 0 else SHORTEST_CHECK_S
         self._resumed.release()
-        if not self._suspended.acquire(timeout=CHECK_S):
+        if not self._suspended.acquire(timeout=check_s):
             until_s = process_time() + limit_s
-            while not self._suspended.acquire(timeout=CHECK_S):
+            while not self._suspended.acquire(timeout=check_s):
                 if process_time() > until_s:
                     self._module.engine.increment_epoch()
         self._is_running = False

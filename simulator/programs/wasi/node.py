@@ -2,6 +2,7 @@
 
 from ctypes import addressof, memmove, string_at
 from random import Random
+from time import process_time
 
 from simulator.engine.clock import S
 from simulator.maelstrom.config import HOST, Config
@@ -46,7 +47,7 @@ class ModuleNode:
         self._written: list[Output] = []
         self._problem: Problem | None = None
         self._now_ns = self._clock_ns = self._spun_ns = self._step_bytes = 0
-        self._seed = ""
+        self._seed, self._behind_s = "", 0.0
 
     @property
     def memory_bytes(self) -> int:
@@ -56,6 +57,7 @@ class ModuleNode:
     def step(self, message: Message, event: int, now_ns: int, clock_ns: int) -> list[Output]:
         """The log lines and the messages that `message` causes, and then a timer or a problem."""
         instance, is_timer = self._instance, message.src == HOST
+        self._behind_s = max(0.0, self._behind_s - (now_ns - self._now_ns) / S)
         self._now_ns, self._clock_ns = now_ns, clock_ns
         self._logged, self._written, self._step_bytes = [], [], 0
         if not self._seed:  # the first input is init, whose seed differs for each node and restart
@@ -66,7 +68,10 @@ class ModuleNode:
         if not instance.has_ended:
             self._clock.advance(instance.box, now_ns, clock_ns, is_timer)
             self._refill()
-            instance.resume(self._limit_s)
+            if is_timer:
+                self._wake()
+            else:
+                instance.resume(self._limit_s)
         self._drain()
         last = self._problem or self._failure() or self._clock.timer(instance.box.deadline_ns)
         return [*self._logged, *self._written, last] if last else self._logged + self._written
@@ -76,6 +81,13 @@ class ModuleNode:
         self._instance.close()
         self._calls.close()
         del self._calls  # it refers back to this node
+
+    def _wake(self) -> None:
+        """Preemption splits a busy loop into many steps. Those that send nothing share one limit, less the virtual time that passes."""
+        began_s = process_time()
+        self._instance.resume(self._limit_s - self._behind_s)
+        if not (self._written or self._instance.box.stdout_size):
+            self._behind_s += process_time() - began_s
 
     def _prepare(self) -> None:
         box, random = self._instance.box, Random(self._seed)
