@@ -96,7 +96,7 @@ def results_of(facts: Facts) -> Results:
     figures["warnings"] = [
         *(replace(warning, witness=None).row() for warning in checked.warnings),
         *cast(list[Json], figures["warnings"]),
-        *({"template": gap.template, "values": gap.values} for gap in gaps),
+        *(cast(Json, {"template": gap.template, "values": gap.values}) for gap in gaps),
     ]
     return Results(checks, _with_lag_warning(figures, facts), checked.warnings, log.faults)
 
@@ -197,7 +197,7 @@ def _unless_starved(check: Check, facts: Facts) -> Check:
     starved, verdict = facts.provenance.starved, check.verdict
     if not starved or verdict.verdict != NO:
         return check
-    is_unanswered_echo = verdict.model == "echo" and facts.log.history[verdict.conflict[0]].error == TIMEOUT
+    is_unanswered_echo = verdict.model == "echo" and all(facts.log.history[number].error == TIMEOUT for number in verdict.conflict or ())
     is_malformed = facts.provenance.diagnosis or any(cause.is_bug for cause in facts.log.causes.values())
     if (verdict.model not in DEPEND_ON_SPEED and not is_unanswered_echo) or (is_malformed and check.group != PROTOCOL):
         return check
