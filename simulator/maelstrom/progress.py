@@ -27,11 +27,11 @@ ERROR_NAMES = {
     22: "precondition-failed",
     30: "txn-conflict",
 }
-NOT_IMPLEMENTED = (10, 12)
+NOT_IMPLEMENTED, TRANSIENT = (10, 12), (11, 14, 20, 22, 30)
 SETTLING_NS = 2 * S
 """After a fault, nodes may take this long to elect a leader or to catch up."""
 MIN_HEALTHY_FAILURES = 5
-"""In a test with faults, or where the others of its kind had a proper reply, fewer failures prove nothing."""
+"""In a test with faults, or with errors that a retry may cure, fewer failures prove nothing."""
 MAX_REFUSALS = 100
 """One cas in five matches, so this many in a row fail less than once in a billion tests."""
 MAX_LISTED = 4
@@ -82,7 +82,8 @@ def _of_kind(records: list[Record], workload: Workload, log: ClientLog, diagnosi
     values: dict[str, object] = {"f": kind, "count": len(records), "why": failure_counts(records, log, config.time_limit_s)}
     is_broken = (cause and cause.is_bug) or any(record.error in NOT_IMPLEMENTED for record in failed)
     is_wrongly_refused = sum(record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED) for record in failed) >= MIN_HEALTHY_FAILURES
-    is_stuck = not is_answered and len(healthy) >= (MIN_HEALTHY_FAILURES if log.periods else 1)
+    may_be_luck = log.periods or all(record.error in TRANSIENT for record in failed)
+    is_stuck = not is_answered and len(healthy) >= (MIN_HEALTHY_FAILURES if may_be_luck else 1)
     if is_broken or is_wrongly_refused or is_stuck:
         if cause and (cause.is_bug or len({record.error for record in records}) == 1):  # otherwise the first error may not be typical
             values["why"] = sentence(N_("{first} {second}"), first=sentence(cause.template, **cause.values), second=values["why"])
@@ -92,7 +93,7 @@ def _of_kind(records: list[Record], workload: Workload, log: ClientLog, diagnosi
     if is_answered:
         template = N_("No {f} succeeded ({count} invoked), but the errors 20 and 22 are proper replies and count as progress. {why}")
         return Verdict(PROGRESS, YES, template, values)
-    template = N_("No {f} succeeded ({count} invoked), but the faults may explain that. {why} Raise --time-limit or --nemesis-interval.")
+    template = N_("No {f} succeeded ({count} invoked), but too few of them met a healthy cluster for a verdict. {why} Raise --time-limit.")
     return Verdict(PROGRESS, UNKNOWN, template, values | {"node": failed[0].node}, conflict=(failed[0].id,))
 
 

@@ -61,7 +61,8 @@ def hunt(
                     break
         if cheapest is None:
             return Found(tally, 0, None, coverage)
-        shrunk = shrink(cheapest, space, pool.forked, cast(Callable[[int], None] | None, step("Shrinking", "attempts")))
+        extends_recovery = space is not None and space.extends_recovery(trial.config, cheapest.trial.seed)
+        shrunk = shrink(cheapest, extends_recovery, pool.forked, cast(Callable[[int], None] | None, step("Shrinking", "attempts")))
     return Found(tally, len(cheapest.trial.actions), shrunk.trial, coverage, cheapest.trial.config.time_limit_s, shrunk.is_minimal)
 
 

@@ -116,8 +116,9 @@ def test_a_correct_program_gets_no_failure_and_no_warning(workload):
 
 def test_slow_convergence_is_a_warning_unless_the_user_has_set_a_limit(tmp_path):
     words = ["-w", "g-set", "--node-count", "2", written(tmp_path, SLOW_SET)]
-    (patient,), (strict,) = (seed_results(*planned([*words, *limit]), [2]) for limit in ((), ("--recovery-time", "10")))
+    (patient,), (strict,) = (seed_results(*planned([*words, *limit]), [1]) for limit in ((), ("--recovery-time", "10")))
     assert (patient.results.valid, patient.results.anomalies[-1].model, strict.results.valid) == ("yes", "slow_recovery", "no")
+    assert next(seed_results(*planned([*words, "--recovery-time", "10"]), [2])).results.valid == "yes"
 
 
 def test_a_program_that_never_replies_still_fails(tmp_path):

@@ -46,6 +46,7 @@ def log_of(operations, periods=()):
         ([WRITE, *[("cas", [1, 3], 0)] * 9], (), "no"),
         ([WRITE, *[("cas", [1, 3], 0)] * 9], (0, 8), "unknown"),
         ([WRITE, *[("cas", [1, 3], 0)] * 9], (0, 1), "no"),
+        ([("cas", [1, 3], 11), WRITE], (), "unknown"),
         ([WRITE, ("cas", [1, 3], 10)], (0, 8), "no"),
     ],
 )

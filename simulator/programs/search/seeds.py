@@ -19,12 +19,12 @@ from simulator.programs.runner import REPORT_NS, Trial, drive
 from simulator.programs.search.guided_nemesis import GuidedNemesis
 from simulator.programs.search.space import Space, Variant, with_faults
 
-LONG_RECOVERY_S = 60.0
+LONG_RECOVERY_S, MAX_RECOVERY_S = 60.0, 600.0
 HEALTHY_S = 30.0
 """The time without faults that a program gets before it is blamed for a lack of progress."""
 
 TOO_BUSY = N_("The nodes handled over {count:,} messages and timers, so the test was stopped.")
-SLOW_RECOVERY = N_("The test failed after {short} s of recovery, but not after {long} s. Set --recovery-time to require a limit.")
+SLOW_RECOVERY = N_("Slow convergence: the test failed after {short} s of recovery, but not after {long} s.")
 
 
 @dataclass(frozen=True)
@@ -53,8 +53,8 @@ def run_seed(trial: Trial, space: Space | None) -> SeedResult:
         result = _run_guided(trial, variant, "nemesis_interval" not in space.varied, space.max_inputs)
     else:
         result = run_schedule(replace(trial, config=space.plain(trial.config)) if space else trial)
-    if space and (slow := with_longer_recovery(result, space)):
-        result = slow
+    if space and space.extends_recovery(trial.config, trial.seed):
+        result = with_longer_recovery(result) or result
     return _with_progress_confirmed(result, trial)
 
 
@@ -66,16 +66,24 @@ def run_schedule(trial: Trial) -> SeedResult:
     return _result(trial, run, len(host.times))
 
 
-def with_longer_recovery(result: SeedResult, space: Space) -> SeedResult | None:
+def with_longer_recovery(result: SeedResult) -> SeedResult | None:
     """The result with a warning, if a failure only shows that the nodes had not converged yet, as with a long backoff."""
     check, config = result.check, result.trial.config
-    if "recovery_time" not in space.varied or not check or check.verdict.verdict != NO or not check.involves_final_read:
+    if not check or check.verdict.verdict != NO or not check.involves_final_read:
         return None
-    longer = run_schedule(replace(result.trial, config=config.model_copy(update={"recovery_s": LONG_RECOVERY_S})))
+    longer = run_schedule(patient(result.trial))
     if longer.results.valid == NO:
         return None
-    warning = Verdict("slow_recovery", YES, SLOW_RECOVERY, {"short": f"{config.recovery_s:g}", "long": f"{LONG_RECOVERY_S:g}"})
+    warning = Verdict(
+        "slow_recovery", YES, SLOW_RECOVERY, {"short": f"{config.recovery_s:g}", "long": f"{longer.trial.config.recovery_s:g}"}
+    )
     return replace(longer, results=replace(longer.results, anomalies=[*longer.results.anomalies, warning]))
+
+
+def patient(trial: Trial) -> Trial:
+    """`trial` with a long recovery. An exponential backoff can sleep for as long as the outage has lasted."""
+    recovery_s = min(MAX_RECOVERY_S, max(LONG_RECOVERY_S, 2 * trial.config.time_limit_s, 2 * trial.config.recovery_s))
+    return replace(trial, config=trial.config.model_copy(update={"recovery_s": recovery_s}))
 
 
 def _with_progress_confirmed(result: SeedResult, given: Trial) -> SeedResult:

@@ -9,8 +9,7 @@ from typing import NamedTuple, cast
 from simulator.engine.action import Action
 from simulator.maelstrom.results import AVAILABILITY, PROGRESS, TARGETS
 from simulator.programs.runner import Trial
-from simulator.programs.search.seeds import LONG_RECOVERY_S, SeedResult, run_schedule, with_longer_recovery
-from simulator.programs.search.space import Space
+from simulator.programs.search.seeds import SeedResult, patient, run_schedule, with_longer_recovery
 from simulator.python_api.forked_workers import ForkedWorkers
 from simulator.python_api.parallel_shrinking import Reproduced, Schedule, finish
 from simulator.reports.hunt import Step
@@ -31,7 +30,7 @@ class Shrunk(NamedTuple):
     is_minimal: bool
 
 
-def shrink(failing: SeedResult, space: Space | None, workers: ForkedWorkers, attempted: Callable[[int], None] | None) -> Shrunk:
+def shrink(failing: SeedResult, extends_recovery: bool, workers: ForkedWorkers, attempted: Callable[[int], None] | None) -> Shrunk:
     """A smaller test in which a check of the same group fails."""
     assert failing.check is not None
     group = failing.check.group
@@ -43,9 +42,8 @@ def shrink(failing: SeedResult, space: Space | None, workers: ForkedWorkers, att
     minimal = shorter
     if ended["actions"] != begun["actions"]:
         minimal = _shortest(run_schedule(_with_actions(shorter.trial, cast(Schedule, ended["actions"]))), group)
-    if space and with_longer_recovery(minimal, space):  # shrinking has turned a loss into a mere delay
-        patient = replace(failing.trial, config=failing.trial.config.model_copy(update={"recovery_s": LONG_RECOVERY_S}))
-        return shrink(run_schedule(patient), None, workers, attempted)
+    if extends_recovery and with_longer_recovery(minimal):  # shrinking has turned a loss into a mere delay
+        return shrink(run_schedule(patient(failing.trial)), False, workers, attempted)
     return Shrunk(minimal.trial, ended["state"] == "done")
 
 
@@ -68,7 +66,7 @@ def _shortest(result: SeedResult, group: str) -> SeedResult:
     while group not in DEPEND_ON_LENGTH and failing - passing > 1:
         middle = (passing + failing) // 2
         shorter = run_schedule(replace(result.trial, config=result.trial.config.model_copy(update={"time_limit_s": middle / STEPS_PER_S})))
-        if shorter.fails(group):
+        if shorter.fails(group) and shorter.fails(PROGRESS) <= result.fails(PROGRESS):  # a second failure would distract
             result, failing = shorter, middle
         else:
             passing = middle

@@ -2,11 +2,11 @@
 
 from collections import Counter
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import ceil
 from typing import Literal, NamedTuple, TypeAlias, cast
 
-from simulator.engine.clock import MS, S
+from simulator.engine.clock import MAX_NS, S
 from simulator.maelstrom.config import MAX_CLIENTS, Config, Targets
 from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import replay
@@ -22,6 +22,8 @@ MAX_INPUTS, MAX_GROWTH = 100_000, 10
 """A varied test is stopped at this many messages and timers, plus a multiple of the plain test's: a retry storm could take minutes."""
 MAX_STARTUP_S = 5
 KEYED_WORKLOADS = ("lin-kv", "kafka", "txn-list-append", "txn-rw-register")
+"""Only these may need a leader."""
+UPDATES = ("write", "send", "txn")
 
 
 class Size(NamedTuple):
@@ -60,14 +62,17 @@ class Space:
     def fitted(self, plain: RecordedRun) -> "Space":
         """With what a run of the plain test shows of the program."""
         header = plain.recording.header
-        updates = [row for row in replay(plain, with_trace=False).history if row["f"] in ("write", "send", "txn")]
-        first = next((row for row in updates if row["outcome"] == "ok"), None)
-        was_prompt = first and first is updates[0] and cast(int, first["completed_ns"]) - cast(int, first["invoked_ns"]) < 100 * MS
-        is_led = header.config.workload in KEYED_WORKLOADS and has_leader(header.config.nodes, plain.recording.entries())
-        startup_s = min(MAX_STARTUP_S, ceil(cast(int, first["completed_ns"]) / S) if first else MAX_STARTUP_S)
-        return Space(
-            self.varied, is_led, MAX_INPUTS + MAX_GROWTH * header.entries, float(startup_s if is_led or (updates and not was_prompt) else 0)
-        )
+        limited = replace(self, max_inputs=MAX_INPUTS + MAX_GROWTH * header.entries)
+        if header.config.workload not in KEYED_WORKLOADS:
+            return limited
+        history = replay(plain, with_trace=False).history
+        first_ns = next((cast(int, row["completed_ns"]) for row in history if row["f"] in UPDATES and row["outcome"] == "ok"), MAX_NS)
+        startup_s = float(min(MAX_STARTUP_S, ceil(first_ns / S)))
+        return replace(limited, has_leader=has_leader(header.config.nodes, plain.recording.entries()), startup_s=startup_s)
+
+    def extends_recovery(self, config: Config, seed: int) -> bool:
+        """A recovery time that the user has set is a target, and so binds only the plain test."""
+        return "recovery_time" in self.varied or self.variant(config, seed) is not None
 
     def plain(self, config: Config) -> Config:
         """The test as Maelstrom would run it, to which alone targets and availability apply."""

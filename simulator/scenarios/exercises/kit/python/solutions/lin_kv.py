@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A linearizable key-value store on Raft: leader election and log replication, without snapshots or membership changes.
 
-Term, vote and log are in memory, because the protocol offers no disk. The store tolerates partitions and pauses, but not restarts.
+Term, vote and log are only in memory, so the store tolerates partitions and pauses, but not restarts.
 """
 
 from distviz_node import KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, TEMPORARILY_UNAVAILABLE, Body, Message, Node, RpcError
