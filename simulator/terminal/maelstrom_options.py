@@ -48,9 +48,10 @@ _FLAGS = {
 
 def add_program(parser: ArgumentParser) -> None:
     """The options that name the program."""
-    program = parser.add_mutually_exclusive_group(required=True)
-    program.add_argument("--bin", metavar="FILE", help="the program that runs a node; a WebAssembly module runs in virtual time")
-    program.add_argument("--go", metavar="DIR", help="build this Go program as WebAssembly, and run it unchanged in virtual time")
+    parser.add_argument("--bin", metavar="FILE", help="the program that runs a node; a WebAssembly module runs in virtual time")
+    parser.add_argument(
+        "--go", metavar="DIR", help="instead of --bin: build this Go program as WebAssembly, and run it unchanged in virtual time"
+    )
     parser.add_argument(
         "--memory-limit", type=_positive, default=DEFAULT_MEMORY_MB, metavar="MB", help="for each node, on Linux (default: %(default)s)"
     )
@@ -109,7 +110,9 @@ def command_of(options: Mapping[str, object]) -> Command:
 
 
 def program_flag(options: Mapping[str, object]) -> tuple[str, str]:
-    """--bin or --go, and its value."""
+    """--bin or --go, and its value. Raises ProgramError."""
+    if (options.get("bin") is None) == (options.get("go") is None):
+        raise ProgramError("Name the program with either --bin FILE or --go DIR.")
     return ("--bin", str(options["bin"])) if options.get("go") is None else ("--go", str(options["go"]))
 
 
