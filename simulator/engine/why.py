@@ -7,6 +7,7 @@ restarts that lie between two events of one node are added at the end. Where a S
 the event in which that mattered is explained like the broken promise itself.
 """
 
+from functools import cached_property
 from heapq import heapify, heappop, heappush
 
 from simulator.engine.chronicle import Chronicle
@@ -181,12 +182,16 @@ class Why:
             if not watch or any(name in watch for name, _value in self._story.changes.get(number, ())):
                 first.setdefault(self._story.where(number), self._place[number])
             last[self._story.where(number)] = self._place[number]
-        falls = [number for number in self._story.order if number not in chosen and self._is_fall(number)
+        falls = [number for number in self._falls if number not in chosen
                  and first.get(self._story.where(number), len(self._place)) < self._place[number] < last[self._story.where(number)]]
         for number in falls[-(most // 3):]:
             if len(chosen) >= most:
                 del chosen[max(chosen, key=chosen.get)]
             chosen[number] = 0.0
+
+    @cached_property
+    def _falls(self) -> list[int]:
+        return [*filter(self._is_fall, self._story.order)]
 
     def _is_fall(self, number: int) -> bool:
         return number in self._downs or self._story.action(number).get("kind") in ("crash", "restart", "restart_wiped")

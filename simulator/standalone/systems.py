@@ -138,7 +138,7 @@ def chosen_of(document: dict) -> dict[str, str]:
 @cache
 def _choices(system: str) -> dict[str, tuple[str, dict[str, str]]]:
     """{option: (the field that tells its choices apart, {value of it: title of the choice})}."""
-    schema = schema_of(registered()[system].config) if system in registered() else {"properties": {}}
+    schema = schema_of(facts.config) if (facts := find_system(system)) else {"properties": {}}
     found = {}
     for name, field in schema["properties"].items():
         if "discriminator" in field:
