@@ -11,8 +11,8 @@ from simulator.maelstrom.entries import MIN_TIMER_NS
 from simulator.maelstrom.outputs import Timer
 from simulator.programs.wasi.mailbox import NEVER, TICK_NS, Mailbox
 
-EPOCH_NS = 1_735_689_600 * S
-"""The wall clock at the start of a run: 2025-01-01 00:00 UTC."""
+EPOCH_NS = 1_893_456_000 * S
+"""The wall clock at the start of a run: 2030-01-01 00:00 UTC, which is after the custom epoch of a program's Snowflake IDs."""
 UPTIME_NS = S
 """The monotonic clock at the start of a run. Go takes 0 for a broken clock."""
 MAX_LEAD_NS = 5 * MS
