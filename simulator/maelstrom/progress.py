@@ -85,7 +85,8 @@ def _of_kind(records: list[Record], workload: Workload, log: ClientLog, diagnosi
     may_be_luck = log.periods or all(record.error in TRANSIENT for record in failed)
     is_stuck = not is_answered and len(healthy) >= (MIN_HEALTHY_FAILURES if may_be_luck else 1)
     if is_broken or is_wrongly_refused or is_stuck:
-        if cause and (cause.is_bug or len({record.error for record in records}) == 1):  # otherwise the first error may not be typical
+        is_typical = len({record.error for record in records}) == 1 and (is_broken or not log.periods)
+        if cause and (cause.is_bug or is_typical):
             values["why"] = sentence(N_("{first} {second}"), first=sentence(cause.template, **cause.values), second=values["why"])
         first = (healthy or failed or records)[0]
         values["node"] = cause.values["node"] if cause and cause.is_bug else first.node

@@ -10,8 +10,9 @@ A test is a run of `simulator.maelstrom` in which only the nodes' output comes f
 2. replay.py runs the recording with a trace and checks it. That replay is the run, so the terminal, the HTML file and a server cannot
    disagree, and building the trace adds no lag. store.py writes the results.
 
-Unmodified programs are not run in virtual time: some never go idle, so the end of a step cannot be detected, and the clock of a static
-binary cannot be replaced. Only lock-step tests are repeatable, so only they can be hunted and shrunk (hunt.py).
+Unmodified processes are not run in virtual time: some never go idle, so the end of a step cannot be detected, and the clock of a static
+binary cannot be replaced. A WebAssembly module has neither problem (wasi/). Only lock-step tests are repeatable, so only they can be
+hunted and shrunk (hunt.py).
 
 With `--open`, another process replays the recording while it grows (live/). Its page can send faults, but cannot name a program, file
 or option. Nodes run in their own process groups, which reaper.py kills even if the command is killed.

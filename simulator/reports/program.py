@@ -27,6 +27,9 @@ HEADLINES = {YES: N_("Valid: {claim}."), NO: N_("Invalid: {claim}."), UNKNOWN: N
 TITLES = {YES: N_("Passed: {title}"), NO: N_("Failed: {title}"), UNKNOWN: N_("Undecided: {title}")}
 OPERATIONS = (N_("{count} operation"), N_("{count} operations"))
 HIDDEN_RACES = N_("WebAssembly runs on one thread, so data races stay hidden: also test a native build (go build -race) in real time.")
+WRONG_REPLIES = N_("{claim}, but some replies were wrong")
+MIN_SEEDS_FOR_BOUND = 10
+"""With a few seeds, Wilson's interval is narrower than the exact one."""
 FIGURES = (
     column("operations.ok_fraction", N_("Availability"), "share", 1),
     column("net.servers.msg_count", N_("Messages between nodes and services")),
@@ -115,13 +118,14 @@ def program_report(result: Result) -> Report:
     )
 
 
-def program_hunt_report(document: ScenarioDocument, tally: Tally, stop_at_first: bool = False) -> Report:
+def program_hunt_report(document: ScenarioDocument, tally: Tally, stop_at_first: bool = False, has_wrong_replies: bool = False) -> Report:
     """The verdict on all seeds of a hunt. document: the test that was hunted."""
     done, failed, undecided = tally["done"], tally["violations"], tally.get("unchecked", 0)
     if failed:
         verdict, claim = NO, Phrase(N_("the test failed in {count} of {seeds}"), count=number(failed), seeds=counted(done, SEEDS))
     elif undecided < done:
         verdict, claim = YES, Phrase(N_("no test failed in {seeds}"), seeds=counted(done - undecided, SEEDS))
+        claim = Phrase(WRONG_REPLIES, claim=claim) if has_wrong_replies else claim
     else:
         verdict, claim = UNKNOWN, Phrase(N_("nothing was decided in {seeds}"), seeds=counted(done, SEEDS))
     template, general = N_("{seeds} had no verdict. A single test with these options says why."), _random_faults(document)
@@ -129,7 +133,9 @@ def program_hunt_report(document: ScenarioDocument, tally: Tally, stop_at_first:
         "hunt",
         SEVERITIES[verdict],
         _headline(verdict, general, claim),
-        rate_sentence(failed, done if failed else done - undecided, stop_at_first) if verdict != UNKNOWN else "",
+        rate_sentence(failed, done if failed else done - undecided, stop_at_first)
+        if failed or done - undecided >= MIN_SEEDS_FOR_BOUND
+        else "",
         tuple(assumptions.all_assumptions(general, ())),
         warnings=(Phrase(template, seeds=counted(undecided, SEEDS)),) if undecided else (),
         outcome=verdict,
@@ -141,14 +147,16 @@ def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: Sc
     steps = [cast(Step, action.document()) for action in shrunk.deeds()]
     sizes = [counted(count, (N_("{count} action"), N_("{count} actions"))) for count in (actions, len(steps))]
     title = Phrase(
-        N_("Seed {seed} was shrunk from {before} in {long} of load to {after} in {short}"),
+        N_("Seed {seed} was shrunk from {before} in {long} of load to {after} in {short}")
+        if steps or _random_faults(shrunk)
+        else N_("Seed {seed} fails without any fault, in {short} of load"),
         seed=shrunk.seed,
         before=sizes[0],
         long=time(time_limit_s * 1e9),
         after=Phrase(N_("random faults")) if _random_faults(shrunk) else sizes[1],
         short=time(shrunk.config["time_limit_s"] * 1e9),
     )
-    lines = tuple(timed(step["at_ns"], action_words(shrunk.facts, step)) for step in steps)
+    lines = tuple(timed(step["at_ns"], _step_words(shrunk, step)) for step in steps)
     config = cast(Config, shrunk.options)
     template = N_("This seed has {rate} requests/s, {clients} clients and {latency_ms} ms of mean latency ({distribution}).")
     options = Phrase(
@@ -162,6 +170,13 @@ def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: Sc
         tables=test.tables,
         warnings=(*hunt.warnings, *test.warnings),
     )
+
+
+def _step_words(document: ScenarioDocument, step: Step) -> str:
+    """A share or delay of 0 ends a fault."""
+    if all(step["params"].values()):
+        return action_words(document.facts, step)
+    return Phrase(N_("End of “{title}”"), title=action_words(document.facts, {**step, "params": {}}))
 
 
 def _output(summary: Mapping[str, object] | None) -> Output | None:
@@ -195,7 +210,8 @@ def claim_of(summary: Mapping[str, object]) -> Phrase:
     operations, succeeded = output["operations"], sum(counts["ok"] for counts in output["operations"]["by_f"].values())
     claim = Phrase(N_("every check passed on {operations}"), operations=counted(operations["count"], OPERATIONS))
     is_thin = 2 * succeeded < operations["count"]
-    return Phrase(N_("{claim}, of which only {count} succeeded"), claim=claim, count=number(succeeded)) if is_thin else claim
+    claim = Phrase(N_("{claim}, of which only {count} succeeded"), claim=claim, count=number(succeeded)) if is_thin else claim
+    return Phrase(WRONG_REPLIES, claim=claim) if any(warning.get("conflict") for warning in output["warnings"]) else claim
 
 
 def _basis(output: Output) -> str:

@@ -54,6 +54,11 @@ class HuntCoverage:
         """How often each kind of fault began, if it did."""
         return {kind: self._faults[kind] for kind in FAULTS if self._faults[kind]}
 
+    @property
+    def has_wrong_replies(self) -> bool:
+        """Whether a seed passed with a warning that has a counterexample."""
+        return any(verdict.conflict for kind, (_seed, verdict) in self._first.items() if kind != UNDECIDED)
+
     def document(self) -> dict[str, object]:
         """For --json."""
         return {**self._totals, **self._ranges, "faults": self.faults, "not_tried": self._not_tried()}

@@ -27,6 +27,8 @@ if TYPE_CHECKING:
     from simulator.terminal.commands.maelstrom import Command
 
 MAX_SEEDS = 1_000_000
+PROBE_SEED = 1
+"""The search is fitted to its run. With the first seed of each hunt instead, a seed's test would depend on --first-seed."""
 NOT_MINIMAL = "Shrinking stopped early, so fewer faults may be enough."
 
 
@@ -43,10 +45,10 @@ def run_hunt(command: "Command") -> int:
     trial = Trial(command.program(), flags.config_of(options, deterministic=True), first)
     space = Space(flags.varied_options(options))
     with command.start() as progress, command.forking():
-        progress.step("Running the first seed twice")
-        probe = run_test(replace(trial, config=space.plain(trial.config)))
+        progress.step(f"Running seed {PROBE_SEED} twice")
+        probe = run_test(replace(trial, seed=PROBE_SEED, config=space.plain(trial.config)))
         if probe.difference:
-            raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {first} differed. {probe.difference}")
+            raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {PROBE_SEED} differed. {probe.difference}")
         if probe.recording.header.start_ns is None or not probe.recording.header.repeatable:  # no other seed would change that
             replayed, results = command.check_and_save(probe, None)
             progress.close()
@@ -54,8 +56,11 @@ def run_hunt(command: "Command") -> int:
             return EXIT_CODES[cast(bool | str, results["valid"])]
         found = _search(command, with_directory_chosen(trial, probe), range(first, first + count), space, probe)
     tally = cast(Tally, found.tally)
-    tried = replace(trial, config=with_faults(trial.config, tuple(found.coverage.faults)))
-    report = found.coverage.extended(program_hunt_report(_scenario(tried), tally, not options["all_seeds"]))
+    needs_no_fault = found.minimal and not found.minimal.actions and tally["violations"] == 1
+    tried = replace(trial, config=with_faults(trial.config, () if needs_no_fault else tuple(found.coverage.faults)))
+    report = found.coverage.extended(
+        program_hunt_report(_scenario(tried), tally, not options["all_seeds"], found.coverage.has_wrong_replies)
+    )
     remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory + [NOT_MINIMAL] * (not found.is_minimal)
     remarks += [HIDDEN_RACES] * bool(trial.command.module and not found.minimal)  # a failing test says so itself
     report = replace(report, warnings=(*report.warnings, *remarks))

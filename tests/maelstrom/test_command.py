@@ -143,6 +143,19 @@ def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
 
 
 @pytest.mark.proof
+def test_hunt_says_when_no_fault_is_needed(tmp_path):
+    words = ("--bin", program(tmp_path, "reply(echo=0)"), *SHORT, "--first-seed", "5", "--no-store")
+    result = processes.run("maelstrom", "hunt", *words)
+    assert result.code == 1 and "Invalid: the test failed" in result.out and "Seed 5 fails without any fault" in result.out
+
+
+@pytest.mark.parametrize("options", [{}, {"bin": "node", "go": "."}])
+def test_exactly_one_program_is_needed(options):
+    with pytest.raises(ProgramError, match="either --bin FILE or --go DIR"):
+        maelstrom_options.command_of(options)
+
+
+@pytest.mark.proof
 def test_hunt_refuses_a_program_that_is_not_deterministic(tmp_path):
     result = processes.run("maelstrom", "hunt", "--bin", program(tmp_path, "reply(pid=os.getpid())"), *SHORT, "--no-store")
     assert result.code == 2 and "two runs of seed 1 differed" in result.err
