@@ -9,12 +9,13 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
 from simulator.maelstrom.outputs import Problem
 from simulator.maelstrom.problems import SENTENCES
+from simulator.maelstrom.services import KEY_DOES_NOT_EXIST, PRECONDITION_FAILED
 from simulator.maelstrom.values import Json
 from simulator.maelstrom.workloads.base import Record, Workload
 from simulator.maelstrom.workloads.counterexamples import Sentence, joined, sentence
 
 PROGRESS = "progress"
-KEY_DOES_NOT_EXIST, PRECONDITION_FAILED = 20, 22
+
 ERROR_NAMES = {
     1: "node-not-found",
     10: "not-supported",

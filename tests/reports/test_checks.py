@@ -155,7 +155,9 @@ def test_every_interface_gives_the_same_report_of_a_program(visitor, imported): 
     assert_shown(report, repr(result))
     assert_shown(report, shown("simulate", file))
     outcomes = Counter(result.operations["outcome"])
-    assert numbers(report["basis"]) == [len(result.operations), outcomes["ok"], outcomes["fail"], outcomes["info"]]
+    fact, counts = report["basis"].partition(" Faults (")[0].split(" Clients invoked ")
+    assert report["findings"][0]["detail"].startswith(fact)
+    assert numbers(counts) == [len(result.operations), outcomes["ok"], outcomes["fail"], outcomes["info"]]
 
 
 @pytest.mark.parametrize(("name", "verdict"), [("real_time", "unknown"), ("lost_element", "no")])

@@ -7,11 +7,11 @@ from simulator.engine.words import N_
 from simulator.judges.consistency import by_key
 from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.verdict import Verdict
+from simulator.maelstrom.services import KEY_DOES_NOT_EXIST, PRECONDITION_FAILED
 from simulator.maelstrom.workloads.base import Record
 from simulator.maelstrom.workloads.counterexamples import completed_at, counterexample, joined, last_completed, precedes, sentence
 from simulator.maelstrom.workloads.lin_kv_explanation import UNEXPLAINED, evidence, value_after, value_before
 
-KEY_DOES_NOT_EXIST, PRECONDITION_FAILED = 20, 22
 STEPS, STEPS_PER_OPERATION = 2000, 10
 """A small search budget, because an undecided search only costs a warning."""
 REPLIES = {

@@ -38,8 +38,8 @@ def explained(verdict: Verdict, anomalies: Sequence[Anomaly], history: Sequence[
     if verdict.verdict != NO or not verdict.conflict:
         return verdict
     conflict, fact = [history[number] for number in verdict.conflict], cast(Sentence, verdict.values["sentence"])
-    named = (one for one in anomalies if one.name == verdict.more.get("anomaly"))
-    found = next((one for one in named if frozenset(one.concerned) == frozenset(verdict.conflict)), None)
+    named = (anomaly for anomaly in anomalies if anomaly.name == verdict.more.get("anomaly"))
+    found = next((anomaly for anomaly in named if frozenset(anomaly.concerned) == frozenset(verdict.conflict)), None)
     decisive, details = last_completed(conflict), [found.values] if found else []
     if found and len(found.links) > 1:
         # Under a model without atomicity, a cycle also passes from one micro-operation to the next.
