@@ -1,9 +1,10 @@
 """What a test exercised, and warnings where that is much less than its options suggest."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TypedDict
 
+from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
@@ -19,6 +20,7 @@ FAULT_OF_ACTION = {
     **dict.fromkeys(("duplication", "duplicate_link", "duplicate"), "duplication"),
     **dict.fromkeys(("extra_delay", "delay_link", "delay"), "delay"),
 }
+NO_LOAD = N_("Only the final reads ran. Raise --rate.")
 MIN_REQUESTED = 10
 """Below this, chance alone may halve the number of operations."""
 
@@ -42,9 +44,8 @@ class Exercised(TypedDict):
 
 
 def exercised(config: Config, log: ClientLog, peer_messages: int) -> Exercised:
-    """The figures of a test that ran to its end. Faults of one kind that begin together count once."""
-    starts = dict.fromkeys((action.at_ns, FAULT_OF_ACTION.get(action.kind)) for action in log.faults if all(action.params.values()))
-    counts, restarts = Counter(kind for _at_ns, kind in starts), _restarts(log).values()
+    """The figures of a test that ran to its end."""
+    restarts = _restarts(log).values()
     succeeded = [record for record in log.history if record.outcome == "ok"]
     return {
         "requested": round(config.rate_per_s * config.time_limit_s),
@@ -53,11 +54,22 @@ def exercised(config: Config, log: ClientLog, peer_messages: int) -> Exercised:
         "ok_under_faults": sum(map(log.met_fault, succeeded)),
         "load_s": config.time_limit_s,
         "faulty_s": round(log.faulty_ns / S, 3),
-        "faults": {kind: counts[kind] for kind in FAULTS if counts[kind]},
+        "faults": faults_begun(log.faults),
         "restarts": sum(map(len, restarts)),
         "restarts_served": sum(map(sum, restarts)),
         "peer_messages": peer_messages,
     }
+
+
+def faults_begun(actions: Iterable[Action]) -> dict[str, int]:
+    """How often each kind of fault began, if it did. One that begins on several links at once counts once."""
+    starts = dict.fromkeys(
+        (FAULT_OF_ACTION.get(action.kind), action.at_ns, "->" in action.target or action.target)
+        for action in actions
+        if all(action.params.values())
+    )
+    counts = Counter(kind for kind, _at_ns, _node in starts)
+    return {kind: counts[kind] for kind in FAULTS if counts[kind]}
 
 
 def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) -> Iterator[Cause]:
@@ -69,8 +81,10 @@ def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) ->
         )
         timeouts = sum(record.error == TIMEOUT for record in log.history)
         yield Cause(sentence, {"count": figures["invoked"], "wanted": figures["requested"], "timeouts": timeouts})
+    if not figures["invoked"] and log.history:
+        yield Cause(NO_LOAD, {})
     if idle := [node for node, served in sorted(_restarts(log).items()) if not any(served)]:
-        sentence = N_("{nodes} served no operation after a restart, so recovery was hardly tested. Raise --time-limit or --concurrency.")
+        sentence = N_("{nodes} served no operation after a restart, so nothing shows that recovery works.")
         yield Cause(sentence, {"nodes": ", ".join(idle)})
     for records in without_success(workload, log):
         yield Cause(N_("No {f} succeeded, so its effect was not checked. Raise --rate or --time-limit."), {"f": records[0].f})

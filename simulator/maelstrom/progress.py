@@ -35,6 +35,7 @@ MIN_HEALTHY_FAILURES = 5
 """In a test with faults, or with errors that a retry may cure, fewer failures prove nothing."""
 MAX_REFUSALS = 100
 """One cas in five matches, so this many in a row fail less than once in a billion tests."""
+MIN_STALL_NS = 5 * S
 MAX_LISTED = 4
 
 
@@ -50,6 +51,24 @@ def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | No
         verdicts.append(Verdict(PROGRESS, NO, N_("{sentence} Outcomes: {counts}."), values, conflict=(finals[0].id,)))
     passed = Verdict(PROGRESS, YES, N_("Each kind of operation succeeded at least once."))
     return min(verdicts, key=lambda verdict: (NO, UNKNOWN, YES).index(verdict.verdict), default=passed)
+
+
+def stalled_nodes(log: ClientLog) -> list[Verdict]:
+    """A warning of the first node that once worked, but from some time on served nothing, also while the cluster was healthy."""
+    served_ns: dict[str, int] = {}
+    for record in log.history:
+        if record.outcome == "ok" or record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED):
+            served_ns[record.node] = max(served_ns.get(record.node, 0), record.completed_ns or 0)
+    failed: dict[str, list[Record]] = {}
+    for record in log.history:
+        if record.invoked_ns > served_ns.get(record.node, record.invoked_ns) and not log.met_fault(record, SETTLING_NS):
+            failed.setdefault(record.node, []).append(record)
+    template = N_("{node} served no operation after {time}. Its later requests failed on a healthy cluster too: {counts}.")
+    return [
+        Verdict("stalled", YES, template, {"node": node, "time": f"{served_ns[node] / S:.2f} s", "counts": _counts(records)})
+        for node, records in failed.items()
+        if len(records) >= MIN_HEALTHY_FAILURES and (records[-1].completed_ns or 0) - records[0].invoked_ns >= MIN_STALL_NS
+    ][:1]
 
 
 def without_success(workload: Workload, log: ClientLog) -> list[list[Record]]:

@@ -15,12 +15,13 @@ from simulator.maelstrom.coverage import coverage_warnings, exercised
 from simulator.maelstrom.latency_targets import lag_warning, latency_verdict
 from simulator.maelstrom.outputs import CoreWait, Problem, Provenance
 from simulator.maelstrom.problems import EXPLAINED, LIMITS, SENTENCES
-from simulator.maelstrom.progress import PROGRESS, failure_counts, progress_verdict
+from simulator.maelstrom.progress import PROGRESS, failure_counts, progress_verdict, stalled_nodes
 from simulator.maelstrom.values import Body, Json
 from simulator.maelstrom.workloads.base import Record, Workload
 
 PROTOCOL, WORKLOAD, AVAILABILITY, TARGETS = "protocol", "workload", "availability", "targets"
 """With PROGRESS, the groups of checks."""
+MAX_SPANS = 50
 HIGH_LAG_MS = 100
 DEPEND_ON_SPEED = (PROGRESS, AVAILABILITY, "median_latency", "max_latency", *EXPLAINED, "init_unread", "no_done", "forgot_done")
 OUTCOMES = ("ok", "fail", "info")
@@ -31,18 +32,17 @@ SHARED_DIRECTORY = N_(
 
 
 class Check(NamedTuple):
-    """A verdict with its group and title. since_ns: when its counterexample begins. during_ns: the span of the decisive operation."""
+    """A verdict with its group and title. spans_ns: its counterexample's operations, the decisive one last, or a crash."""
 
     group: str
     title: str
     verdict: Verdict
-    since_ns: int = 0
-    during_ns: tuple[int, int] | None = None
+    spans_ns: Sequence[tuple[int, int]] = ()
     involves_final_read: bool = False
 
     def row(self) -> Body:
         """The check as JSON. The order that explains a valid history is left out, because it is as long as the history."""
-        times = {"since_ns": self.since_ns, "during_ns": [*self.during_ns]} if self.during_ns else {}
+        times = {"spans_ns": [[*span] for span in self.spans_ns]} if self.spans_ns else {}
         return cast(Body, {"group": self.group, "title": self.title, **times} | replace(self.verdict, witness=None).row())
 
 
@@ -59,11 +59,12 @@ class Facts:
     provenance: Provenance
     peer_messages: int = 0
     received: dict[str, int] = field(default_factory=lambda: {"clients": 0, "servers": 0})
+    end_ns: int = 0
 
 
 @dataclass(frozen=True)
 class Results:
-    """`figures` is JSON. `valid` is "yes", "no" or "unknown". `anomalies` are the checker's warnings."""
+    """`figures` is JSON. `valid` is "yes", "no" or "unknown". `anomalies` are the warnings that a hunt collects."""
 
     checks: Sequence[Check]
     figures: Body
@@ -85,20 +86,23 @@ def results_of(facts: Facts) -> Results:
     """Check the test. After a problem, the history is incomplete and only that problem is reported."""
     figures, log = _figures(facts), facts.log
     if facts.problem:
-        return Results([_unless_starved(_problem_check(facts.problem, facts.provenance), facts)], _with_lag_warning(figures, facts))
+        ended = _unless_starved(_problem_check(facts.problem, facts.provenance), facts)._replace(spans_ns=[(facts.end_ns, facts.end_ns)])
+        return Results([ended], _with_lag_warning(figures, facts), faults=log.faults)
     progress = Check(PROGRESS, N_("Operations succeed"), progress_verdict(facts.workload, log, facts.provenance.diagnosis))
     checked, coverage = facts.workload.check(log.history), exercised(facts.config, log, facts.peer_messages)
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
     figures |= {**checked.figures, "exercised": cast(Json, coverage)}
     checks = [_located(_unless_starved(check, facts), log.history) for check in (*checks, *_availability(facts), *_targets(facts, figures))]
-    gaps = () if any(check.verdict.verdict == NO for check in checks) else coverage_warnings(coverage, facts.workload, log)
+    is_broken = any(check.verdict.verdict == NO for check in checks) or any(cause.is_bug for cause in log.causes.values())
+    gaps = () if is_broken else coverage_warnings(coverage, facts.workload, log)
+    anomalies = [*checked.warnings, *stalled_nodes(log)]
     figures["warnings"] = [
-        *(replace(warning, witness=None).row() for warning in checked.warnings),
+        *(replace(warning, witness=None).row() for warning in (checked.warnings if any(_hung_nodes(log)) else anomalies)),
         *cast(list[Json], figures["warnings"]),
         *(cast(Json, {"template": gap.template, "values": gap.values}) for gap in gaps),
     ]
-    return Results(checks, _with_lag_warning(figures, facts), checked.warnings, log.faults)
+    return Results(checks, _with_lag_warning(figures, facts), anomalies, log.faults)
 
 
 def _figures(facts: Facts) -> Body:
@@ -181,15 +185,9 @@ def _problem_check(problem: Problem, provenance: Provenance) -> Check:
 def _located(check: Check, history: Sequence[Record]) -> Check:
     """With the times of its counterexample."""
     records = [history[number] for number in check.verdict.conflict or ()]
-    if not records:
-        return check
-    number = check.verdict.more.get("decisive")
-    decisive = max(records, key=lambda record: record.completed_ns or 0) if number is None else history[number]
-    return check._replace(
-        since_ns=min(record.invoked_ns for record in records),
-        during_ns=(decisive.invoked_ns, decisive.completed_ns or decisive.invoked_ns),
-        involves_final_read=any(record.final for record in records),
-    )
+    records.sort(key=lambda record: (record.id == check.verdict.more.get("decisive"), record.completed_ns or 0))
+    spans_ns = [(record.invoked_ns, record.completed_ns or record.invoked_ns) for record in records]
+    return check._replace(spans_ns=spans_ns[-MAX_SPANS:], involves_final_read=any(record.final for record in records))
 
 
 def _unless_starved(check: Check, facts: Facts) -> Check:

@@ -117,6 +117,7 @@ class MaelstromRun(Protocol):
                 self._programs.provenance,
                 post.peer_messages,
                 post.received,
+                self.cluster.now_ns,
             )
         )
         self.cluster.ghost[RESULTS] = results

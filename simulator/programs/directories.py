@@ -13,6 +13,7 @@ from simulator.programs.process_groups import scratch_directory
 
 VARIABLE = "DISTVIZ_NODE_DIR"
 SEARCH_PATHS = ("PATH", "PYTHONPATH", "CLASSPATH", "NODE_PATH", "RUBYLIB", "PERL5LIB", "LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH")
+MAX_SCRIPT = 8000
 _SEPARATORS = re.compile(r"([=:,]|^@)")
 _MISSING_FILE = re.compile(r"no such file|not ?found|cannot find|can't open|no module named", re.IGNORECASE)
 
@@ -43,6 +44,8 @@ class NodeDirectories:
         directory, (program, *arguments) = self.path(node), self._command.argv
         if self._command.shares_directory:
             return Launch(self._command.argv, None, {VARIABLE: str(directory)})
+        for name in _named_by_script(program):
+            _link(name, directory)
         argv = (os.path.abspath(program) if os.sep in program else program, *(_argument(word, directory) for word in arguments))
         return Launch(argv, str(directory), _search_paths(argv) | dict.fromkeys((VARIABLE, "PWD"), str(directory)))
 
@@ -70,9 +73,22 @@ def _relocated(word: str, directory: Path) -> str:
         return word
     if "/" in word or "." in word:
         return os.path.join(os.getcwd(), word)
-    with suppress(FileExistsError):  # a bare word may be a subcommand that only shares its name with a file, so it must not change
-        (directory / word).symlink_to(os.path.abspath(word))
+    _link(word, directory)  # a bare word may be a subcommand that only shares its name with a file, so it must not change
     return word
+
+
+def _named_by_script(program: str) -> list[str]:
+    """The files and folders of the user's directory that a shell script passes to the command on its last line."""
+    with suppress(OSError), open(program, encoding="utf-8", errors="replace") as file:
+        first, _newline, rest = file.read(MAX_SCRIPT).strip().partition("\n")
+        words = re.findall(r"(?<![^\s\"'=:])(?:\./)?(\w[\w.-]*)", rest.rpartition("\n")[2]) if re.match(r"#!.*sh\b", first) else []
+        return [*filter(os.path.exists, words)]
+    return []
+
+
+def _link(name: str, directory: Path) -> None:
+    with suppress(FileExistsError):
+        (directory / name).symlink_to(os.path.abspath(name))
 
 
 def _search_paths(argv: tuple[str, ...]) -> dict[str, str]:

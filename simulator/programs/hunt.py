@@ -34,6 +34,8 @@ class Found:
     coverage: HuntCoverage = field(default_factory=HuntCoverage)
     time_limit_s: float = 0.0
     is_minimal: bool = True
+    warned: Trial | None = None
+    """If no seed failed, the first with a wrong reply."""
 
 
 def hunt(
@@ -47,12 +49,14 @@ def hunt(
     """Run `trial` with each seed; see `run_seed`. `step(title, unit)` announces a step, and returns where to report its progress."""
     tally, coverage, progress = search.nothing(), HuntCoverage(), step("Searching", "seeds")
     cheapest: SeedResult | None = None
+    warned: Trial | None = None
     with Pool(jobs) as pool:
         if not pool.forked.has_room():  # only forked workers share the reaper
             pool.jobs = 1
         for result in pool.map(run_seed, ((replace(trial, seed=seed), space) for seed in seeds)):
             tally = search.merged(tally, _tally_of(result))
             coverage.add(result.trial.seed, result.trial.config, result.results, result.check)
+            warned = warned or (result.trial if coverage.has_wrong_replies else None)
             if progress:
                 progress(tally["done"], len(seeds))
             if result.results.valid == NO:
@@ -60,7 +64,7 @@ def hunt(
                 if stop_at_first:
                     break
         if cheapest is None:
-            return Found(tally, 0, None, coverage)
+            return Found(tally, 0, None, coverage, warned=warned)
         extends_recovery = space is not None and space.extends_recovery(trial.config, cheapest.trial.seed)
         shrunk = shrink(cheapest, extends_recovery, pool.forked, cast(Callable[[int], None] | None, step("Shrinking", "attempts")))
     return Found(tally, len(cheapest.trial.actions), shrunk.trial, coverage, cheapest.trial.config.time_limit_s, shrunk.is_minimal)
@@ -69,7 +73,7 @@ def hunt(
 def _tally_of(result: SeedResult) -> Tally:
     breaches = [
         {
-            "at_ns": check.during_ns[1] if check.during_ns else 0,
+            "at_ns": check.spans_ns[-1][1] if check.spans_ns else 0,
             "property": result.trial.config.workload.replace("-", "_") if check.group == WORKLOAD else check.group,
             "template": check.verdict.template,
             "values": check.verdict.values,

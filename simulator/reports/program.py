@@ -9,7 +9,7 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.coverage import Exercised
 from simulator.maelstrom.problems import STDERR
-from simulator.maelstrom.results import OUTCOMES, PROTOCOL, WORKLOAD
+from simulator.maelstrom.results import OUTCOMES, PROGRESS, PROTOCOL, WORKLOAD
 from simulator.reports import assumptions
 from simulator.reports.columns import FAILED, SUCCEEDED, UNKNOWN_OUTCOME, cell, column, value_at
 from simulator.reports.history import SEVERITIES
@@ -52,8 +52,7 @@ class Check(TypedDict):
     template: str
     values: dict[str, object]
     conflict: list[int] | None
-    since_ns: NotRequired[int]
-    during_ns: NotRequired[list[int]]
+    spans_ns: NotRequired[list[list[int]]]
 
 
 class Operations(TypedDict):
@@ -158,11 +157,14 @@ def with_shrunk_test(hunt: Report, actions: int, time_limit_s: float, shrunk: Sc
     )
     lines = tuple(timed(step["at_ns"], _step_words(shrunk, step)) for step in steps)
     config = cast(Config, shrunk.options)
-    template = N_("This seed has {rate} requests/s, {clients} clients and {latency_ms} ms of mean latency ({distribution}).")
+    template = N_("This seed has {rate} requests/s, concurrency {clients} and {latency_ms} ms of mean latency ({distribution}).")
     options = Phrase(
         template, distribution=config.network.distribution, **{name: number(value) for name, value in options_of(config).items()}
     )
-    schedule = ReportFinding("schedule", Severity.VIOLATION, title, options, {"seed": shrunk.seed, "actions": len(steps)}, steps=lines)
+    warm_up = Phrase(N_("The load follows a warm-up of {time}."), time=time(config.warm_up_s * 1e9)) if config.warm_up_s else ""
+    schedule = ReportFinding(
+        "schedule", Severity.VIOLATION, title, joined(options, warm_up), {"seed": shrunk.seed, "actions": len(steps)}, steps=lines
+    )
     return replace(
         hunt,
         basis=joined(test.basis, hunt.basis),
@@ -237,8 +239,8 @@ def _decisive_fact(summary: Mapping[str, object]) -> str:
 
 def _active_faults(result: Result) -> Iterator[ReportFinding]:
     output, check = _output(result.raw), deciding_check(result.raw)
-    if output and output.get("faults") and check and check["verdict"] == NO and "during_ns" in check:
-        yield active_faults(result.document, output["faults"], check["since_ns"], check["during_ns"])
+    if output and output.get("faults") and check and check["verdict"] == NO and "spans_ns" in check and check["group"] != PROGRESS:
+        yield active_faults(result.document, output["faults"], check["spans_ns"], check["group"] == PROTOCOL)
 
 
 def _findings(output: Output) -> Iterator[ReportFinding]:

@@ -44,27 +44,29 @@ def fault_effects(faults: Mapping[str, int], restarts: int, served: int, peer_me
     return joined(restarted if restarts else "", unaffected if not peer_messages and set(faults) - {"kill", "pause"} else "")
 
 
-def active_faults(document: ScenarioDocument, applied: Sequence[Step], since_ns: int, during_ns: Sequence[int]) -> ReportFinding:
-    """The faults during the decisive operation, and earlier ones from the counterexample's start, `since_ns`, or else the latest."""
-    from_ns, to_ns = during_ns
-    faults = _faults_before(document, applied, to_ns)
-    active = [fault for fault in faults if _lasts_until(fault, from_ns)]
-    earlier = [fault for fault in _faults_before(document, applied, from_ns, since_ns) if not _lasts_until(fault, from_ns)]
+def active_faults(document: ScenarioDocument, applied: Sequence[Step], spans_ns: Sequence[Sequence[int]], is_crash: bool) -> ReportFinding:
+    """The faults during a counterexample's operations or at a crash, and others from its start on, or else the latest."""
+    since_ns, until_ns = min(span[0] for span in spans_ns), max(span[1] for span in spans_ns)
+    faults = _faults_before(document, applied, until_ns, since_ns)
+    faults += [fault for fault in _faults_before(document, applied, until_ns, until_ns) if fault not in faults]
+    active = [fault for fault in faults if any(fault.action.at_ns <= to_ns and _lasts_until(fault, from_ns) for from_ns, to_ns in spans_ns)]
+    earlier = [fault for fault in faults if fault not in active]
     first = next((index for index, fault in enumerate(earlier) if _lasts_until(fault, since_ns)), len(earlier))
     shown = earlier[max(0, min(first, len(earlier) - MAX_LISTED)) :][:MAX_LISTED]
-    if active:
-        title = Phrase(
-            N_("Active during the operation at {time}: {faults}"), time=time(from_ns), faults=listed(map(_text, active[:MAX_LISTED]))
-        )
-    else:
-        title = Phrase(N_("No fault was active during the operation at {time}"), time=time(from_ns))
-    detail = N_("Earlier faults:") if len(shown) == len(earlier) else N_("Some of the earlier faults:")
+    template = (
+        N_("Faults active when the test ended at {time}: {faults}")
+        if is_crash
+        else N_("Faults active during the counterexample's operations: {faults}")
+    )
+    texts = [*map(_text, active[:MAX_LISTED]), *["…"] * (len(active) > MAX_LISTED)]
+    title = Phrase(template, time=time(until_ns), faults=listed(texts) or Phrase(N_("none")))
+    detail = N_("Other faults up to then:") if len(shown) == len(earlier) else N_("Some of the other faults up to then:")
     steps = tuple(capitalised(_text(fault)) for fault in shown)
     return ReportFinding("faults", Severity.NOTE, title, Phrase(detail) if shown else "", {"active": len(active)}, steps=steps)
 
 
-def _faults_before(document: ScenarioDocument, applied: Sequence[Step], until_ns: int, near_ns: int | None = None) -> list[Fault]:
-    middle = bisect(applied, until_ns if near_ns is None else near_ns, key=lambda step: step["at_ns"])
+def _faults_before(document: ScenarioDocument, applied: Sequence[Step], until_ns: int, near_ns: int) -> list[Fault]:
+    middle = bisect(applied, near_ns, key=lambda step: step["at_ns"])
     journal = [Action(**step) for step in applied[max(0, middle - NEARBY_ACTIONS) : middle + NEARBY_ACTIONS]]
     # The list is complete, so the ends of faults are known although a nemesis chose them.
     scheduled = document.model_copy(update={"actions": [], "config": document.config | {"nemesis": {}}})

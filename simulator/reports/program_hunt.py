@@ -8,7 +8,7 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import FAULTS, Config
-from simulator.maelstrom.coverage import Exercised
+from simulator.maelstrom.coverage import NO_LOAD, Exercised, faults_begun
 from simulator.maelstrom.results import Check, Results
 from simulator.reports.hunt import SEEDS
 from simulator.reports.model import Report, ReportFinding, Severity
@@ -18,6 +18,7 @@ from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase, restored
 
 TOTALS = ("requested", "invoked", "ok", "ok_under_faults", "restarts", "restarts_served", "peer_messages")
+LOW_SHARE = 0.25
 UNDECIDED = "undecided"
 
 
@@ -35,11 +36,11 @@ class HuntCoverage:
     def add(self, seed: int, config: Config, results: Results, deciding: Check | None) -> None:
         """Count a seed."""
         noticed = {warning.model: warning for warning in results.anomalies if results.valid == YES}
+        self._faults.update(faults_begun(results.faults if results.valid != UNKNOWN else ()))
         if deciding and results.valid == UNKNOWN:
             noticed[UNDECIDED] = deciding.verdict
         elif figures := cast(Exercised | None, results.figures.get("exercised")):
             self._totals.update({name: cast(int, figures.get(name)) for name in TOTALS})
-            self._faults.update(figures["faults"])
             by_f = cast(dict[str, dict[str, dict[str, int]]], results.figures["operations"])["by_f"]
             self._succeeded.update({f: counts["ok"] for f, counts in by_f.items()})
             for name, value in options_of(config).items():
@@ -79,7 +80,7 @@ class HuntCoverage:
             ok=number(totals["ok"]),
             count=number(totals["ok_under_faults"]),
         )
-        template = N_("Seeds had {time_limit_s} s of load at {rate} requests/s, {clients} clients and {latency_ms} ms of mean latency.")
+        template = N_("Seeds had {time_limit_s} s of load at {rate} requests/s, concurrency {clients} and {latency_ms} ms of mean latency.")
         detail = joined(
             Phrase(template, **{name: _range(*bounds) for name, bounds in self._ranges.items()}),
             Phrase(N_("Faults: {kinds}."), kinds=fault_counts(self.faults)) if self.faults else "",
@@ -105,6 +106,14 @@ class HuntCoverage:
 
     def _gaps(self) -> Iterator[Phrase]:
         yield from (Phrase(N_("No {f} succeeded in any seed."), f=f) for f, count in self._succeeded.items() if not count)
+        if not self._totals["invoked"]:
+            yield Phrase(NO_LOAD)
+        for part, whole, warning in (
+            ("ok", "invoked", N_("Only {count} operations succeeded, although the load had {all}.")),
+            ("restarts_served", "restarts", N_("A node served an operation after only {count} of {all} restarts.")),
+        ):
+            if self._totals[part] < LOW_SHARE * self._totals[whole]:
+                yield Phrase(warning, count=number(self._totals[part]), all=number(self._totals[whole]))
         if 2 * self._totals["invoked"] < self._totals["requested"]:
             template = N_("Only {count} of about {wanted} requested operations ran, because each client waits for its reply.")
             yield Phrase(template, count=number(self._totals["invoked"]), wanted=number(self._totals["requested"]))

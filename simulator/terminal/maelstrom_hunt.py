@@ -11,7 +11,7 @@ from simulator.programs.command import ProgramError
 from simulator.programs.hunt import Found, hunt
 from simulator.programs.recorded_run import RecordedRun, scenario_of
 from simulator.programs.runner import Trial, run_test, with_directory_chosen
-from simulator.programs.search.space import Space, with_faults
+from simulator.programs.search.space import Space, has_targets, with_faults
 from simulator.python_api.pool import MAX_JOBS
 from simulator.reports.hunt import Tally
 from simulator.reports.program import HIDDEN_RACES, program_hunt_report, with_shrunk_test
@@ -21,6 +21,7 @@ from simulator.scenarios.mistake import Mistake
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition
 from simulator.terminal.page import Page
+from simulator.terminal.process import command_line
 from simulator.terminal.report_page import write_report
 
 if TYPE_CHECKING:
@@ -47,21 +48,28 @@ def run_hunt(command: "Command") -> int:
     with command.start() as progress, command.forking():
         progress.step(f"Running seed {PROBE_SEED} twice")
         probe = run_test(replace(trial, seed=PROBE_SEED, config=space.plain(trial.config)))
+        remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory
         if probe.difference:
-            raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {PROBE_SEED} differed. {probe.difference}")
+            why = " ".join([*remarks, probe.difference])
+            raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {PROBE_SEED} differed. {why}")
         if probe.recording.header.start_ns is None or not probe.recording.header.repeatable:  # no other seed would change that
             replayed, results = command.check_and_save(probe, None)
             progress.close()
             command.report(replayed, results, None)
             return EXIT_CODES[cast(bool | str, results["valid"])]
         found = _search(command, with_directory_chosen(trial, probe), range(first, first + count), space, probe)
+        if found.warned and (folder := command.new_folder(found.warned)):
+            command.check_and_save(run_test(replace(found.warned, logging=command.logging(folder))), folder)
+            remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
+    if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):
+        remarks.append("Availability and targets were not checked, because they apply only to odd seeds.")
     tally = cast(Tally, found.tally)
     needs_no_fault = found.minimal and not found.minimal.actions and tally["violations"] == 1
     tried = replace(trial, config=with_faults(trial.config, () if needs_no_fault else tuple(found.coverage.faults)))
     report = found.coverage.extended(
         program_hunt_report(_scenario(tried), tally, not options["all_seeds"], found.coverage.has_wrong_replies)
     )
-    remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory + [NOT_MINIMAL] * (not found.is_minimal)
+    remarks += [NOT_MINIMAL] * (not found.is_minimal)
     remarks += [HIDDEN_RACES] * bool(trial.command.module and not found.minimal)  # a failing test says so itself
     report = replace(report, warnings=(*report.warnings, *remarks))
     counts: dict[str, object] = {"seeds": tally["done"], "failed": tally["violations"], "undecided": tally.get("unchecked", 0)}

@@ -156,6 +156,15 @@ def test_exactly_one_program_is_needed(options):
 
 
 @pytest.mark.proof
+def test_hunt_saves_a_seed_with_a_wrong_reply(tmp_path):
+    node = program(tmp_path, "reply(**({'txn': body['txn']} if kind == 'txn' else {}))")
+    words = ("-w", "txn-rw-register", "--consistency-models", "read-committed", "--node-count", "1", "--seeds", "2", "--store", tmp_path)
+    result = processes.run("maelstrom", "hunt", "--bin", node, *words)
+    assert result.code == 0 and "but some replies were wrong" in result.out
+    assert json.loads((tmp_path / "latest/results.json").read_text())["wrong_replies"]
+
+
+@pytest.mark.proof
 def test_hunt_refuses_a_program_that_is_not_deterministic(tmp_path):
     result = processes.run("maelstrom", "hunt", "--bin", program(tmp_path, "reply(pid=os.getpid())"), *SHORT, "--no-store")
     assert result.code == 2 and "two runs of seed 1 differed" in result.err

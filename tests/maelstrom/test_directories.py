@@ -14,7 +14,7 @@ from simulator.programs.directories import NodeDirectories
 from simulator.programs.replay import replay
 from simulator.programs.runner import run_test, with_directory_chosen
 from simulator.terminal.maelstrom_report import results_document
-from tests.maelstrom.hosting import ECHO, program, trial
+from tests.maelstrom.hosting import ECHO, program, script, trial
 
 COUNTING = """
 if kind == "generate":
@@ -80,6 +80,13 @@ def test_a_bare_word_works_as_a_subcommand_and_as_a_path(tmp_path):
 def test_an_interpreter_finds_its_script(tmp_path, arguments):
     (tmp_path / "main.py").write_text(program(tmp_path).read_text())
     found = results_with(find_command(sys.executable, ["-S", *arguments]))
+    assert (found["valid"], found["warnings"]) == (True, [])
+
+
+def test_a_wrapper_finds_its_program_without_sharing_the_directory(tmp_path):
+    (tmp_path / "src").mkdir()
+    program(tmp_path / "src", setup="open('lock', 'x')")
+    found = results_with(find_command(str(script(tmp_path, '#!/bin/sh\nexec ./src/node "$@"\n'))))
     assert (found["valid"], found["warnings"]) == (True, [])
 
 

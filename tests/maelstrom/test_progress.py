@@ -12,7 +12,7 @@ from simulator.maelstrom.client import ClientLog
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.outputs import CoreWait, Provenance
 from simulator.maelstrom.problems import problem
-from simulator.maelstrom.progress import progress_verdict
+from simulator.maelstrom.progress import progress_verdict, stalled_nodes
 from simulator.maelstrom.results import Facts, results_of
 from simulator.maelstrom.workloads.base import Record
 from simulator.maelstrom.workloads.lin_kv import LinKv
@@ -72,6 +72,18 @@ def test_nodes_without_a_core_are_blamed_only_for_wrong_replies_and_crashes(oper
     facts = Facts(WORKLOAD.config, WORKLOAD, log_of(operations), 0, 0, ended_by, Provenance())
     assert results_of(facts).valid == "no"
     assert results_of(replace(facts, provenance=Provenance(starved=CoreWait("n1", 6, 10)))).valid == verdict
+
+
+def test_a_node_that_stops_serving_a_healthy_cluster_gets_a_warning():
+    refusing = [WRITE, *[("write", 1, 11)] * 12]
+    assert restored(stalled_nodes(log_of(refusing, (1, 2)))[0].row()).endswith("9 × error 11 (temporarily-unavailable).")
+    assert stalled_nodes(log_of(refusing, (1, 9))) == stalled_nodes(log_of([*refusing, READ])) == []
+
+
+def test_a_crash_during_recovery_names_the_kill(tmp_path):
+    kill = [Action(150 * MS, "crash", "n0"), Action(200 * MS, "restart", "n0")]
+    run = replayed(program(tmp_path, setup="open('lock', 'x')"), actions=kill, deterministic=True)
+    assert report_of(run).findings[-1].steps[0].startswith("n0 down from 150")
 
 
 def test_the_wait_for_a_core_is_that_of_the_worst_thread(monkeypatch):

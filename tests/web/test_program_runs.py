@@ -90,7 +90,7 @@ def test_every_page_and_export_works_or_refuses_in_a_sentence(visitor, imported,
     refused = {url: text for url, (status, text) in pages.items() if status not in (200, 204)}
     assert {url for url, text in refused.items() if FIXED not in text} == {"/api/runs/ID/requests.csv", "/api/runs/ID/requests.json"}
     assert "Unverified recording" in pages["/runs/ID/"][1] and "Unverified recording" in every_route.read(visitor, "/runs/")[1]
-    assert "Key 0" in pages["/api/runs/ID/chrome-trace.json"][1] and "disk" not in pages["/api/runs/ID/shiviz.log"][1]
+    assert "Stale read" in pages["/api/runs/ID/chrome-trace.json"][1] and "disk" not in pages["/api/runs/ID/shiviz.log"][1]
     for url in ("/systems/maelstrom/", "/api/systems/maelstrom/", "/admin/runs/run/", f"/admin/runs/run/{run.pk}/change/"):
         downloaded(boss, url)
     assert not any(b"maelstrom" in downloaded(visitor, url) for url in ("/api/systems/", "/api/recordings/", "/search-index/"))

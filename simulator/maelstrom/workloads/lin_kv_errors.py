@@ -44,7 +44,8 @@ def wrong_errors(converted: History, history: Sequence[Record]) -> list[Verdict]
     else:
         fact = sentence(UNEXPLAINED, observation=observation)
     excerpts = {record.id: f"error {record.error}" for record in errors}
-    return [counterexample("wrong_error", joined([fact, sentence(ADVICE)]), wrong, conflict, excerpts)]
+    advice = [sentence(ADVICE)] if wrong.error == PRECONDITION_FAILED else []  # a missing key is more often lost data
+    return [counterexample("wrong_error", joined([fact, *advice]), wrong, conflict, excerpts)]
 
 
 def _is_observation(record: Record) -> bool:

@@ -79,6 +79,9 @@ def _fact(decisive: Record, conflict: list[Record], of_key: list[Record]) -> tup
         if is_read and _may_be_lost(first, seen, of_key):
             fact = joined([fact, sentence(MAYBE_LOST, node=first.node)])
         return fact, [*sources[-1:], first]
+    observed = [value_before(record) for record in conflict if record.f != "write" and record.outcome == "ok"]
+    pending = [record for record in earlier if record.f != "read" and record.outcome == "info" and value_after(record) in observed]
+    conflict = [*conflict, *pending]  # the checker lists one possible source of a value, which need not be the likely one
     if contradicting := [record for record in conflict if record in differing]:
         return sentence(CONTRADICTED, observation=observation, evidence=evidence(last_completed(contradicting))), conflict
     return sentence(UNEXPLAINED, observation=observation), conflict

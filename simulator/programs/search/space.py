@@ -80,8 +80,7 @@ class Space:
 
     def variant(self, config: Config, seed: int) -> Variant | None:
         """None if the seed runs the plain test."""
-        has_targets = config.availability is not None or config.targets != Targets()
-        if seed % (PLAIN_EVERY_WITH_TARGETS if has_targets else PLAIN_EVERY) == 1:
+        if seed % (PLAIN_EVERY_WITH_TARGETS if has_targets(config) else PLAIN_EVERY) == 1:
             return None
         draw = Draws(seed, "hunt/options")
         weights: dict[Style, int] = {"burst": 3, "mixed": 3}
@@ -125,6 +124,11 @@ class Space:
         if "latency_dist" in self.varied:
             changes["distribution"] = draw.one_of(("constant", "uniform", "uniform", "exponential", "exponential", "exponential"))
         return changes
+
+
+def has_targets(config: Config) -> bool:
+    """Whether the user requires an availability, a latency or a number of messages."""
+    return config.availability is not None or config.targets != Targets()
 
 
 def with_faults(config: Config, faults: tuple[str, ...]) -> Config:

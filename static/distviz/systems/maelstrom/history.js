@@ -42,9 +42,9 @@ async function showChecks(desk, state, run) {
 }
 
 /** `zoom`: the chart is to zoom to the operations, and move the cursor to the decisive one. */
-function mark(state, { model, title, conflict, smallest, decisive, during_ns, excerpts = {} }, zoom) {
+function mark(state, { model, title, conflict, smallest, decisive, spans_ns, excerpts = {} }, zoom) {
   if (zoom) state.desk.pause();
-  if (zoom && during_ns) state.desk.seek(during_ns[1]); // a long run loads the part at the cursor
+  if (zoom && spans_ns) state.desk.seek(spans_ns.at(-1)[1]); // a long run loads the part at the cursor
   state.marked.value = {
     key: model, title: smallest ? t("{title}: minimal counterexample", { title }) : t("{title}: counterexample", { title }),
     decisive, excerpts, zoom,
