@@ -44,6 +44,7 @@ def bundle(*names: str) -> dict[str, str]:
     return {name: _with_bare_imports(name) for name in with_imports(*names, dynamic=True)}
 
 
+@cache
 def _matches(text: str, dynamic: bool) -> list[re.Match[str]]:
     code = without_comments(text)
     return sorted([*IMPORT.finditer(code), *(DYNAMIC_IMPORT.finditer(code) if dynamic else ())], key=lambda match: match.start())
@@ -58,7 +59,7 @@ def _imported(name: str, dynamic: bool) -> tuple[str, ...]:
 def _with_bare_imports(name: str) -> str:
     text = static_files.read(name)
     pieces, offset = [], 0
-    for match in _matches(text, dynamic=True):
+    for match in _matches(text, True):
         pieces += [text[offset : match.start("target")], normpath(join(dirname(name), match["target"]))]
         offset = match.end("target")
     return _COMMENT_LINES.sub("", "".join([*pieces, text[offset:]]))

@@ -7,6 +7,7 @@ import json
 import re
 import zlib
 from base64 import b64encode
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from functools import cache, lru_cache
 from hashlib import sha256
@@ -116,10 +117,14 @@ def _texts(language: str, sources: str) -> JsonObject:
             plurals.setdefault(key[0], []).append(translated)
         elif key:
             texts[key] = translated
-    words = set(WORD.findall(sources))
+    lines: defaultdict[str, list[str]] = defaultdict(list)  # by word: searching all sources for each text takes a second
+    for line in set(sources.split("\n")) if texts or plurals else ():
+        for word in WORD.findall(line):
+            lines[word].append(line)
 
     def occurs(text: str) -> bool:
-        return words.issuperset(WORD.findall(text)) and text in sources  # the first test saves most searches
+        rarest = min((lines[word] for word in WORD.findall(text)), key=len, default=[sources])
+        return any(text in line for line in ([sources] if rarest and "\n" in text else rarest))
 
     return {
         text: translated
