@@ -1,6 +1,8 @@
 """Compares two deterministic runs of the same test."""
 
+from collections.abc import Sequence
 from itertools import zip_longest
+from typing import NamedTuple
 
 from simulator.engine.clock import text_s
 from simulator.maelstrom.outputs import Output, Problem, Send, Timer
@@ -8,7 +10,15 @@ from simulator.maelstrom.recording import ProgramRecording
 from simulator.maelstrom.values import excerpt
 from simulator.programs.lock_step import LockStepHost
 
-Run = tuple[ProgramRecording, LockStepHost]
+
+class Steps(NamedTuple):
+    """What is compared of a LockStepHost."""
+
+    checksums: Sequence[int]
+    times: Sequence[int]
+
+
+Run = tuple[ProgramRecording, LockStepHost | Steps]
 ADVICE = (
     "Take time and random numbers only from the simulator, use one thread, and do not depend on the order of a hash map or set, "
     "or on files from an earlier run."

@@ -5,7 +5,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
-from typing import Protocol
+from typing import Protocol, cast
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MAX_NS, MS, S
@@ -25,7 +25,9 @@ from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
 from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.recorder import Recorder
-from simulator.programs.repeatability import first_difference
+from simulator.programs.repeatability import Steps, first_difference
+from simulator.python_api.cores import usable_cores
+from simulator.python_api.forked_workers import ForkedWorkers
 
 REPORT_NS = 50 * MS
 STARTUP_FAILURES = ("exited", "signalled", "closed_stdout", "not_started", "not_json", "bad_setup_reply")
@@ -59,14 +61,18 @@ class Observer(Protocol):
 
 def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
     """Run the test. A deterministic one runs twice, to find out whether it is repeatable; `observer` follows the first run."""
-    first, host = _run_once(trial, observer)
-    if trial.command.shares_directory is None and _may_need_local_files(first):
-        shared = run_test(_in_directory(trial, shared=True), observer)
-        return shared.with_header(shared_directory=shared.recording.header.start_ns is not None)
-    if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
-        return first
-    second, other = _run_once(same_faults(first, trial.command), None)
-    assert isinstance(other, LockStepHost)
+    # Two runs of a module can share nothing, so the second may use another core.
+    with closing(ForkedWorkers(int(bool(trial.command.module) and usable_cores() > 1))) as workers:
+        if workers.has_room():
+            workers.start("second", _run_again, (replace(trial, logging=Logging()),))
+        first, host = _run_once(trial, observer)
+        if trial.command.shares_directory is None and _may_need_local_files(first):
+            shared = run_test(_in_directory(trial, shared=True), observer)
+            return shared.with_header(shared_directory=shared.recording.header.start_ns is not None)
+        if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
+            return first
+        forked = cast(tuple[RecordedRun, Steps] | None, workers.finished()[1].result if workers.running else None)
+    second, other = forked or _run_again(same_faults(first, trial.command))
     if second.problem in DEPEND_ON_TIMING:
         return second
     difference = first_difference((first.recording, host), (second.recording, other))
@@ -125,6 +131,12 @@ def _may_need_local_files(recorded: RecordedRun) -> bool:
     if recorded.problem not in STARTUP_FAILURES:
         return False
     return recorded.recording.header.start_ns is None or any(map(misses_a_local_file, recorded.tails.values()))
+
+
+def _run_again(trial: Trial) -> tuple[RecordedRun, Steps]:
+    recorded, host = _run_once(trial, None)
+    assert isinstance(host, LockStepHost)
+    return recorded, Steps(host.checksums, host.times)
 
 
 def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:

@@ -6,11 +6,13 @@ import re
 import shutil
 import subprocess
 from contextlib import suppress
+from hashlib import sha256
 from itertools import islice
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from simulator.programs.command import WASM_MAGIC, ProgramError
+from simulator.programs.wasi import cache
 from simulator.programs.wasi.go_overlay import REJECTED, write_overlay
 
 OLDEST = (1, 21)
@@ -43,6 +45,9 @@ def build(path: Path) -> bytes:
             go, goroot = f"{goroot}/bin/go", str(temporary / "go")
             variables = TARGET | {"GOROOT": goroot, "GOTOOLCHAIN": "local"}
         output, overlay = temporary / "node.wasm", write_overlay(Path(goroot), temporary)
+        key = f"go-{sha256(bytes(path.resolve())).hexdigest()}"
+        if previous := cache.read(key):  # Go does not link again if its output is up to date
+            output.write_bytes(previous)
         command, additions = [go, "build", *REPRODUCIBLE, "-o", str(output)], [f"-overlay={overlay}"] if overlay else []
         while (done := _run([*command, *additions, *targets], folder, variables)).returncode:
             if additions and REJECTED.search(done.stderr):
@@ -55,6 +60,8 @@ def build(path: Path) -> bytes:
             raise _no_main(path)
         if not additions:
             logging.getLogger(__name__).warning(NO_ADDITIONS)
+        if content != previous:
+            cache.write(key, content)
         return content
 
 

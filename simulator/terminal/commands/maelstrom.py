@@ -128,7 +128,7 @@ class Command(TerminalCommand):
         trial = replace(trial, logging=self.logging(folder))
         if self.options["open"]:
             self.live.begin(trial)
-        with self.start() as progress:
+        with self.start() as progress, self.forking():
             recorded = (self.live.run if self.options["open"] else run_test)(trial, _Bar(progress, trial))
             replayed, results = self.check_and_save(recorded, folder)
         self.report(replayed, results, folder)
