@@ -88,6 +88,12 @@ def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) ->
         yield Cause(sentence, {"nodes": ", ".join(idle)})
     for records in without_success(workload, log):
         yield Cause(N_("No {f} succeeded, so its effect was not checked. Raise --rate or --time-limit."), {"f": records[0].f})
+    finals = [record for record in log.history if record.final]
+    worked = frozenset(record.node for record in log.history if record.outcome == "ok")
+    # A node that worked and then timed out has the warning about deadlocks.
+    known = frozenset(record.node for record in finals if record.outcome == "ok" or (record.error == TIMEOUT and record.node in worked))
+    if unread := dict.fromkeys(record.node for record in finals if record.node not in known):
+        yield Cause(N_("No final read succeeded on {nodes}, so the final state there was not checked."), {"nodes": ", ".join(unread)})
     if missing := [kind for kind in workload.config.nemesis.faults if kind not in figures["faults"]]:
         yield Cause(N_("These faults were requested, but never occurred: {kinds}."), {"kinds": ", ".join(missing)})
 

@@ -47,6 +47,7 @@ def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | No
     finals = [record for record in log.history if record.final]
     if finals and all(record.outcome != "ok" for record in finals):
         stuck = sentence(N_("No final read succeeded, although all faults had ended. The nodes may be deadlocked."))
+        stuck = stuck if any(record.error == TIMEOUT for record in finals) else sentence(N_("No final read succeeded."))
         values = {"node": finals[0].node, "sentence": stuck, "counts": _counts(finals)}
         verdicts.append(Verdict(PROGRESS, NO, N_("{sentence} Outcomes: {counts}."), values, conflict=(finals[0].id,)))
     passed = Verdict(PROGRESS, YES, N_("Each kind of operation succeeded at least once."))

@@ -10,6 +10,7 @@ from simulator.judges.transactions.models import FURTHER_MODELS
 from simulator.judges.transactions.transaction import transactions
 from simulator.maelstrom.workloads.consistency_models import TITLES
 from simulator.maelstrom.workloads.histories import history_of
+from simulator.scenarios.mistake import restored
 from simulator.standalone.histories.isolation import anomaly_row
 from tests.judges.transactions import oracle, stores
 from tests.judges.transactions.test_levels import STORES, YES
@@ -82,6 +83,13 @@ def test_an_indeterminate_transaction_may_take_effect_after_its_clients_next():
     made = history("0 x+1; 0 x=; 0 x=1")
     made[0].outcome = "info"
     assert set(verdicts(history_of(made)).values()) == {"yes"}
+
+
+def test_a_session_violation_says_that_one_client_ran_both():
+    (verdict,) = (
+        workload("txn-list-append", consistency_models=("strong-session-serializable",)).check(history("0 x+1; 0 x=; 1 x=1")).verdicts
+    )
+    assert "the same client ran T0 and then T1" in restored(verdict.row())
 
 
 def test_a_partial_check_says_so():

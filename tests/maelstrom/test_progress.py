@@ -86,6 +86,15 @@ def test_a_crash_during_recovery_names_the_kill(tmp_path):
     assert report_of(run).findings[-1].steps[0].startswith("n0 down from 150")
 
 
+def test_a_pass_names_a_node_without_a_final_read(tmp_path):
+    handler = "reply(**({} if kind == 'init' else {'value': 0} if me == 'n0' else {'type': 'error', 'code': 11}))"
+    found = results(program(tmp_path, handler), workload="g-counter", nodes=("n0", "n1"), rate_per_s=0, deterministic=True)
+    assert [text.partition(",")[0] for text in found["warnings"]] == [
+        "Only the final reads ran. Raise --rate.",
+        "No final read succeeded on n1",
+    ]
+
+
 def test_the_wait_for_a_core_is_that_of_the_worst_thread(monkeypatch):
     files = {"/proc/0/task/1/schedstat": b"900 70 3", "/proc/0/task/2/schedstat": b"5 200 1"}
     monkeypatch.setattr(process_groups.os, "listdir", lambda _path: ["1", "2"])

@@ -5,7 +5,7 @@ from typing import cast
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, Verdict
-from simulator.judges.transactions.anomaly import RT, RW, WR, WW, Anomaly, Link
+from simulator.judges.transactions.anomaly import PROCESS, RT, RW, WR, WW, Anomaly, Link
 from simulator.maelstrom.values import Json, excerpt
 from simulator.maelstrom.workloads.base import Record
 from simulator.maelstrom.workloads.counterexamples import (
@@ -30,6 +30,7 @@ CLAUSES = {
     WW: N_("{other}'s {value} must follow {one}'s {old} in key {key}"),
     RT: N_("{one} completed before {other} began"),
 }
+SESSION_ORDER = N_("the same client ran {one} and then {other}")
 WRITE_CYCLE = N_("Dirty write (G0): the writes of {count} transactions form a cycle, so none of them wrote first.")
 
 
@@ -45,7 +46,8 @@ def explained(verdict: Verdict, anomalies: Sequence[Anomaly], history: Sequence[
         # Under a model without atomicity, a cycle also passes from one micro-operation to the next.
         links = _from_decisive_read([link for link in found.links if link.kind != RT or link.source != link.target])
         decisive, details = history[_observer(links[0])], [link.values for link in links]
-        fact = _led_by([sentence(CLAUSES[link.kind], **link.values) for link in links], fact)
+        clauses = CLAUSES | {RT: SESSION_ORDER} if found.name.endswith(PROCESS) else CLAUSES
+        fact = _led_by([sentence(clauses[link.kind], **link.values) for link in links], fact)
     elif found:
         decisive = next((record for record in conflict if f"T{record.id}" == found.values.get("reader")), decisive)
     elif verdict.more.get("anomaly") == "G0":  # from dirty_writes.py
