@@ -9,9 +9,33 @@ from simulator.programs.hunt import hunt
 from simulator.programs.search.seeds import run_schedule, run_seed
 from simulator.programs.search.traffic import Traffic
 from simulator.reports.model import Report, Severity
-from tests.maelstrom.hunting import SOLUTIONS, planned, prepared, seed_results, solution_words
+from tests.maelstrom.hunting import SOLUTIONS, planned, planted_words, prepared, seed_results, solution_words
 from tests.maelstrom.in_process import KIT, in_process
+from tests.maelstrom.planted.catalogue import BUGS
 
+FIRST_FAILING_SEEDS = {
+    "figure-8": 29,
+    "stale-append-truncates": 25,
+    "unconfirmed-leader-read": 4,
+    "read-without-write-back": 4,
+    "accept-keeps-old-ballot": 172,
+    "lease-counted-from-reply": 90,
+    "retry-grows-batch": 3,
+    "retries-run-out": 20,
+    "cursor-jumps-gap": 1,
+    "size-as-digest": 58,
+    "retry-counts-twice": 3,
+    "overlapping-flushes": 16,
+    "stale-subtotal-wins": 3,
+    "poll-skips-unwritten-offset": 7,
+    "fetch-appended-twice": 5,
+    "commit-without-fencing": 99,
+    "commit-timeout-as-abort": 3,
+    "intermediate-write-replicated": 4,
+    "read-back-claims-id": 12,
+    "block-overrun": 4,
+}
+"""From `python -m tests.bench program_hunts`. Any change of the search changes them."""
 SLOW_SET = """
 from distviz_node import Node
 node, elements = Node(), set()
@@ -112,6 +136,14 @@ def test_a_correct_program_gets_no_failure_and_no_warning(workload):
     found = [*seed_results(*prepared(solution_words(workload)), range(1, 51))]
     assert [result.trial.seed for result in found if result.results.valid == "no" or result.results.anomalies] == []
     assert sum(result.results.valid == "yes" for result in found) >= 45
+
+
+@pytest.mark.quick_rows("retry-counts-twice")
+@pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.name)
+def test_the_default_hunt_finds_a_planted_bug_and_spares_its_correct_version(bug):
+    seeds = [FIRST_FAILING_SEEDS[bug.name]]
+    (planted,), (correct,) = (seed_results(*prepared(planted_words(bug, is_correct)), seeds) for is_correct in (False, True))
+    assert planted.fails("workload") and correct.results.valid == "yes"
 
 
 def test_slow_convergence_is_a_warning_unless_the_user_has_set_a_limit(tmp_path):
