@@ -9,7 +9,7 @@ from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
 from simulator.maelstrom.config import FAULTS, Config
-from simulator.maelstrom.progress import without_success
+from simulator.maelstrom.progress import was_served, without_success
 from simulator.maelstrom.workloads.base import Workload
 
 FAULT_OF_ACTION = {
@@ -99,9 +99,9 @@ def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) ->
 
 
 def _restarts(log: ClientLog) -> dict[str, list[bool]]:
-    """By node, for each restart, whether an operation that was invoked before the next one succeeded."""
+    """By node, for each restart, whether an operation that was invoked before the next one was served."""
     events = [(action.at_ns, False, action.target) for action in log.faults if action.kind == "restart"]
-    events += [(record.invoked_ns, True, record.node) for record in (log.history if events else ()) if record.outcome == "ok"]
+    events += [(record.invoked_ns, True, record.node) for record in (log.history if events else ()) if was_served(record)]
     found: dict[str, list[bool]] = {}
     for _at_ns, is_operation, node in sorted(events):
         if not is_operation:

@@ -58,7 +58,7 @@ def stalled_nodes(log: ClientLog) -> list[Verdict]:
     """A warning of the first node that once worked, but from some time on served nothing, also while the cluster was healthy."""
     served_ns: dict[str, int] = {}
     for record in log.history:
-        if record.outcome == "ok" or record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED):
+        if was_served(record):
             served_ns[record.node] = max(served_ns.get(record.node, 0), record.completed_ns or 0)
     failed: dict[str, list[Record]] = {}
     for record in log.history:
@@ -70,6 +70,11 @@ def stalled_nodes(log: ClientLog) -> list[Verdict]:
         for node, records in failed.items()
         if len(records) >= MIN_HEALTHY_FAILURES and (records[-1].completed_ns or 0) - records[0].invoked_ns >= MIN_STALL_NS
     ][:1]
+
+
+def was_served(record: Record) -> bool:
+    """Whether the operation succeeded, or was refused because of the data."""
+    return record.outcome == "ok" or record.error in (KEY_DOES_NOT_EXIST, PRECONDITION_FAILED)
 
 
 def without_success(workload: Workload, log: ClientLog) -> list[list[Record]]:

@@ -4,8 +4,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import cast
 
-from simulator.judges.consistency.verdict import NO, UNKNOWN
-from simulator.maelstrom.results import WORKLOAD
+from simulator.judges.consistency.verdict import NO, UNKNOWN, YES
+from simulator.maelstrom.results import PROGRESS, WORKLOAD
 from simulator.moved import forward
 from simulator.programs.runner import Trial
 from simulator.programs.search.seeds import SeedResult, run_seed
@@ -56,7 +56,7 @@ def hunt(
         for result in pool.map(run_seed, ((replace(trial, seed=seed), space) for seed in seeds)):
             tally = search.merged(tally, _tally_of(result))
             coverage.add(result.trial.seed, result.trial.config, result.results, result.check)
-            warned = warned or (result.trial if coverage.has_wrong_replies else None)
+            warned = warned or (result.trial if _passes_with_wrong_reply(result) else None)
             if progress:
                 progress(tally["done"], len(seeds))
             if result.results.valid == NO:
@@ -68,6 +68,13 @@ def hunt(
         extends_recovery = space is not None and space.extends_recovery(trial.config, cheapest.trial.seed)
         shrunk = shrink(cheapest, extends_recovery, pool.forked, cast(Callable[[int], None] | None, step("Shrinking", "attempts")))
     return Found(tally, len(cheapest.trial.actions), shrunk.trial, coverage, cheapest.trial.config.time_limit_s, shrunk.is_minimal)
+
+
+def _passes_with_wrong_reply(result: SeedResult) -> bool:
+    """A seed whose progress only a longer test has shown lacks that check, and would not pass if it were saved."""
+    results = result.results
+    has_progress = any(check.group == PROGRESS for check in results.checks)
+    return results.valid == YES and has_progress and any(warning.conflict for warning in results.anomalies)
 
 
 def _tally_of(result: SeedResult) -> Tally:

@@ -90,7 +90,11 @@ class HuntCoverage:
         never = Phrase(N_("No hunt tries clock skew, the loss of unsynced writes, or failures of services."))
         if missing := self._not_tried():
             title = Phrase(N_("Not tried: {kinds}"), kinds=", ".join(missing))
-            advice = Phrase(N_("Name the faults that your nodes should tolerate with --nemesis; network faults need at least two nodes."))
+            advice = Phrase(
+                N_(
+                    "Name the faults that your nodes should tolerate with --nemesis, or run more seeds; network faults need at least two nodes."
+                )
+            )
             yield ReportFinding("not_tried", Severity.NOTE, title, joined(advice, never))
         else:
             yield ReportFinding("not_tried", Severity.NOTE, Phrase(N_("Every fault of --nemesis was tried")), never)
