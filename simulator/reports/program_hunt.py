@@ -92,7 +92,8 @@ class HuntCoverage:
             title = Phrase(N_("Not tried: {kinds}"), kinds=", ".join(missing))
             advice = Phrase(
                 N_(
-                    "Name the faults that your nodes should tolerate with --nemesis, or run more seeds; network faults need at least two nodes."
+                    "Name the faults that your nodes should tolerate with --nemesis, or run more seeds; "
+                    "network faults need at least two nodes."
                 )
             )
             yield ReportFinding("not_tried", Severity.NOTE, title, joined(advice, never))
