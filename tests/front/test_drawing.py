@@ -99,6 +99,19 @@ def test_keyboard_connect_delete_undo_and_redo(sheet):
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize("control", ["card", "panel"])
+def test_undo_works_at_once_after_the_focused_control_is_removed(sheet, control):
+    page, _posted = sheet("architecture-three-layers")
+    add(page, "Cache")
+    page.evaluate("() => { window.setTimeout = () => 0; }")  # a busy browser handles keys before timers
+    part(page, "cache").press("Enter")
+    (part(page, "cache") if control == "card" else page.get_by_role("button", name="Connect to…")).press("Delete")
+    expect(part(page, "cache")).to_have_count(0)
+    page.keyboard.press("Control+z")
+    expect(part(page, "cache")).to_have_count(1)
+
+
+@pytest.mark.proof
 def test_edited_connection_gets_its_own_link_settings(sheet):
     page, posted = sheet()
     clear(page)

@@ -36,7 +36,8 @@ export function Surface({ editor, live = null, note = null, children }) {
   usePicture(element, editor, entry, Boolean(live));
   // An edit may remove the control that had the focus. The keyboard then continues on the canvas.
   const refocus = () => editor.history.past.length > 0 && document.activeElement === document.body && element.current?.focus({ preventScroll: true });
-  useLayoutEffect(() => editor.diagram.subscribe(() => setTimeout(refocus)), []);
+  // A microtask runs after the side panel has rendered too, and unlike a timer, before the next key press.
+  useLayoutEffect(() => queueMicrotask(refocus), [editor.diagram.value]);
   const handlers = live?.handlers ?? {
     onPointerDown: (event) => gestures.down(event), onPointerMove: (event) => gestures.move(event), onPointerUp: (event) => gestures.up(event),
     onPointerCancel: () => gestures.cancel(), onDblClick: (event) => gestures.doubleClick(event), onContextMenu: (event) => gestures.menu(event),
