@@ -62,6 +62,15 @@ def test_the_server_computes_the_verdict_and_ignores_the_files(visitor, imported
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize(("more_events", "status"), [(0, 200), (1, 409)])
+def test_an_older_engines_run_is_explained_although_its_verdict_was_reworded(visitor, imported, more_events, status):
+    run = imported(visitor)
+    summary = run.summary | {"events": run.summary["events"] + more_events}
+    Run.objects.filter(pk=run.pk).update(engine_version="7", digest="0" * 64, summary=summary)
+    assert visitor.get(f"/api/runs/{run.pk}/why/?event={summary['breaches'][0]['event']}").status_code == status
+
+
+@pytest.mark.proof
 def test_an_export_is_imported_by_another_user_with_the_same_digest(visitor, imported, client_of, person):
     document = json.loads(downloaded(visitor, f"/api/runs/{imported(visitor, 'real_time').pk}/document.json"))
     assert document["recordings"] == exported("real_time")["recordings"]

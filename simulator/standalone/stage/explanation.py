@@ -81,10 +81,17 @@ def _step(one: Reason) -> dict:
     return {"event": one.event, "at_ns": one.at_ns, "node": one.node, "src": one.src or None, "what": one.what, "sentence": said}
 
 
+def _reproduces(run: RunData, playing: Playing) -> bool:
+    """A program's recording fixes its events. The digest also covers the verdict, which a later checker may correct or reword."""
+    if system_named(run.document["system"]).replays_program:
+        return playing.events == (run.summary or {}).get("events")
+    return playing.digest_of(run.engine_version, run.document["config"]) == run.digest
+
+
 def replayed_causality(run: RunData, playing: Playing, until: Callable[[Chronicle], bool] = lambda _story: False) -> Causality:
     """The causality of `playing`, a new execution of `run`; Mistake where an older engine computed `run`, and today's computes something else."""
     story = playing.story(until)
-    if run.engine_version != engine_of(run.document) and playing.digest_of(run.engine_version, run.document["config"]) != run.digest:
+    if run.engine_version != engine_of(run.document) and not _reproduces(run, playing):
         sentence = N_("This run was computed with engine version {older}, and version {version} gives a different result. Export the "
                       "run, import it again, and request the explanation on the imported run.")
         raise Mistake("run", Phrase(sentence, older=run.engine_version, version=engine_of(run.document)), status=409)
