@@ -8,6 +8,7 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
 from simulator.maelstrom.outputs import Problem
+from simulator.maelstrom.phases import FINAL_READ_NS
 from simulator.maelstrom.problems import SENTENCES
 from simulator.maelstrom.services import KEY_DOES_NOT_EXIST, PRECONDITION_FAILED
 from simulator.maelstrom.values import Json
@@ -43,13 +44,11 @@ def progress_verdict(workload: Workload, log: ClientLog, diagnosis: Problem | No
     """Like Jepsen's `stats` checker: each kind of operation must succeed at least once. So must a final read."""
     if not log.history:
         return Verdict(PROGRESS, UNKNOWN, N_("The clients invoked no operation. Raise --rate or --time-limit."))
-    verdicts = [_of_kind(records, workload, log, diagnosis) for records in without_success(workload, log)]
+    ended = ([record for record in records if record.outcome] for records in without_success(workload, log))
+    verdicts = [_of_kind(records, workload, log, diagnosis) for records in ended if records]
     finals = [record for record in log.history if record.final]
     if finals and all(record.outcome != "ok" for record in finals):
-        stuck = sentence(N_("No final read succeeded, although all faults had ended. The nodes may be deadlocked."))
-        stuck = stuck if any(record.error == TIMEOUT for record in finals) else sentence(N_("No final read succeeded."))
-        values = {"node": finals[0].node, "sentence": stuck, "counts": _counts(finals)}
-        verdicts.append(Verdict(PROGRESS, NO, N_("{sentence} Outcomes: {counts}."), values, conflict=(finals[0].id,)))
+        verdicts.append(_without_final_read(finals))
     passed = Verdict(PROGRESS, YES, N_("Each kind of operation succeeded at least once."))
     return min(verdicts, key=lambda verdict: (NO, UNKNOWN, YES).index(verdict.verdict), default=passed)
 
@@ -62,13 +61,14 @@ def stalled_nodes(log: ClientLog) -> list[Verdict]:
             served_ns[record.node] = max(served_ns.get(record.node, 0), record.completed_ns or 0)
     failed: dict[str, list[Record]] = {}
     for record in log.history:
-        if record.invoked_ns > served_ns.get(record.node, record.invoked_ns) and not log.met_fault(record, SETTLING_NS):
+        if record.outcome and record.invoked_ns > served_ns.get(record.node, record.invoked_ns) and not log.met_fault(record, SETTLING_NS):
             failed.setdefault(record.node, []).append(record)
     template = N_("{node} served no operation after {time}. Its later requests failed on a healthy cluster too: {counts}.")
     return [
         Verdict("stalled", YES, template, {"node": node, "time": f"{served_ns[node] / S:.2f} s", "counts": _counts(records)})
         for node, records in failed.items()
-        if len(records) >= MIN_HEALTHY_FAILURES and (records[-1].completed_ns or 0) - records[0].invoked_ns >= MIN_STALL_NS
+        if len(records) >= MIN_HEALTHY_FAILURES or all(record.error == TIMEOUT for record in records)  # a waiting client sends few
+        if (records[-1].completed_ns or 0) - records[0].invoked_ns >= MIN_STALL_NS
     ][:1]
 
 
@@ -94,6 +94,19 @@ def failure_counts(failed: Sequence[Record], log: ClientLog, time_limit_s: float
     )
     times = {"faulty": f"{round(log.faulty_ns / S, 2):g}", "load": f"{time_limit_s:g}", "settling": SETTLING_NS // S}
     return sentence(template, counts=_counts(failed), count=sum(log.met_fault(record, SETTLING_NS) for record in failed), **times)
+
+
+def _without_final_read(finals: list[Record]) -> Verdict:
+    """A read without an outcome got a reply to each request in time: the test ended it, not the program."""
+    if unfinished := next((record for record in finals if record.outcome is None), None):
+        template = N_(
+            "The final polls were still paging when their {seconds} s ran out. Return more records for each poll, or lower --rate."
+        )
+        return Verdict(PROGRESS, UNKNOWN, template, {"node": unfinished.node, "seconds": FINAL_READ_NS // S}, conflict=(unfinished.id,))
+    stuck = sentence(N_("No final read succeeded, although all faults had ended. The nodes may be deadlocked."))
+    stuck = stuck if any(record.error == TIMEOUT for record in finals) else sentence(N_("No final read succeeded."))
+    values = {"node": finals[0].node, "sentence": stuck, "counts": _counts(finals)}
+    return Verdict(PROGRESS, NO, N_("{sentence} Outcomes: {counts}."), values, conflict=(finals[0].id,))
 
 
 def _of_kind(records: list[Record], workload: Workload, log: ClientLog, diagnosis: Problem | None) -> Verdict:
@@ -142,7 +155,7 @@ def _proper_refusals(history: Sequence[Record]) -> Iterator[int]:
 
 
 def _counts(records: Sequence[Record]) -> Sentence:
-    counts = Counter(TIMEOUT if record.outcome is None else record.error for record in records).most_common()
+    counts = Counter(record.error for record in records).most_common()
     parts = [_count(code, count) for code, count in counts[:MAX_LISTED]]
     if others := sum(count for _code, count in counts[MAX_LISTED:]):
         parts.append(sentence(N_("{count:,} × another error"), count=others))

@@ -213,7 +213,8 @@ def _starvation(wait: CoreWait) -> Cause:
 
 
 def _availability(facts: Facts) -> Iterator[Check]:
-    wanted, history, lag = facts.config.availability, facts.log.history, facts.provenance.lag
+    wanted, lag = facts.config.availability, facts.provenance.lag
+    history = [record for record in facts.log.history if record.outcome]  # an unfinished final poll has not failed
     if wanted is None or not history:
         return
     failed = [record for record in history if record.outcome != "ok"]

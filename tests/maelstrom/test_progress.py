@@ -131,3 +131,31 @@ def test_a_counterexample_names_the_active_faults_and_the_earlier_ones(tmp_path)
     (faults,) = (finding for finding in report.findings if finding.kind == "faults")
     assert report.basis.startswith("n0 generated the ID") and faults.title.endswith(": a network partition from 300 ms to 1.1 s (n0 | n1)")
     assert [step.split()[:2] for step in faults.steps] == [["Message", "loss"], ["n0", "restarted"]]
+
+
+SLOW_LOG = """
+if kind == "send":
+    records.append([len(records), body["msg"]])
+    reply(offset=len(records) - 1)
+elif kind == "poll":
+    polls[message["src"]] = body["msg_id"], {key: records[offset : offset + 1] for key, offset in body["offsets"].items()}
+    send("distviz", {"type": "set_timer", "timer": message["src"], "after_ms": 4000})
+elif kind == "timer":
+    send(body["timer"], dict(zip(("in_reply_to", "msgs"), polls[body["timer"]]), type="poll_ok"))
+else:
+    reply(**({"offsets": {}} if kind == "list_committed_offsets" else {}))
+"""
+
+
+def test_a_final_poll_that_is_still_paging_has_not_timed_out(tmp_path):
+    node = program(tmp_path, SLOW_LOG, "records, polls = [], {}")
+    found = results(node, workload="kafka", key_count=1, concurrency=8, time_limit_s=1, availability=1.0, deterministic=True)
+    assert found["valid"] == "unknown" and "still paging" in found["checks"][0]["message"]
+    assert not any("× timeout" in check["message"] for check in found["checks"])
+
+
+@pytest.mark.parametrize(("periods", "is_warned"), [((0, 1, 12, 20), True), ((0, 3, 12, 20), False), ((8, 20), False)])
+def test_a_long_timeout_on_a_healthy_cluster_is_not_excused_by_a_later_fault(periods, is_warned):
+    log = log_of([*[WRITE] * 4, ("write", 1, 0)], periods)
+    log.history[-1].completed_ns = 9 * S
+    assert bool(stalled_nodes(log)) == is_warned
