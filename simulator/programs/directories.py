@@ -57,9 +57,10 @@ class NodeDirectories:
 
 
 def misses_a_local_file(stderr: str) -> bool:
-    """Whether a node's log reports as missing a relative path that exists in the user's directory."""
+    """Whether a node's log reports as missing a relative path that exists, or whose folder does, in the user's directory."""
     words = (word for line in stderr.splitlines() if _MISSING_FILE.search(line) for word in re.findall(r"[\w./-]*\w", line))
-    return any(not os.path.isabs(word) and (os.path.exists(word) or os.path.exists(f"{word}.py")) for word in words)
+    paths = (os.path.normpath(word) for word in words if not os.path.isabs(word))
+    return any(os.path.exists(path) or os.path.exists(f"{path}.py") or os.path.isdir(os.path.dirname(path)) for path in paths)
 
 
 def _argument(word: str, directory: Path) -> str:

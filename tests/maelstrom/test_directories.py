@@ -100,3 +100,11 @@ def test_a_program_that_needs_the_users_files_runs_among_them(tmp_path, late):
     assert found["valid"] is True and "all nodes ran in the current one" in found["warnings"][0]
     assert results_with(replace(find_command("./node"), shares_directory=True))["warnings"] == []
     assert late or with_directory_chosen(trial(node)).command.shares_directory is True
+
+
+@pytest.mark.parametrize(("path", "valid"), [("data/new", True), ("./data/new", True), ("absent/new", False)])
+def test_a_program_may_create_a_file_in_a_folder_of_the_user(tmp_path, path, valid):
+    (tmp_path / "data").mkdir()
+    program(tmp_path, f"kind == 'echo' and open({path!r}, 'w'); {ECHO}")
+    found = results_with(find_command("./node"))
+    assert (found["valid"], bool(found["warnings"])) == (valid, valid)
