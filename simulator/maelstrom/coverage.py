@@ -20,6 +20,7 @@ FAULT_OF_ACTION = {
     **dict.fromkeys(("duplication", "duplicate_link", "duplicate"), "duplication"),
     **dict.fromkeys(("extra_delay", "delay_link", "delay"), "delay"),
 }
+BETWEEN_NODES = ("loss", "duplication", "extra_delay")
 NO_LOAD = N_("Only the final reads ran. Raise --rate.")
 MIN_REQUESTED = 10
 """Below this, chance alone may halve the number of operations."""
@@ -54,19 +55,19 @@ def exercised(config: Config, log: ClientLog, peer_messages: int) -> Exercised:
         "ok_under_faults": sum(map(log.met_fault, succeeded)),
         "load_s": config.time_limit_s,
         "faulty_s": round(log.faulty_ns / S, 3),
-        "faults": faults_begun(log.faults),
+        "faults": faults_begun(log.faults, config),
         "restarts": sum(map(len, restarts)),
         "restarts_served": sum(map(sum, restarts)),
         "peer_messages": peer_messages,
     }
 
 
-def faults_begun(actions: Iterable[Action]) -> dict[str, int]:
+def faults_begun(actions: Iterable[Action], config: Config) -> dict[str, int]:
     """How often each kind of fault began, if it did. One that begins on several links at once counts once."""
     starts = dict.fromkeys(
         (FAULT_OF_ACTION.get(action.kind), action.at_ns, "->" in action.target or action.target)
         for action in actions
-        if all(action.params.values())
+        if all(action.params.values()) and (len(config.nodes) > 1 or action.kind not in BETWEEN_NODES)
     )
     counts = Counter(kind for kind, _at_ns, _node in starts)
     return {kind: counts[kind] for kind in FAULTS if counts[kind]}

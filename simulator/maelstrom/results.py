@@ -254,4 +254,7 @@ def _targets(facts: Facts, figures: Body) -> Iterator[Check]:
         ("max_latency", N_("Maximum stable latency"), "1", targets.max_latency_ms),
     ):
         if limit is not None:
-            yield Check(TARGETS, title, latency_verdict(key, quantiles.get(quantile), limit, config, facts.provenance.lag, quantile == "1"))
+            value_ms = quantiles.get(quantile)
+            if figures.get("missing") and (value_ms or 0) < limit:  # without the elements that never arrived, it is only a lower bound
+                value_ms = None
+            yield Check(TARGETS, title, latency_verdict(key, value_ms, limit, config, facts.provenance.lag, quantile == "1"))

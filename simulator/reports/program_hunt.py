@@ -36,7 +36,7 @@ class HuntCoverage:
     def add(self, seed: int, config: Config, results: Results, deciding: Check | None) -> None:
         """Count a seed."""
         noticed = {warning.model: warning for warning in results.anomalies if results.valid == YES}
-        self._faults.update(faults_begun(results.faults if results.valid != UNKNOWN else ()))
+        self._faults.update(faults_begun(results.faults if results.valid != UNKNOWN else (), config))
         if deciding and results.valid == UNKNOWN:
             noticed[UNDECIDED] = deciding.verdict
         elif figures := cast(Exercised | None, results.figures.get("exercised")):

@@ -159,3 +159,17 @@ def test_a_long_timeout_on_a_healthy_cluster_is_not_excused_by_a_later_fault(per
     log = log_of([*[WRITE] * 4, ("write", 1, 0)], periods)
     log.history[-1].completed_ns = 9 * S
     assert bool(stalled_nodes(log)) == is_warned
+
+
+def test_a_single_node_exercises_no_message_loss(tmp_path):
+    found = results(program(tmp_path), nemesis={"faults": ("loss",), "rate_per_s": 10}, deterministic=True)
+    assert found["warnings"] == ["These faults were requested, but never occurred: loss."]
+
+
+def test_no_latency_target_is_met_while_elements_are_missing(tmp_path):
+    node = program(
+        tmp_path, "kind == 'add' and own.append(body['element']); reply(**({'value': own} if kind == 'read' else {}))", "own = []"
+    )
+    options = {"workload": "g-set", "nodes": ("n0", "n1"), "time_limit_s": 1, "targets": {"median_latency_ms": 9000}}
+    found = results(node, deterministic=True, **options)
+    assert found["valid"] is False and "no stable latency" in found["checks"][-1]["message"]
