@@ -85,7 +85,7 @@ def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) ->
     if not figures["invoked"] and log.history:
         yield Cause(NO_LOAD, {})
     if idle := [node for node, served in sorted(_restarts(log).items()) if not any(served)]:
-        sentence = N_("{nodes} served no operation after a restart, so nothing shows that recovery works.")
+        sentence = N_("{nodes} served no client directly after a restart, so recovery may be untested.")
         yield Cause(sentence, {"nodes": ", ".join(idle)})
     for records in without_success(workload, log):
         yield Cause(N_("No {f} succeeded, so its effect was not checked. Raise --rate or --time-limit."), {"f": records[0].f})

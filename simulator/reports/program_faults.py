@@ -52,7 +52,9 @@ def active_faults(document: ScenarioDocument, applied: Sequence[Step], spans_ns:
     active = [fault for fault in faults if any(fault.action.at_ns <= to_ns and _lasts_until(fault, from_ns) for from_ns, to_ns in spans_ns)]
     earlier = [fault for fault in faults if fault not in active]
     first = next((index for index, fault in enumerate(earlier) if _lasts_until(fault, since_ns)), len(earlier))
-    shown = earlier[max(0, min(first, len(earlier) - MAX_LISTED)) :][:MAX_LISTED]
+    nearby = earlier[max(0, min(first, len(earlier) - MAX_LISTED)) :]
+    kept = sorted(nearby, key=lambda fault: fault.kind != "crash")[:MAX_LISTED]  # the loss of state outlasts a kill
+    shown = [fault for fault in nearby if fault in kept]
     template = (
         N_("Faults active when the test ended at {time}: {faults}")
         if is_crash

@@ -165,3 +165,15 @@ def test_a_long_read_is_quoted_around_the_missing_element():
 @pytest.mark.parametrize(("name", "released"), [("stale_read", "1cc8ac1c50022a21"), ("stale_transaction", "e84697fbe86f2340")])
 def test_explanations_leave_the_digest_unchanged(name, released):
     assert digest_today(name).startswith(released)
+
+
+@pytest.mark.parametrize(("value", "is_noted"), [(2**62, True), (str(2**62), False), (7, False)])
+def test_a_huge_duplicated_id_is_called_a_number(value, is_noted):
+    history = records(*[(node, "generate", None, None, value, 0, 1) for node in (0, 1)])
+    assert ("a number beyond 2^53" in complaint(workload("unique-ids").check(history))) == is_noted
+
+
+def test_a_write_order_that_no_read_shows_is_called_inferred():
+    steps = [[["w", 1, 1], ["w", 2, 1]], [["w", 1, 2], ["w", 2, 2]], [["r", 1, 1], ["r", 2, 2]]]
+    history = records(*[(node, "txn", None, txn, txn, 0, 1) for node, txn in enumerate(steps)])
+    assert "it is inferred" in complaint(workload("txn-rw-register").check(history))

@@ -114,7 +114,7 @@ def test_a_pass_warns_of_blocked_clients_and_an_idle_restarted_node(tmp_path):
     report = report_of(run)
     assert report.outcome == "yes" and "Faults (1 × kill) were active for 500 ms of 2 s" in report.basis
     few, idle = report.warnings
-    assert few.startswith(f"Only {len(run.history)} of about 100 requested") and idle.startswith("n0 served no operation after a restart")
+    assert few.startswith(f"Only {len(run.history)} of about 100 requested") and idle.startswith("n0 served no client directly after a")
 
 
 def test_a_counterexample_names_the_active_faults_and_the_earlier_ones(tmp_path):
@@ -173,3 +173,11 @@ def test_no_latency_target_is_met_while_elements_are_missing(tmp_path):
     options = {"workload": "g-set", "nodes": ("n0", "n1"), "time_limit_s": 1, "targets": {"median_latency_ms": 9000}}
     found = results(node, deterministic=True, **options)
     assert found["valid"] is False and "no stable latency" in found["checks"][-1]["message"]
+
+
+def test_many_network_faults_do_not_crowd_out_a_kill(tmp_path):
+    losses = [Action((200 + step) * MS, "loss", "", {"share": (0.5, 0.0)[step % 2]}) for step in range(24)]
+    actions = [*losses, Action(400 * MS, "crash", "n0"), Action(400 * MS, "restart", "n0")]
+    options = {"workload": "unique-ids", "nodes": ("n0", "n1"), "time_limit_s": 1, "deterministic": True}
+    steps = report_of(replayed(program(tmp_path, *COUNTER), actions=actions, **options)).findings[-1].steps
+    assert len(steps) == 8 and steps[-1].startswith("n0 restarted")

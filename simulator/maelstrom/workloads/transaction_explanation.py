@@ -31,6 +31,7 @@ CLAUSES = {
     RT: N_("{one} completed before {other} began"),
 }
 SESSION_ORDER = N_("the same client ran {one} and then {other}")
+INFERRED = N_("No read shows the order of these writes: it is inferred, possibly from transactions that are not listed.")
 WRITE_CYCLE = N_("Dirty write (G0): the writes of {count} transactions form a cycle, so none of them wrote first.")
 
 
@@ -47,6 +48,8 @@ def explained(verdict: Verdict, anomalies: Sequence[Anomaly], history: Sequence[
         links = _from_decisive_read([link for link in found.links if link.kind != RT or link.source != link.target])
         decisive, details = history[_observer(links[0])], [link.values for link in links]
         clauses = CLAUSES | {RT: SESSION_ORDER} if found.name.endswith(PROCESS) else CLAUSES
+        if any(link.inferred for link in links):
+            fact = joined([sentence(INFERRED), fact])
         fact = _led_by([sentence(clauses[link.kind], **link.values) for link in links], fact)
     elif found:
         decisive = next((record for record in conflict if f"T{record.id}" == found.values.get("reader")), decisive)

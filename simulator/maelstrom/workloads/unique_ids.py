@@ -4,13 +4,15 @@ from collections.abc import Sequence
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
-from simulator.maelstrom.values import excerpt, identity
+from simulator.maelstrom.values import EXACT_IN_JAVASCRIPT, excerpt, identity
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, Record, Workload
-from simulator.maelstrom.workloads.counterexamples import last_completed
+from simulator.maelstrom.workloads.counterexamples import last_completed, restated
+from simulator.maelstrom.workloads.histories import extended
 from simulator.maelstrom.workloads.replies import fetched
 
 MODEL = "unique_ids"
+ROUNDED = N_("{sentence} The node sent a number beyond 2^53, shown here in quotes. If it was rounded to a float64, send IDs as strings.")
 
 
 class UniqueIds(Workload):
@@ -40,6 +42,8 @@ class UniqueIds(Workload):
             verdict = Verdict(
                 MODEL, NO, template, values, conflict=(first.id, second.id), more={"decisive": last_completed((first, second)).id}
             )
+            if type(first.result) is int and abs(first.result) > EXACT_IN_JAVASCRIPT:
+                verdict = restated(verdict, extended(verdict, ROUNDED))
         elif generated:
             verdict = Verdict(MODEL, YES, N_("All IDs are distinct. IDs generated: {count:,}."), {"count": len(generated)})
         else:
