@@ -94,11 +94,13 @@ def results_of(facts: Facts) -> Results:
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
     figures |= {**checked.figures, "exercised": cast(Json, coverage)}
     checks = [_located(_unless_starved(check, facts), log.history) for check in (*checks, *_availability(facts), *_targets(facts, figures))]
-    is_broken = any(check.verdict.verdict == NO for check in checks) or any(cause.is_bug for cause in log.causes.values())
+    is_malformed = any(cause.is_bug for cause in log.causes.values())
+    is_broken = is_malformed or any(check.verdict.verdict == NO for check in checks)
     gaps = () if is_broken else coverage_warnings(coverage, facts.workload, log)
     anomalies = [*checked.warnings, *stalled_nodes(log)]
+    is_stall_explained = is_malformed or any(_hung_nodes(log))
     figures["warnings"] = [
-        *(replace(warning, witness=None).row() for warning in (checked.warnings if any(_hung_nodes(log)) else anomalies)),
+        *(replace(warning, witness=None).row() for warning in (checked.warnings if is_stall_explained else anomalies)),
         *cast(list[Json], figures["warnings"]),
         *(cast(Json, {"template": gap.template, "values": gap.values}) for gap in gaps),
     ]
