@@ -1,11 +1,16 @@
 """A browser page shared by many tests. Its process, caches and compiled code stay warm; everything else is reset."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from unittest.mock import Mock
 
 import pytest
 from playwright.sync_api import Browser, ConsoleMessage, Error, Page
 
 STILL = """() => { localStorage.clear(); sessionStorage.clear(); }"""
+
+LASTING = ("add_init_script", "expose_binding", "expose_function", "on", "once", "route_web_socket", "set_extra_http_headers")
+"""Methods of a page and of its context whose effect survives a reset. `unroute_all` does not remove a WebSocket route."""
+LASTING_IN_CONTEXT = ("route", "set_offline")
 
 
 class KeptPage:
@@ -15,6 +20,7 @@ class KeptPage:
         """`home`: a lightweight same-origin page to return to between tests. `context`: browser context options."""
         self.browser, self.home, self.options = browser, home, {"viewport": {"width": 1280, "height": 720}} | context
         self.page: Page | None = None
+        self.lasting: list[Mock] = []
 
     def lend(self) -> Page:
         """A page with no storage, cookies or viewport size left by other tests. `page.troubles` collects its errors and warnings from here
@@ -24,12 +30,14 @@ class KeptPage:
             self.page = self.browser.new_context(**self.options).new_page()
             self.page.on("console", self._hear)
             self.page.on("pageerror", lambda error: self._note(str(error)))
+            self.lasting = [*_spies(self.page, LASTING), *_spies(self.page.context, LASTING + LASTING_IN_CONTEXT)]
+            self.lasting += _spies(self.page.clock, [name for name in vars(type(self.page.clock)) if not name.startswith("_")])
         self.page.troubles = []
         return self.page
 
     def take(self, good: bool) -> None:
-        """Reset the page. A failed test may leave input pressed or work pending, so the next test gets a new page."""
-        if not good:
+        """Reset the page. The next test gets a new one after a lasting change, or after a failure, which may leave input pressed."""
+        if not good or any(method.called for method in self.lasting):
             return self.close()
         page = self.page
         page.unroute_all(behavior="ignoreErrors")
@@ -73,3 +81,9 @@ def lent(keeper: KeptPage, session: pytest.Session) -> Iterator[Page]:
     troubles = list(page.troubles)
     keeper.take(good=session.testsfailed == before and not troubles)
     assert not troubles, troubles
+
+
+def _spies(owner: object, methods: Iterable[str]) -> list[Mock]:
+    spies = {name: Mock(wraps=getattr(owner, name)) for name in methods}
+    vars(owner).update(spies)
+    return list(spies.values())

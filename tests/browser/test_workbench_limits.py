@@ -5,7 +5,7 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import run_id, seek, wait_until_done
+from tests.browser.conftest import seek
 from tests.browser.test_workbench import drop, edited
 from tests.front.canvas import part
 from tests.front.test_diagram_pools import pooled
@@ -20,7 +20,6 @@ def test_an_unknown_pool_gets_a_size_and_calls_queue_for_it(page):
     drop(page, "diagram.json", json.dumps(document))
     limits = page.get_by_role("list", name="Limits", include_hidden=True)
     part(page, "api").click()
-    wait_until_done(page, f"/api/runs/{run_id(page)}/")
     seek(page, 8)
     expect(limits).to_contain_text("api calls db; pool size: unknown, at least 2")
     page.get_by_role("button", name="api calls db").click()
