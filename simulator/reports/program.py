@@ -102,7 +102,7 @@ def warnings_of(summary: Mapping[str, object]) -> list[Phrase]:
 def program_report(result: Result) -> Report:
     """The verdict on a test. It does not use the timeline, which the command that ran the test does not have."""
     summary, output, verdict = result.raw, _output(result.raw), verdict_of(result.raw)
-    faults, general = assumptions.faults_of(replace(result, timeline=None)), _random_faults(result.document)
+    faults, general = assumptions.faults_of(replace(result, timeline=None)), _random_faults(result.document, output)
     return Report(
         "program",
         SEVERITIES[verdict],
@@ -185,8 +185,11 @@ def _output(summary: Mapping[str, object] | None) -> Output | None:
     return cast(Output | None, summary.get("output") if summary else None)
 
 
-def _random_faults(document: ScenarioDocument) -> list[str]:
+def _random_faults(document: ScenarioDocument, output: Output | None = None) -> list[str]:
+    """The requested kinds, without those that never occurred according to `output`."""
     kinds = document.config["nemesis"]["faults"]
+    if output and "exercised" in output:
+        kinds = [kind for kind in kinds if kind in output["exercised"]["faults"]]
     return [Phrase(N_("random faults ({kinds})"), kinds=", ".join(kinds))] if kinds else []
 
 

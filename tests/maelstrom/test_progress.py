@@ -114,7 +114,8 @@ def test_a_pass_warns_of_blocked_clients_and_an_idle_restarted_node(tmp_path):
     report = report_of(run)
     assert report.outcome == "yes" and "Faults (1 × kill) were active for 500 ms of 2 s" in report.basis
     few, idle = report.warnings
-    assert few.startswith(f"Only {len(run.history)} of about 100 requested") and idle.startswith("n0 served no client directly after a")
+    assert few.startswith(f"Only {len(run.history)} of about 100 requested")
+    assert idle == "n0 served no client directly after a restart, so recovery may be untested."
 
 
 def test_a_counterexample_names_the_active_faults_and_the_earlier_ones(tmp_path):
@@ -164,6 +165,12 @@ def test_a_long_timeout_on_a_healthy_cluster_is_not_excused_by_a_later_fault(per
 def test_a_single_node_exercises_no_message_loss(tmp_path):
     found = results(program(tmp_path), nemesis={"faults": ("loss",), "rate_per_s": 10}, deterministic=True)
     assert found["warnings"] == ["These faults were requested, but never occurred: loss."]
+
+
+def test_a_headline_names_only_the_faults_that_occurred(tmp_path):
+    nemesis = {"faults": ("loss", "pause"), "rate_per_s": 10}
+    report = report_of(replayed(program(tmp_path), nemesis=nemesis, time_limit_s=2, deterministic=True))
+    assert report.headline.startswith("Valid: with random faults (pause), every check passed")
 
 
 def test_no_latency_target_is_met_while_elements_are_missing(tmp_path):
