@@ -102,6 +102,14 @@ def test_a_listed_offset_may_only_go_back_to_a_later_commit(commits, went_back):
     assert [(found.conflict, "went back" in found.template) for found in committed.warnings()] == [((2, 3), True)] * went_back
 
 
+def test_an_omitted_offset_is_not_quoted_as_null():
+    committed = CommittedOffsets()
+    for record, offset in zip(records((0, "poll", None, None, None, 0, 1), (0, "assign", None, None, None, 2, 3)), (5, None), strict=True):
+        committed.note(0, {"9": offset})
+        committed.ended(0, record)
+    assert committed.warnings()[0].more["excerpts"] == {"0": 'commit_offsets {"9": 5}', "1": 'list_committed_offsets without "9"'}
+
+
 @pytest.mark.parametrize("code", [20, 22])
 def test_errors_that_no_linearization_explains(code):
     for seed in range(5):

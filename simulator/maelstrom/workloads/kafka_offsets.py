@@ -111,11 +111,13 @@ def _warning(model: str, template: str, listing: Entry, newer: Entry | None = No
     fact = _about(template, newer) if newer else sentence(template)
     fact["values"]["observation"] = _about(OMITTED if listing.offset is None else LISTED, listing)
     entries = [listing, newer] if newer else [listing]
-    excerpts = {
-        record.id: f"{'commit_offsets' if record.f == 'poll' else 'list_committed_offsets'} {{{excerpt(key, 40)}: {excerpt(offset, 40)}}}"
-        for record, key, offset in entries
-    }
+    excerpts = {entry.record.id: _quoted(entry) for entry in entries}
     return counterexample(model, fact, listing.record, [entry.record for entry in entries], excerpts)
+
+
+def _quoted(entry: Entry) -> str:
+    request, key = "commit_offsets" if entry.record.f == "poll" else "list_committed_offsets", excerpt(entry.key, 40)
+    return f"{request} without {key}" if entry.offset is None else f"{request} {{{key}: {excerpt(entry.offset, 40)}}}"
 
 
 def _about(template: str, entry: Entry) -> Sentence:
