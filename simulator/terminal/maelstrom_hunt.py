@@ -3,6 +3,7 @@
 import json
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from simulator.maelstrom.phases import longest_ns
@@ -58,9 +59,8 @@ def run_hunt(command: "Command") -> int:
             command.report(replayed, results, None)
             return EXIT_CODES[cast(bool | str, results["valid"])]
         found = _search(command, with_directory_chosen(trial, probe), range(first, first + count), space, probe)
-        if found.warned and (folder := command.new_folder(found.warned)):
-            command.check_and_save(run_test(replace(found.warned, logging=command.logging(folder))), folder)
-            remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
+    if found.warned and (folder := _saved(command, found.warned)):
+        remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
     if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):
         remarks.append("Availability and targets were not checked, because they apply only to odd seeds.")
     tally = cast(Tally, found.tally)
@@ -93,6 +93,15 @@ def _search(command: "Command", trial: Trial, seeds: range, space: Space, probe:
     if options["strategy"] == "uniform":
         return hunt(replace(trial, config=space.plain(trial.config)), *arguments)
     return hunt(trial, *arguments, space.fitted(probe))
+
+
+def _saved(command: "Command", trial: Trial) -> Path | None:
+    """Run and store `trial` without printing its report. None with --no-store."""
+    if folder := command.new_folder(trial):
+        with command.start(), command.forking():
+            replayed, _results = command.check_and_save(run_test(replace(trial, logging=command.logging(folder))), folder)
+        command.save_page(replayed, folder)
+    return folder
 
 
 def _scenario(trial: Trial) -> ScenarioDocument:

@@ -182,3 +182,11 @@ def test_the_command_shows_the_counterexample_of_a_valid_test(tmp_path):
     wrong = results["wrong_replies"][0]
     assert results["valid"] is True and wrong["message"] in results["warnings"]
     assert f"T{wrong['decisive']} {json.dumps(wrong['counterexample'][0]['result'])} → ok" in shown(*words, columns=140)
+
+
+@pytest.mark.proof
+def test_a_hunt_saves_a_wrong_reply_with_its_page(tmp_path):
+    node = program(tmp_path, "reply(**({'txn': body['txn']} if kind == 'txn' else {}))")
+    flags = "-w txn-rw-register --node-count 1 --rate 100 --time-limit 0.3 --consistency-models read-committed --seeds 1"
+    text = shown("maelstrom", "hunt", "--bin", str(node), "--store", str(tmp_path / "store"), *flags.split())
+    assert "To see the wrong reply of seed 1" in text and (tmp_path / "store/latest/run.html").stat().st_size
