@@ -84,6 +84,7 @@ def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) ->
         yield Cause(sentence, {"count": figures["invoked"], "wanted": figures["requested"], "timeouts": timeouts})
     if not figures["invoked"] and log.history:
         yield Cause(NO_LOAD, {})
+    yield from nodes_without_clients(workload.config)
     if idle := [node for node, served in sorted(_restarts(log).items()) if not any(served)]:
         sentence = N_("{nodes} served no client directly after a restart, so recovery may be untested.")
         yield Cause(sentence, {"nodes": ", ".join(idle)})
@@ -97,6 +98,13 @@ def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) ->
         yield Cause(N_("No final read succeeded on {nodes}, so the final state there was not checked."), {"nodes": ", ".join(unread)})
     if missing := [kind for kind in workload.config.nemesis.faults if kind not in figures["faults"]]:
         yield Cause(N_("These faults were requested, but never occurred: {kinds}."), {"kinds": ", ".join(missing)})
+
+
+def nodes_without_clients(config: Config) -> Iterator[Cause]:
+    """A warning if there are fewer clients than nodes: each client keeps to one node, also for its final read."""
+    if unused := config.nodes[config.clients :]:
+        sentence = N_("No client used {nodes}, so nothing was checked there. Raise --concurrency to at least {count}.")
+        yield Cause(sentence, {"nodes": ", ".join(unused), "count": len(config.nodes)})
 
 
 def _restarts(log: ClientLog) -> dict[str, list[bool]]:

@@ -63,9 +63,10 @@ def stalled_nodes(log: ClientLog) -> list[Verdict]:
     for record in log.history:
         if record.outcome and record.invoked_ns > served_ns.get(record.node, record.invoked_ns) and not log.met_fault(record, SETTLING_NS):
             failed.setdefault(record.node, []).append(record)
-    template = N_("{node} served no operation after {time}. Its later requests failed on a healthy cluster too: {counts}.")
+    template = N_("{node} served no operation after {time}. Its requests failed even on a cluster healthy for {seconds} s: {counts}.")
+    settling = {"seconds": SETTLING_NS // S}
     return [
-        Verdict("stalled", YES, template, {"node": node, "time": f"{served_ns[node] / S:.2f} s", "counts": _counts(records)})
+        Verdict("stalled", YES, template, {"node": node, "time": f"{served_ns[node] / S:.2f} s", "counts": _counts(records), **settling})
         for node, records in failed.items()
         if len(records) >= MIN_HEALTHY_FAILURES or all(record.error == TIMEOUT for record in records)  # a waiting client sends few
         if (records[-1].completed_ns or 0) - records[0].invoked_ns >= MIN_STALL_NS

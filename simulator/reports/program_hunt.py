@@ -8,7 +8,7 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import FAULTS, Config
-from simulator.maelstrom.coverage import NO_LOAD, Exercised, faults_begun
+from simulator.maelstrom.coverage import NO_LOAD, Exercised, faults_begun, nodes_without_clients
 from simulator.maelstrom.results import Check, Results
 from simulator.reports.hunt import SEEDS
 from simulator.reports.model import Report, ReportFinding, Severity
@@ -32,9 +32,11 @@ class HuntCoverage:
         self._ranges: dict[str, list[float]] = {}
         self._warned: Counter[str] = Counter()
         self._first: dict[str, tuple[int, Verdict]] = {}
+        self._unused_nodes: list[Phrase] = []
 
     def add(self, seed: int, config: Config, results: Results, deciding: Check | None) -> None:
         """Count a seed."""
+        self._unused_nodes = [Phrase(gap.template, **gap.values) for gap in nodes_without_clients(config)]  # the same in every seed
         noticed = {warning.model: warning for warning in results.anomalies if results.valid == YES}
         self._faults.update(faults_begun(results.faults if results.valid != UNKNOWN else (), config))
         if deciding and results.valid == UNKNOWN:
@@ -113,6 +115,7 @@ class HuntCoverage:
         yield from (Phrase(N_("No {f} succeeded in any seed."), f=f) for f, count in self._succeeded.items() if not count)
         if not self._totals["invoked"]:
             yield Phrase(NO_LOAD)
+        yield from self._unused_nodes
         for part, whole, warning in (
             ("ok", "invoked", N_("Only {count} operations succeeded, although the load had {all}.")),
             ("restarts_served", "restarts", N_("A node served an operation after only {count} of {all} restarts.")),

@@ -111,6 +111,12 @@ def test_only_the_named_faults_are_injected_and_the_others_are_reported(faults):
     assert "pause" in left_out.title and not any(kind in left_out.title for kind in coverage.faults)
 
 
+def test_a_clean_hunt_names_the_nodes_without_a_client():
+    with in_process():
+        coverage = hunted([*solution_words("echo"), "--concurrency", "2"], range(2, 4)).coverage
+    assert coverage.extended(Report("hunt", Severity.OK, "", outcome="yes")).warnings[0].startswith("No client used n2, so")
+
+
 @pytest.mark.quick_rows("g-set")
 @pytest.mark.parametrize("workload", ["g-set", "lin-kv", "kafka"])
 def test_a_seed_repeats_from_its_actions(workload):

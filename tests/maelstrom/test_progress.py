@@ -76,7 +76,7 @@ def test_nodes_without_a_core_are_blamed_only_for_wrong_replies_and_crashes(oper
 
 def test_a_node_that_stops_serving_a_healthy_cluster_gets_a_warning():
     refusing = [WRITE, *[("write", 1, 11)] * 12]
-    assert restored(stalled_nodes(log_of(refusing, (1, 2)))[0].row()).endswith("9 × error 11 (temporarily-unavailable).")
+    assert restored(stalled_nodes(log_of(refusing, (1, 2)))[0].row()).endswith("2 s: 9 × error 11 (temporarily-unavailable).")
     assert stalled_nodes(log_of(refusing, (1, 9))) == stalled_nodes(log_of([*refusing, READ])) == []
 
 
@@ -165,6 +165,13 @@ def test_a_long_timeout_on_a_healthy_cluster_is_not_excused_by_a_later_fault(per
 def test_a_single_node_exercises_no_message_loss(tmp_path):
     found = results(program(tmp_path), nemesis={"faults": ("loss",), "rate_per_s": 10}, deterministic=True)
     assert found["warnings"] == ["These faults were requested, but never occurred: loss."]
+
+
+@pytest.mark.parametrize(("clients", "unused"), [(1, ["n1, n2"]), (3, [])])
+def test_a_pass_names_the_nodes_without_a_client(tmp_path, clients, unused):
+    run = replayed(program(tmp_path), nodes=("n0", "n1", "n2"), concurrency=clients, deterministic=True)
+    expected = [f"No client used {nodes}, so nothing was checked there. Raise --concurrency to at least 3." for nodes in unused]
+    assert [*report_of(run).warnings] == expected
 
 
 def test_a_headline_names_only_the_faults_that_occurred(tmp_path):
