@@ -67,10 +67,15 @@ def faults_begun(actions: Iterable[Action], config: Config) -> dict[str, int]:
     starts = dict.fromkeys(
         (FAULT_OF_ACTION.get(action.kind), action.at_ns, "->" in action.target or action.target)
         for action in actions
-        if all(action.params.values()) and (len(config.nodes) > 1 or action.kind not in BETWEEN_NODES)
+        if all(action.params.values()) and can_take_effect(action.kind, len(config.nodes))
     )
     counts = Counter(kind for kind, _at_ns, _node in starts)
     return {kind: counts[kind] for kind in FAULTS if counts[kind]}
+
+
+def can_take_effect(kind: str, node_count: int) -> bool:
+    """False for an action on the links between nodes if there are none."""
+    return node_count > 1 or kind not in BETWEEN_NODES
 
 
 def coverage_warnings(figures: Exercised, workload: Workload, log: ClientLog) -> Iterator[Cause]:

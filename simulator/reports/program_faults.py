@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
-from simulator.maelstrom.coverage import Exercised
+from simulator.maelstrom.coverage import Exercised, can_take_effect
 from simulator.reports.assumptions import EVENTS, STATES, Fault, faults_of
 from simulator.reports.hunt import Step
 from simulator.reports.model import ReportFinding, Severity
@@ -46,6 +46,7 @@ def fault_effects(faults: Mapping[str, int], restarts: int, served: int, peer_me
 
 def active_faults(document: ScenarioDocument, applied: Sequence[Step], spans_ns: Sequence[Sequence[int]], is_crash: bool) -> ReportFinding:
     """The faults during a counterexample's operations or at a crash, and others from its start on, or else the latest."""
+    applied = [step for step in applied if can_take_effect(step["kind"], len(document.config["nodes"]))]
     since_ns, until_ns = min(span[0] for span in spans_ns), max(span[1] for span in spans_ns)
     faults = _faults_before(document, applied, until_ns, since_ns)
     faults += [fault for fault in _faults_before(document, applied, until_ns, until_ns) if fault not in faults]

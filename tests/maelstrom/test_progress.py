@@ -195,3 +195,10 @@ def test_many_network_faults_do_not_crowd_out_a_kill(tmp_path):
     options = {"workload": "unique-ids", "nodes": ("n0", "n1"), "time_limit_s": 1, "deterministic": True}
     steps = report_of(replayed(program(tmp_path, *COUNTER), actions=actions, **options)).findings[-1].steps
     assert len(steps) == 8 and steps[-1].startswith("n0 restarted")
+
+
+def test_a_counterexample_on_a_single_node_names_no_network_fault(tmp_path):
+    actions = [Action(150 * MS, "loss", "", {"share": 0.5}), Action(400 * MS, "crash", "n0"), Action(400 * MS, "restart", "n0")]
+    run = replayed(program(tmp_path, *COUNTER), actions=actions, workload="unique-ids", time_limit_s=1, deterministic=True)
+    faults = report_of(run).findings[-1]
+    assert faults.title.endswith(": none") and [step.split()[:2] for step in faults.steps] == [["n0", "restarted"]]
