@@ -37,10 +37,12 @@ class KeptPage:
 
     def take(self, good: bool) -> None:
         """Reset the page. The next test gets a new one after a lasting change, or after a failure, which may leave input pressed."""
-        if not good or any(method.called for method in self.lasting):
+        if not good:
             return self.close()
         page = self.page
-        page.unroute_all(behavior="ignoreErrors")
+        page.unroute_all(behavior="ignoreErrors")  # before closing too: a running handler would raise in the next test
+        if any(method.called for method in self.lasting):
+            return self.close()
         page.mouse.move(0, 0)
         if page.url != self.home:
             try:
