@@ -1,16 +1,16 @@
 """Measures the effect of an action by running the scenario with and without it and comparing the time after the action."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import NamedTuple, TypedDict
-
-import numpy as np
-from numpy.typing import NDArray
+from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from itertools import pairwise
+from typing import TYPE_CHECKING, NamedTuple, TypedDict
 
 from simulator.engine.action import Action
 from simulator.engine.measure import Measure, compared
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
-from simulator.scenarios.recordings.recording import Recording
+
+if TYPE_CHECKING:  # loads NumPy
+    from simulator.scenarios.recordings.recording import Recording
 
 SAMPLES = 400
 """Samples taken of each run after the action, to find the recovery time."""
@@ -42,8 +42,8 @@ class Aftermath(NamedTuple):
     """
 
     facts: dict[str, object]
-    waiting: NDArray[np.int64]
-    failing: NDArray[np.int64]
+    waiting: Sequence[int]
+    failing: Sequence[int]
     growing: bool = False
     late_successes: float = 0
 
@@ -81,21 +81,36 @@ def measure_effect(
     document: ScenarioDocument,
     seed: int,
     journal: Sequence[Action],
-    inputs: Mapping[str, Recording],
+    inputs: Mapping[str, "Recording"],
     heartbeat: Callable[[], None] = lambda: None,
 ) -> Effect | None:
     """The effect of the last action in `journal`, or None if the system cannot measure it. `heartbeat` is called periodically."""
+    steps = effect_steps(document, seed, journal, inputs)
+    while True:
+        try:
+            next(steps)
+        except StopIteration as finished:
+            effect: Effect | None = finished.value
+            return effect
+        heartbeat()
+
+
+def effect_steps(
+    document: ScenarioDocument, seed: int, journal: Sequence[Action], inputs: Mapping[str, "Recording"]
+) -> Generator[None, None, Effect | None]:
+    """Like `measure_effect`, but yields after each sample, so that a single thread can do other work in between."""
     at_ns = journal[-1].at_ns
     without_warm_up = document.model_copy(update={"warm_up_s": 0})
-    runs = [_measure(without_warm_up, seed, actions, inputs, at_ns, heartbeat) for actions in (journal[:-1], journal)]
-    if runs[0] is None or runs[1] is None:
+    before = yield from _measure(without_warm_up, seed, journal[:-1], inputs, at_ns)
+    after = yield from _measure(without_warm_up, seed, journal, inputs, at_ns)
+    if before is None or after is None:
         return None
-    recovery = _recovery(runs[0], runs[1], (document.duration_ns - at_ns) / SAMPLES)
-    if not _is_healthy_load(runs[0].facts):
+    recovery = _recovery(before, after, (document.duration_ns - at_ns) / SAMPLES)
+    if not _is_healthy_load(before.facts):
         recovery["peaks"] = None
-    if runs[0].late_successes == 0 < runs[1].late_successes:  # the action was the repair
+    if before.late_successes == 0 < after.late_successes:  # the action was the repair
         recovery["disturbed"] = False
-    return {"from_ns": at_ns, "before": runs[0].facts, "after": runs[1].facts, **recovery}
+    return {"from_ns": at_ns, "before": before.facts, "after": after.facts, **recovery}
 
 
 def _is_healthy_load(facts: dict[str, object]) -> bool:
@@ -108,10 +123,9 @@ def _measure(
     document: ScenarioDocument,
     seed: int,
     journal: Iterable[Action],
-    inputs: Mapping[str, Recording],
+    inputs: Mapping[str, "Recording"],
     at_ns: int,
-    heartbeat: Callable[[], None],
-) -> Aftermath | None:
+) -> Generator[None, None, Aftermath | None]:
     run = prepare(document, seed, journal, inputs, keep=False)
     simulation = run.measuring
     if simulation is None:
@@ -119,7 +133,7 @@ def _measure(
     start = simulation.mark()
     for until_ns in _sample_times(0, at_ns):
         run.live(until_ns)
-        heartbeat()
+        yield
     mark, samples = simulation.mark(), [simulation.open_and_failed()]
     tail, checkpoints = mark, []
     for number, until_ns in enumerate(_sample_times(at_ns, document.duration_ns), 1):
@@ -129,12 +143,13 @@ def _measure(
             checkpoints.append(simulation.since(mark))
         if number == SAMPLES - TAIL:
             tail = simulation.mark()
-        heartbeat()
-    waiting, failed = np.array(samples, np.int64).T
+        yield
+    waiting, failed = zip(*samples, strict=True)
     facts = checkpoints[-1]
     # The time after a late action is too short for the stability check, so its verdict on the whole run counts too.
     growing = not (facts["stable"] and simulation.since(start)["stable"]) if "stable" in facts else _rises(checkpoints)
-    return Aftermath(facts, waiting[1:], np.diff(failed), growing, sum(_values(SUCCESSES, simulation.since(tail)).values()))
+    failing = [later - earlier for earlier, later in pairwise(failed)]
+    return Aftermath(facts, waiting[1:], failing, growing, sum(_values(SUCCESSES, simulation.since(tail)).values()))
 
 
 def _values(keys: Sequence[str], facts: dict[str, object]) -> dict[str, float]:
@@ -144,8 +159,8 @@ def _values(keys: Sequence[str], facts: dict[str, object]) -> dict[str, float]:
 def _rises(checkpoints: Sequence[dict[str, object]]) -> bool:
     """Whether one of the QUEUES is longer at each checkpoint than at the one before."""
     lengths = [_values(QUEUES, facts) for facts in checkpoints]
-    steps = [np.diff([found.get(key, 0) for found in lengths]) for key in lengths[-1]]
-    return any(step.min() > 0 and step.sum() >= MIN_RISE for step in steps)
+    steps = [[later.get(key, 0) - earlier.get(key, 0) for earlier, later in pairwise(lengths)] for key in lengths[-1]]
+    return any(min(step) > 0 and sum(step) >= MIN_RISE for step in steps)
 
 
 def _sample_times(from_ns: int, until_ns: int) -> list[int]:
@@ -154,12 +169,11 @@ def _sample_times(from_ns: int, until_ns: int) -> list[int]:
 
 def _recovery(before: Aftermath, after: Aftermath, step_ns: float) -> Recovery:
     """A backlog ends when it is back at the baseline's peak, and failures end with the last sample above theirs."""
-    baseline = int(before.waiting.max())
-    ends = [int(sample) + 1 for sample in np.flatnonzero(after.failing > before.failing.max())]
-    high = np.flatnonzero(after.waiting > BACKLOG_FACTOR * max(baseline, 1))
-    if len(high):
-        drained = np.flatnonzero(after.waiting[high[-1] :] <= baseline)
-        ends.append(int(high[-1] + drained[0]) if len(drained) else SAMPLES)
+    baseline, usual_failures = max(before.waiting), max(before.failing)
+    ends = [sample + 1 for sample, failures in enumerate(after.failing) if failures > usual_failures]
+    high = [sample for sample, waiting in enumerate(after.waiting) if waiting > BACKLOG_FACTOR * max(baseline, 1)]
+    if high:
+        ends.append(next((sample for sample in range(high[-1], SAMPLES) if after.waiting[sample] <= baseline), SAMPLES))
     if (after.growing and not before.growing) or (after.late_successes == 0 and before.late_successes >= MIN_SUCCESSES):
         ends.append(SAMPLES)
     end = max(ends, default=SAMPLES)
@@ -168,5 +182,5 @@ def _recovery(before: Aftermath, after: Aftermath, step_ns: float) -> Recovery:
         "disturbed": bool(ends),
         "recovered_ns": round((end + 1) * step_ns) if has_recovered else None,
         "growing": {"before": before.growing, "after": after.growing},
-        "peaks": {"before": baseline, "after": int(after.waiting[end:].max())} if has_recovered else None,
+        "peaks": {"before": baseline, "after": max(after.waiting[end:])} if has_recovered else None,
     }
