@@ -4,7 +4,11 @@ import json
 from math import isfinite
 from typing import TypeAlias, cast
 
-import orjson
+from simulator.engine.tracing.fast_json import HAS_ORJSON
+from simulator.maelstrom import portable_json
+
+if HAS_ORJSON:
+    import orjson
 
 Json: TypeAlias = bool | int | float | str | list["Json"] | dict[str, "Json"] | None
 Body: TypeAlias = dict[str, Json]
@@ -20,12 +24,16 @@ _INTEGER = frozenset([int])
 
 def loads(line: bytes) -> Json:
     """Parse `line`, keeping integers of any size exact. Raises ValueError."""
+    if not HAS_ORJSON:
+        return cast(Json, portable_json.loads(line))
     parsed = orjson.loads(line)  # it turns integers beyond 64 bits into floats
     return cast(Json, json.loads(line) if _LONG_NUMBER in line.translate(_DIGITS) else parsed)
 
 
 def dumps(value: object) -> bytes:
     """`value` as compact JSON."""
+    if not HAS_ORJSON:
+        return portable_json.dumps(value)
     try:
         return orjson.dumps(value)
     except TypeError:  # an integer beyond 64 bits

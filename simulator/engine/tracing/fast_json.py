@@ -8,16 +8,21 @@ import re
 from collections.abc import Callable
 from typing import cast
 
-import orjson
-
 from simulator.engine.plain import plain
 from simulator.engine.trace import canonical, lines
+
+try:
+    import orjson
+except ModuleNotFoundError:  # it has no WebAssembly build
+    HAS_ORJSON = False
+else:
+    HAS_ORJSON = True
 
 Change = tuple[int, str, str, int, object, int]
 """A row of the table `changes`: (at_ns, node, field, kind of edit, value or edit, event)."""
 
-OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
-EXPONENT = re.compile(rb"e-(?<=\de-)" if orjson.dumps(1e16) == b"1e+16" else rb"e(?<=\de)")
+OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS if HAS_ORJSON else 0
+EXPONENT = re.compile(rb"e-(?<=\de-)" if HAS_ORJSON and orjson.dumps(1e16) == b"1e+16" else rb"e(?<=\de)")
 """Finds a float whose exponent `json` may write differently: a negative one, or any with older versions of orjson."""
 
 _exact_tuple = cast(Callable[[object], object], ().__add__)
@@ -26,6 +31,8 @@ _exact_tuple = cast(Callable[[object], object], ().__add__)
 
 def fast_lines(rows: list[Change] | list[dict[str, object]]) -> bytes:
     """The same as `lines(rows)`."""
+    if not HAS_ORJSON:
+        return lines(rows)
     try:
         text = orjson.dumps(rows, _exact_tuple, OPTIONS)
     except TypeError:
