@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 
 import numpy as np
 
+from simulator.parts.indices import as_indices
 from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck, Diagnosis
 from simulator.systems.architecture.bottlenecks.bottleneck_text import sentence
 from simulator.systems.architecture.bottlenecks.deadlock import deadlocked_components
@@ -113,7 +114,7 @@ def _down(run: Run, components: Sequence[Usage]) -> set[int]:
     state = run.state
     if not state.cells["degraded"][0] and state.components["leader"].min() >= 0 and not run.replica_sets:
         return set()
-    running = np.add.reduceat((state.nodes["state"] != NodeState.DOWN.value).astype(np.int64), state.components["first_node"])
+    running = np.add.reduceat((state.nodes["state"] != NodeState.DOWN.value).astype(np.int64), as_indices(state.components["first_node"]))
     down = set()
     for number, part in enumerate(run.config.parts):
         is_leaderless = part.kind == "store" and part.reads == "leader" and state.components["leader"][number] < 0

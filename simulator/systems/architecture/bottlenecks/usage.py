@@ -8,6 +8,7 @@ from typing import NamedTuple
 import numpy as np
 
 from simulator.engine.clock import NEVER, S
+from simulator.parts.indices import as_indices
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.kernel.enums import NodeState, Phase
 from simulator.systems.architecture.kernel.layout import State
@@ -228,7 +229,7 @@ def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
 
 def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Usage]:
     """The use of each component between the two snapshots. `now` has to be a snapshot of the current state."""
-    nodes, first = state.nodes, state.components["first_node"]
+    nodes, first = state.nodes, as_indices(state.components["first_node"])
     mean = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns)
     is_database = np.array([part.kind == "store" for part in parts])
     cores = component_utilisation(state, mean[Area.BUSY_CORES] / nodes["cores"], mean[Area.CORE_QUEUE], is_database, mean[Area.UNREADY])
@@ -276,7 +277,7 @@ def calm_utilisations(state: State, parts: Sequence[Drawn], before: Snapshot, no
     """Usage.utilisation of each component if nothing can be saturated, because no call failed or was held up for long; else None."""
     span_ns = max(1, now.at_ns - before.at_ns)
     mean, backlog = (now.areas - before.areas) / span_ns, now.backlog
-    queued = np.add.reduceat(mean[Area.CORE_QUEUE] + mean[Area.THREAD_QUEUE], state.components["first_node"])
+    queued = np.add.reduceat(mean[Area.CORE_QUEUE] + mean[Area.THREAD_QUEUE], as_indices(state.components["first_node"]))
     if (
         max(queued.tolist()) >= 1
         or (len(state.connection_pools) and (now.connection_pools[1] - before.connection_pools[1]).sum() >= span_ns)
@@ -332,7 +333,7 @@ def _pool_shares(state: State, mean: Floats) -> Floats:
 def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools, unready: Floats | float = 0.0) -> Floats:
     """By component: the mean over its instances that are not down, or the share of one that is overloaded. A database is as busy as its
     busiest instance, since only the leader takes writes. The state may be stacked by sample (sample_buffer.py)."""
-    first = state.components["first_node"].flat[: len(by_busiest)]
+    first = as_indices(state.components["first_node"].flat[: len(by_busiest)])
     counts = (state.nodes["state"] != _DOWN) | (state.nodes["phase"] != _READY)
     mean = np.add.reduceat(shares * counts, first, -1) / np.maximum(1e-9, np.add.reduceat(presence(shares, unready) * counts, first, -1))
     stands_for = by_busiest[state.nodes["component"]] | ((shares >= HOT) & (queued >= HOT_QUEUE))

@@ -15,6 +15,7 @@ from simulator.judges.messages import Queues, slo_with_messages, with_messages
 from simulator.judges.service import LoadVerdict, Users
 from simulator.judges.stability import Stability
 from simulator.judges.tail import NOTHING, Tail, counted
+from simulator.parts.indices import as_indices
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.bottlenecks.diagnosis import bottleneck, bottleneck_report, describe, last_quarter
 from simulator.systems.architecture.bottlenecks.failure_origins import failure_origins
@@ -92,7 +93,7 @@ def _departure_ns(run: Run, backlog: Backlog) -> Floats:
 
 def _arrivals(state: State) -> Floats:
     """[node]: an estimate of the calls received so far. An instance that has hardly ever responded is measured by this."""
-    instances = np.add.reduceat((state.nodes["phase"] != Phase.OFF.value).astype(np.int64), state.components["first_node"])
+    instances = np.add.reduceat((state.nodes["phase"] != Phase.OFF.value).astype(np.int64), as_indices(state.components["first_node"]))
     per_instance: Floats = np.bincount(state.links["target"], state.links["attempts"], len(state.components)) / np.maximum(1, instances)
     return per_instance[state.nodes["component"]]
 

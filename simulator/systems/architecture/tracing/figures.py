@@ -62,7 +62,7 @@ class LiveFigures:
         state, parts = run.state, run.config.parts
         self._run, self._calls = run, KernelTotals(state)
         self._window = SlidingWindow(window_for(duration_ns), len(parts) + 1)
-        self._first, self._source = state.components["first_node"].copy(), state.links["source"].copy()
+        self._first, self._source = state.components["first_node"].astype(np.intp), state.links["source"].copy()
         kinds = np.array([part.kind for part in parts])
         self._is_database, self._is_client, self._is_function = kinds == "store", kinds == "clients", kinds == "function"
         self._is_awaited = ~np.isin(kinds[self._source], ("queue", "store"))  # these make their calls after they have responded
@@ -111,7 +111,7 @@ class LiveFigures:
         for values, dtype in ((counts, "i4"), (means, "f4")):
             figures |= {name: column.astype(dtype).reshape(-1) for name, column in values.items() if np.count_nonzero(column)}
         for name, last in self._last_diagnosis.items():
-            figures[name] = np.append(last, diagnoses[name]).astype("i4")
+            figures[name] = np.concatenate([[last], diagnoses[name]]).astype("i4")
             self._last_diagnosis[name] = int(figures[name][-1])
         goodput = np.where(served + failed > 0, _ratio(served, served + failed), np.nan)
         return FigureTables(

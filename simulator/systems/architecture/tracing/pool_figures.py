@@ -15,7 +15,7 @@ class PoolFigures:
 
     def __init__(self, state: State) -> None:
         self._link_of = (state.connection_pools["link"][:, None] == np.arange(len(state.links))).astype(float)
-        self._nodes, self._first = state.connection_pools["node"].copy(), state.components["first_node"].copy()
+        self._nodes, self._first = state.connection_pools["node"].copy(), state.components["first_node"].astype(np.intp)
 
     def counters(self, state: State) -> dict[str, Floats | Ints]:
         """Running totals by pool."""

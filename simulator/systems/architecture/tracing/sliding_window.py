@@ -48,7 +48,7 @@ class SlidingWindow:
         self._totals: list[Floats] = []
         self._starts = self._ends = np.zeros(0, np.int64)  # indexes of `_times`
         self._dropped = 0  # samples before `_times`; those of latencies are numbered from the start of the run
-        self._bounds = np.arange(groups + 1) << LATENCY_BITS  # the first key of each group
+        self._bounds = np.arange(groups + 1, dtype=np.int64) << LATENCY_BITS  # the first key of each group
         self._batches: list[tuple[int, _Latencies]] = []  # all latencies that a window may need, with the last sample of their batch
         self._limits = self._bounds[1:]  # of each group: the last key that is a candidate
         self._candidates = _Latencies(self._starts, self._starts)  # the few latencies that may be a p99 or above it
@@ -69,7 +69,7 @@ class SlidingWindow:
         for name, total in totals.items():
             by_name[name] = increase[:, column : column + total.shape[1]]
             column += total.shape[1]
-        return t_ns - np.array([self._times[start] for start in starts]), by_name
+        return t_ns - np.array([self._times[start] for start in starts], np.int64), by_name
 
     def p99(self, samples: Ints, groups: Ints, latencies: Ints, counts: Floats) -> Floats:
         """[sample, group]: the p99 by nearest rank in the windows of the last `advance`; NaN for a window without latencies.
