@@ -3,13 +3,13 @@
 Each gives for the items 0 .. items - 1 the nodes that hold them, the one in charge first. An item stands for its own hash.
 """
 
+from bisect import bisect_left
 from collections.abc import Sequence
 
-import numpy as np
-
-from simulator.parts.hashing import bits, jump_hash
+from simulator.engine.chance import bits
+from simulator.parts.hashing import jump_hash
 from simulator.parts.rendezvous import score
-from simulator.parts.ring import ring
+from simulator.parts.ring import positions_of
 
 _KEY, _SALT = 0x5AAD, 2**32
 """Of the stream of hashes; replica r of item i in a jump hash is draw r * 2**32 + i."""
@@ -17,15 +17,16 @@ _KEY, _SALT = 0x5AAD, 2**32
 
 def modulo(nodes: Sequence[int], items: int, replicas: int) -> list[tuple[int, ...]]:
     """The hash modulo the number of nodes, and the nodes that follow in the list: from n to n + 1 nodes n / (n + 1) of the items move."""
-    hashes = (bits(_KEY, np.arange(items)) % np.uint64(len(nodes))).tolist()
+    hashes = [bits(_KEY, item) % (len(nodes) or 1) for item in range(items)]
     return [tuple(nodes[(place + more) % len(nodes)] for more in range(min(replicas, len(nodes)))) for place in hashes]
 
 
 def on_ring(nodes: Sequence[int], items: int, replicas: int, points: int) -> list[tuple[int, ...]]:
     """The next nodes on a ring on which each stands at so many points: nothing moves between nodes that stay."""
-    positions, owners = ring(nodes, [points] * len(nodes), _KEY)
-    places = np.searchsorted(positions, (bits(_KEY + 1, np.arange(items)) >> np.uint64(32)).astype(np.int64)).tolist()
-    owners, wanted = owners.tolist(), min(replicas, len(nodes))
+    positions = [position for node in nodes for position in positions_of(node, points, _KEY)]
+    order = sorted(range(len(positions)), key=positions.__getitem__)
+    places = [bisect_left(order, bits(_KEY + 1, item) >> 32, key=positions.__getitem__) for item in range(items)]
+    owners, wanted = [nodes[index // points] for index in order], min(replicas, len(nodes))
     return [_distinct((owners[(place + step) % len(owners)] for step in range(len(owners))), wanted) for place in places]
 
 
@@ -40,7 +41,7 @@ def by_jumps(nodes: Sequence[int], items: int, replicas: int) -> list[tuple[int,
     Each further replica jumps by a hash of its own, until it falls on another node.
     """
     wanted, count = min(replicas, len(nodes)), len(nodes)
-    return [_distinct((nodes[jump_hash(int(bits(_KEY, np.array([item + _SALT * turn]))[0]), count)] for turn in range(64 * count)), wanted)
+    return [_distinct((nodes[jump_hash(bits(_KEY, item + _SALT * turn), count)] for turn in range(64 * count)), wanted)
             for item in range(items)]
 
 

@@ -5,18 +5,24 @@ the node and on its number alone: a node that joins or leaves moves no key betwe
 """
 
 from collections.abc import Sequence
+from functools import lru_cache
 from math import ceil
+from typing import TYPE_CHECKING
 
-import numpy as np
-
+from simulator.engine import chance
 from simulator.parts.hashing import bits
+
+if TYPE_CHECKING:
+    import numpy as np
 
 POINTS_AT_MOST = 2**23
 """Of one node: point i of node n is draw n * 2**23 + i."""
 
 
-def ring(nodes: Sequence[int], points: Sequence[int], key: int) -> tuple[np.ndarray, np.ndarray]:
+def ring(nodes: Sequence[int], points: Sequence[int], key: int) -> "tuple[np.ndarray, np.ndarray]":
     """(positions in 0 .. 2**32 - 1, ascending; the node of each) of so many points for each of the nodes."""
+    import numpy as np  # the protocols need only `positions_of`
+
     indices = [node * POINTS_AT_MOST + np.arange(count, dtype=np.int64) for node, count in zip(nodes, points, strict=True)]
     positions = (bits(key, np.concatenate([np.zeros(0, np.int64), *indices])) >> np.uint64(32)).astype(np.int64)
     owners = np.repeat(np.array(nodes, np.int64), points)
@@ -24,10 +30,16 @@ def ring(nodes: Sequence[int], points: Sequence[int], key: int) -> tuple[np.ndar
     return positions[order], owners[order]
 
 
-def owner(table: tuple[np.ndarray, np.ndarray], position: int) -> int:
+@lru_cache(maxsize=256)
+def positions_of(node: int, points: int, key: int) -> tuple[int, ...]:
+    """The positions of one node in `ring`, ascending, computed without NumPy."""
+    return tuple(sorted(chance.bits(key, node * POINTS_AT_MOST + point) >> 32 for point in range(points)))
+
+
+def owner(table: "tuple[np.ndarray, np.ndarray]", position: int) -> int:
     """The node at `position` or behind it, and behind the last point the first."""
     positions, owners = table
-    return int(owners[np.searchsorted(positions, position) % len(owners)])
+    return int(owners[positions.searchsorted(position) % len(owners)])
 
 
 def points_of(weights: Sequence[float], per_weight: float, minimum: int, maximum: int) -> list[int]:

@@ -13,7 +13,6 @@ from collections.abc import Iterator
 from typing import Any
 
 import msgpack
-import numpy as np
 
 from simulator.engine.tracing.field_diff import Row, whole_changes, whole_disk
 from simulator.engine.simulation import Segment
@@ -96,7 +95,7 @@ def _thin(tables: dict[str, Any], name: str, stride: int) -> int:
     """Keep one row in `stride` of a table; how many that are."""
     number, beside = COUNTED_BY[name]
     columns = _unpacked(tables[name])
-    kept = columns[number].astype(np.int64) % stride == 0
+    kept = columns[number].astype("i8") % stride == 0
     tables[name] = _packed({column: values[kept] for column, values in columns.items()})
     if tables.get(beside):
         tables[beside] = [row for row, stays in zip(tables[beside], kept, strict=True) if stays]
@@ -156,7 +155,7 @@ def _written_out(found: dict[str, Any]) -> dict[str, Iterator[Row]]:
 def _packed(table):
     if not isinstance(table, dict):
         return table
-    return {name: _array(column) if type(column) is array and sys.byteorder == "little" else _column(np.asarray(column))
+    return {name: _array(column) if type(column) is array and sys.byteorder == "little" else _column(column)
             for name, column in table.items()}
 
 
@@ -165,7 +164,10 @@ def _array(column: "array[Any]") -> dict:
     return {"t": f"{kind}{column.itemsize}", "b": column.tobytes()}
 
 
-def _column(column: np.ndarray) -> dict:
+def _column(values) -> dict:
+    import numpy as np  # a protocol's segments are packed without it
+
+    column = np.asarray(values)
     little = np.ascontiguousarray(column, column.dtype.newbyteorder("<"))
     return {"t": f"{column.dtype.kind}{column.dtype.itemsize}", "b": little.tobytes()}
 
@@ -173,4 +175,6 @@ def _column(column: np.ndarray) -> dict:
 def _unpacked(table):
     if not isinstance(table, dict):
         return table
+    import numpy as np
+
     return {name: np.frombuffer(column["b"], f"<{column['t']}") for name, column in table.items()}

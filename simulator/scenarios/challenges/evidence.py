@@ -2,15 +2,16 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TypedDict, cast
-
-import numpy as np
-from numpy.typing import NDArray
+from typing import TYPE_CHECKING, TypedDict, cast
 
 from simulator.engine.action import Action
 from simulator.judges.consistency.history import History, of_rows
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
+
+if TYPE_CHECKING:
+    import numpy as np
+    from numpy.typing import NDArray
 
 Sample = tuple[int, float]
 """A time in ns and the value of a gauge at that time."""
@@ -76,6 +77,6 @@ def run_locally(document: ScenarioDocument, journal: Iterable[Action] = (), answ
     return Evidence(document, journal, run.summary(), samples, lambda: of_rows(run.told if has_history else ()), answer)
 
 
-def sampled(table: Mapping[str, NDArray[np.int64] | NDArray[np.float64]], gauge: str) -> list[Sample]:
+def sampled(table: Mapping[str, "NDArray[np.int64] | NDArray[np.float64]"], gauge: str) -> list[Sample]:
     """The samples of one gauge in a segment's sample table."""
     return [(int(at_ns), float(value)) for at_ns, value in zip(table["t_ns"], table[gauge], strict=True)]

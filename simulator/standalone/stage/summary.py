@@ -2,7 +2,6 @@
 
 from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import of_rows
-from simulator.judges.consistency.staleness import staleness
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import Playing
 from simulator.standalone.advice.simulation_advice import advice_for
@@ -29,5 +28,8 @@ def _flagged(document: ScenarioDocument, playing: Playing, summary: JsonObject) 
     if document.facts.replays_program:
         return {"flags": program_flags(document.config["workload"], summary, lambda: playing.told)}
     history = of_rows(playing.told)
-    known = playing.quorums and len(history.operations) <= OPERATIONS_AT_MOST
-    return {"flags": flags(history)} | ({"staleness": staleness(history, playing.quorums)} if known else {})
+    if not playing.quorums or len(history.operations) > OPERATIONS_AT_MOST:
+        return {"flags": flags(history)}
+    from simulator.judges.consistency.staleness import staleness  # loads NumPy
+
+    return {"flags": flags(history), "staleness": staleness(history, playing.quorums)}
