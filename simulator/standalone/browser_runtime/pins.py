@@ -1,0 +1,45 @@
+"""The third-party packages of the browser's runtime, as their makers publish them."""
+
+from dataclasses import dataclass
+
+PYTHON = "3.14"
+PLATFORM = "pyemscripten_2026_0_wasm32"
+
+
+@dataclass(frozen=True, slots=True)
+class Pin:
+    """An npm package or a wheel, with the hash that it must have."""
+
+    file: str
+    sha256: str
+
+    @property
+    def name(self) -> str:
+        """The package's name in its registry."""
+        return self.file.split("-")[0].replace("_", "-")
+
+    @property
+    def version(self) -> str:
+        """The package's version."""
+        return self.file.removesuffix(".tgz").split("-")[1]
+
+
+PYODIDE = Pin("pyodide-314.0.8.tgz", "9a52704e0ae5b07aaacb8e4fed9f1658e8024694a078695ea45ac79dee4cefcb")
+
+LIBRARIES = (
+    Pin("annotated_types-0.8.0-py3-none-any.whl", "f072f4d804ea359e4eaf198b1af7a8b0943881a87f31bb764f8bf219bb9419e0"),
+    Pin("msgpack-1.2.4-cp314-cp314-pyemscripten_2026_0_wasm32.whl", "06a0657a4110d563255006b7cb7147432f67827144e429c2cdb1c967548d1817"),
+    Pin("pydantic-2.14.0-py3-none-any.whl", "15fab1bea6f1dc5003b54fc2ecab230c1fd1dbade2acd4addc52d81e32416d4b"),
+    Pin(
+        "pydantic_core-2.50.0-cp314-cp314-pyemscripten_2026_0_wasm32.whl",
+        "ab3f95f737fc1b258b8210308fc02ce1442cf5950cf6d30b09ad89ab9e8afebd",
+    ),
+    Pin("typing_extensions-4.16.0-py3-none-any.whl", "481caa481374e813c1b176ada14e97f1f67a4539ce9cfeb3f350d78d6370c2e8"),
+    Pin("typing_inspection-0.4.5-py3-none-any.whl", "bc210535442b39e1bf2805e0c7a17dfd6a4ace760c84c7f7d16245d23a6b1c39"),
+)
+"""These have the versions of requirements.txt."""
+
+NUMPY = Pin("numpy-2.6.0-cp314-cp314-pyemscripten_2026_0_wasm32.whl", "25d2d483a1f15de63ea4a840f2ba0995bcf6e752a51394d67d3460632022a7fc")
+"""Newer than in requirements.txt, whose version has no WebAssembly wheel."""
+
+PINS = (PYODIDE, *LIBRARIES, NUMPY)

@@ -1,0 +1,170 @@
+// The page's side of the engine: reads its files, starts the worker (worker.js) and exchanges messages with the Python entry module.
+
+import { signal } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { unpacked } from "./files.js";
+
+const IDLE = { phase: "idle", loaded: 0, total: 0, error: null };
+
+export class Engine {
+  /** {phase: "idle" | "downloading" | "starting" | "ready" | "failed", loaded, total, error}. A running engine is "downloading" again
+   *  while it gets an optional package. After "failed" or "idle", the worker and all that it knew are gone. */
+  state = signal(IDLE);
+  #options;
+  #attempt = null;
+  #queue = [];
+
+  constructor({ files, entry = "simulator.standalone.browser.entry", onMessage = () => {}, spawn = spawnWorker }) {
+    this.#options = { files, entry, onMessage, spawn };
+  }
+
+  /** Resolves when the engine can run `system`. Rejects with the reason if it fails, or with an AbortError if it is stopped. */
+  start(system) {
+    const attempt = this.#attempt ?? this.#begin();
+    const packages = attempt.manifest.then(({ systems }) => (Object.hasOwn(systems, system) ? systems[system] : []));
+    const installed = packages.then((names) => Promise.all(names.map((name) => this.#install(attempt, name))));
+    const started = Promise.all([attempt.ready.promise, installed]).catch((error) => this.#fail(attempt, error));
+    return Promise.race([attempt.ended.promise, started]).then(() => {});
+  }
+
+  /** Sends JSON to the entry module, as soon as the engine is ready. */
+  send(message) {
+    this.#queue.push(JSON.stringify(message));
+    this.#flush();
+  }
+
+  /** Ends the worker, even in an endless loop, and drops the queued messages. */
+  stop() {
+    this.#queue = [];
+    this.#end(new DOMException("The engine was stopped.", "AbortError"), IDLE);
+  }
+
+  #begin() {
+    const manifest = Promise.resolve().then(checkBrowser).then(() => this.#options.files.manifest());
+    const attempt = { manifest, ready: deferred(), ended: deferred(), packages: new Map(), reads: [], worker: null, isReady: false };
+    this.#attempt = attempt;
+    attempt.spawned = this.#spawn(attempt).catch((error) => this.#fail(attempt, error));
+    this.state.value = { ...IDLE, phase: "downloading" };
+    return attempt;
+  }
+
+  async #spawn(attempt) {
+    const manifest = await attempt.manifest;
+    const [script, wasm, ...archives] = await this.#read(attempt, [manifest.worker, manifest.wasm, ...manifest.archives]);
+    try {
+      const source = new TextDecoder().decode(await unpacked(script));
+      if (attempt !== this.#attempt) return;
+      const worker = await this.#options.spawn(source);
+      if (attempt !== this.#attempt) return worker.terminate();
+      attempt.worker = worker;
+      worker.onmessage = ({ data }) => this.#receive(attempt, data);
+      worker.onerror = (event) => {
+        event?.preventDefault?.();
+        this.#fail(attempt, explained(event?.message));
+      };
+      worker.postMessage({ do: "start", wasm, archives, entry: this.#options.entry, optional: Object.keys(manifest.packages) });
+    } catch (error) {
+      throw explained(String(error));
+    }
+  }
+
+  #install(attempt, name) {
+    const install = async () => {
+      const archives = await this.#read(attempt, (await attempt.manifest).packages[name]);
+      await attempt.spawned;
+      if (attempt === this.#attempt) attempt.worker.postMessage({ do: "install", name, archives });
+    };
+    if (!attempt.packages.has(name)) attempt.packages.set(name, install());
+    return attempt.packages.get(name);
+  }
+
+  async #read(attempt, names) {
+    const { files } = await attempt.manifest;
+    if (attempt.reads.every((read) => read.done)) attempt.reads = [];
+    const reads = names.map((name) => ({ name, loaded: 0, total: files[name].size, done: false }));
+    attempt.reads.push(...reads);
+    this.#publish(attempt);
+    return Promise.all(reads.map(async (read) => {
+      const bytes = await this.#options.files.read(read.name, (loaded) => {
+        read.loaded = Math.min(loaded, read.total);
+        this.#publish(attempt);
+      });
+      Object.assign(read, { loaded: read.total, done: true });
+      this.#publish(attempt);
+      return bytes;
+    }));
+  }
+
+  #receive(attempt, data) {
+    if (attempt !== this.#attempt) return;
+    if (data?.is === "message") this.#options.onMessage(JSON.parse(data.text), data.bytes ?? null);
+    else if (data?.is === "missing") this.#install(attempt, data.name).catch((error) => this.#fail(attempt, error));
+    else if (data?.is === "failed") this.#fail(attempt, explained(String(data.detail)));
+    else if (data?.is === "ready") {
+      attempt.isReady = true;
+      this.#flush();
+      this.#publish(attempt);
+      attempt.ready.resolve();
+    }
+  }
+
+  #flush() {
+    if (!this.#attempt?.isReady) return;
+    for (const text of this.#queue.splice(0)) this.#attempt.worker.postMessage({ do: "receive", text });
+  }
+
+  #publish(attempt) {
+    if (attempt !== this.#attempt) return;
+    const sum = (field) => attempt.reads.reduce((bytes, read) => bytes + read[field], 0);
+    const phase = attempt.reads.some((read) => !read.done) ? "downloading" : attempt.isReady ? "ready" : "starting";
+    this.state.value = { phase, loaded: sum("loaded"), total: sum("total"), error: null };
+  }
+
+  #fail(attempt, error) {
+    if (attempt !== this.#attempt) return;
+    if (error.cause) console.warn(error.cause);
+    this.#end(error, { ...IDLE, phase: "failed", error: error.message });
+  }
+
+  #end(error, state) {
+    this.#attempt?.worker?.terminate();
+    this.#attempt?.ended.reject(error);
+    this.#attempt = null;
+    this.state.value = state;
+  }
+}
+
+function spawnWorker(source) {
+  const url = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
+  const worker = new Worker(url, { name: "distviz engine" });
+  for (const type of ["message", "error"]) worker.addEventListener(type, () => URL.revokeObjectURL(url), { once: true });
+  return worker;
+}
+
+function checkBrowser() {
+  if (!globalThis.WebAssembly) throw new Error(t("The simulator needs WebAssembly, which is turned off or missing in this browser."));
+  if (!globalThis.DecompressionStream) throw new Error(t("This browser is too old for the simulator. Update it, or use another one."));
+}
+
+/** An error with a sentence for the reader, from what the worker or the browser reported. */
+function explained(detail = "") {
+  const reason = detail.trim().split("\n").at(-1).slice(0, 200);
+  return new Error(sentence(reason), { cause: detail });
+}
+
+function sentence(reason) {
+  if (/MemoryError|out of memory|\bOOM\b|allocat(e|ion) .*(memory|failed)|allocation failed/i.test(reason)) {
+    return t("The simulator ran out of memory. Close other tabs, or choose a shorter run.");
+  }
+  if (!reason || /SecurityError|Content.Security.Policy|\bCSP\b/i.test(reason)) {
+    return t("The browser blocked the simulator. An extension or the site's content security policy may be the cause.");
+  }
+  if (/^(CompileError|LinkError)/.test(reason)) return t("This browser is too old for the simulator. Update it, or use another one.");
+  return t("The simulator crashed: {reason}", { reason });
+}
+
+function deferred() {
+  const parts = {};
+  parts.promise = new Promise((resolve, reject) => Object.assign(parts, { resolve, reject }));
+  return parts;
+}
