@@ -101,6 +101,7 @@ from simulator.moved import forward
 from simulator.runs import Mistake, access, service
 from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.page_data import description, stage_data
+from simulator.standalone.stage.proposed_lanes import LANES_AT_MOST
 from simulator.standalone.stage.system_modules import system_file
 from simulator.runs.models import Comparison, Recording, Scenario
 from simulator.runs.my_work.listing import mark_opened
@@ -112,7 +113,7 @@ from simulator.web.challenges.presentation import attempt_json
 from simulator.web.context import describe
 from simulator.web.course import next_step
 from simulator.web.page import page, start_ns
-from simulator.web.runs.comparison_lanes import LANES_AT_MOST, proposed, trial
+from simulator.web.runs.comparison_lanes import proposed, trial
 from simulator.web.runs.configure import configure_url, edited_document
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters

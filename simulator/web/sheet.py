@@ -12,6 +12,7 @@ from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 
 from simulator.standalone.words import after_number
+from simulator.standalone.stage.proposed_lanes import resolved
 
 DEPTH_AT_MOST = 8
 
@@ -89,15 +90,6 @@ def _plain(node: dict, root: dict) -> dict:
         if variant.get("type") != "null":
             return resolved(variant, root)
     return node
-
-
-def resolved(node: dict, root: dict) -> dict:
-    """`node` with its $ref followed; what stands beside the reference wins."""
-    reference = node.get("$ref")
-    if not reference:
-        return node
-    target = root.get("$defs", {}).get(reference.rsplit("/", 1)[-1], {})
-    return {**target, **{key: value for key, value in node.items() if key != "$ref"}}
 
 
 def bounds(node: dict) -> str:

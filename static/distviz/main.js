@@ -33,6 +33,8 @@ const PAGES = {
   repeats: () => import("./experiment/repeats.js"),
   runs: () => import("./results/run_list.js"),
   scenario: () => import("./setup/scenario.js"),
+  site_recorded: async ({ system }) => (await import("./site/recorded_page.js")).starter(await byKernel(system, STAGES)()),
+  site_run: () => import("./site/run_page.js"),
   site_stage: async ({ system }) => (await import("./course/site_stage.js")).starter(await byKernel(system, STAGES)()),
   stage: ({ system }) => byKernel(system, STAGES)(),
   system: () => import("./gallery/gallery.js"),
@@ -54,7 +56,7 @@ async function load(name, data, parts = []) {
 
 /** Back or forward to an address whose page was put in place: the stage knows its own runs, all else is loaded anew. */
 function popped() {
-  const onStage = document.querySelector("[data-page=stage]") !== null;
+  const onStage = document.querySelector("#stage > .stage") !== null;
   if (!onStage && location.pathname !== path) location.reload();
 }
 

@@ -3,17 +3,16 @@
 from collections.abc import Sequence
 from uuid import UUID
 
-from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import History, of_rows
 from simulator.moved import forward
 from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
-from simulator.runs.models import Run, State
+from simulator.runs.models import Run
 from simulator.runs.runs.presentation import operations
 from simulator.standalone.histories.files import texts
 from simulator.standalone.histories.uploads import NO_HINTS, Hints, UploadedHistory, histories
-from simulator.standalone.histories.verdicts import checked, histories_in, verdicts_of
+from simulator.standalone.histories.verdicts import checked, histories_in, require_history, verdicts_of
 from simulator.standalone.single_flight import SingleFlight
 
 forward(__name__, "simulator.standalone.histories.verdicts")
@@ -60,13 +59,7 @@ def _judge(found: list[UploadedHistory], models: Sequence[str]) -> list[JsonObje
 
 def verdicts(run: Run) -> JsonObject:
     """What the checkers say about the history of `run`. Raises Mistake if it is unfinished or has no history."""
-    facts = system_named(run.document["system"])
-    if facts.unjudged:
-        raise Mistake("run", facts.unjudged, status=409)
-    if facts.kernel != "actors":
-        raise Mistake("run", N_("This run has no client history: it records requests, not read and write operations."), status=409)
-    if run.state != State.DONE:
-        raise Mistake("run", N_("The history can be checked once the run has finished."), status=409)
+    require_history(run)
     return web_jobs.shared(_kept, run.pk, _verdicts, run.pk)
 
 

@@ -7,7 +7,6 @@ from uuid import UUID
 
 from simulator.engine.causality import Causality
 from simulator.engine.chronicle import Chronicle
-from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.moved import forward
 from simulator.reports.language import get_language
@@ -59,15 +58,7 @@ def _explanations(run: Run, moments_ns: list[int]) -> list[JsonObject]:
 
 
 def _needs_story(run: Run) -> None:
-    if system_named(run.document["system"]).kernel != "actors":
-        raise Mistake(
-            "run",
-            N_(
-                "Event explanations are only available for message-passing systems. This run simulates requests rather "
-                "than individual messages."
-            ),
-            status=409,
-        )
+    plain.require_events(run)
     if not run.unfinished and not run.segment_count:
         raise Mistake("run", N_("This run ended before anything was computed, so it has no events to explain."), status=409)
 

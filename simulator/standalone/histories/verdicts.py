@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from simulator.engine.system import system_named
+from simulator.engine.words import N_
 from simulator.judges.consistency.anomalies import anomalies
 from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History, of_rows
@@ -14,7 +15,7 @@ from simulator.judges.consistency.reading import Read
 from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
 from simulator.judges.delivery import judging as records
 from simulator.reports.history import history_report, overall
-from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.standalone.histories.uploads import NO_HINTS, UploadedHistory, Hints, histories
 from simulator.standalone.histories.files import Text
 from simulator.standalone.histories.isolation import LEVELS, levels
@@ -84,6 +85,17 @@ def _row(verdict: Verdict, titles: dict[str, str]) -> dict:
     row = verdict.row()
     text = sentence(row.pop("template"), row.pop("values"))
     return {"model": row["model"], "title": Phrase(titles[row["model"]]), "verdict": row["verdict"], "sentence": text} | row
+
+
+def require_history(run: "RunData") -> None:
+    """Raise Mistake if `run` is unfinished or has no history."""
+    facts = system_named(run.document["system"])
+    if facts.unjudged:
+        raise Mistake("run", facts.unjudged, status=409)
+    if facts.kernel != "actors":
+        raise Mistake("run", N_("This run has no client history: it records requests, not read and write operations."), status=409)
+    if run.state != "done":
+        raise Mistake("run", N_("The history can be checked once the run has finished."), status=409)
 
 
 def verdicts_of(run: "RunData", operations: Callable[[], list[dict]]) -> dict:

@@ -15,6 +15,9 @@ from simulator.standalone.custom_systems.folder import engine_of
 
 JsonObject = dict[str, object]
 
+Id = UUID | str
+"""In the browser, an id is a link (browser/links.py)."""
+
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 """Ids and dates are fixed, so that the same run always gives the same page."""
 
@@ -37,11 +40,11 @@ class RunData:
     summary: JsonObject | None = None
     error: JsonObject | str = ""
     older: JsonObject | None = None
-    id: UUID = field(default_factory=lambda: UUID(int=0))
+    id: Id = field(default_factory=lambda: UUID(int=0))
     created: datetime = EPOCH
-    parent_id: UUID | None = None
+    parent_id: Id | None = None
     branch_at_ns: int | None = None
-    comparison_id: UUID | None = None
+    comparison_id: Id | None = None
     lane: int = 0
     lane_title: str = ""
 
@@ -66,11 +69,11 @@ class RunData:
 class ComparisonData:
     """A comparison, without its lanes. `document` is the scenario from which they were derived."""
 
-    id: UUID
+    id: Id
     title: object
     document: JsonObject
     created: datetime = EPOCH
-    parent_id: UUID | None = None
+    parent_id: Id | None = None
     branch_at_ns: int | None = None
 
 

@@ -29,6 +29,19 @@ NOBODY = -1
 """The number of no event: whoever looks for it gets the whole story."""
 
 
+def require_events(run: RunData) -> None:
+    """Raise Mistake unless the system of `run` has events to explain."""
+    if system_named(run.document["system"]).kernel != "actors":
+        raise Mistake(
+            "run",
+            N_(
+                "Event explanations are only available for message-passing systems. This run simulates requests rather "
+                "than individual messages."
+            ),
+            status=409,
+        )
+
+
 def explanations(run: RunData, causality: Causality, moments_ns: Iterable[int]) -> list[dict]:
     """`explanation` of the events that matter most.
 

@@ -27,5 +27,11 @@ def system_entry(key: str, editable: bool = False) -> str | None:
     return workbench or _existing(f"distviz/systems/{key}.js") or system_file(key, f"{key}.js")
 
 
+def system_styles(key: str, editable: bool = False) -> list[str]:
+    """The names of the stylesheets that go with `system_entry`."""
+    sheets = ["stage", "editor", "workbench"] if editable and system_file(key, "workbench.js") else ["stage"]
+    return [name for sheet in sheets if (name := system_file(key, f"{sheet}.css"))]
+
+
 def _existing(name: str) -> str | None:
     return name if static_files.exists(name) else None

@@ -10,6 +10,7 @@ class ServerLinks:
 
     layout = "base.html"
     static = False
+    interactive = False
 
     def overview(self) -> str:
         """The course's first page."""
@@ -97,6 +98,12 @@ class SiteLinks(ServerLinks):
     def lesson_stage(self, built: BuiltLesson, run_index: int) -> str:
         """The stage of a run of the playground."""
         return f"playground-{built['chapter']}-{run_index}.html"
+
+
+class InteractiveLinks(SiteLinks):
+    """The URLs of a site that has the engine."""
+
+    interactive = True
 
 
 def _version(built: BuiltLesson) -> str:

@@ -5,6 +5,7 @@ index.html              redirects to the reader's language
 traces/*.bin            the recorded runs, shared by the languages
 traces/*.json           the runs of the lessons' steps
 static/                 scripts and stylesheets
+engine/                 on an interactive site, Python, the engine and their licences
 """
 
 import json
@@ -23,11 +24,14 @@ from django.views.i18n import JavaScriptCatalog
 
 from simulator.runs.course import content, lesson_cache, live
 from simulator.runs.course.service import builtin_outline
+from simulator.standalone.browser import site_files
+from simulator.standalone.browser_runtime.bundle import engine_files
 from simulator.standalone.lessons import library
 from simulator.web.course import contexts, site_stage
 from simulator.web.course.contexts import Context
-from simulator.web.course.links import SiteLinks
+from simulator.web.course.links import InteractiveLinks, SiteLinks
 from simulator.web.course.site_lessons import SiteLesson
+from simulator.web.site import stages
 
 LINKS = SiteLinks()
 MARKER = "distviz-site.json"
@@ -47,13 +51,19 @@ class OccupiedError(Exception):
 class Site:
     """An export into `folder`. `server` and `source` are optional URLs of a distviz server and of its source code.
 
-    `lessons` has the chapters whose lessons it includes.
+    `lessons` has the chapters whose lessons it includes. An `interactive` site also has the engine, and the pages that need it.
     """
 
     folder: Path
     server: str = ""
     source: str = ""
     lessons: Sequence[str] = ()
+    interactive: bool = False
+
+    @property
+    def links(self) -> SiteLinks:
+        """The URLs of its pages."""
+        return InteractiveLinks() if self.interactive else LINKS
 
     def write(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> list[int]:
         """Write the site with these concept pages and scenarios, and return the sizes of its files in bytes.
@@ -80,6 +90,8 @@ class Site:
 
     def _write_files(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> None:
         self._write(MARKER, json.dumps({"format": "distviz-site/1"}).encode())
+        for name, data in engine_files().items() if self.interactive else ():
+            self._write(f"engine/{name}", data)
         self._copy_static()
         with override_settings(STORAGES=settings.STORAGES | PLAIN_NAMES):
             for _language in _languages():
@@ -109,15 +121,17 @@ class Site:
 
     def _write_fixed_pages(self) -> None:
         outline = builtin_outline()
-        self._write_page(LINKS.overview(), "overview", "learn", contexts.overview(outline, LINKS))
-        self._write_page(LINKS.glossary(), "glossary", "learn", contexts.glossary(outline, LINKS))
-        self._write_page("scenarios.html", "site_scenarios", "scenarios", site_stage.scenario_list(LINKS))
+        self._write_page(self.links.overview(), "overview", "learn", contexts.overview(outline, self.links))
+        self._write_page(self.links.glossary(), "glossary", "learn", contexts.glossary(outline, self.links))
+        self._write_page("scenarios.html", "site_scenarios", "scenarios", site_stage.scenario_list(self.links))
         self._write_page("server.html", "site_server", "server", {"server": self.server, "source": self.source})
         self._write(f"{translation.get_language()}/texts.js", JavaScriptCatalog(packages=["simulator.web"]).get(None).content)
+        if self.interactive:
+            self._write_page(site_files.RUN, "site_run", "scenarios", stages.linked_stage())
 
     def _write_exercises(self) -> None:
         for key in content.exercise_keys():
-            self._write_page(LINKS.concept(key), "exercise", "learn", contexts.exercise(key, builtin_outline(), LINKS))
+            self._write_page(self.links.concept(key), "exercise", "learn", contexts.exercise(key, builtin_outline(), self.links))
 
     def _write_concept(self, key: str) -> None:
         for run in live.question_runs(key, "en"):
@@ -125,17 +139,17 @@ class Site:
             if not (self.folder / name).exists():
                 self._write(name, live.question_trace(run))
         for _language in _languages():
-            self._write_page(LINKS.concept(key), "concept", "learn", contexts.concept(key, builtin_outline(), LINKS))
+            self._write_page(self.links.concept(key), "concept", "learn", contexts.concept(key, builtin_outline(), self.links))
 
     def _write_scenario(self, key: str) -> None:
         recorded = live.recorded(key)
         name = f"traces/{key}-{live.trace_name(recorded.run)}.bin"
         self._write(name, recorded.trace)
         for _language in _languages():
-            self._write_page(LINKS.stage("", key), "site_stage", "scenarios", site_stage.stage(key, recorded, f"../{name}", LINKS))
+            self._write_page(self.links.stage("", key), "site_stage", "scenarios", site_stage.stage(key, recorded, f"../{name}", self.links))
 
     def _write_lesson(self, key: str) -> None:
-        lesson = SiteLesson(key)
+        lesson = SiteLesson(key, self.links)
         for language in _languages():
             for file, template, context in lesson.pages(language):
                 self._write_page(file, template, "learn", context)
@@ -144,7 +158,7 @@ class Site:
 
     def _write_page(self, file: str, template: str, section: str, context: Context) -> None:
         language = translation.get_language()
-        page = render_to_string(f"course/{template}.html", context | {"links": LINKS, "file": file, "section": section})
+        page = render_to_string(f"course/{template}.html", context | {"links": self.links, "file": file, "section": section})
         self._write(f"{language}/{file}", page.replace(f'"{settings.STATIC_URL}', '"../static/').encode())
 
     def _write(self, name: str, data: bytes) -> None:

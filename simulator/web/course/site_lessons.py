@@ -13,15 +13,13 @@ from simulator.web.course import lesson_context, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import SiteLinks
 
-LINKS = SiteLinks()
-
 
 class SiteLesson:
     """One chapter's lesson, whose languages share their recorded runs. Raises LessonError."""
 
-    def __init__(self, chapter: str) -> None:
+    def __init__(self, chapter: str, links: SiteLinks) -> None:
         lesson_cache.build_together(library.translations(chapter))
-        self._chapter = chapter
+        self._chapter, self._links = chapter, links
         self._recorded: dict[str, live.Recorded] = {}
         self.files: dict[str, bytes] = {}
         """The data that `pages` have referred to so far, by its path in the site."""
@@ -30,10 +28,10 @@ class SiteLesson:
         """The file, template and context of the lesson and of each stage of its playground. `language` must be active."""
         built = lesson_cache.built(library.lesson(self._chapter, language))
         for step in (*built["steps"], built["playground"]):
-            self.files[LINKS.lesson_runs(built, step["key"]).removeprefix("../")] = lesson_cache.runs_json(step)
-        yield LINKS.lesson(self._chapter), "lesson", lesson_context.lesson(built, builtin_outline(), LINKS)
+            self.files[self._links.lesson_runs(built, step["key"]).removeprefix("../")] = lesson_cache.runs_json(step)
+        yield self._links.lesson(self._chapter), "lesson", lesson_context.lesson(built, builtin_outline(), self._links)
         for index in range(len(built["playground"]["runs"])):
-            yield LINKS.lesson_stage(built, index), "site_stage", self._stage(built, index)
+            yield self._links.lesson_stage(built, index), "site_stage", self._stage(built, index)
 
     def _stage(self, built: BuiltLesson, index: int) -> Context:
         scenario = json.dumps(built["playground"]["runs"][index]["scenario"])
@@ -43,4 +41,4 @@ class SiteLesson:
         name = f"traces/{self._chapter}-{live.trace_name(recorded.run)}.bin"
         self.files[name] = recorded.trace
         run = replace(recorded.run, document={**recorded.run.document, "title": playground_scenario(built, index)["title"]})
-        return site_stage.recorded_stage(replace(recorded, run=run), f"../{name}", {"offers": {}})
+        return site_stage.recorded_stage(replace(recorded, run=run), f"../{name}", {"offers": {}}, self._links)

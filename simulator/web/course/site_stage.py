@@ -12,6 +12,7 @@ from simulator.web.course.contexts import Context, Link
 from simulator.web.course.links import SiteLinks
 from simulator.web.histories.api import told as told_verdicts
 from simulator.web.sharing import display
+from simulator.web.site import stages
 
 
 def scenario_list(links: SiteLinks) -> Context:
@@ -32,19 +33,21 @@ def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Con
     """
     concepts = ["", *(concept for concept in (*content.concept_keys(), *content.exercise_keys()) if opens(concept, key))]
     offers = {concept: _offer(key, str(recorded.run.document["system"]), concept, links) for concept in concepts}
-    return recorded_stage(recorded, trace_url, {"story_of": key, "offers": offers})
+    return recorded_stage(recorded, trace_url, {"story_of": key, "offers": offers}, links, key)
 
 
-def recorded_stage(recorded: Recorded, trace_url: str, page_data: Context) -> Context:
-    """The stage of any recorded run, with additional `page_data`."""
+def recorded_stage(recorded: Recorded, trace_url: str, page_data: Context, links: SiteLinks, scenario: str | None = None) -> Context:
+    """The stage of any recorded run, with additional `page_data`. scenario: the built-in one that it is derived from."""
     run = recorded.run
+    if links.interactive:
+        data = stages.recorded_data(run, scenario)
+    else:
+        data = display.with_urls(read_only_data([run])) | {"original": "server.html", "serverless": True}
     return {
         "title": in_language(run.document["title"]),
-        "page_data": display.with_urls(read_only_data([run]))
+        "page_data": data
         | {
             "trace": trace_url,
-            "original": "server.html",
-            "serverless": True,
             "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
             "verdicts": recorded.verdicts and told_verdicts(recorded.verdicts),
             **page_data,

@@ -9,7 +9,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
 from simulator.standalone.stage.browser_modules import with_imports
-from simulator.standalone.stage.system_modules import STAGES, system_entry, system_file
+from simulator.standalone.stage.system_modules import STAGES, system_entry, system_file, system_styles
 
 register = template.Library()
 MAIN = "distviz/main.js"
@@ -25,8 +25,8 @@ def preload(*modules: str) -> SafeString:
 def preload_stage(key: str, kernel: str, editable: bool = False) -> SafeString:
     """Preload links for the stage of the system `key`, and the system's stylesheets."""
     entries = filter(None, [MAIN, STAGES.get(kernel), system_entry(key, editable)])
-    sheets = ["stage", "editor", "workbench"] if editable and system_file(key, "workbench.js") else ["stage"]
-    return _preloads(*with_imports(*entries)) + _joined(_stylesheet(key, name) for name in sheets)
+    sheets = ((static(name),) for name in system_styles(key, editable))
+    return _preloads(*with_imports(*entries)) + format_html_join("", '<link rel="stylesheet" href="{}">', sheets)
 
 
 @register.simple_tag

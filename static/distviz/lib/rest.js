@@ -2,6 +2,12 @@
 
 import { t } from "./text.js";
 
+/** Who answers, and where the pages of runs are. Without a server, site/backend.js replaces these, sets `local`, and names in
+ *  `installation` the page about what needs one. */
+export const backend = {
+  local: null, installation: null, fetch: (...request) => fetch(...request), pageOf: (run, comparison) => (comparison ? `/compare/${comparison}/` : `/runs/${run}/`),
+};
+
 /** The server said no (or could not be reached: status 0). */
 export class Refusal extends Error {
   constructor(sentence, field = "", status = 0) {
@@ -21,7 +27,7 @@ export async function ask(method, url, body, { signal, key, referrer } = {}) {
   const headers = { Accept: "application/json", "X-CSRFToken": csrf(), ...(key && { "Idempotency-Key": key }) };
   if (body !== undefined) headers["Content-Type"] = "application/json";
   const options = { method, headers, signal, referrer, credentials: "same-origin", body: body === undefined ? undefined : JSON.stringify(body) };
-  const answer = await fetch(url, options).catch((error) => {
+  const answer = await backend.fetch(url, options).catch((error) => {
     throw error.name === "AbortError" ? error : unreachable();
   });
   return understood(answer.status, await answer.text());

@@ -19,6 +19,11 @@ export async function open(name, data) {
   start(root);
 }
 
+/** Load the page called `name`, and start it in `root`. */
+export async function startIn(root, name, data) {
+  (await load(name, data))(root);
+}
+
 /** Load what `page` (a Document) needs: the page's name in [data-page], its data beside it. Resolves to the function that starts it. */
 export async function prepare(page) {
   const root = page.querySelector("[data-page]");
@@ -38,7 +43,7 @@ export async function show(answer) {
   const wanted = stylesheets(page);
   const start = await prepare(page).catch(() => null);
   if (!start) return location.assign(address); // a module is gone, after an update of the server say: the whole page knows the new ones
-  await Promise.all([...wanted.keys()].filter((href) => !before.has(href)).map(added));
+  await Promise.all([...wanted.keys()].filter((href) => !before.has(href)).map(addStylesheet));
   history.pushState({}, "", address);
   document.title = page.title;
   document.body.replaceWith(document.adoptNode(page.body));
@@ -53,7 +58,7 @@ function stylesheets(page) {
   return new Map([...page.querySelectorAll("link[rel=stylesheet]")].map((link) => [link.getAttribute("href"), link]));
 }
 
-function added(href) {
+export function addStylesheet(href) {
   const link = Object.assign(document.createElement("link"), { rel: "stylesheet" });
   const settled = new Promise((done) => (link.onload = link.onerror = done));
   link.setAttribute("href", href);

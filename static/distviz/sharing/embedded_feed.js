@@ -2,10 +2,11 @@
 
 import { signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { unpack } from "../trace/decode.js";
+import { decodeSegment, unpack } from "../trace/decode.js";
 import { decode } from "../../vendor/msgpack.js";
 
 const LENGTH = 4;
+const ZLIB = 0x78; // the first byte of a compressed segment, as a branch of this run adds them
 
 export class EmbeddedFeed {
   /** `file`: {page_data, traces, explanations, verdicts}, the last three per lane; a trace is a function that returns its bytes. See
@@ -13,12 +14,12 @@ export class EmbeddedFeed {
   constructor({ page_data, traces, explanations, verdicts }, handlers) {
     this.handlers = handlers;
     this.connection = signal({ state: "live", failures: 0 });
-    this.embedded = new Map(page_data.runs.map(({ id }, lane) => [id, { trace: traces[lane], explanations: explanations[lane], verdicts: verdicts[lane], segments: [] }]));
+    this.embedded = new Map(page_data.runs.map((run, lane) => [run.id, { run, trace: traces[lane], explanations: explanations[lane], verdicts: verdicts[lane], segments: [] }]));
   }
 
   async watch(run, store) {
     const embedded = this.embedded.get(run);
-    store.decode = async (content) => unpack(decode(content));
+    store.decode = async (content) => (content[0] === ZLIB ? decodeSegment(content) : unpack(decode(content)));
     try {
       embedded.segments = splitSegments(await embedded.trace());
       for (const [number, content] of embedded.segments.entries()) {

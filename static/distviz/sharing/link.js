@@ -1,7 +1,7 @@
 // Changes the visibility of the run or comparison on the stage, and copies the link to the current moment.
 
 import { copied } from "../lib/clipboard.js";
-import { askSure } from "../lib/rest.js";
+import { askSure, backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 
 /** "private", "unlisted" or "public". */
@@ -21,9 +21,14 @@ export function apiOf(desk) {
   return comparison ? `/api/comparisons/${comparison.id}/` : `/api/runs/${desk.lanes.peek()[0].run.id}/`;
 }
 
-/** The path of the comparison's page, or of the run's if `comparison` is null. Both arguments are ids. */
-export function pageOf(run, comparison) {
-  return comparison ? `/compare/${comparison}/` : `/runs/${run}/`;
+/** The address of the comparison's page, or of the run's if `comparison` is null. Both are ids, and `search` begins with "?". */
+export function pageOf(run, comparison, search = "") {
+  return backend.pageOf(run, comparison).replace(/#|$/, (end) => search + end);
+}
+
+/** The part of `url` that `pageOf` gives without a query. */
+export function pageAt({ pathname, hash }) {
+  return backend.local ? pathname + hash : pathname;
 }
 
 /** Changes the visibility and resolves to whether that succeeded. An error is shown in a toast. */

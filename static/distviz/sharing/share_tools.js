@@ -26,7 +26,7 @@ async function picture(desk, wanted) {
 
 /** The entries of the Share menu. A link to a loopback server is of no use to anyone else, so copying it shares nothing. */
 export function shareCommands(desk) {
-  const canLead = desk.who?.may_create && desk.lesson.state.value?.role !== "follows";
+  const canLead = desk.who?.may_create && desk.lesson && desk.lesson.state.value?.role !== "follows";
   return [
     desk.loopback ? { title: t("Copy a link to this moment"), hint: t("Opens only on this computer"), shortcut: "Y", run: () => copyLink(desk) }
       : { title: t("Share a link to this moment"), shortcut: "Shift+Y", run: () => share(desk) },

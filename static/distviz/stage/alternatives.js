@@ -3,6 +3,7 @@
 import { urlSeconds } from "../lib/format.js";
 import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
+import { pageOf } from "../sharing/link.js";
 
 /** The alternatives to the run on the stage, best first: [{title, config: the differing options}]; [] in a comparison.
  *  `desk.trial`: {scenario, document, lanes, suggested} from the page data (simulator/web/runs/comparison_lanes.py). */
@@ -22,7 +23,7 @@ export async function compareWith(desk, other) {
   const own = desk.trial.lanes.find((lane) => isSubset(lane.config, config)) ?? { title: t("Original setup"), config: {} };
   try {
     const created = await createComparison(desk, [own, other]);
-    location.assign(`/compare/${created.id}/?t=${urlSeconds(desk.cursor.peek())}&play=1`);
+    location.assign(pageOf(null, created.id, `?t=${urlSeconds(desk.cursor.peek())}&play=1`));
   } catch (error) {
     desk.toast(error.message, { bad: true });
   }

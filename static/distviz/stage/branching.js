@@ -2,13 +2,13 @@
 
 import { batch } from "../lib/html.js";
 import { moment, urlSeconds } from "../lib/format.js";
-import { ask } from "../lib/rest.js";
+import { ask, backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { lanesOf } from "./stage_state.js";
 import { actionAt, barred, deedWords, forbidden } from "./actions.js";
 import { isGoing } from "./run_progress.js";
 import { enginesOf } from "../results/engine_versions.js";
-import { apiOf, pageOf } from "../sharing/link.js";
+import { apiOf, pageAt, pageOf } from "../sharing/link.js";
 
 const TIMEOUT_MS = 20000;
 const SETS_AT_MOST = 6;
@@ -34,7 +34,7 @@ export class Acting {
     // Not after the moment shown, and a time that the address can say: else the picture, or the link, stands just before it.
     const at_ns = Math.min(Math.floor(desk.cursor.peek() / 1e3) * 1e3, desk.duration_ns - 1);
     desk.acting.value = { tag, at_ns, action: { kind, target, params } };
-    setTimeout(() => this.#late(tag), TIMEOUT_MS);
+    if (!backend.local) setTimeout(() => this.#late(tag), TIMEOUT_MS); // the engine in the browser reports its own failures
     const runs = desk.lanes.peek().map(({ run }) => run.id);
     const sent = this.feeder.send({ do: "act", runs, at_ns, action: { kind, target, params }, tag });
     if (!sent) this.#actOverRest(tag, at_ns, { kind, target, params });
@@ -138,7 +138,7 @@ export class Acting {
     const [{ run }] = this.desk.lanes.peek();
     const comparison = this.desk.comparison.peek();
     const before = lanesBefore(this.desk);
-    if (before) return location.assign(`${pageOf(null, before)}${this.desk.address().search}`);
+    if (before) return location.assign(pageOf(null, before, this.desk.address().search));
     if (!run.parent) return this.desk.toast(t("This run is not a branch."));
     this.desk.touched();
     const known = [...this.sets.values()].find(({ lanes }) => lanes[0].run.id === run.parent);
@@ -198,7 +198,7 @@ export class Acting {
 
   /** Back and forward: what is still in memory is shown at once, all else is loaded anew. */
   #popped() {
-    const known = this.sets.get(location.pathname);
+    const known = this.sets.get(pageAt(location));
     if (!known) return location.reload();
     const wanted = new URLSearchParams(location.search).get("t");
     this.#enter(known.lanes, known.comparison);
@@ -246,7 +246,7 @@ function pathOf(lanes, comparison) {
 
 /** The address of a moment: "/runs/<id>/?t=4.21", with `why` (an event's number) of an explanation: "&why=17". */
 export function addressOf(lanes, comparison, t_ns, why = null) {
-  return `${pathOf(lanes, comparison)}?t=${urlSeconds(t_ns)}${why === null ? "" : `&why=${why}`}`;
+  return pageOf(lanes[0].run.id, comparison?.id, `?t=${urlSeconds(t_ns)}${why === null ? "" : `&why=${why}`}`);
 }
 
 /** How long it took from the click to the first frame of the new future: measure "act->frame". */

@@ -1,5 +1,6 @@
 // Everything that can be asked of the stage, once: for the keyboard, the palette and the help.
 
+import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { lanesBefore } from "./branching.js";
 import { open } from "../lib/visit.js";
@@ -49,7 +50,7 @@ export function commands(desk, acting) {
     ...Object.entries(pagesOf(desk)).filter(([, page]) => page).map(([key, { title, hint, href }]) => [key, [], t("{what}: {value}", { what: title, value: hint }), () => location.assign(href)]),
     ...alternatives(desk).map((other) => [`compare-${other.title}`, [], t("Compare with: {choice} (same traffic)", { choice: other.title }), () => compareWith(desk, other)]),
     ...(desk.scenario?.compare_url ? [["compare", [], t("Compare with another configuration…"), () => location.assign(desk.scenario.compare_url)]] : []),
-    ...(desk.who?.may_create ? [["follow-me", [], t("Present to a class (Follow me)"), () => desk.lesson.lead()]] : []),
+    ...(desk.who?.may_create && !backend.local ? [["follow-me", [], t("Present to a class (Follow me)"), () => desk.lesson.lead()]] : []),
     ["inspector", [], t("Show or hide the inspector"), () => (desk.inspecting.value = !desk.inspecting.peek())],
     ["palette", ["Ctrl+K", "/"], t("Find a command"), () => (desk.dialog.value = "palette")],
     ["help", ["?"], t("Help"), () => (desk.dialog.value = "help")],
@@ -62,10 +63,11 @@ export function commands(desk, acting) {
 /** The pages that start from what is shown: {configure, experiment, hunt}, each {title, hint, href} if it applies. */
 export function pagesOf({ system, scenario, configureUrl, lanes, reader, challenge, workbench }) {
   const page = (href, title, hint) => (href && !reader ? { title, hint, href } : null);
+  const served = (href, title, hint) => (backend.local ? page(href && backend.installation, title, t("Needs an installed distviz")) : page(href, title, hint));
   return {
     configure: page(!challenge && !workbench && (scenario?.url ?? configureUrl), t("Configure"), t("Change the scenario's options and run it again")),
-    experiment: page(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
-    hunt: page(scenario?.hunt_url, t("Hunt"), t("Search other seeds for violations")),
+    experiment: served(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
+    hunt: served(scenario?.hunt_url, t("Hunt"), t("Search other seeds for violations")),
   };
 }
 

@@ -2,6 +2,7 @@
 
 import { conceptTarget, conceptUrl } from "../lib/concept_links.js";
 import { html, useEffect, useState } from "../lib/html.js";
+import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 
 const COMMANDS_AT_MOST = 4;
@@ -34,7 +35,7 @@ export function useConceptCommands(desk, query) {
   const words = query.toLowerCase().split(/[\s-]+/).filter(Boolean);
   const typed = words.length > 0;
   useEffect(() => {
-    if (!typed || !desk.concepts || desk.reader) return;
+    if (!typed || !desk.concepts || desk.reader || backend.local) return;
     desk.allConcepts ??= fetch("/search-index/").then((response) => response.json()).then(({ concepts }) => concepts);
     desk.allConcepts.then(setKnown, () => (desk.allConcepts = null));
   }, [typed]);

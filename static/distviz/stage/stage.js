@@ -3,6 +3,7 @@
 import { effect, html, render, signal, useEffect } from "../lib/html.js";
 import { listen } from "../lib/keys.js";
 import { urlSeconds } from "../lib/format.js";
+import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { setRewordedSentences } from "../inspector/values.js";
 import { setFieldLabels } from "../marks/field_labels.js";
@@ -21,6 +22,7 @@ import { startLoop } from "./animation_loop.js";
 import { Menu } from "./action_menu.js";
 import { Palette } from "./command_palette.js";
 import { Progress } from "./run_progress.js";
+import { pageAt, pageOf } from "../sharing/link.js";
 import { ShareDialog } from "../sharing/share_tools.js";
 import { Story } from "../story/story.js";
 import { StoryPanel } from "../story/panel.js";
@@ -72,8 +74,9 @@ export function start(root, data, kernel) {
   };
   const feeder = data.feed?.(heard) ?? new Feeder(data.socket, heard);
   const acting = desk.local?.attach(desk) ?? (desk.readOnly ? onlooker(desk) : new Acting(desk, feeder));
-  Object.assign(desk, { feed: feeder, connection: feeder.connection, lesson: desk.reader ? null : new Lesson(desk, acting, feeder) });
+  Object.assign(desk, { feed: feeder, connection: feeder.connection, lesson: desk.reader || backend.local ? null : new Lesson(desk, acting, feeder) });
   giveAddresses(desk, data.address);
+  data.onStart?.(desk, acting);
   const pictures = [];
   root.textContent = "";
   desk.lanes.peek().forEach(({ run, store }, index) => run.id && feeder.watch(run.id, store, data.first?.[index])); // what is missing travels meanwhile
@@ -95,12 +98,12 @@ export function start(root, data, kernel) {
 
 /** What leads to a moment of what is shown; `own(t_ns, more)`: the same as a URL where the stage lies in a file. */
 function giveAddresses(desk, own) {
-  const of = (t_ns, why) => new URL(addressOf(desk.lanes.peek(), desk.comparison.peek(), t_ns, why), location.origin);
+  const of = (t_ns, why) => new URL(addressOf(desk.lanes.peek(), desk.comparison.peek(), t_ns, why), location.href);
   desk.address = () => {
     const why = desk.why.peek()?.event ?? null;
     return own ? own(desk.cursor.peek(), why === null ? {} : { why }) : of(desk.cursor.peek(), why);
   };
-  desk.linkTo = (t_ns, more) => (own ? own(t_ns, more).href : `/runs/${desk.lanes.peek()[0].run.id}/?${new URLSearchParams({ t: urlSeconds(t_ns), ...more })}`);
+  desk.linkTo = (t_ns, more) => (own ? own(t_ns, more).href : pageOf(desk.lanes.peek()[0].run.id, null, `?${new URLSearchParams({ t: urlSeconds(t_ns), ...more })}`));
 }
 
 /** The address bar always links to the moment shown; written seldom: browsers allow few writes. */
@@ -113,7 +116,7 @@ function keepAddress(desk) {
       timer = null;
       const address = desk.address();
       if (desk.story.concept?.key) address.searchParams.set("concept", desk.story.concept.key);
-      if (address.pathname === location.pathname) history.replaceState({}, "", address); // else one has just gone back
+      if (pageAt(address) === pageAt(location)) history.replaceState({}, "", address); // else one has just gone back
     }, ADDRESS_MS);
   });
 }

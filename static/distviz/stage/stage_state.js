@@ -1,6 +1,7 @@
 // The state that all panels of the stage share: lanes, cursor, selection; and the clock that moves the cursor.
 
 import { batch, signal } from "../lib/html.js";
+import { backend } from "../lib/rest.js";
 import { seriesColours, strategyOf } from "../lib/series_colours.js";
 import { learnTimes } from "../marks/times.js";
 import { AUTO, Clock, SPEEDS, defaultSpeed } from "../trace/clock.js";
@@ -46,7 +47,7 @@ export class Desk {
     this.lanes = signal(lanesOf(runs.map((run) => this.#seen(run)), system));
     this.lanes.subscribe((lanes) => lanes.forEach(({ colour }, index) => document.documentElement.style.setProperty(`--lane-${index + 1}`, `var(${colour})`)));
     this.comparison = signal(comparison);
-    this.reports = new Reports(more.reports, !more.feed);
+    this.reports = new Reports(more.reports, !more.feed || Boolean(backend.local));
     this.cursor = signal(0);
     /** The time of every state and number on the stage: the cursor when paused; while playing it follows in steps, and only what moves runs ahead. */
     this.readout = signal(0);

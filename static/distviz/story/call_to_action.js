@@ -1,5 +1,6 @@
 // Performs the last beat's call to action: an action, a comparison or a switch to another view.
 
+import { pageOf } from "../sharing/link.js";
 import { createComparison } from "../stage/alternatives.js";
 
 /** Whether the call to action is available on this stage. */
@@ -12,7 +13,7 @@ export function possible(desk, { view }) {
 export async function perform(desk, acting, beat) {
   const { action, compare, view } = beat.turn;
   const concept = desk.story.concept?.key;
-  if (compare) return location.assign((await createComparison(desk, compare)).url + (concept ? `?concept=${concept}` : ""));
+  if (compare) return location.assign(pageOf(null, (await createComparison(desk, compare)).id, concept ? `?concept=${concept}` : ""));
   if (view === "hunt") return location.assign(desk.scenario.hunt_url);
   if (view) return (desk.tab.value = view);
   desk.pause();

@@ -3,6 +3,7 @@
 import { ask } from "../../lib/rest.js";
 import { choiceTitle, families, same, union, unwrap } from "../../lib/schema.js";
 import { t } from "../../lib/text.js";
+import { pageOf } from "../../sharing/link.js";
 import { noteLaneChange } from "../../stage/branching.js";
 import { strategyHint } from "./marks/strategy.js";
 
@@ -63,7 +64,7 @@ async function start(desk, lanes) {
     const here = desk.address();
     if (desk.story.concept?.key) here.searchParams.set("concept", desk.story.concept.key);
     history.replaceState({}, "", here); // the address bar lags behind the cursor, and Back must return to this moment
-    location.assign(`${created.url}${here.search}${desk.playing.peek() ? "&play=1" : ""}`);
+    location.assign(pageOf(null, created.id, `${here.search}${desk.playing.peek() ? "&play=1" : ""}`));
   } catch (error) {
     desk.toast(error.message, { bad: true });
   } finally {

@@ -1,0 +1,92 @@
+"""What the worker calls. Every message from the page is JSON with a "language", and every reply is JSON with optional bytes.
+
+{"id", "method", "path", "body"}    {"is": "response", "id", "status", "type"} and the body
+{"do": "watch", "run", "have"}      {"is": "segment", "run", "number", "progress_ns"} and the payload, for each after number `have`;
+                                    then {"is": "run", "run": RUN}, or instead of all that {"is": "error", "run", "error"}
+{"do": "unwatch", "run"}            nothing
+"""
+
+import json
+from collections.abc import Callable
+
+from simulator.reports.language import ENGLISH, gettext, override
+from simulator.standalone.browser import routes
+from simulator.standalone.browser.calls import Download
+from simulator.standalone.browser.computation import LinkedRun
+from simulator.standalone.browser.failures import as_mistake
+from simulator.standalone.browser.laboratory import Laboratory
+from simulator.standalone.browser.stage_page import HOLDER
+from simulator.standalone.stage.data import JsonObject
+
+Post = Callable[[str, bytes | None], object]
+
+
+class Connection:
+    """The conversation with one page."""
+
+    def __init__(self, post: Post) -> None:
+        self._post = post
+        self._language = ENGLISH
+        self.laboratory = Laboratory(self._send_segment, self._send_run)
+
+    def receive(self, text: str) -> None:
+        """Handle one message."""
+        message = json.loads(text)
+        self._language = message.get("language", self._language)
+        with override(self._language):
+            if "id" in message:
+                self._respond(message["id"], message["method"], message["path"], message.get("body") or {})
+            elif message["do"] == "watch":
+                self._watch(message["run"], message["have"] + 1)
+            else:
+                self.laboratory.unwatch(message["run"])
+
+    def step(self) -> bool:
+        """Compute a little, and return whether there is more to do."""
+        with override(self._language):
+            return self.laboratory.step()
+
+    def _respond(self, number: int, method: str, path: str, body: JsonObject) -> None:
+        try:
+            status, download = 200, _as_download(routes.answer(self.laboratory, method, path, body))
+        except Exception as error:
+            mistake = as_mistake(error)
+            status, download = mistake.status, _as_download({"error": mistake.say(gettext), "field": mistake.field})
+        self._send({"is": "response", "id": number, "status": status, "type": download.media_type}, download.content)
+
+    def _watch(self, run_id: str, first: int) -> None:
+        try:
+            self.laboratory.watch(run_id, first)
+        except Exception as error:
+            self._send({"is": "error", "run": run_id, "error": as_mistake(error).say(gettext)})
+
+    def _send_segment(self, run: LinkedRun, number: int, payload: bytes) -> None:
+        self._send({"is": "segment", "run": run.data.id, "number": number, "progress_ns": run.data.progress_ns}, payload)
+
+    def _send_run(self, run: LinkedRun) -> None:
+        self._send({"is": "run", "run": HOLDER.run(run.data)})
+
+    def _send(self, message: JsonObject, content: bytes | None = None) -> None:
+        self._post(json.dumps(message), content)
+
+
+def _as_download(answer: object) -> Download:
+    return answer if isinstance(answer, Download) else Download("application/json", json.dumps(answer, allow_nan=False).encode())
+
+
+_connections: list[Connection] = []
+
+
+def connect(post: Post) -> None:
+    """Begin a conversation, in which `post` sends a reply."""
+    _connections[:] = [Connection(post)]
+
+
+def receive(text: str) -> None:
+    """See Connection."""
+    _connections[0].receive(text)
+
+
+def step() -> bool:
+    """See Connection."""
+    return _connections[0].step()

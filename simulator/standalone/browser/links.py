@@ -1,0 +1,135 @@
+"""A run or a comparison as text for a URL's fragment: `<system>.<Link as JSON, zlib-compressed, in base64url>`.
+
+The system comes first so that a page can load its modules while the engine starts. A link is untrusted input.
+"""
+
+import json
+import zlib
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from collections.abc import Sequence
+from functools import cache, lru_cache
+from typing import Literal, Self
+
+from pydantic import Field
+
+from simulator.engine import ENGINE_VERSION
+from simulator.engine.words import N_
+from simulator.scenarios.checked import MAX_BYTES, checked, loaded
+from simulator.scenarios.content import Part, ScheduledAction
+from simulator.scenarios.document import MAX_SEED, ScenarioDocument, bare, parse
+from simulator.scenarios.files import builtin_files
+from simulator.scenarios.library import builtin_scenario
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.standalone.browser.changes import Change, applied, changes_between
+from simulator.standalone.stage.data import JsonObject
+
+MAX_ACTIONS = 200
+MAX_LENGTH = 100_000
+"""Characters. Browsers take longer URLs, but little else does."""
+
+DAMAGED = N_("This link is incomplete or damaged. Check that all of it was copied.")
+TOO_LONG = N_("This run is too large for a link: the limit is {most:,} characters.")
+
+
+class LinkedLane(Part):
+    """A lane of a comparison, with its changes to the scenario's config."""
+
+    title: str = Field(min_length=1, max_length=100)
+    changes: list[Change] = Field(default_factory=list)
+
+
+class Link(Part):
+    """`changes` apply to the built-in `scenario`, or else to an empty document. Each of `actions` made a branch, in this order."""
+
+    format: Literal["distviz-link/1"]
+    engine: str = Field(pattern=r"^[0-9]{1,4}$")
+    scenario: str | None = Field(default=None, max_length=100)
+    changes: list[Change] = Field(default_factory=list)
+    seed: int = Field(ge=0, le=MAX_SEED)
+    actions: list[ScheduledAction] = Field(default_factory=list, max_length=MAX_ACTIONS)
+    lanes: list[LinkedLane] | None = Field(default=None, min_length=2, max_length=4)
+    challenge: str | None = Field(default=None, max_length=100)
+
+    def but(self, **fields: object) -> Self:
+        """A copy with other `fields`, made by this engine."""
+        return self.model_copy(update={"engine": ENGINE_VERSION, **fields})
+
+    def document(self, lane: int | None = None) -> ScenarioDocument:
+        """The scenario with its changes, or that of one lane. Raises Mistake if it is invalid."""
+        base = builtin(self.scenario) if self.scenario else None
+        whole = base if base and not self.changes else parsed(applied(base.document() if base else {}, self.changes))
+        if lane is None or self.lanes is None:
+            return whole
+        return parsed(bare(whole.document()) | {"config": applied(whole.config, self.lanes[lane].changes)})
+
+    def journal(self) -> list[JsonObject]:
+        """`actions` as JSON."""
+        return [action.model_dump() for action in self.actions]
+
+    def parent(self) -> Self | None:
+        """What this is a branch of."""
+        return self.but(actions=self.actions[:-1]) if self.actions else None
+
+    def with_lanes(self, lanes: Sequence[tuple[str, ScenarioDocument]]) -> Self:
+        """A comparison of these titles and setups."""
+        config = self.document().config
+        return self.but(lanes=[LinkedLane(title=title, changes=changes_between(config, setup.config)) for title, setup in lanes])
+
+    def encoded(self) -> str:
+        """The text that `decoded` reads. Raises Mistake if it is too long."""
+        content = json.dumps(loaded(self.model_dump(mode="json", exclude_defaults=True)), ensure_ascii=False, separators=(",", ":"))
+        return _within_limit(f"{self.document().system}.{urlsafe_b64encode(zlib.compress(content.encode(), 9)).decode().rstrip('=')}")
+
+
+def link_to(document: ScenarioDocument, seed: int | None = None, scenario: str | None = None) -> Link:
+    """The link to a run of `document`. It holds only what differs from `scenario`, by default the built-in one with the same title."""
+    raw = document.document()
+    scenario = scenario or next((key for key, title in _titles(document.system).items() if title == raw["title"]), None)
+    changes = changes_between(builtin(scenario).document() if scenario else {}, raw)
+    seed = document.seed if seed is None else seed
+    return Link(format="distviz-link/1", engine=ENGINE_VERSION, scenario=scenario, changes=changes, seed=seed)
+
+
+def decoded(text: str) -> Link:
+    """Raises Mistake unless `text` is a link to a valid scenario. Its actions and lanes are checked when it is run."""
+    system, _dot, payload = _within_limit(text).partition(".")
+    inflater = zlib.decompressobj()
+    try:
+        content = inflater.decompress(urlsafe_b64decode(payload + "=="), MAX_BYTES + 1)
+    except (ValueError, zlib.error):
+        raise Mistake("link", DAMAGED) from None
+    if not inflater.eof and len(content) <= MAX_BYTES:
+        raise Mistake("link", DAMAGED)
+    link = checked(Link, loaded(content), "link")
+    assert isinstance(link, Link)
+    if link.document().system != system:
+        raise Mistake("link", DAMAGED)
+    return link
+
+
+@lru_cache(maxsize=16)
+def builtin(key: str) -> ScenarioDocument:
+    """Raises Mistake if there is no such built-in scenario."""
+    document = builtin_scenario(key)
+    if document is None:
+        raise Mistake("scenario", Phrase(N_("There is no built-in scenario {key} in this version of distviz."), key=key), status=404)
+    return document
+
+
+def parsed(raw: JsonObject) -> ScenarioDocument:
+    """`parse`, cached, because every request about a run begins with its link."""
+    return _parsed(json.dumps(loaded(raw)))
+
+
+_parsed = lru_cache(maxsize=16)(parse)
+
+
+@cache
+def _titles(system: str) -> dict[str, object]:
+    return {key: json.loads(file.read_bytes()).get("title") for key, file in builtin_files([system]).items()}
+
+
+def _within_limit(text: str) -> str:
+    if len(text) > MAX_LENGTH:
+        raise Mistake("link", Phrase(TOO_LONG, most=MAX_LENGTH), status=413)
+    return text

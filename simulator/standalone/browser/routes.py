@@ -1,0 +1,40 @@
+"""The REST paths that the worker answers. Their modules are imported on first use, to keep the engine's start short."""
+
+from importlib import import_module
+from urllib.parse import parse_qsl
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake
+from simulator.standalone.browser.calls import Call
+from simulator.standalone.browser.laboratory import Laboratory
+from simulator.standalone.stage.data import JsonObject
+
+ROUTES = {
+    "GET stages/*/": "run_routes.stage",
+    "POST scenarios/check/": "run_routes.check",
+    "POST runs/": "run_routes.create_run",
+    "GET runs/*/": "run_routes.show",
+    "POST runs/*/branch/": "run_routes.branch",
+    "POST runs/*/cancel/": "run_routes.cancel",
+    "GET runs/*/report/": "result_routes.report",
+    "GET runs/*/verdicts/": "result_routes.verdicts",
+    "GET runs/*/why/": "result_routes.why",
+    "POST comparisons/": "run_routes.create_comparison",
+    "GET comparisons/*/": "run_routes.show",
+    "POST comparisons/*/branch/": "run_routes.branch",
+    "POST comparisons/*/lanes/": "run_routes.change_lanes",
+    "GET comparisons/*/report/": "result_routes.report",
+}
+"""Paths are below /api/. A server has no `stages`, because it puts that data into the page."""
+
+
+def answer(laboratory: Laboratory, method: str, url: str, body: JsonObject) -> object:
+    """JSON or a Download, in the active language. Raises Mistake, also for whatever only a server does."""
+    path, _mark, query = url.removeprefix("/api/").partition("?")
+    noun, _slash, rest = path.partition("/")
+    key, _slash, rest = rest.partition("/")
+    target = ROUTES.get(f"{method} {path}") or ROUTES.get(f"{method} {noun}/*/{rest}")
+    if target is None:
+        raise Mistake("", N_("This is not available in the browser. It needs an installed distviz."), status=501)
+    module, function = target.split(".")
+    return getattr(import_module(f"{__package__}.{module}"), function)(Call(laboratory, key, dict(parse_qsl(query)), body))

@@ -1,0 +1,26 @@
+"""The file names of an interactive site's pages. All pages of a language are in one folder."""
+
+INSTALLATION = "server.html"
+"""Says what needs the installed product, and how to get it."""
+
+RUN = "run.html"
+
+
+def run(link: str) -> str:
+    """The stage of a run or a comparison."""
+    return f"{RUN}#run={link}"
+
+
+def setup(scenario: str, link: str = "") -> str:
+    """A scenario's form, filled in from the run `link` if one is given."""
+    return f"setup-{scenario}.html" + (f"#run={link}" if link else "")
+
+
+def comparison(scenario: str) -> str:
+    """The form for a new comparison."""
+    return f"compare-{scenario}.html"
+
+
+def system(key: str) -> str:
+    """A system's model description."""
+    return f"system-{key}.html"

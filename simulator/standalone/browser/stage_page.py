@@ -1,0 +1,73 @@
+"""The page data of a stage on which the reader acts without a server, in the active language. web/pages.py describes its keys."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import cast
+
+from simulator.scenarios.content import ScheduledAction
+from simulator.standalone.browser import site_files
+from simulator.standalone.browser.computation import LinkedRun
+from simulator.standalone.browser.laboratory import linked_run
+from simulator.standalone.browser.links import link_to, parsed
+from simulator.standalone.stage.concept_links import with_concepts
+from simulator.standalone.stage.data import ComparisonData, JsonObject, RunData
+from simulator.standalone.stage.page_data import STRANGER, UNSEEN, Viewer, description, stage_data
+from simulator.standalone.stage.proposed_lanes import trial_lanes
+from simulator.standalone.stage.run_json import system_json
+
+WHO = STRANGER | {"open_mode": True, "may_create": True}
+OWN = {"mine": True, "can_act": True, "visibility": "unlisted"}
+
+
+class LinkHolder(Viewer):
+    """Whoever has a link has all of its run, and may do anything with it."""
+
+    def run(self, run: RunData) -> JsonObject:
+        """See Viewer."""
+        return super().run(run) | OWN | {"url": site_files.run(str(run.id))}
+
+    def comparison(self, comparison: ComparisonData, runs: Sequence[JsonObject]) -> JsonObject:
+        """See Viewer."""
+        return super().comparison(comparison, runs) | OWN | {"url": site_files.run(str(comparison.id))}
+
+
+HOLDER = LinkHolder()
+
+
+def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = None) -> JsonObject:
+    """`editable` says whether the stage is a workbench, if its system has one."""
+    first = lanes[0]
+    link, document = first.link, first.inputs.document
+    system = cast(JsonObject, system_json(document.system)) | {"url": site_files.system(document.system)}
+    is_variable = comparison is None and not document.facts.replays_program
+    unchanged = None if link.changes or link.lanes else link.scenario
+    own = {
+        "who": WHO,
+        "system": system,
+        "editable": is_variable,
+        "scenario": cast(JsonObject, description(first.data, HOLDER)) | _scenario_pages(first),
+        "trial": {"scenario": unchanged, "document": first.data.document, **trial_lanes(document, system)} if is_variable else None,
+    }
+    return with_concepts(first.data, stage_data([lane.data for lane in lanes], comparison, HOLDER) | own)
+
+
+def recorded_page_data(finished: RunData, scenario: str | None = None) -> JsonObject:
+    """That of a run whose trace comes with the page, so that it plays and shows its results without the engine. scenario: see `link_to`."""
+    actions = [ScheduledAction.model_validate(action) for action in finished.journal]
+    run = linked_run(link_to(parsed(finished.document), finished.seed, scenario).but(actions=actions).encoded(), {})
+    run.data = replace(finished, id=run.data.id, parent_id=run.data.parent_id, branch_at_ns=run.data.branch_at_ns)
+    data = page_data([run])
+    system = {name: value for name, value in cast(JsonObject, data["system"]).items() if name not in UNSEEN}
+    return data | {"system": system, "editable": False, "reports": {str(run.data.id): HOLDER.report([run.data])}}
+
+
+def _scenario_pages(run: LinkedRun) -> JsonObject:
+    key = run.link.scenario
+    if key is None:
+        return {}
+    return {
+        "key": key,
+        "url": site_files.setup(key, str(run.data.id) if run.link.changes else ""),
+        "compare_url": None if run.link.changes else site_files.comparison(key),
+        "hunt_url": site_files.INSTALLATION if run.inputs.document.facts.properties else None,
+    }

@@ -1,0 +1,67 @@
+"""Which lanes a new Comparison is offered with."""
+
+from simulator.reports.language import get_language
+from simulator.scenarios.document import ScenarioDocument
+
+LANES_AT_MOST = 4
+TITLE_AT_MOST = 100
+
+
+def trial_lanes(document: ScenarioDocument, system: dict) -> dict:
+    """{"suggested", "lanes": [{"title", "config": overrides}, ...]}: those that the scenario suggests, else its first choice by name, varied.
+
+    A system without such a choice varies its first option that is one of some words: the protocol's variant,
+    say, or the bug. The scenario's own choice comes first, the others in the schema's order.
+    """
+    suggested = _suggested(document)
+    return {"lanes": suggested or _first_choice(document.config, system), "suggested": bool(suggested)}
+
+
+def _suggested(document: ScenarioDocument) -> list[dict]:
+    """The scenario's lanes. A scenario allows longer titles than a comparison."""
+    return [lane | {"title": _shortened(lane["title"])} for lane in document.lanes(get_language())]
+
+
+def _shortened(title: str) -> str:
+    return title if len(title) <= TITLE_AT_MOST else f"{title[:TITLE_AT_MOST - 1].rstrip()}…"
+
+
+def _first_choice(config: dict, system: dict) -> list[dict]:
+    schema = system["schema"]
+    for name, raw in schema.get("properties", {}).items():
+        node = resolved(raw, schema)
+        if node.get("discriminator", {}).get("propertyName") == "name":
+            return _varied(name, config.get(name, {}), node, schema)
+    for name, raw in schema.get("properties", {}).items():
+        node = resolved(raw, schema)
+        if len(node.get("enum", ())) > 1:
+            return _worded(name, config.get(name), node)
+    return []
+
+
+def _worded(name: str, own: str, node: dict) -> list[dict]:
+    values = sorted(node["enum"], key=lambda value: value != own)  # stable: the others in the schema's order
+    labels = node.get("labels", {})
+    titles = {value: str(labels.get(value) or str(value).replace("_", " "))[:TITLE_AT_MOST] for value in values}
+    return [{"title": titles[value], "config": {name: value}} for value in values][:LANES_AT_MOST]
+
+
+def _varied(name: str, own: dict, node: dict, schema: dict) -> list[dict]:
+    lanes = []
+    for choice in node["oneOf"]:
+        variant = resolved(choice, schema)
+        value = variant["properties"]["name"]["const"]
+        chosen = value == own.get("name")
+        lanes.append((not chosen, {"title": _shortened(variant.get("title", value)),
+                                   "config": {name: own if chosen else {"name": value}}}))
+    lanes.sort(key=lambda lane: lane[0])
+    return [lane for _order, lane in lanes][:LANES_AT_MOST]
+
+
+def resolved(node: dict, root: dict) -> dict:
+    """`node` with its $ref followed; what stands beside the reference wins."""
+    reference = node.get("$ref")
+    if not reference:
+        return node
+    target = root.get("$defs", {}).get(reference.rsplit("/", 1)[-1], {})
+    return {**target, **{key: value for key, value in node.items() if key != "$ref"}}

@@ -1,0 +1,28 @@
+"""Talks to the worker's Python in this process, as a page does."""
+
+import json
+
+from simulator.standalone.browser.entry import Connection
+
+
+class Worker:
+    def __init__(self, language="en"):
+        self.language, self.replies = language, []
+        self.connection = Connection(lambda text, content: self.replies.append((json.loads(text), content)))
+
+    def send(self, **message):
+        self.connection.receive(json.dumps(message | {"language": self.language}))
+
+    def ask(self, method, path, body=None, status=200):
+        self.send(id=1, method=method, path=f"/api/{path}", body=body)
+        head, content = self.replies.pop()
+        assert head["status"] == status, content
+        return json.loads(content) if head["type"] == "application/json" else content
+
+    def watch(self, run_id, have=-1):
+        """The RUN at its end, and the payloads of its segments by number."""
+        self.replies.clear()
+        self.send(do="watch", run=run_id, have=have)
+        while self.connection.step():
+            pass
+        return self.replies[-1][0]["run"], {head["number"]: content for head, content in self.replies if head["is"] == "segment"}

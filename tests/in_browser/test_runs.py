@@ -1,0 +1,110 @@
+"""The worker gives what a server gives for the same requests."""
+
+import pytest
+
+from simulator.engine.action import Action
+from simulator.scenarios import play
+from simulator.scenarios.document import with_config
+from simulator.scenarios.library import builtin_scenario
+from simulator.standalone import codec
+from simulator.standalone.browser import computation
+from tests.in_browser.native import Worker
+
+RAFT = "raft-first-election"
+AT_NS = 2_000_000_000
+CRASH = {"kind": "crash", "target": "server-0", "params": {}}
+LANES = [{"title": "A", "config": {"strategy": {"name": "random"}}}, {"title": "B", "config": {"strategy": {"name": "round_robin"}}}]
+
+
+@pytest.fixture
+def worker():
+    return Worker()
+
+
+def branch_of(worker, parent, noun="runs", action=CRASH, at_ns=AT_NS, status=200):
+    return worker.ask("POST", f"{noun}/{parent['id']}/branch/", {"at_ns": at_ns, "action": action}, status)
+
+
+def raft(worker):
+    return worker.ask("POST", "runs/", {"scenario": RAFT})
+
+
+def test_a_new_worker_computes_a_branch_from_its_id_alone(worker):
+    parent = raft(worker)
+    branch = branch_of(worker, parent)
+    ended, segments = Worker().watch(branch["id"], have=9)
+    playing = play.prepare(builtin_scenario(RAFT), journal=[Action(AT_NS, **CRASH)])
+    assert segments == {segment.number: codec.pack(segment) for segment in playing.segments() if segment.number > 9}
+    assert (ended["state"], ended["digest"], ended["parent"]) == ("done", playing.digest(), parent["id"])
+    assert ended["change"]["from_ns"] == AT_NS
+
+
+def test_a_finished_run_sends_its_segments_again_and_stays_finished(worker):
+    run = raft(worker)
+    ended, segments = worker.watch(run["id"])
+    assert worker.watch(run["id"]) == (ended, segments)
+    assert worker.watch(run["id"], have=max(segments)) == (ended, {})
+
+
+def test_an_action_that_the_system_refuses_fails_the_branch_with_the_reason(worker):
+    twice = branch_of(worker, branch_of(worker, raft(worker)), at_ns=AT_NS + 1000)
+    ended, _segments = worker.watch(twice["id"])
+    assert ended["state"] == "failed"
+    assert "server-0" in ended["error"]
+
+
+def test_an_unknown_target_is_rejected_at_once(worker):
+    assert branch_of(worker, raft(worker), action=CRASH | {"target": "nobody"}, status=400)["field"] == "action.target"
+
+
+def test_a_cancelled_run_stops_and_can_be_started_again(worker):
+    run = raft(worker)
+    worker.send(do="watch", run=run["id"], have=-1)
+    assert worker.connection.step()
+    assert worker.ask("POST", f"runs/{run['id']}/cancel/")["state"] == "cancelled"
+    assert not worker.connection.step()
+    assert worker.watch(run["id"])[0]["state"] == "done"
+
+
+def test_lanes_keep_their_actions_when_they_are_changed(worker):
+    compared = worker.ask("POST", "comparisons/", {"scenario": "one-slow-server", "lanes": LANES, "seed": 7})
+    branch = branch_of(worker, compared, "comparisons")
+    assert [run["parent"] for run in branch["runs"]] == [run["id"] for run in compared["runs"]]
+    swapped = worker.ask("POST", f"comparisons/{branch['id']}/lanes/", {"lanes": [{"lane": 1}, {"lane": 0, "title": "C"}]})
+    assert [run["lane_title"] for run in swapped["runs"]] == ["B", "C"]
+    expected = play.simulate(with_config(builtin_scenario("one-slow-server"), LANES[0]["config"]), 7, [Action(AT_NS, **CRASH)])
+    assert Worker().watch(swapped["runs"][1]["id"])[0]["digest"] == expected["digest"]
+
+
+def test_a_run_far_above_the_budget_is_rejected_before_it_starts(worker):
+    document = builtin_scenario("one-slow-server").document() | {"duration_s": 500_000}
+    assert "installed distviz" in worker.ask("POST", "runs/", {"document": document}, 413)["error"]
+
+
+def test_a_run_that_exceeds_its_estimate_ends_at_the_budget_with_a_report(worker, monkeypatch):
+    run = raft(worker)
+    monkeypatch.setattr(computation, "MAX_TRACE_BYTES", 20_000)
+    ended, _segments = worker.watch(run["id"])
+    assert ended["state"] == "budget"
+    assert 0 < ended["progress_ns"] < ended["duration_ns"]
+    assert worker.ask("GET", f"runs/{run['id']}/report/")["headline"]
+
+
+def test_a_step_that_lacks_numpy_can_be_repeated(worker, monkeypatch):
+    run = raft(worker)
+
+    def missing(*_arguments):
+        monkeypatch.undo()
+        raise ModuleNotFoundError(name="numpy")
+
+    monkeypatch.setattr(computation, "stage_summary", missing)
+    with pytest.raises(ModuleNotFoundError):
+        worker.watch(run["id"])
+    while worker.connection.step():
+        pass
+    assert worker.replies[-1][0]["run"] == Worker().watch(run["id"])[0]
+
+
+@pytest.mark.parametrize("path", ["hunts/", "experiments/", "repeats/", "recordings/"])
+def test_what_needs_a_server_says_so(worker, path):
+    assert "installed distviz" in worker.ask("POST", path, {}, 501)["error"]
