@@ -146,7 +146,9 @@ class Site:
         name = f"traces/{key}-{live.trace_name(recorded.run)}.bin"
         self._write(name, recorded.trace)
         for _language in _languages():
-            self._write_page(self.links.stage("", key), "site_stage", "scenarios", site_stage.stage(key, recorded, f"../{name}", self.links))
+            self._write_page(
+                self.links.stage("", key), "site_stage", "scenarios", site_stage.stage(key, recorded, f"../{name}", self.links)
+            )
 
     def _write_lesson(self, key: str) -> None:
         lesson = SiteLesson(key, self.links)

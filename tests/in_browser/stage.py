@@ -1,0 +1,17 @@
+"""What a reader does on a stage."""
+
+from playwright.sync_api import Page
+
+
+def act(page: Page, command: str) -> None:
+    """Apply an action from the command palette, and wait until its branch is on the stage."""
+    page.get_by_role("application").first.wait_for()
+    before = page.evaluate("location.hash")
+    page.keyboard.press("Control+k")
+    page.get_by_role("dialog").get_by_role("combobox").fill(command)
+    page.get_by_role("option").filter(has_text=command).first.click()
+    page.wait_for_url(lambda url: "#run=" in url and not url.endswith(before or "#"))
+
+
+def linked_id(page: Page) -> str:
+    return page.url.partition("#run=")[2]
