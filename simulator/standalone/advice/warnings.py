@@ -71,11 +71,14 @@ def change_warnings(changes: Changes | None) -> list[Phrase]:
 
 def scenario_notes(document: ScenarioDocument) -> dict[str, object]:
     """{"warnings", "proxy": the directive report or null, "import_report": its rows or null}, translated."""
-    from simulator.importers import proxies
+    report = None
+    if document.proxy:
+        from simulator.importers import proxies
 
+        report = proxies.report_of(document, said)
     stored = document.document() if document.calibration or document.import_report else {}
     warnings = [*import_warnings(stored), *map(said, scenario_warnings(document))]
-    return {"warnings": warnings, "proxy": proxies.report_of(document, said), "import_report": import_rows(stored)}
+    return {"warnings": warnings, "proxy": report, "import_report": import_rows(stored)}
 
 
 def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:

@@ -20,7 +20,7 @@ from simulator.scenarios.experiments.prediction_interval import widened, widenin
 from simulator.scenarios.experiments.results import Plan
 from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.mistake import Phrase
-from simulator.standalone.advice.changes import experiment_changes
+from simulator.standalone.advice.experiment_changes import experiment_changes
 from simulator.standalone.advice.guesses import guess_warnings, limit_warnings
 from simulator.standalone.advice.imported import calibration_of, import_warnings
 from simulator.standalone.experiments.data import CellData, ExperimentData
