@@ -9,7 +9,7 @@ def act(page: Page, command: str) -> None:
     before = page.evaluate("location.hash")
     page.keyboard.press("Control+k")
     page.get_by_role("dialog").get_by_role("combobox").fill(command)
-    page.get_by_role("option").filter(has_text=command).first.click()
+    page.get_by_role("dialog").get_by_role("option").first.click()
     page.wait_for_url(lambda url: "#run=" in url and not url.endswith(before or "#"))
 
 
