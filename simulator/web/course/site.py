@@ -24,14 +24,16 @@ from django.views.i18n import JavaScriptCatalog
 
 from simulator.runs.course import content, lesson_cache, live
 from simulator.runs.course.service import builtin_outline
-from simulator.standalone.browser import site_files
+from simulator.standalone.browser.stage_page import WHO
 from simulator.standalone.browser_runtime.bundle import engine_files
 from simulator.standalone.lessons import library
 from simulator.web.course import contexts, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import InteractiveLinks, SiteLinks
 from simulator.web.course.site_lessons import SiteLesson
-from simulator.web.site import stages
+from simulator.web.site.contents import SOURCES
+from simulator.web.site.page import Page
+from simulator.web.site.urls import site_urls
 
 LINKS = SiteLinks()
 MARKER = "distviz-site.json"
@@ -97,6 +99,8 @@ class Site:
             for _language in _languages():
                 self._write_fixed_pages()
                 self._write_exercises()
+                if self.interactive:
+                    self._write_interactive_pages(scenarios)
             work = [*((self._write_concept, key) for key in concepts), *((self._write_scenario, key) for key in scenarios)]
             work += [(self._write_lesson, key) for key in self.lessons]
             for done, (write, key) in enumerate(work, 1):
@@ -126,8 +130,11 @@ class Site:
         self._write_page("scenarios.html", "site_scenarios", "scenarios", site_stage.scenario_list(self.links))
         self._write_page("server.html", "site_server", "server", {"server": self.server, "source": self.source})
         self._write(f"{translation.get_language()}/texts.js", JavaScriptCatalog(packages=["simulator.web"]).get(None).content)
-        if self.interactive:
-            self._write_page(site_files.RUN, "site_run", "scenarios", stages.linked_stage())
+
+    def _write_interactive_pages(self, scenarios: Sequence[str]) -> None:
+        with site_urls():
+            for item in (item for source in SOURCES for item in source(scenarios)):
+                self._write(f"{translation.get_language()}/{item.file}", self._render(item) if isinstance(item, Page) else item.content)
 
     def _write_exercises(self) -> None:
         for key in content.exercise_keys():
@@ -159,9 +166,13 @@ class Site:
             self._write(name, data)
 
     def _write_page(self, file: str, template: str, section: str, context: Context) -> None:
-        language = translation.get_language()
-        page = render_to_string(f"course/{template}.html", context | {"links": self.links, "file": file, "section": section})
-        self._write(f"{language}/{file}", page.replace(f'"{settings.STATIC_URL}', '"../static/').encode())
+        self._write(f"{translation.get_language()}/{file}", self._render(Page(file, f"course/{template}.html", section, context)))
+
+    def _render(self, page: Page) -> bytes:
+        context = {**page.context, "links": self.links, "file": page.file, "section": page.section}
+        if self.interactive:
+            context = {"layout": "site/base.html", "site": WHO, "csrf_token": "NOTPROVIDED"} | context
+        return str(render_to_string(page.template, context)).replace(f'"{settings.STATIC_URL}', '"../static/').encode()
 
     def _write(self, name: str, data: bytes) -> None:
         path = self.folder / name

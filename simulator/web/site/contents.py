@@ -1,0 +1,11 @@
+"""The pages that only an interactive site has."""
+
+from collections.abc import Callable, Iterable, Sequence
+
+from simulator.web.site import stages
+from simulator.web.site.page import DataFile, Page
+
+SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
+    stages.pages,
+]
+"""Each is called with the keys of the exported scenarios, once in each language, within `site_urls` and without a database."""
