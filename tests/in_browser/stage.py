@@ -1,11 +1,12 @@
 """What a reader does on a stage."""
 
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
 
 def act(page: Page, command: str) -> None:
     """Apply an action from the command palette, and wait until its branch is on the stage."""
-    page.get_by_role("application").first.wait_for()
+    page.wait_for_function("() => performance.getEntriesByName('first picture').length > 0")
+    expect(page.locator(".transport-waiting")).to_be_empty()
     before = page.evaluate("location.hash")
     page.keyboard.press("Control+k")
     page.get_by_role("dialog").get_by_role("combobox").fill(command)
