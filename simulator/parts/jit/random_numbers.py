@@ -85,6 +85,8 @@ def _exp(x):
     return ldexp(y, np.int32(k))
 
 
-for _original, _twin in ((chance.bits, _bits), (chance.uniform, _uniform), (chance.below, _below),
-                         (chance.log, _log), (chance.exp, _exp)):
+COMPILED_VERSIONS: dict[object, object] = {
+    chance.bits: _bits, chance.uniform: _uniform, chance.below: _below, chance.log: _log, chance.exp: _exp}
+
+for _original, _twin in COMPILED_VERSIONS.items():
     overload(_original, jit_options=INNER | {"forceinline": True}, strict=False)(lambda *args, _twin=_twin: _twin)

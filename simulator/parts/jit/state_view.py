@@ -10,7 +10,6 @@ from functools import cache, partial
 from hashlib import sha256
 from typing import NamedTuple
 
-import numpy as np
 from llvmlite import ir
 from numba import typeof, types
 from numba.core.cpu import CPUContext
@@ -21,7 +20,7 @@ from numba.core.typing.templates import AbstractTemplate, AttributeTemplate, Sig
 from numba.extending import NativeValue, infer_getattr, lower_builtin, lower_getattr_generic, models, register_model, unbox
 from numba.np.arrayobj import load_item, populate_array
 
-from simulator.parts.jit.tables import Ints
+from simulator.parts.jit.address_table import addresses as addresses
 
 WORD = ir.IntType(64)
 
@@ -63,15 +62,6 @@ class StateView(types.Type):
         for name in functions:
             _register_call(name)
         super().__init__(f"StateView{sha256(repr([self.arrays, self.functions]).encode()).hexdigest()[:12]}")
-
-
-def addresses(state: NamedTuple, functions: tuple[int, ...]) -> Ints:
-    """The address table: the address and shape of each array, then the addresses of the functions, grouped by owner."""
-    entries: list[int] = []
-    for array in state:
-        assert array.flags.c_contiguous, "compiled code expects C order"
-        entries += (array.ctypes.data, *array.shape)
-    return np.array([*entries, *functions], np.int64)
 
 
 def signature_of(view: StateView, name: str) -> Signature:

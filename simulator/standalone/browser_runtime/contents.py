@@ -3,6 +3,7 @@
 import os
 from pathlib import Path
 
+from simulator.standalone.browser_runtime.kernel_files import kernel_files
 from simulator.standalone.browser_runtime.patterns import matcher
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -27,4 +28,5 @@ def own_files() -> dict[str, bytes]:
         subfolders[:] = [name for name in subfolders if name != "__pycache__"]
         relative = Path(folder).relative_to(ROOT)
         paths += [(relative / name).as_posix() for name in names]
-    return {path: (ROOT / path).read_bytes() for path in sorted(paths) if _is_included(path) and not _is_excluded(path)}
+    files = {path: (ROOT / path).read_bytes() for path in sorted(paths) if _is_included(path) and not _is_excluded(path)}
+    return files | kernel_files(files)

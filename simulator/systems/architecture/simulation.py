@@ -45,6 +45,8 @@ from simulator.systems.architecture.world import Instance, World
 
 if compiled.POSSIBLE:
     from simulator.systems.architecture.kernel.compilation import compiled_run, has_event_loop
+else:
+    from simulator.systems.architecture.kernel.webassembly import compiled_run
 
 MAX_INTERPRETED_EVENTS = 1_000_000
 """About as many events as plain Python processes while the kernel compiles. A larger run waits for the compiler."""
@@ -108,7 +110,7 @@ class Architecture:
 
     def _switch_to_compiled_kernel(self) -> None:
         """Leave plain Python if the compiled kernel has become available."""
-        if self.interpreted and compiled.POSSIBLE and not self._deferred:
+        if self.interpreted and (compiled.POSSIBLE or not self.now_ns) and not self._deferred:
             state = State(*self.state)
             if kernel := compiled_run(state, self.program.strategies):
                 self.state, self._kernel, self.interpreted = state, kernel, False

@@ -35,7 +35,7 @@ def replicate(config, seed: int, order: Order) -> Replication:
     run.objective = order.objective
     stops = _stops(order.duration_ns, order.warm_ns, step)
     grace_ns, run.grace_ns = run.grace_ns, 0  # _measured() does the graceful stop
-    if run.undisturbed and not order.actions and not run.interpreted and not grace_ns:
+    if run.undisturbed and not order.actions and compiled.POSSIBLE and not run.interpreted and not grace_ns:
         return series.run_replication(series.new_series(run, stops, order), order)
     levels, before = _disturbed(run, stops, order)
     if order.levels_only:

@@ -6,8 +6,9 @@ from simulator.parts.balancing import slots
 from simulator.parts.balancing.compiled_strategies import USED, Calls, places, units
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.jit import inner, priority_queues
+from simulator.parts.jit.address_table import taking_state
 from simulator.parts.jit.compilation import Unit, are_available, are_cached, entry_point
-from simulator.parts.jit.state_view import Called, StateView, addresses
+from simulator.parts.jit.state_view import Called, StateView
 from simulator.parts.load import buckets, compilable, laws, rate_curve, workload
 from simulator.systems.architecture.kernel import (
     admission,
@@ -107,17 +108,7 @@ def compiled_run(state: State, strategies: list[Strategy]) -> RunKernel | None:
     if not are_available([kernel, *[unit for strategy in strategies for unit in units(strategy, view, STRATEGY_CALLS)]]):
         return None
     entry, functions = entry_point(kernel), sum((places(strategy, view, STRATEGY_CALLS) for strategy in strategies), ())
-    last_state, table = state, addresses(state, functions)
-    address = table.ctypes.data
-
-    def run(state: State, until_ns: int, command: int, target: int, factor: float) -> int:
-        nonlocal last_state, table, address
-        if last_state is not state:  # some arrays have grown
-            last_state, table = state, addresses(state, functions)
-            address = table.ctypes.data
-        return int(entry(address, until_ns, command, target, factor))
-
-    return run
+    return taking_state(entry, state, functions)
 
 
 def has_event_loop(state: State) -> bool:

@@ -1,0 +1,75 @@
+"""The parts of WebAssembly's binary format that kernels need: https://webassembly.github.io/spec/core/binary/."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from struct import pack
+from typing import NamedTuple
+
+I32, I64, F64 = 0x7F, 0x7E, 0x7C
+UNREACHABLE, BLOCK, LOOP, IF, ELSE, END = b"\x00", b"\x02\x40", b"\x03\x40", b"\x04\x40", b"\x05", b"\x0b"
+BR, BR_IF, RETURN, CALL, CALL_INDIRECT = b"\x0c", b"\x0d", b"\x0f", b"\x10", b"\x11"
+LOCAL_GET, LOCAL_SET = b"\x20", b"\x21"
+I32_EQZ, I64_NE, F64_NE = b"\x45", b"\x52", b"\x62"
+I64_ADD, I64_SUB, I64_MUL, I64_DIV_S = b"\x7c", b"\x7d", b"\x7e", b"\x7f"
+F64_NEG, F64_FLOOR, F64_SQRT = b"\x9a", b"\x9c", b"\x9f"
+I32_WRAP, I64_EXTEND_U, I64_EXTEND32_S, I64_TRUNC_S, I64_TRUNC_U = b"\xa7", b"\xad", b"\xc4", b"\xfc\x06", b"\xfc\x07"
+F64_CONVERT_I32, F64_CONVERT_S, F64_CONVERT_U = b"\xb8", b"\xb9", b"\xba"
+I64_REINTERPRET, F64_REINTERPRET, MEMORY_COPY = b"\xbd", b"\xbf", b"\xfc\x0a\x00\x00"
+LOAD = {I64: b"\x29\x03", F64: b"\x2b\x03"}
+STORE = {I64: b"\x37\x03", F64: b"\x39\x03"}
+"""With an alignment of 8 bytes. The offset follows."""
+
+
+class Function(NamedTuple):
+    """A function of a module. The first three fields have one byte for each value's type."""
+
+    parameters: bytes
+    results: bytes
+    locals: bytes
+    code: bytes
+
+
+def unsigned(number: int) -> bytes:
+    """Unsigned LEB128."""
+    return bytes([number]) if number < 0x80 else bytes([number & 0x7F | 0x80]) + unsigned(number >> 7)
+
+
+def signed(number: int) -> bytes:
+    """Signed LEB128."""
+    return bytes([number & 0x7F]) if -0x40 <= number < 0x40 else bytes([number & 0x7F | 0x80]) + signed(number >> 7)
+
+
+def i32(number: int) -> bytes:
+    """The instruction i32.const."""
+    return b"\x41" + signed(number)
+
+
+def i64(number: int) -> bytes:
+    """The instruction i64.const, for a signed or unsigned number."""
+    return b"\x42" + signed(number - (1 << 64) if number >= 1 << 63 else number)
+
+
+def f64(number: float) -> bytes:
+    """The instruction f64.const."""
+    return b"\x44" + pack("<d", number)
+
+
+def module(functions: Sequence[Function], exports: Mapping[str, int]) -> bytes:
+    """A module that imports `env.memory`. A function's index is also that of its type, and its position in the table for indirect calls."""
+    indexes = [unsigned(index) for index in range(len(functions))]
+    types = [b"\x60" + _sized(function.parameters) + _sized(function.results) for function in functions]
+    imports = [_sized(b"env") + _sized(b"memory") + b"\x02\x00\x00"]
+    tables = [b"\x70\x00" + unsigned(len(functions))]
+    names = [_sized(name.encode()) + b"\x00" + unsigned(index) for name, index in exports.items()]
+    elements = [b"\x00" + i32(0) + END + _vector(indexes)]
+    bodies = [_sized(_vector(bytes([1, kind]) for kind in function.locals) + function.code + END) for function in functions]
+    sections = {1: types, 2: imports, 3: indexes, 4: tables, 7: names, 9: elements, 10: bodies}
+    return b"\0asm\x01\0\0\0" + b"".join(bytes([number]) + _sized(_vector(items)) for number, items in sections.items())
+
+
+def _sized(content: bytes) -> bytes:
+    return unsigned(len(content)) + content
+
+
+def _vector(items: Iterable[bytes]) -> bytes:
+    listed = list(items)
+    return unsigned(len(listed)) + b"".join(listed)

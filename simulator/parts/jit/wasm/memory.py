@@ -1,0 +1,96 @@
+"""Access to arrays, records and the State. Indexing gives a reference, which `load` and `store` then use."""
+
+import ast
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from simulator.parts.jit.wasm import encoding as op
+from simulator.parts.jit.wasm import support
+from simulator.parts.jit.wasm.operators import binary
+from simulator.parts.jit.wasm.values import FLOAT, INT, UINT, Array, Body, StateType, Type, UnsupportedError, Value, cast, constant, kinds
+
+WORD = 8
+_SCALARS = {"<i8": INT, "<u8": UINT, "<f8": FLOAT}
+
+
+class Slice(NamedTuple):
+    """The bounds of a slice."""
+
+    start: Value
+    stop: Value
+
+
+def state_type(state: NamedTuple) -> StateType:
+    """The type of a State, with the offsets of address_table.py."""
+    arrays, size = {}, 0
+    for name, array in state._asdict().items():
+        arrays[name] = Array(array.dtype, array.ndim), size
+        size += 1 + array.ndim
+    return StateType(arrays, size)
+
+
+def words(address: bytes, first: int, of: Type) -> Value:
+    """The value in the 64-bit words from number `first` on. They are read where it is used, so they must not change until then."""
+    offsets = enumerate(kinds(of), first)
+    return Value(of, tuple(address + op.I32_WRAP + op.LOAD[kind] + op.unsigned(WORD * number) for number, kind in offsets))
+
+
+def attribute(owner: Value, name: str) -> Value:
+    """An array of the State, the shape of an array, or a reference to a record's field."""
+    match owner.type:
+        case StateType(arrays) if name in arrays:
+            return words(owner.code, arrays[name][1], arrays[name][0])
+        case Array(dtype, 0) if dtype.fields and name in dtype.fields:
+            field = dtype.fields[name]
+            return Value(Array(field[0], 0), (owner.code + op.i64(field[1]) + op.I64_ADD,))
+        case Array(_, ndim) if name == "shape":
+            return Value((INT,) * ndim, owner.parts[1:])
+    raise UnsupportedError(f"the attribute {name}")
+
+
+def subscript(body: Body, array: Value, indexes: Sequence[Value | Slice]) -> Value:
+    """A part of an array, or a reference to one element."""
+    if not isinstance(array.type, Array) or len(indexes) > array.type.ndim:
+        raise UnsupportedError(f"{len(indexes)} indexes into {array.type}")
+    address, *shape = (Value(INT, (part,)) for part in array.parts)
+    sliced: list[Value] = []
+    for index in indexes:
+        length = shape.pop(0)
+        stride = Value(INT, (op.i64(array.type.dtype.itemsize) + b"".join(size.code + op.I64_MUL for size in shape),))
+        if sliced:  # with more than one row, the result would not be contiguous
+            body.call(support.require, binary(body, ast.LtE(), sliced[-1], constant(1)))
+        if isinstance(index, Slice):
+            start, stop = (body.call(support.bound, cast(end, INT), length) for end in index)
+            address = body.evaluate(INT, address.code, start.code, stride.code, op.I64_MUL, op.I64_ADD)
+            sliced.append(body.call(support.larger, binary(body, ast.Sub(), stop, start), constant(0)))
+        elif index.type is FLOAT:
+            raise UnsupportedError("a float as an index")
+        else:
+            address = body.call(support.element, address, length, stride, cast(index, INT))
+    return Value(Array(array.type.dtype, len(sliced) + len(shape)), tuple(part.code for part in (address, *sliced, *shape)))
+
+
+def load(body: Body, value: Value) -> Value:
+    """The number that a reference points to. Any other value is returned as it is."""
+    if isinstance(value.type, Array) and not value.type.ndim and not value.type.dtype.names:
+        scalar = _scalar(value.type)
+        return body.evaluate(scalar, words(value.code, 0, scalar).code)
+    return value
+
+
+def store(body: Body, reference: Value, value: Value) -> None:
+    """Write a number, or copy a record."""
+    if not isinstance(reference.type, Array) or reference.type.ndim:
+        raise UnsupportedError(f"assigning to {reference.type}")
+    body.emit(reference.code, op.I32_WRAP)
+    if reference.type.dtype.names:
+        body.emit(cast(value, reference.type).code, op.I32_WRAP, op.i32(reference.type.dtype.itemsize), op.MEMORY_COPY)
+    else:
+        scalar = _scalar(reference.type)
+        body.emit(cast(value, scalar).code, op.STORE[kinds(scalar)[0]], op.unsigned(0))
+
+
+def _scalar(reference: Array) -> Type:
+    if reference.dtype.str not in _SCALARS:
+        raise UnsupportedError(f"numbers of type {reference.dtype}")
+    return _SCALARS[reference.dtype.str]

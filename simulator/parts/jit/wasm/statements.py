@@ -1,0 +1,125 @@
+"""Compiles the statements of a function."""
+
+import ast
+from collections.abc import Callable, Sequence
+
+from simulator.parts.jit.wasm import encoding as op
+from simulator.parts.jit.wasm import memory
+from simulator.parts.jit.wasm.expressions import Expressions
+from simulator.parts.jit.wasm.operators import binary
+from simulator.parts.jit.wasm.values import INT, NOTHING, Body, Type, UnsupportedError, Value, cast, common, unpacked
+
+RESULT = "return"
+"""The name of the result among the types of the variables. No variable can have it."""
+
+
+class WidenedError(Exception):
+    """A variable needs a wider type than the code so far has assumed, so the function has to be compiled again."""
+
+
+class Statements:
+    """One attempt to compile a function. types: one for each variable; they are kept from attempt to attempt."""
+
+    def __init__(self, body: Body, expressions: Expressions, types: dict[str, Type]) -> None:
+        self._body, self._expressions, self._types = body, expressions, types
+        self._depth = 0  # of `if` blocks within the innermost loop
+        self.line = 0  # of the current statement
+
+    def block(self, nodes: Sequence[ast.stmt]) -> None:
+        """Compile consecutive statements."""
+        for node in nodes:
+            self.line = node.lineno
+            self._statement(node)
+
+    def assign(self, target: ast.expr, value: Value) -> None:
+        """Compile an assignment."""
+        match target:
+            case ast.Name(name):
+                value, variables = self._widened(name, value), self._expressions.variables
+                variables[name] = self._body.assign(variables.get(name) or self._body.variable(value.type), value.code)
+            case ast.Tuple(targets):
+                for item_target, item in zip(targets, unpacked(value), strict=True):
+                    self.assign(item_target, item)
+            case ast.Attribute() | ast.Subscript():
+                memory.store(self._body, self._expressions.reference(target), value)
+            case _:
+                raise UnsupportedError(f"assigning to {ast.unparse(target)}")
+
+    def _widened(self, name: str, value: Value) -> Value:
+        assumed = self._types.setdefault(name, value.type)
+        self._types[name] = common(assumed, value.type)
+        if self._types[name] != assumed:
+            raise WidenedError
+        return cast(value, assumed)
+
+    def _statement(self, node: ast.stmt) -> None:
+        body, value_of = self._body, self._expressions.value
+        match node:
+            case ast.Pass() | ast.Expr(ast.Constant()) | ast.AnnAssign(value=None):
+                pass
+            case ast.Expr(source):
+                value_of(source)
+            case ast.Assign(targets, source):
+                self._assign_all(targets, value_of(source))
+            case ast.AnnAssign(target, _, ast.expr() as source):
+                self.assign(target, value_of(source))
+            case ast.AugAssign(ast.Name() as target, operator, source):
+                self.assign(target, binary(body, operator, value_of(target), value_of(source)))
+            case ast.AugAssign(ast.Attribute() | ast.Subscript() as target, operator, source):
+                reference = self._expressions.reference(target)
+                memory.store(body, reference, binary(body, operator, memory.load(body, reference), value_of(source)))
+            case _:
+                self._control_flow(node)
+
+    def _assign_all(self, targets: Sequence[ast.expr], value: Value) -> None:
+        if len(targets) > 1 or isinstance(value.type, tuple):  # one target may be a variable that the value reads
+            value = self._body.evaluate(value.type, value.code)
+        for target in targets:
+            self.assign(target, value)
+
+    def _control_flow(self, node: ast.stmt) -> None:
+        emit, condition = self._body.emit, self._expressions.condition
+        match node:
+            case ast.Return(source):
+                emit(self._widened(RESULT, self._expressions.value(source) if source else NOTHING).code, op.RETURN)
+            case ast.Assert(test):
+                emit(condition(test), op.I32_EQZ, op.IF, op.UNREACHABLE, op.END)
+            case ast.If(test, then, otherwise):
+                emit(condition(test), op.IF)
+                self._depth += 1
+                self.block(then)
+                emit(op.ELSE)
+                self.block(otherwise)
+                self._depth -= 1
+                emit(op.END)
+            case ast.While(test, statements, []):
+                self._loop(lambda: condition(test), lambda: None, statements)
+            case ast.For(target, ast.Call(ast.Name("range"), arguments), statements, []):
+                self._range_loop(target, arguments, statements)
+            case ast.Continue() | ast.Break():
+                emit(op.BR, op.unsigned(self._depth + isinstance(node, ast.Break)))
+            case _:
+                raise UnsupportedError(f"the statement {ast.unparse(node).splitlines()[0]}")
+
+    def _range_loop(self, target: ast.expr, arguments: Sequence[ast.expr], statements: Sequence[ast.stmt]) -> None:
+        body, bounds = self._body, arguments[:2] if arguments[1:] else [ast.Constant(0), *arguments]
+        counter, stop = (body.evaluate(INT, cast(self._expressions.value(bound), INT).code) for bound in bounds)
+        try:
+            step = ast.literal_eval(arguments[2]) if arguments[2:] else 1
+        except ValueError:
+            raise UnsupportedError("a range whose step is not a literal") from None
+
+        def advance() -> None:
+            self.assign(target, counter)
+            body.assign(counter, counter.code, op.i64(step), op.I64_ADD)
+
+        self._loop(lambda: binary(body, ast.Lt() if step > 0 else ast.Gt(), counter, stop).code, advance, statements)
+
+    def _loop(self, condition: Callable[[], bytes], advance: Callable[[], None], statements: Sequence[ast.stmt]) -> None:
+        outer, self._depth = self._depth, 0
+        self._body.emit(op.BLOCK, op.LOOP)
+        self._body.emit(condition(), op.I32_EQZ, op.BR_IF, op.unsigned(1))
+        advance()
+        self.block(statements)
+        self._body.emit(op.BR, op.unsigned(0), op.END, op.END)
+        self._depth = outer

@@ -1,0 +1,178 @@
+"""The compiler's types and values, and the code of the function that is being compiled."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from enum import Enum
+from typing import NamedTuple
+
+import numpy as np
+
+from simulator.parts.jit.wasm import encoding as op
+
+
+class UnsupportedError(Exception):
+    """A kernel uses something that this compiler cannot translate."""
+
+
+class Scalar(Enum):
+    """Types of numbers. Mixing two gives the one with the higher value."""
+
+    BOOL, UINT, INT, FLOAT = range(4)
+
+
+BOOL, UINT, INT, FLOAT = Scalar.BOOL, Scalar.UINT, Scalar.INT, Scalar.FLOAT
+
+
+@dataclass(frozen=True)
+class Array:
+    """An array in C order, held as its address and its shape. Without dimensions it is a reference to a record or a number."""
+
+    dtype: np.dtype[np.generic]
+    ndim: int
+
+
+@dataclass(frozen=True, eq=False)
+class StateType:
+    """A State, held as the address of its address table. arrays: the type of each, and its first entry. size: the entries of all."""
+
+    arrays: dict[str, tuple[Array, int]]
+    size: int
+
+
+Type = Scalar | Array | StateType | tuple["Type", ...]
+
+
+class Value(NamedTuple):
+    """A typed value. parts: for each of its `kinds`, code without side effects that pushes it onto the stack."""
+
+    type: Type
+    parts: tuple[bytes, ...]
+
+    @property
+    def code(self) -> bytes:
+        """Pushes all parts."""
+        return b"".join(self.parts)
+
+
+NOTHING = Value((), ())
+_CASTS = {
+    BOOL: {UINT: op.I64_EXTEND_U, INT: op.I64_EXTEND_U, FLOAT: op.F64_CONVERT_I32},
+    UINT: {BOOL: op.i64(0) + op.I64_NE, INT: b"", FLOAT: op.F64_CONVERT_U},
+    INT: {BOOL: op.i64(0) + op.I64_NE, UINT: b"", FLOAT: op.F64_CONVERT_S},
+    FLOAT: {BOOL: op.f64(0) + op.F64_NE, UINT: op.I64_TRUNC_U, INT: op.I64_TRUNC_S},
+}
+
+
+def kinds(of: Type) -> bytes:
+    """The WebAssembly types that hold a value."""
+    if isinstance(of, tuple):
+        return b"".join(map(kinds, of))
+    if isinstance(of, Array):
+        return bytes([op.I64] * (1 + of.ndim))
+    return bytes([op.I32 if of is BOOL else op.F64 if of is FLOAT else op.I64])
+
+
+def constant(value: object) -> Value:
+    """A number, a tuple of numbers, or None."""
+    if isinstance(value, bool):
+        return Value(BOOL, (op.i32(value),))
+    if isinstance(value, (int, np.integer)):
+        return Value(UINT if isinstance(value, np.uint64) or value >= 1 << 63 else INT, (op.i64(int(value)),))
+    if isinstance(value, float):
+        return Value(FLOAT, (op.f64(value),))
+    if isinstance(value, tuple) or value is None:
+        return packed([constant(item) for item in value or ()])
+    raise UnsupportedError(f"the constant {value!r}")
+
+
+def packed(items: Sequence[Value]) -> Value:
+    """A tuple of values."""
+    return Value(tuple(item.type for item in items), tuple(part for item in items for part in item.parts))
+
+
+def unpacked(value: Value) -> list[Value]:
+    """The items of a tuple."""
+    if not isinstance(value.type, tuple):
+        raise UnsupportedError(f"unpacking {value.type}")
+    parts = iter(value.parts)
+    return [Value(item, tuple(next(parts) for _kind in kinds(item))) for item in value.type]
+
+
+def common(first: Type, second: Type) -> Type:
+    """The type that holds values of both."""
+    if isinstance(first, Scalar) and isinstance(second, Scalar):
+        return Scalar(max(first.value, second.value))
+    if isinstance(first, tuple) and isinstance(second, tuple) and len(first) == len(second):
+        return tuple(map(common, first, second))
+    if first != second:
+        raise UnsupportedError(f"mixing {first} and {second}")
+    return first
+
+
+def cast(value: Value, to: Type) -> Value:
+    """Convert a value."""
+    if value.type == to:
+        return value
+    if isinstance(to, tuple):
+        return packed([cast(item, item_type) for item, item_type in zip(unpacked(value), to, strict=True)])
+    if not (isinstance(value.type, Scalar) and isinstance(to, Scalar)):
+        raise UnsupportedError(f"converting {value.type} to {to}")
+    return Value(to, (value.code + _CASTS[value.type][to],))
+
+
+class Callee(NamedTuple):
+    """A compiled function."""
+
+    number: int
+    returns: Type
+
+
+class Body:
+    """The locals and the code of one function. specialize(function, types of its arguments) compiles a function that it calls."""
+
+    def __init__(self, specialize: Callable[[object, tuple[Type, ...]], Callee]) -> None:
+        self._specialize = specialize
+        self.locals, self.code = bytearray(), bytearray()  # the parameters are the first locals
+
+    def variable(self, of: Type) -> Value:
+        """New locals for a value."""
+        first = len(self.locals)
+        self.locals += kinds(of)
+        return Value(of, tuple(op.LOCAL_GET + op.unsigned(index) for index in range(first, len(self.locals))))
+
+    def emit(self, *code: bytes) -> None:
+        """Append instructions."""
+        self.code += b"".join(code)
+
+    def assign(self, variable: Value, *code: bytes) -> Value:
+        """Run `code` and store what it pushes in `variable`, which is returned."""
+        self.emit(*code, *(op.LOCAL_SET + part.removeprefix(op.LOCAL_GET) for part in reversed(variable.parts)))
+        return variable
+
+    def evaluate(self, of: Type, *code: bytes) -> Value:
+        """Run `code` at this point, so that later writes to memory or to variables do not change its result."""
+        return self.assign(self.variable(of), *code)
+
+    def call(self, function: object, *arguments: Value) -> Value:
+        """Call a function that is written in Python."""
+        callee = self._specialize(function, tuple(argument.type for argument in arguments))
+        return self.evaluate(callee.returns, packed(arguments).code, op.CALL, op.unsigned(callee.number))
+
+    def choose(self, condition: Value, then: Callable[[], Value], otherwise: Callable[[], Value]) -> Value:
+        """A conditional expression. Only the code of the chosen side runs."""
+        with self._aside() as first_code:
+            first = then()
+        with self._aside() as second_code:
+            second = otherwise()
+        result = self.variable(common(first.type, second.type))
+        self.assign(result, cast(condition, BOOL).code, op.IF, bytes(first_code), cast(first, result.type).code)
+        self.assign(result, op.ELSE, bytes(second_code), cast(second, result.type).code)
+        self.emit(op.END)
+        return result
+
+    @contextmanager
+    def _aside(self) -> Iterator[bytearray]:
+        outer, self.code = self.code, bytearray()
+        yield self.code
+        self.code = outer

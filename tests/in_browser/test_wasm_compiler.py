@@ -1,0 +1,166 @@
+"""The WebAssembly compiler computes what Python computes from the same source, and rejects what it cannot translate."""
+
+import math
+import struct
+from itertools import product
+from typing import NamedTuple
+
+import numpy as np
+import pytest
+import wasmtime
+
+from simulator.engine import chance
+from simulator.parts.jit.wasm.compiler import Compiler
+from simulator.parts.jit.wasm.values import FLOAT, INT, UnsupportedError
+from simulator.standalone.browser_runtime import kernels
+
+PRIMES = (2, 3, 5, 7)
+INTEGERS = list(product((-(2**40) - 1, -7, -1, 0, 1, 6, 2**40 + 3), (-3, -1, 1, 2, 64)))
+FLOATS = list(product((-744.5, -7.5, -0.1, 0.0, 1.0, 6.0, 709.5), (-2.5, 1e-9, 0.1, 3.0)))
+TABLE, ARRAYS = 64, 1024
+
+
+class State(NamedTuple):
+    ints: np.ndarray
+    floats: np.ndarray
+    cube: np.ndarray
+    records: np.ndarray
+
+
+def new_state():
+    records = np.rec.array([(1, 0.5), (2, 1.5), (3, 2.5)], [("number", "i8"), ("share", "f8")])
+    return State(np.zeros(8, np.int64), np.zeros(8), np.arange(24).reshape(2, 3, 4), records)
+
+
+def compiled(function, *parameters):
+    """A function that runs the compiled `function` on a new State, and returns its arrays as lists."""
+    compiler, store = Compiler(new_state()), wasmtime.Store()
+    compiler.add_entry_point("run", function, *parameters)
+    memory = wasmtime.Memory(store, wasmtime.MemoryType(wasmtime.Limits(1, None)))
+    entry = wasmtime.Instance(store, wasmtime.Module(store.engine, compiler.binary().code), [memory]).exports(store)["run"]
+
+    def run(*arguments):
+        placed = {ARRAYS * number: array for number, array in enumerate(new_state(), 1)}
+        for address, array in placed.items():
+            memory.write(store, array.tobytes(), address)
+        memory.write(store, np.array([word for address, array in placed.items() for word in (address, *array.shape)]).tobytes(), TABLE)
+        memory.write(store, struct.pack("<q" + "".join("d" if one is FLOAT else "q" for one in parameters), TABLE, *arguments), 0)
+        entry(store, 0)
+        return [np.frombuffer(memory.read(store, at, at + array.nbytes), array.dtype).tolist() for at, array in placed.items()]
+
+    return run
+
+
+def integer_arithmetic(s, a, b):
+    s.ints[0], s.ints[1], s.ints[2] = a // b, a % b, (a >> 2) + (b << 3) - a * b
+    s.ints[3], s.ints[4], s.ints[5] = (a & b) + (a | 5) + (a ^ b), min(a, b, 1) * max(a, b), abs(a) - (-b)
+    s.floats[0], s.floats[1] = a / b, 2.0**b
+
+
+def float_arithmetic(s, a, b):
+    s.floats[0], s.floats[1], s.floats[2], s.floats[3] = a // b, a % b, -a * b + a / b, math.sqrt(abs(a))
+    s.floats[4], s.floats[5], s.floats[6] = chance.exp(a), chance.log(abs(b)), max(a, 1) - np.floor(b)
+    s.ints[0], s.ints[1] = int(a), math.floor(a)
+
+
+def comparisons(s, a, b):
+    s.ints[0] = (a < b) + 2 * (a <= b) + 4 * (a > b) + 8 * (a >= b) + 16 * (a == b) + 32 * (a != b)
+    s.ints[1], s.ints[2], s.ints[3], s.ints[4] = -1 <= a < b, a in (0, 6), b not in PRIMES, not a
+    s.floats[0], s.floats[1], s.floats[2] = a or b, a and b, a if a > b else 0.5
+
+
+def draws(s, a, b):
+    key = chance.bits(abs(a), 1)
+    s.floats[0], s.ints[0], s.ints[1] = chance.uniform(key, abs(b)), chance.below(key, 3, 1000), key > 1 << 62
+
+
+def count(s):
+    s.ints[7] += 1
+    return s.ints[7]
+
+
+def order_of_evaluation(s, a, b):
+    s.ints[0] = s.ints[7] + 10 * count(s) + 100 * s.ints[7]
+    s.ints[1] = (a > 0 and count(s) > 0) or b < 0 < count(s)
+    s.ints[count(s)] += count(s) if a else 0
+    a, b = b, a + b
+    a = b = a - b
+    s.floats[0], s.floats[1] = a, b
+
+
+def halved(a):
+    if a < 0:
+        return 0, False
+    return a / 2, True
+
+
+def loops(s, a, b):
+    total = 0
+    for outer in range(b, -2, -3):
+        b -= 1
+        if outer != 1:
+            inner = 0
+            while True:
+                inner += 1
+                if inner > outer:
+                    break
+            if inner % 2:
+                continue
+            total += inner + 0.25
+        elif a > 0:
+            break
+    for _step in range(b):
+        b -= 1
+        total += 1
+    s.floats[0], (s.floats[1], s.ints[0]) = total, halved(a)
+
+
+def arrays(s, a, b):
+    row = s.cube[a % 2, -1][a:b]
+    s.ints[0], s.ints[1], s.ints[2], s.ints[3] = len(row), row.sum(), s.cube.shape[2], PRIMES[a % 4 - 2]
+    s.cube[1:2, 1:][0, 1, b % 4] -= a
+    record = s.records[0] if a > b else s.records[1]
+    record.share += b
+    s.records[2] = record
+    record.number = a
+
+
+CASES = [(one, INT) for one in (integer_arithmetic, comparisons, draws, order_of_evaluation, loops, arrays)]
+
+
+@pytest.mark.parametrize(("function", "kind"), [*CASES, (float_arithmetic, FLOAT), (comparisons, FLOAT)])
+def test_results_equal_those_of_python(function, kind):
+    run = compiled(function, kind, kind)
+    for arguments in FLOATS if kind is FLOAT else INTEGERS:
+        function(state := new_state(), *arguments)
+        assert run(*arguments) == [array.ravel().tolist() for array in state], arguments
+
+
+def write(s, index):
+    s.cube[0, index, 0] = 1
+
+
+def columns(s, rows):
+    s.ints[0] = len(s.cube[:rows, 1:])
+
+
+@pytest.mark.parametrize(("function", "valid", "invalid"), [(write, 2, 3), (write, -3, -4), (write, 0, 2**32), (columns, 1, 2)])
+def test_an_index_out_of_range_or_a_slice_with_gaps_traps(function, valid, invalid):
+    run = compiled(function, INT)
+    run(valid)
+    with pytest.raises(wasmtime.Trap):
+        run(invalid)
+
+
+def allocates(s):
+    s.ints[0] = len([1, 2])
+
+
+def test_unsupported_code_is_reported_with_its_line():
+    with pytest.raises(UnsupportedError, match=rf"\[1, 2\]\n.*allocates, line {allocates.__code__.co_firstlineno + 1}"):
+        compiled(allocates)
+
+
+@pytest.mark.parametrize("kernel", [kernels.load_balancer, kernels.architecture])
+def test_the_kernels_compile(kernel):
+    wasmtime.Module.validate(wasmtime.Engine(), kernel().code)

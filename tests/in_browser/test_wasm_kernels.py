@@ -1,0 +1,68 @@
+"""Under Pyodide the kernels run as WebAssembly, with Numba's traces: for every strategy, with random options and faults."""
+
+import json
+import random
+
+import pytest
+
+from simulator.engine.clock import S
+from tests.in_browser.pyodide import Python
+from tests.systems.architecture.diagrams import ROUGH, at_rate, chain, clients, fortress, pooled, service, shop
+from tests.systems.load_balancer.twins import STRATEGIES, drawn_actions, drawn_options
+
+pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("wasm_kernels")]
+
+SOURCE = """
+import json
+from contextlib import suppress
+from simulator.engine.action import Action, ActionRefused
+from simulator.engine.simulation import Plan
+from simulator.engine.system import system_named
+import simulator.systems
+
+def outcome(case):
+    key, options, duration_ns, actions = json.loads(case)
+    system = system_named(key)
+    run = system.build(system.config.model_validate(options), 2, Plan(duration_ns, duration_ns, duration_ns // 20), {}, {}, True)
+    for action in actions:
+        run.advance(action["at_ns"])
+        with suppress(ActionRefused):
+            run.apply(Action(**action))
+    run.advance(duration_ns)
+    run.tables()
+    return f"interpreted: {run.interpreted}, {run.events} events, {run.trace.digest()}"
+"""
+
+
+@pytest.fixture(scope="module")
+def compare():
+    native = {}
+    exec(SOURCE, native)
+    with Python() as python:
+        python.run(SOURCE)
+
+        def check(*case):
+            text = json.dumps(case)
+            outcome = python.run(f"print(outcome({text!r}))")
+            assert outcome.startswith("interpreted: False")
+            assert outcome == native["outcome"](text), text
+
+        yield check
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
+def test_load_balancer_with_random_options_and_faults(compare, strategy):
+    for seed in range(12):
+        draw = random.Random(f"wasm {strategy} {seed}")
+        compare("load_balancer", drawn_options(draw, strategy), 3 * S, [action.document() for action in drawn_actions(draw, 3 * S, 8)])
+
+
+@pytest.mark.parametrize("diagram", [shop, fortress, pooled])
+def test_architecture_with_random_faults(compare, diagram):
+    compare("architecture", diagram() | {"nemesis": ROUGH}, 30 * S, [])
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: strategy["name"])
+def test_architecture_with_each_strategy(compare, strategy):
+    parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy}, service("app", at_rate(20), instances=4)]
+    compare("architecture", {"parts": parts, "links": chain(["clients", "balancer", "app"]), "nemesis": ROUGH}, 10 * S, [])
