@@ -12,6 +12,7 @@ from rest_framework.exceptions import ParseError
 from simulator.importers import logs
 from simulator.runs import Mistake, service
 from simulator.runs.recordings import storage
+from simulator.standalone.exports import run_document
 from simulator.web.api import parsers
 from simulator.web.runs import document_export, document_import
 from tests.web.conftest import store, who_of
@@ -38,8 +39,8 @@ def replay(who, rows):
 
 
 def test_streamed_export_matches_document_and_round_trips(visitor, client_of, monkeypatch):
-    monkeypatch.setattr(document_export, "NUMBERS_A_PIECE", 7)
-    monkeypatch.setattr(document_export, "ROWS_A_PIECE", 3)
+    monkeypatch.setattr(run_document, "NUMBERS_A_PIECE", 7)
+    monkeypatch.setattr(run_document, "ROWS_A_PIECE", 3)
     monkeypatch.setattr(document_import, "LONG_BYTES", 64)
     run = replay(who_of(visitor), 100)
     store(run, 4)

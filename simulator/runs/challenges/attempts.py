@@ -2,20 +2,19 @@
 
 from django.db.models import F, Sum
 
-from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.presentation import verdict_json
 from simulator.runs.challenges.repository import parsed
 from simulator.runs.challenges.secret import attempt_of, secret_of
-from simulator.runs.challenges.types import VerdictJson
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.runs.creation import create_run
 from simulator.scenarios.challenges.document import ChallengeDocument
-from simulator.scenarios.challenges.grading import Grade, grade_run
+from simulator.scenarios.challenges.grading import OTHER_CHALLENGE, Grade, grade_run, require_listed_answer
 from simulator.scenarios.challenges.options import value_at
+from simulator.standalone.challenges.types import VerdictJson
 
 
 def start_attempt(challenge: Challenge, who: Who, options: dict[str, object] | None = None, assignment: Assignment | None = None) -> Run:
@@ -41,9 +40,8 @@ def verdict(challenge: Challenge, run: Run, answer: str) -> Grade:
     """Whether `run` solves `challenge`. Raises Mistake if it has not finished, or if `answer` is not a planted bug of the system."""
     document, secret = parsed(challenge), secret_of(run)
     if secret and secret.attempt.challenge_id != challenge.pk:  # a student's own challenge would confirm guesses without counting them
-        raise Mistake("run", N_("This run belongs to another challenge."), status=409)
-    if answer and answer not in document.facts.twins:
-        raise Mistake("answer", N_("answer must be the key of one of the listed rules."))
+        raise Mistake("run", OTHER_CHALLENGE, status=409)
+    require_listed_answer(document, answer)
     return web_jobs.call(_judge, document, run, answer)
 
 

@@ -1,12 +1,12 @@
 """Evidence for the checkers of a challenge. It only contains results computed by the server's own workers."""
 
 from simulator.engine.action import Action
-from simulator.engine.words import N_
 from simulator.judges.consistency.history import of_rows
 from simulator.runs import Mistake
 from simulator.runs.models import Run, State
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.scenarios.challenges.evidence import Evidence, Sample, sampled
+from simulator.scenarios.challenges.grading import UNFINISHED
 from simulator.scenarios.document import parse
 from simulator.standalone import codec
 
@@ -14,7 +14,7 @@ from simulator.standalone import codec
 def evidence_of(run: Run, answer: str = "") -> Evidence:
     """The evidence of a finished run. Raises Mistake (409) if it has not finished."""
     if run.state != State.DONE:
-        raise Mistake("run", N_("A run can only be checked after it has finished."), status=409)
+        raise Mistake("run", UNFINISHED, status=409)
 
     def samples(gauge: str) -> list[Sample]:
         payloads = (segment_payload(run, number) for number in range(run.segment_count))

@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from simulator.runs.access import Who
 from simulator.runs.challenges import drafts
@@ -15,6 +14,7 @@ from simulator.runs.privacy.redaction import needs_known_bug
 from simulator.runs.runs import creation, explanation
 from simulator.scenarios.document import parse
 from simulator.scenarios.program_replay import refuse_program
+from simulator.standalone.challenges.hidden_bug import without_rule
 
 
 def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:
@@ -30,9 +30,7 @@ def compute_anew(run: Run, who: Who) -> Run:
 def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
     """Explain an event to `who`, by default an anonymous visitor. For a hidden bug it marks the faulty step without naming the rule."""
     found = explanation.why(run, event)
-    if not isinstance(rule := found["broken_rule"], dict) or not hides_bug(run, who or Who()):
-        return found
-    return found | {"broken_rule": rule | {"sentence": _("The missing rule would have prevented this step.")}}
+    return without_rule(found) if found["broken_rule"] and hides_bug(run, who or Who()) else found
 
 
 def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, object]]:

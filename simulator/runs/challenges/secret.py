@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from simulator.runs.access import Who, can_change
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.owners.owner_keys import same_owner
+from simulator.standalone.challenges.hidden_bug import asks_for_bug
 
 MAX_BRANCHES = 20
 """The maximum number of ancestors searched for a run's challenge."""
@@ -42,7 +43,7 @@ def attempt_of(run: Run) -> Try | None:
 def grades_bug(challenge: Challenge) -> bool:
     """Whether the player has to name a bug that they did not choose themselves."""
     options = challenge.document.get("rules", {}).get("options", ())
-    return any(goal["kind"] == "bug" for goal in challenge.document["goals"]) and all(option["path"] != "faulty" for option in options)
+    return asks_for_bug((goal["kind"] for goal in challenge.document["goals"]), (option["path"] for option in options))
 
 
 def secret_of(run: Run) -> Secret | None:

@@ -11,7 +11,6 @@ from typing import TypeVar, cast
 
 from django.utils.translation import gettext as _
 
-from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who, can_see
 from simulator.runs.challenges.secret import hides_bug
@@ -19,6 +18,7 @@ from simulator.runs.models import Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import named_endpoints, private_recordings, recording_keys, recordings_of
 from simulator.scenarios.recordings.recording import SEAL, sealed
+from simulator.standalone.challenges.hidden_bug import HIDDEN_BUG, WOULD_REVEAL
 
 Value = TypeVar("Value")
 
@@ -30,8 +30,6 @@ REPLAY_TITLE = re.compile(r"(.+)(?:: traffic replay|: keep-alive policies|, as r
 
 TEXT_KEYS = ("title", "text", "watch_for", "beats", "lane_title", "lane_label")
 """The JSON keys that hold user-written text."""
-
-HIDDEN_BUG = "hidden"
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +66,7 @@ def redacted_run(run: Run, who: Who) -> Run:
 def needs_known_bug(run: Run, who: Who) -> None:
     """Raise Mistake (409) if the bug of `run` is hidden from `who`."""
     if hides_bug(run, who):
-        raise Mistake("run", N_("This would reveal the challenge's planted bug. Solve the challenge first."), status=409)
+        raise Mistake("run", WOULD_REVEAL, status=409)
 
 
 def known_scenario(item: Owned, who: Who) -> Scenario | None:

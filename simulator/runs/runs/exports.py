@@ -4,14 +4,15 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from simulator.engine.system import find_system, system_named
+from simulator.engine.system import find_system
 from simulator.engine.words import N_
-from simulator.judges.telling import chrome_trace, jepsen, shiviz
-from simulator.runs import Mistake, Phrase
+from simulator.runs import Mistake
 from simulator.standalone import codec
+from simulator.standalone.exports import contents
+from simulator.standalone.exports.run_document import parts_of
 from simulator.runs.access import Who, needs_create
 from simulator.runs.privacy.redaction import redacted_run
-from simulator.runs.models import Recording, Run, State
+from simulator.runs.models import Recording, Run
 from simulator.standalone.custom_systems.folder import engine_of
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
@@ -52,11 +53,7 @@ def document_parts(run: Run, who: Who | None = None) -> dict:
     """`export_document` with the columns of its recordings as arrays, and its series as an iterator."""
     run = redacted_run(run, who) if who else run
     recordings = {key: recording.document() for key, recording in stored(run).items()} if is_recorded(run) else _logs(run, who)
-    return {
-        "format": FORMAT, "engine_version": run.engine_version, "scenario": run.document, "seed": run.seed,
-        "journal": run.journal, "recordings": recordings,
-        "state": run.state, "digest": run.digest or None, "summary": run.summary, "series": export_series(run),
-    }
+    return parts_of(run, recordings, export_series(run))
 
 
 def _logs(run: Run, who: Who | None) -> dict:
@@ -88,8 +85,7 @@ def export_requests(run: Run) -> Iterator[dict]:
 
     In the order in which they ended, those that never did last. Mistake where the Run itself did not end.
     """
-    _needs(run, "traffic", N_("Individual requests can be exported after the run has finished."))
-    yield from _each(prepare(run).columns("requests"))
+    return contents.requests(run, lambda: prepare(run))
 
 
 def export_messages(run: Run) -> Iterator[dict]:
@@ -97,46 +93,19 @@ def export_messages(run: Run) -> Iterator[dict]:
 
     `values` are the message's fields as JSON, in their order; `cause` is the event that sent it, -1 for none.
     """
-    _needs(run, "actors", N_("Individual messages can be exported after the run has finished."))
-    yield from _each(prepare(run).messages())
+    return contents.messages(run, lambda: prepare(run))
 
 
 def export_history(run: Run) -> Iterator[dict]:
     """What the clients saw, as a history the way Jepsen writes it, one dict an entry."""
-    _needs(run, "actors", N_("The history can be exported after the run has finished."))
-    yield from jepsen.entries(operations(run))
+    return contents.history(run, lambda: operations(run))
 
 
 def export_text(run: Run, form: str) -> Iterator[str]:
     """A Run of a protocol for another tool, piece by piece; `form`: "shiviz", "chrome-trace" or "edn"."""
-    _needs(run, "actors", N_("This export is available after the run has finished."))
     if form == "edn":
-        return jepsen.edn_lines(operations(run))
-    events = (run.summary or {}).get("events", 0)
-    if events > STORY_EVENTS_AT_MOST:
-        sentence = N_("This run has {count:,} events, but this export is limited to {most:,}. Reduce duration_s.")
-        raise Mistake("run", Phrase(sentence, count=events, most=STORY_EVENTS_AT_MOST), status=413)
-    return {"shiviz": shiviz.lines, "chrome-trace": chrome_trace.trace}[form](prepare(run).story())
-
-
-def _needs(run: Run, kernel: str, sentence: str) -> None:
-    """Mistake (409) where the Run is not done, or its system has nothing of the kind."""
-    if system_named(run.document["system"]).kernel != kernel:
-        other = N_("This run has no individual requests. Export its messages instead.") if kernel == "traffic" else N_(
-            "This run has no messages or history. Export its requests instead.")
-        raise Mistake("run", other, status=409)
-    if run.unfinished:
-        raise Mistake("run", sentence, status=409)
-    if run.state != State.DONE:
-        sentence = N_("This run stopped early, so it can only be exported as a time series, a run document or an HTML file.")
-        raise Mistake("run", sentence, status=409)
-
-
-def _each(blocks: Iterator[dict]) -> Iterator[dict]:
-    """Columns, some thousand rows at a time, as rows."""
-    for columns in blocks:
-        for values in zip(*columns.values(), strict=True):
-            yield dict(zip(columns, values, strict=True))
+        return contents.history_edn(run, lambda: operations(run))
+    return contents.events(run, lambda: prepare(run), form, STORY_EVENTS_AT_MOST)
 
 
 def export_series(run: Run) -> Iterator[dict]:
@@ -145,23 +114,7 @@ def export_series(run: Run) -> Iterator[dict]:
         payload = segment_payload(run, number)
         if payload is None:
             raise Mistake("", N_("This run was deleted while it was being read."), status=404)
-        samples = codec.table(payload, "samples")
-        columns = {"at_ns": samples["t_ns"].astype(np.int64)} | {
-            name: column for name, column in samples.items() if name != "t_ns"}
-        yield from _rows(columns)
-
-
-def _rows(columns: dict) -> Iterator[dict]:
-    """Columns of equal length as rows; NaN becomes None."""
-    lists = [_nullable(column) for column in columns.values()]
-    for values in zip(*lists, strict=True):
-        yield dict(zip(columns, values, strict=True))
-
-
-def _nullable(column: np.ndarray) -> list:
-    if column.dtype.kind != "f":
-        return column.tolist()
-    return [None if value != value else value for value in column.tolist()]
+        yield from contents.series(codec.table(payload, "samples"))
 
 
 def _names_of(run: Run, keys: list[str], who: Who | None) -> dict[str, str]:

@@ -17,6 +17,9 @@ from simulator.scenarios.size import expected_work
 MAX_EVENTS = {"actors": 400_000, "traffic": 2_000_000}
 """Size limit, by kernel, for a solution that is run while the user waits."""
 
+OTHER_CHALLENGE = N_("This run belongs to another challenge.")
+UNFINISHED = N_("A run can only be checked after it has finished.")
+
 
 @dataclass(frozen=True, slots=True)
 class Grade:
@@ -52,6 +55,12 @@ def validate_solution(challenge: ChallengeDocument, solution: bool = True) -> No
         require_solved(grade_attempt(challenge, challenge.solution))
     if grade_attempt(challenge, Attempt()).met:
         raise Mistake("goals", N_("These goals are trivial: the scenario meets them without any changes."))
+
+
+def require_listed_answer(challenge: ChallengeDocument, answer: str) -> None:
+    """Raise Mistake unless `answer` is empty or a planted bug of the system."""
+    if answer and answer not in challenge.facts.twins:
+        raise Mistake("answer", N_("answer must be the key of one of the listed rules."))
 
 
 def require_short_run(document: ScenarioDocument, journal: Iterable[Action] = ()) -> None:

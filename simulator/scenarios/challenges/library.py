@@ -4,8 +4,9 @@ import json
 from functools import cache
 from pathlib import Path
 
+from simulator.engine.words import N_
 from simulator.scenarios.challenges.document import ChallengeDocument, parse
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
 
 FOLDER = Path(__file__).parent / "builtin"
 
@@ -13,8 +14,17 @@ FOLDER = Path(__file__).parent / "builtin"
 @cache
 def challenges() -> dict[str, ChallengeDocument]:
     """All built-in challenges by key (the file name), easiest first."""
-    documents = {file.stem: _parsed(file) for file in sorted(FOLDER.glob("*.json"))}
+    documents = {file.stem: builtin_challenge(file.stem) for file in sorted(FOLDER.glob("*.json"))}
     return dict(sorted(documents.items(), key=lambda item: (item[1].level, item[1].order, item[0])))
+
+
+@cache
+def builtin_challenge(key: str) -> ChallengeDocument:
+    """One built-in challenge. No other is parsed. Raises Mistake (404) if there is none with this key."""
+    file = next((file for file in FOLDER.glob("*.json") if file.stem == key), None)
+    if file is None:
+        raise Mistake("challenge", Phrase(N_("There is no built-in challenge {key} in this version of distviz."), key=key), status=404)
+    return _parsed(file)
 
 
 def challenge_titled(title: str) -> ChallengeDocument | None:

@@ -21,6 +21,8 @@ REPAIRS = ("heal", "include", "mend", "restart", "restore_rack", "resume", "undr
 LOCKED_FIELDS = ("system", "seed", "duration_s", "warm_up_s", "actions", "objective")
 """Scenario fields that a player can never change."""
 
+OTHER_SETUP = N_("This run's setup differs from the challenge's. Start a new run from the challenge page.")
+
 
 class Rules(Part):
     """The limits on a player.
@@ -75,7 +77,7 @@ def check_rules(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) ->
 def _check_setup(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
     document, config = evidence.document, scenario.config
     if any(getattr(document, name) != getattr(scenario, name) for name in LOCKED_FIELDS):
-        return [_violation(Phrase(N_("This run's setup differs from the challenge's. Start a new run from the challenge page.")))]
+        return [_violation(Phrase(OTHER_SETUP))]
     for option in rules.options:
         try:
             value = value_at(document.config, option.path)

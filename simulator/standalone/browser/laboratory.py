@@ -15,6 +15,7 @@ from simulator.standalone.browser import computation
 from simulator.standalone.browser.computation import LinkedRun, Steps
 from simulator.standalone.browser.failures import as_mistake
 from simulator.standalone.browser.links import DAMAGED, Link, decoded
+from simulator.standalone.challenges.hidden_bug import RunWithHiddenBug
 from simulator.standalone.inputs.documents import checked_journal
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.stage.data import ComparisonData, RunData
@@ -137,7 +138,7 @@ def linked_run(run_id: str, recordings: "dict[str, ProgramRecording]") -> Linked
     elif document.recordings():
         raise Mistake("config.arrivals.recording", N_("Replaying an imported log needs an installed distviz."))
     journal = checked_journal(document, link.journal())
-    data = RunData.of(document, link.seed, journal)
+    data = (RunWithHiddenBug if link.hides_bug() else RunData).of(document, link.seed, journal)
     data.id, data.state, data.segment_count, data.progress_ns = run_id, "running", 0, 0
     if parent := link.parent():
         data.parent_id, data.branch_at_ns = parent.encoded() + ("" if lane is None else f".{lane}"), journal[-1].at_ns

@@ -21,6 +21,7 @@ from simulator.scenarios.files import builtin_files
 from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.standalone.browser.changes import Change, applied, changes_between
+from simulator.standalone.challenges.hidden_bug import asks_for_bug
 from simulator.standalone.stage.data import JsonObject
 
 MAX_ACTIONS = 200
@@ -49,6 +50,9 @@ class Link(Part):
     actions: list[ScheduledAction] = Field(default_factory=list, max_length=MAX_ACTIONS)
     lanes: list[LinkedLane] | None = Field(default=None, min_length=2, max_length=4)
     challenge: str | None = Field(default=None, max_length=100)
+    """The key of a built-in challenge. Its setup takes the place of `scenario`, so the link does not name a hidden bug."""
+    options: dict[str, bool | int | float | str] = Field(default_factory=dict, max_length=12)
+    """The player's options for the challenge, by path. They take the place of `changes`."""
 
     def but(self, **fields: object) -> Self:
         """A copy with other `fields`, made by this engine."""
@@ -56,11 +60,31 @@ class Link(Part):
 
     def document(self, lane: int | None = None) -> ScenarioDocument:
         """The scenario with its changes, or that of one lane. Raises Mistake if it is invalid."""
+        if self.challenge:
+            return self._attempted(self.challenge)
         base = builtin(self.scenario) if self.scenario else None
         whole = base if base and not self.changes else parsed(applied(base.document() if base else {}, self.changes))
         if lane is None or self.lanes is None:
             return whole
         return parsed(bare(whole.document()) | {"config": applied(whole.config, self.lanes[lane].changes)})
+
+    def _attempted(self, key: str) -> ScenarioDocument:
+        from simulator.scenarios.challenges import library, rules  # most links need neither
+
+        challenge = library.builtin_challenge(key)
+        # Even a change without effect is refused: accepting it would confirm a guess at the hidden bug.
+        if self.scenario or self.changes or self.lanes or self.seed != challenge.played.seed:
+            raise Mistake("link", rules.OTHER_SETUP)
+        return challenge.with_options(self.options)
+
+    def hides_bug(self) -> bool:
+        """Whether this is an attempt at a challenge that asks for the name of its planted bug."""
+        if not self.challenge:
+            return False
+        from simulator.scenarios.challenges.library import builtin_challenge
+
+        challenge = builtin_challenge(self.challenge)
+        return asks_for_bug((goal.kind for goal in challenge.goals), (option.path for option in challenge.rules.options))
 
     def journal(self) -> list[JsonObject]:
         """`actions` as JSON."""

@@ -6,6 +6,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.standalone.browser.calls import Call
 from simulator.standalone.browser.stage_page import HOLDER
+from simulator.standalone.challenges.hidden_bug import without_rule
 from simulator.standalone.histories.translation import translated_verdicts
 from simulator.standalone.histories.verdicts import require_history, verdicts_of
 from simulator.standalone.stage import explanation
@@ -53,4 +54,5 @@ def why(call: Call) -> JsonObject:
         if run.inputs.document.facts.replays_program:  # its explanations begin at the checker's counterexample
             call.laboratory.finished(call.key)
         known = _last[call.key] = explanation.replayed_causality(run.data, run.prepare(), is_enough)
-    return explanation.in_words(explanation.explanation(run.data, known, event))
+    explained = explanation.in_words(explanation.explanation(run.data, known, event))
+    return without_rule(explained) if run.link.hides_bug() else explained

@@ -4,6 +4,7 @@ INSTALLATION = "server.html"
 """Says what needs the installed product, and how to get it."""
 
 RUN = "run.html"
+CHALLENGES = "challenges.html"
 
 
 def run(link: str) -> str:
@@ -19,6 +20,11 @@ def setup(scenario: str, link: str = "") -> str:
 def comparison(scenario: str) -> str:
     """The form for a new comparison."""
     return f"compare-{scenario}.html"
+
+
+def challenge(key: str) -> str:
+    """A challenge's goals and options."""
+    return f"challenge-{key}.html"
 
 
 def system(key: str) -> str:

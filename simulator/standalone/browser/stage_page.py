@@ -9,6 +9,7 @@ from simulator.standalone.browser import site_files
 from simulator.standalone.browser.computation import LinkedRun
 from simulator.standalone.browser.laboratory import linked_run
 from simulator.standalone.browser.links import link_to, parsed
+from simulator.standalone.challenges.hidden_bug import HIDDEN_BUG, RunWithHiddenBug
 from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.data import ComparisonData, JsonObject, RunData
 from simulator.standalone.stage.page_data import STRANGER, UNSEEN, Viewer, description, stage_data
@@ -20,11 +21,14 @@ OWN = {"mine": True, "can_act": True, "visibility": "unlisted"}
 
 
 class LinkHolder(Viewer):
-    """Whoever has a link has all of its run, and may do anything with it."""
+    """Whoever has a link may do anything with its run, and sees all of it except a challenge's hidden bug."""
 
     def run(self, run: RunData) -> JsonObject:
         """See Viewer."""
-        return super().run(run) | OWN | {"url": site_files.run(str(run.id))}
+        shown = super().run(run) | OWN | {"url": site_files.run(str(run.id))}
+        if isinstance(run, RunWithHiddenBug):
+            shown["config"] = cast(JsonObject, shown["config"]) | {"faulty": HIDDEN_BUG}
+        return shown
 
     def comparison(self, comparison: ComparisonData, runs: Sequence[JsonObject]) -> JsonObject:
         """See Viewer."""
@@ -39,7 +43,7 @@ def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = No
     first = lanes[0]
     link, document = first.link, first.inputs.document
     system = cast(JsonObject, system_json(document.system)) | {"url": site_files.system(document.system)}
-    is_variable = comparison is None and not document.facts.replays_program
+    is_variable = comparison is None and not document.facts.replays_program and not link.hides_bug()
     unchanged = None if link.changes or link.lanes else link.scenario
     own = {
         "who": WHO,
@@ -48,6 +52,10 @@ def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = No
         "scenario": cast(JsonObject, description(first.data, HOLDER)) | _scenario_pages(first),
         "trial": {"scenario": unchanged, "document": first.data.document, **trial_lanes(document, system)} if is_variable else None,
     }
+    if link.challenge:
+        from simulator.standalone.browser.attempts import attempt_json  # most stages need no challenge's modules
+
+        own |= {"editable": False, "challenge": attempt_json(link.challenge, first)}
     return with_concepts(first.data, stage_data([lane.data for lane in lanes], comparison, HOLDER) | own)
 
 

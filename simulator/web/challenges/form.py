@@ -11,8 +11,8 @@ from rest_framework.exceptions import ParseError
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
-from simulator.runs.challenges.types import OptionJson
 from simulator.runs.models import Challenge, Run
+from simulator.standalone.challenges.types import OptionJson
 from simulator.web.api.parsers import parse
 
 MAX_BYTES = 512 * 1024

@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.access import Who
-from simulator.runs.challenges.types import ChallengeJson
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
 from simulator.standalone import told
+from simulator.standalone.challenges.types import ChallengeJson
 from simulator.web.course.next_step import after_solving
 
 log = logging.getLogger(__name__)

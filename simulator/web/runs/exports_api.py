@@ -3,12 +3,9 @@
 Streamed from a job, never whole in memory.
 """
 
-import csv
-import io
 from collections.abc import Iterator
 from itertools import chain, islice
 
-import orjson
 from asgiref.sync import sync_to_async
 from django.core.handlers.asgi import ASGIRequest
 from django.http import HttpResponse, StreamingHttpResponse
@@ -18,15 +15,15 @@ from drf_spectacular.types import OpenApiTypes
 from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
+from simulator.standalone.exports.contents import flat_messages
+from simulator.standalone.exports.tables import MEDIA_TYPES, ROWS_A_CHUNK, as_csv, as_json, table  # noqa: F401  released names
 from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import Api
 from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.runs import document_export
-from simulator.standalone.spreadsheet import cell
 
-ROWS_A_CHUNK = 2000
 WHOLE_BYTES = 4 * 1024 * 1024
 
 
@@ -47,14 +44,11 @@ class Export(Api):
     def stream(self, request, id, suffix: str) -> StreamingHttpResponse:
         """The rows as a download."""
         run = lookup.run(id, self.who)
-        media = "text/csv; charset=utf-8" if suffix == "csv" else "application/json"
-        return named(download(request, media, _table, type(self), run, suffix), run, self.name, suffix)
+        return named(download(request, MEDIA_TYPES[suffix], _table, type(self), run, suffix), run, self.name, suffix)
 
 
 def _table(view: type[Export], run: Run, suffix: str) -> Iterator[str]:
-    rows = iter(view().rows(run))
-    first = list(islice(rows, 1))
-    yield from as_csv(first, rows) if suffix == "csv" else as_json(first, rows)
+    yield from table(view().rows(run), suffix)
 
 
 def _text(run: Run, form: str) -> Iterator[str]:
@@ -103,7 +97,7 @@ class MessagesCSV(Export):
 
     def rows(self, run):
         """Every message, computed again, none left out; its fields as JSON text."""
-        return ({**row, "values": orjson.dumps(row["values"]).decode()} for row in service.export_messages(run))
+        return flat_messages(service.export_messages(run))
 
     @operation(N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
@@ -224,33 +218,6 @@ def gathered(pieces: Iterator[str]) -> Iterator[str]:
     """`pieces` some thousand at a time."""
     while chunk := list(islice(pieces, ROWS_A_CHUNK)):
         yield "".join(chunk)
-
-
-def as_csv(first: list[dict], rest: Iterator[dict]) -> Iterator[str]:
-    """CSV in chunks of some thousand rows, with a head line where there is a row."""
-    if not first:
-        return
-    yield _lines([list(first[0]), list(first[0].values())])
-    while chunk := list(islice(rest, ROWS_A_CHUNK)):
-        yield _lines([row.values() for row in chunk])
-
-
-def _lines(rows) -> str:
-    text = io.StringIO()
-    csv.writer(text, lineterminator="\n").writerows(map(cell, row) for row in rows)
-    return text.getvalue()
-
-
-def as_json(first: list[dict], rest: Iterator[dict]) -> Iterator[str]:
-    """A JSON array in chunks of some thousand rows."""
-    yield "[" + ",\n".join(map(_json, first))
-    while chunk := list(islice(rest, ROWS_A_CHUNK)):
-        yield ",\n" + ",\n".join(map(_json, chunk))
-    yield "]\n"
-
-
-def _json(row: dict) -> str:
-    return orjson.dumps(row).decode()
 
 
 def streamed(texts: Iterator[str], request):

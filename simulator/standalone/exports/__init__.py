@@ -1,0 +1,1 @@
+"""The export files of a run, which a server and the browser write alike."""

@@ -1,0 +1,64 @@
+"""The worker writes the same export files as a server."""
+
+import json
+
+import pytest
+
+from simulator.standalone.browser import export_routes
+from simulator.standalone.exports import tables
+from tests.in_browser.native import Worker
+from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
+
+COMMON = ["series.csv", "series.json", "document.json"]
+OF_PROTOCOLS = ["messages.csv", "messages.json", "history.json", "history.edn", "shiviz.log", "chrome-trace.json", *COMMON]
+CRASH = {"at_ns": 1_000_000_000, "kind": "crash", "target": "server-0"}
+CASES = {
+    "raft": ([CRASH], OF_PROTOCOLS),
+    "load_balancer": ([CRASH], ["requests.csv", "requests.json", *COMMON]),
+    "architecture": ([], OF_PROTOCOLS),
+}
+
+
+def run_on(side, system):
+    document = {"format": "distviz-scenario/1", "system": system, "title": "Größe", "duration_s": 2}
+    return after_actions(side, side.ask("POST", "runs/", {"document": document}), CASES[system][0])
+
+
+def file_of(worker, run_id, name):
+    worker.send(id=1, method="GET", path=f"/api/runs/{run_id}/{name}")
+    head, content = worker.replies.pop()
+    assert head["status"] == 200, content
+    return content
+
+
+@pytest.mark.parametrize("system", CASES)
+def test_every_file_has_the_bytes_that_a_server_sends(server, system, monkeypatch):
+    worker = Worker()
+    stored, linked = run_on(server, system), run_on(worker, system)
+    expected = {name: server.fetch("GET", f"runs/{stored}/{name}") for name in CASES[system][1]}
+    monkeypatch.setattr(tables, "HAS_ORJSON", False)
+    for name, content in expected.items():
+        assert file_of(worker, linked, name).split(b"\n") == content.split(b"\n"), name
+
+
+def test_json_is_the_same_without_orjson(monkeypatch):
+    values = [1e15, 1.5e-5, 1e-7, -0.0, 0.1 + 0.2, float("nan"), float("inf"), 2**63, "é\x7f\x01\u2028", {"a": (None, True)}]
+    expected = tables.compact_json(values)
+    monkeypatch.setattr(tables, "HAS_ORJSON", False)
+    assert tables.compact_json(values) == expected
+
+
+def test_a_server_imports_the_document_with_the_same_digest(server):
+    document = json.loads(file_of(Worker(), run_on(Worker(), "raft"), "document.json"))
+    imported = server.ask("GET", f"runs/{server.ask('POST', 'runs/import/', document)['id']}/")
+    assert (imported["state"], imported["digest"], len(imported["journal"])) == ("done", document["digest"], 1)
+
+
+def test_a_file_that_is_too_large_or_does_not_apply_is_refused(monkeypatch):
+    worker = Worker()
+    run = run_on(worker, "raft")
+    monkeypatch.setattr(export_routes, "MAX_BYTES", 1000)
+    monkeypatch.setattr(export_routes, "MAX_EXPLAINED", 10)
+    assert "installed distviz" in worker.ask("GET", f"runs/{run}/messages.csv", status=413)["error"]
+    assert "limited to 10" in worker.ask("GET", f"runs/{run}/shiviz.log", status=413)["error"]
+    assert "Export its messages" in worker.ask("GET", f"runs/{run}/requests.csv", status=409)["error"]
