@@ -13,7 +13,7 @@ from simulator.runs.gallery.catalogue import Line
 from simulator.runs.gallery.demonstration import home
 from simulator.runs.gallery.home_choice import Choice
 from simulator.standalone.words import in_language
-from simulator.web.catalogue import by_system, listed, own
+from simulator.web.catalogue import System, by_system, listed, own
 from simulator.web.custom_systems import page_data as own_folder
 from simulator.web.page import page
 from simulator.web.who import remembered
@@ -25,10 +25,13 @@ def page_data(who: Who) -> dict[str, object]:
     """The template context of the home page for `who`."""
     systems = service.systems()
     chosen = home_choice.choice()
-    found = listed(who, systems, chosen)
+    return listing(listed(who, systems, chosen), systems, chosen) | {"folder": own_folder()}
+
+
+def listing(found: list[Line], systems: list[System], chosen: Choice) -> dict[str, object]:
+    """The part of that context which needs no database."""
     return {
         "question": _localized(home().demonstration.question),
-        "folder": own_folder(),
         "featured": _featured(
             chosen,
             {line.key: line for line in found if line.public and line.playable},
@@ -50,8 +53,12 @@ def texts(request: HttpRequest) -> HttpResponse:
 @page("GET")
 def index(request: HttpRequest) -> HttpResponse:
     """The search index: {"concepts": {key: ConceptEntry}, "scenarios": {URL: ScenarioEntry}}."""
-    scenarios = {reverse("scenario", args=[entry["key"]]): entry for entry in search_index.scenario_entries(remembered(request))}
-    return JsonResponse({"concepts": search_index.concept_entries(), "scenarios": scenarios}, json_dumps_params={"ensure_ascii": False})
+    return JsonResponse(index_of(search_index.scenario_entries(remembered(request))), json_dumps_params={"ensure_ascii": False})
+
+
+def index_of(entries: list[search_index.ScenarioEntry]) -> dict[str, object]:
+    """The search index of these scenarios."""
+    return {"concepts": search_index.concept_entries(), "scenarios": {reverse("scenario", args=[entry["key"]]): entry for entry in entries}}
 
 
 @page("POST")
@@ -73,6 +80,7 @@ def _featured(chosen: Choice, known: dict[str, Line], systems: dict[str, dict[st
         {
             "question": _localized(entry.question),
             "text": _localized(entry.text),
+            "key": entry.scenario,
             "picture": entry.picture,
             "url": reverse("scenario", args=[entry.scenario]),
             **systems[known[entry.scenario].system],

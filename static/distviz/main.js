@@ -33,8 +33,12 @@ const PAGES = {
   repeats: () => import("./experiment/repeats.js"),
   runs: () => import("./results/run_list.js"),
   scenario: () => import("./setup/scenario.js"),
+  site_choose: () => import("./site/choice_page.js"),
+  site_compare_new: async () => (await import("./site/form_page.js")).starter(await PAGES.compare_new()),
+  site_home: () => import("./site/home_page.js"),
   site_recorded: async ({ system }) => (await import("./site/recorded_page.js")).starter(await byKernel(system, STAGES)()),
   site_run: () => import("./site/run_page.js"),
+  site_setup: async () => (await import("./site/form_page.js")).starter(await PAGES.scenario()),
   site_stage: async ({ system }) => (await import("./course/site_stage.js")).starter(await byKernel(system, STAGES)()),
   stage: ({ system }) => byKernel(system, STAGES)(),
   system: () => import("./gallery/gallery.js"),
@@ -46,7 +50,7 @@ let path = location.pathname;
 async function load(name, data, parts = []) {
   const [{ start }, own] = await Promise.all([
     PAGES[name](data), data.system_module ? import(new URL(data.system_module, location.href)) : undefined,
-    ...parts.map(async ({ system, part, url }) => addSystemPart(system, part, await import(url))),
+    ...parts.map(async ({ system, part, url }) => addSystemPart(system, part, await import(new URL(url, location.href)))),
   ]);
   return (root) => {
     path = location.pathname;

@@ -10,10 +10,12 @@ from simulator.runs.access import Who, visible
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.privacy.redaction import redact
+from simulator.scenarios.library import builtin
 from simulator.standalone.told import in_language
 
 SENTENCE = re.compile(r".*?(?:[.!?](?=\s|$)|[。！？])", re.DOTALL)
 LONGEST = 140
+SEARCHED = ("title", "text", "watch_for")
 FIELDS = {
     "title": "title",
     "summary": "summary",
@@ -52,6 +54,35 @@ def lines(who: Who) -> list[Line]:
     rows = list(visible(who, Scenario.objects.defer("document").annotate(**extracted).order_by("created", "key")))
     keys = {row.replays for row in rows if row.replays}
     available = set(visible(who, Recording.objects.filter(key__in=keys)).values_list("key", flat=True)) if keys else set()
+    return _lines(rows, available, who)
+
+
+def builtin_lines() -> list[Line]:
+    """The lines of the built-in scenarios, without a database."""
+    rows = []
+    for key, document in builtin().items():
+        row = Scenario(key=key, builtin=True)
+        raw = document.document()
+        for name, place in FIELDS.items():
+            setattr(row, name, _extracted(raw, place))
+        rows.append(row)
+    return _lines(rows, set(), Who())
+
+
+def builtin_text(key: str) -> str:
+    """What `texts` has for a built-in scenario, without a database."""
+    raw = builtin()[key].document()
+    return " ".join(_localized(text) for name in SEARCHED if (text := _extracted(raw, name)))
+
+
+def _extracted(value: object, place: str) -> str | None:
+    """What `KT` reads from a stored document."""
+    for name in place.split("__"):
+        value = value.get(name) if isinstance(value, dict) else None
+    return value if value is None or isinstance(value, str) else json.dumps(value)
+
+
+def _lines(rows: list[Scenario], available: set[str], who: Who) -> list[Line]:
     return [
         Line(
             key=row.key,
@@ -71,13 +102,12 @@ def lines(who: Who) -> list[Line]:
 
 def texts(who: Who) -> dict[str, str]:
     """The searchable text of each of those scenarios in the current language, by key."""
-    names = ("title", "text", "watch_for")
-    extracted = {name: KT(f"document__{name}") for name in names}
+    extracted = {name: KT(f"document__{name}") for name in SEARCHED}
     rows = Scenario.objects.defer("document").annotate(
         replays=KT(f"document__{FIELDS['replays']}"), **{f"text_{name}": text for name, text in extracted.items()}
     )
     return {
-        row.key: " ".join(_redacted(_localized(text), row, who) for name in names if (text := getattr(row, f"text_{name}")))
+        row.key: " ".join(_redacted(_localized(text), row, who) for name in SEARCHED if (text := getattr(row, f"text_{name}")))
         for row in visible(who, rows)
     }
 

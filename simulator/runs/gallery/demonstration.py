@@ -51,10 +51,15 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
     scenario = Scenario.objects.filter(key=home().demonstration.scenario, builtin=True).first()
     if scenario is None:
         raise Mistake("scenario", N_("Scenario not found."), status=404)
-    suggested = parse(scenario.document).lanes(get_language() or "en")
-    lanes = [suggested[place] for place in home().demonstration.lanes]
+    lanes = [{"title": title, "config": config} for title, config in lanes_of(parse(scenario.document))]
     comparison = service.create_comparison(scenario.document, lanes, who, scenario)
     return service.branch_comparison(comparison, at_ns, {"kind": "crash", "target": server}, who) if server else comparison
+
+
+def lanes_of(document: ScenarioDocument) -> list[tuple[str, dict[str, object]]]:
+    """The title, in the current language, and the changed options of each lane. `document` is the demonstration's scenario."""
+    suggested = document.lanes(get_language() or "en")
+    return [(suggested[place]["title"], suggested[place]["config"]) for place in home().demonstration.lanes]
 
 
 def _lane(document: ScenarioDocument, lane: Lane, until_ns: int) -> PlaybackLane:

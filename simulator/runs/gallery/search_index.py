@@ -10,6 +10,7 @@ from simulator.runs.gallery import catalogue
 from simulator.runs.models import Scenario
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language
+from simulator.scenarios.library import builtin
 
 
 class ConceptEntry(TypedDict):
@@ -51,3 +52,11 @@ def scenario_entries(who: Who) -> list[ScenarioEntry]:
     texts = catalogue.texts(who)
     rows = visible(who, Scenario.objects.all()).values_list("key", KeyTransform("system", "document"), KeyTransform("concepts", "document"))
     return [{"key": key, "system": system, "tags": tags or [], "text": texts.get(key, "")} for key, system, tags in rows]
+
+
+def builtin_entries() -> list[ScenarioEntry]:
+    """The built-in scenarios, without a database."""
+    return [
+        {"key": key, "system": document.system, "tags": list(document.concepts or ()), "text": catalogue.builtin_text(key)}
+        for key, document in builtin().items()
+    ]

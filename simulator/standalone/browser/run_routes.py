@@ -22,6 +22,7 @@ from simulator.standalone.stage.data import JsonObject
 
 class _NewRun(Part):
     scenario: str | None = None
+    based_on: str | None = None  # the built-in scenario whose form made `document`
     document: dict[str, JsonValue] = Field(default_factory=dict)
     seed: int | None = Field(default=None, ge=0, le=MAX_SEED)
     objective: dict[str, JsonValue] | None = None
@@ -32,7 +33,7 @@ class _NewRun(Part):
         if "objective" in self.model_fields_set:
             document = parsed(document.document() | {"objective": self.objective})
         refuse_program(document)
-        return link_to(document, self.seed, self.scenario).but(actions=self.journal)
+        return link_to(document, self.seed, self.scenario or self.based_on).but(actions=self.journal)
 
 
 class _Lane(Part):

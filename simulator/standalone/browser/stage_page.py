@@ -48,6 +48,7 @@ def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = No
     own = {
         "who": WHO,
         "system": system,
+        "story_of": None if link.changes or link.challenge else link.scenario,
         "editable": is_variable,
         "scenario": cast(JsonObject, description(first.data, HOLDER)) | _scenario_pages(first),
         "trial": {"scenario": unchanged, "document": first.data.document, **trial_lanes(document, system)} if is_variable else None,
@@ -75,7 +76,7 @@ def _scenario_pages(run: LinkedRun) -> JsonObject:
         return {}
     return {
         "key": key,
-        "url": site_files.setup(key, str(run.data.id) if run.link.changes else ""),
+        "url": site_files.setup(key, str(run.data.id) if run.link.changes or run.link.seed != run.inputs.document.seed else ""),
         "compare_url": None if run.link.changes else site_files.comparison(key),
         "hunt_url": site_files.INSTALLATION if run.inputs.document.facts.properties else None,
     }

@@ -9,6 +9,7 @@ engine/                 on an interactive site, Python, the engine and their lic
 """
 
 import json
+import os
 import shutil
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
@@ -39,6 +40,9 @@ LINKS = SiteLinks()
 MARKER = "distviz-site.json"
 """Marks a folder as an export, which a later export may replace."""
 
+ENGINE = "engine"
+"""Has a marker of its own, because the owner of a plain site may have added a folder of this name."""
+
 DRAFT = ".distviz-export"
 """The subfolder in which an export is written before it is moved into place."""
 
@@ -47,6 +51,10 @@ PLAIN_NAMES = {"staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.St
 
 class OccupiedError(Exception):
     """The target exists, and is neither an empty folder nor an earlier export."""
+
+
+class EngineFolderError(OccupiedError):
+    """The target has an `ENGINE` that no export wrote."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,11 +97,19 @@ class Site:
             visible = [path for path in self.folder.iterdir() if not path.name.startswith(".")] if self.folder.is_dir() else [self.folder]
             if visible:
                 raise OccupiedError(self.folder)
+        if self.interactive and os.path.lexists(self.folder / ENGINE) and not self._has_engine():
+            raise EngineFolderError(self.folder / ENGINE)
+
+    def _has_engine(self) -> bool:
+        return (self.folder / ENGINE / MARKER).is_file()
 
     def _write_files(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> None:
-        self._write(MARKER, json.dumps({"format": "distviz-site/1"}).encode())
-        for name, data in engine_files().items() if self.interactive else ():
-            self._write(f"engine/{name}", data)
+        marker = json.dumps({"format": "distviz-site/1"}).encode()
+        if self.interactive:  # first, because the runtime may be unavailable
+            for name, data in (engine_files() | {MARKER: marker}).items():
+                self._write(f"{ENGINE}/{name}", data)
+            self._write(".nojekyll", b"")  # GitHub Pages then serves a branch's files as they are
+        self._write(MARKER, marker)
         self._copy_static()
         with override_settings(STORAGES=settings.STORAGES | PLAIN_NAMES):
             for _language in _languages():
@@ -106,7 +122,7 @@ class Site:
             for done, (write, key) in enumerate(work, 1):
                 write(key)
                 report(done, len(work))
-        self._write("index.html", render_to_string("course/site_index.html").encode())
+        self._write("index.html", render_to_string("course/site_index.html", {"links": self.links}).encode())
 
     def _publish(self, draft: Path) -> None:
         """Swap the entries of `draft` with those of an earlier export. Other files, such as a host's settings, stay."""
@@ -115,6 +131,8 @@ class Site:
             with suppress(FileNotFoundError):
                 (self.folder / new.name).rename(draft / f"old-{new.name}")
             new.rename(self.folder / new.name)
+        if not self.interactive and self._has_engine():
+            (self.folder / ENGINE).rename(draft / f"old-{ENGINE}")
 
     def _copy_static(self) -> None:
         for finder in finders.get_finders():
@@ -169,7 +187,7 @@ class Site:
         self._write(f"{translation.get_language()}/{file}", self._render(Page(file, f"course/{template}.html", section, context)))
 
     def _render(self, page: Page) -> bytes:
-        context = {**page.context, "links": self.links, "file": page.file, "section": page.section}
+        context = {**page.context, "links": self.links, "page_file": page.file, "section": page.section}
         if self.interactive:
             context = {"layout": "site/base.html", "site": WHO, "csrf_token": "NOTPROVIDED"} | context
         return str(render_to_string(page.template, context)).replace(f'"{settings.STATIC_URL}', '"../static/').encode()

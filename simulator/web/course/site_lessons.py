@@ -3,12 +3,16 @@
 import json
 from collections.abc import Iterator
 from dataclasses import replace
+from typing import cast
 
-from simulator.runs.course import lesson_cache, live
+from simulator.runs.course import content, lesson_cache, live
 from simulator.runs.course.service import builtin_outline
+from simulator.scenarios.library import builtin
+from simulator.standalone.browser.changes import changes_between
 from simulator.standalone.lessons import library
 from simulator.standalone.lessons.built import BuiltLesson
 from simulator.standalone.lessons.playground import playground_scenario
+from simulator.standalone.stage.data import JsonObject
 from simulator.web.course import lesson_context, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import SiteLinks
@@ -41,4 +45,14 @@ class SiteLesson:
         name = f"traces/{self._chapter}-{live.trace_name(recorded.run)}.bin"
         self.files[name] = recorded.trace
         run = replace(recorded.run, document={**recorded.run.document, "title": playground_scenario(built, index)["title"]})
-        return site_stage.recorded_stage(replace(recorded, run=run), f"../{name}", {"offers": {}}, self._links)
+        offers, nearest = {}, None
+        if self._links.interactive:
+            offers, nearest = {"": {"concept": site_stage.back_to_lesson(self._chapter, self._links)}}, _nearest_builtin(run.document)
+        return site_stage.recorded_stage(replace(recorded, run=run), f"../{name}", {"offers": offers}, self._links, nearest)
+
+
+def _nearest_builtin(document: JsonObject) -> str | None:
+    """The scenario whose form configures `document`. Most playgrounds are based on none, and the most similar gives a short link."""
+    keys = content.scenario_keys().get(str(document["system"]), [])
+    config = cast(JsonObject, document["config"])
+    return min(keys, key=lambda key: len(repr(changes_between(builtin()[key].config, config))), default=None)

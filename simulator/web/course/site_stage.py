@@ -27,13 +27,20 @@ def scenario_list(links: SiteLinks) -> Context:
 
 
 def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Context:
-    """The stage of a scenario; see static/distviz/course/site_stage.js.
+    """The stage of a scenario; see static/distviz/course/site_stage.js."""
+    story: Context = {"story_of": key, "offers": offers(key, str(recorded.run.document["system"]), links)}
+    return recorded_stage(recorded, trace_url, story, links, key)
 
-    `offers` has what next_step.py adds on a server, for each concept page that can lead here, and under "" for none.
-    """
+
+def offers(key: str, system: str, links: SiteLinks) -> dict[str, Context]:
+    """What next_step.py adds on a server, for each concept page that can lead to the scenario, and under "" for none."""
     concepts = ["", *(concept for concept in (*content.concept_keys(), *content.exercise_keys()) if opens(concept, key))]
-    offers = {concept: _offer(key, str(recorded.run.document["system"]), concept, links) for concept in concepts}
-    return recorded_stage(recorded, trace_url, {"story_of": key, "offers": offers}, links, key)
+    return {concept: _offer(key, system, concept, links) for concept in concepts}
+
+
+def back_to_lesson(chapter: str, links: SiteLinks) -> dict[str, str]:
+    """Takes the place of the concept on the stage of a playground."""
+    return {"key": f"lesson-{chapter}", "title": content.chapter(chapter).title, "url": f"{links.lesson(chapter)}#playground"}
 
 
 def recorded_stage(recorded: Recorded, trace_url: str, page_data: Context, links: SiteLinks, scenario: str | None = None) -> Context:

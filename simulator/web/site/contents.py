@@ -2,10 +2,13 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
-from simulator.web.site import stages
+from simulator.web.site import forms, gallery, stages, stories
 from simulator.web.site.page import DataFile, Page
 
 SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
+    gallery.pages,
+    forms.pages,
+    stories.files,
     stages.pages,
 ]
 """Each is called with the keys of the exported scenarios, once in each language, within `site_urls` and without a database."""

@@ -1,5 +1,6 @@
 """What the functions in contents.py yield. File names are relative to the folder of the active language."""
 
+import json
 from collections.abc import Mapping
 from typing import NamedTuple
 
@@ -18,3 +19,8 @@ class DataFile(NamedTuple):
 
     file: str
     content: bytes
+
+
+def json_file(file: str, value: object) -> DataFile:
+    """`value` as compact JSON."""
+    return DataFile(file, json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode())

@@ -20,9 +20,19 @@ export function start(root) {
       if (kernel) expect("stage", { system: { kernel } });
     });
   }
+  startHome(root, (id, at_ns) => {
+    const form = root.querySelector("#demonstration");
+    form.elements.server.value = id;
+    form.elements.at_ns.value = Math.round(at_ns);
+    form.requestSubmit();
+  });
+}
+
+/** The part that needs no server. `onServer(id, at_ns)` is called for a click in the picture. */
+export function startHome(root, onServer) {
   labelControls(root.querySelector("#find"));
   keepFiltering(root.querySelector("#find"));
-  demonstrate(root.querySelector("[data-playback]"), root.querySelector("#demonstration"));
+  demonstrate(root.querySelector("[data-playback]"), onServer);
 }
 
 /** Gives the controls of each system and scenario their accessible names. In the HTML these would repeat every title twice. */
@@ -32,22 +42,18 @@ function labelControls(catalogue) {
   }
   for (const link of catalogue.querySelectorAll("li > p + a")) {
     const control = link.parentElement.firstElementChild;
-    if (!control.matches("button")) continue;
+    if (!control.matches("button, .play")) continue;
     control.setAttribute("aria-label", `${t("Run")}: ${control.textContent}`);
     link.setAttribute("aria-label", `${link.textContent}: ${control.textContent}`);
   }
 }
 
-async function demonstrate(place, form) {
+async function demonstrate(place, onServer) {
   const playback = await read(await fetch(place.dataset.playback));
   show(place, playback, {
     from_ns: START_NS,
     about: t("Both sides get the same {count} requests. Click a server to crash it.", { count: number(playback.lanes[0].summary.sent) }),
-    onServer(id, at_ns) {
-      form.elements.server.value = id;
-      form.elements.at_ns.value = Math.round(at_ns);
-      form.requestSubmit();
-    },
+    onServer,
   });
   place.addEventListener("pointerenter", () => expect("stage", { system: { kernel: "traffic" } }), { once: true });
 }

@@ -35,9 +35,15 @@ export async function prepare(page) {
   return () => start(root, data);
 }
 
+/** Go from a page without a stage to the stage at `url`. A site shows it in place, because a new page would restart the engine. */
+export async function visit(url) {
+  const isSite = url.includes("#run=");
+  const answer = isSite && (await fetch(url).catch(() => null));
+  return answer?.ok ? show(answer, new URL(url, location.href)) : location.assign(url);
+}
+
 /** Put the page in `answer` (a Response with HTML) in place, under its own address: the one that it names, or that it came from. */
-export async function show(answer) {
-  const address = new URL(answer.headers.get("Content-Location") ?? "", answer.url);
+export async function show(answer, address = new URL(answer.headers.get("Content-Location") ?? "", answer.url)) {
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   const before = stylesheets(document);
   const wanted = stylesheets(page);

@@ -2,6 +2,7 @@
 
 import { html, render } from "../lib/html.js";
 import { t } from "../lib/text.js";
+import { visit } from "../lib/visit.js";
 import { ask } from "../lib/rest.js";
 import { changes, choiceTitle, chosen, complete, effective, problems, said, same, union, unwrap } from "../lib/schema.js";
 import { seriesColours, strategyOf } from "../lib/series_colours.js";
@@ -75,7 +76,7 @@ function NewComparison({ data, form }) {
     event.preventDefault();
     attempt(t("Starting the comparison"), async ({ signal }) => {
       const made = await ask("POST", urls.comparisons, asked(form.document.value, data), { signal });
-      window.location.assign(made.url);
+      await visit(made.url);
     });
   };
   return html`<form class="stack" noValidate onSubmit=${submit}>
@@ -123,10 +124,10 @@ function Lane({ form, system, lane, index, colour, remove }) {
 }
 
 /** What the server is asked: the scenario (the document where it was changed), and for each lane only what differs. */
-function asked({ lanes, ...document }, { system, scenario, document: saved }) {
+function asked({ lanes, ...document }, { system, scenario, document: saved, based_on }) {
   const [rest, known] = [document, whole(saved, system)].map(({ compare, ...each }) => each);
   return {
-    ...(scenario && same(rest, known) ? { scenario: scenario.key } : { document: rest }),
+    ...(scenario && same(rest, known) ? { scenario: scenario.key } : { document: rest, based_on }),
     lanes: lanes.map((lane, index) => ({
       title: (lane.own && lane.title) || titleOf(lane, system, document.config, t("Lane {number}", { number: index + 1 })),
       config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, document.config))

@@ -2,6 +2,7 @@
 
 import { effect, html, render, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
+import { visit } from "../lib/visit.js";
 import { ask, askSure } from "../lib/rest.js";
 import { same } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
@@ -33,12 +34,13 @@ function deeds({ data, form, tools }) {
   };
   return {
     run: () => ready(t("Starting the run"), async ({ signal }) => {
-      const made = await ask("POST", urls.runs, unchanged(form) ? { scenario: scenario.key } : { document: ownStory(form.document.value, form.base.value) }, { signal });
-      window.location.assign(made.url);
+      const edited = { document: ownStory(form.document.value, form.base.value), based_on: data.based_on };
+      const made = await ask("POST", urls.runs, unchanged(form) && !scenario.unsaved ? { scenario: scenario.key } : edited, { signal });
+      await visit(made.url);
     }),
     compare: () => ready(t("Opening the comparison"), async () => {
       sessionStorage.setItem(DRAFT, JSON.stringify(ownStory(form.document.value, form.base.value)));
-      window.location.assign(`${scenario.compare_url}&draft=1`);
+      window.location.assign(`${scenario.compare_url}${scenario.compare_url.includes("?") ? "&" : "?"}draft=1`);
     }),
     experiment: () => ready(t("Opening the experiment"), async () => {
       sessionStorage.setItem(DRAFT, JSON.stringify(ownStory(form.document.value, form.base.value)));
@@ -89,11 +91,11 @@ function Buttons({ data, form, does, tools, save }) {
   };
   return html`<div class="row">
     <button type="submit" class="button primary" disabled=${!may || Boolean(tools.task)}>${icon("play")}${t("Run")}</button>
-    <button type="button" class="button" disabled=${!may} onClick=${does.compare}>${t("Compare…")}</button>
+    ${!data.scenario.unsaved && html`<button type="button" class="button" disabled=${!may} onClick=${does.compare}>${t("Compare…")}</button>`}
     ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Compare many configurations over many seeds, with confidence intervals")}>${t("Experiment…")}</button>`}
     ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</a>`}
     ${data.scenario.mine && !data.scenario.builtin && html`<button type="button" class="button" disabled=${unchanged(form)} onClick=${does.keep}>${t("Save")}</button>`}
-    <button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>
+    ${data.urls.scenarios && html`<button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>`}
     <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, form.document.value)}>${t("Download JSON")}</button>
     <label class="button quiet">${t("Upload JSON")}<input class="visually-hidden" type="file" accept=".json,application/json" onChange=${pick} /></label>
     ${!may && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname)}">${t("Sign in to run and save")}</a>`}
@@ -123,13 +125,14 @@ function carryChanges(link, form) {
   link.search = `${link.search.replace("&draft=1", "")}${unchanged(form) ? "" : "&draft=1"}`;
 }
 
+/** Only an interactive site sets `based_on`, the built-in scenario to which links refer, and `scenario.unsaved`: see site/form_page.js. */
 export function start(root, data) {
   const form = new FormState({
     root: data.system.schema, document: whole(data.scenario.document, data.system), recordings: data.recordings,
     check: (now) => documentProblems(now, data.system, data.scenario.nodes),
   });
   if (data.edited) form.document.value = withStoryOf(form.base.value, whole(data.edited, data.system));
-  keepDraft(form, `${data.scenario.key}${location.search}`);
+  keepDraft(form, `${data.scenario.key}${location.search}${data.based_on ? location.hash : ""}`);
   const own = root.querySelector("#own");
   if (own) render(html`<${OwnScenario} scenario=${data.scenario} url=${`${data.urls.scenarios}${data.scenario.key}/`} />`, own);
   const place = root.querySelector("#form");

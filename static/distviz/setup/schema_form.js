@@ -1,6 +1,7 @@
 // A form made from a JSON Schema: sections for groups and choices, rows for lists, one Field for everything else.
 
 import { html, useState } from "../lib/html.js";
+import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { number, span } from "../lib/format.js";
 import { chosen, choiceTitle, complete, families, same, union, unwrap, valueTitle } from "../lib/schema.js";
@@ -200,6 +201,6 @@ function RecordingChoice({ form, node, path, value }) {
       ${form.recordings.map((recording) => html`<option value=${recording.key} selected=${recording.key === value}>
         ${recording.name} (${t("{rows} requests, {span}", { rows: number(recording.rows), span: span(recording.span_ns) })})</option>`)}
     </select>
-    ${form.recordings.length === 0 && html`<p class="field-help"><a href="/recordings/">${t("Import a log first")}</a></p>`}
+    ${form.recordings.length === 0 && html`<p class="field-help"><a href=${backend.installation ?? "/recordings/"}>${backend.local ? t("Needs an installed distviz") : t("Import a log first")}</a></p>`}
   </${Field}>`;
 }

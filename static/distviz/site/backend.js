@@ -36,6 +36,7 @@ class LocalBackend {
       if (phase === "failed" || phase === "ready") queueMicrotask(() => this.#receive({ is: phase, error }));
     });
     showStatus(engine);
+    document.addEventListener("distviz:shown", () => showStatus(engine)); // lib/visit.js has replaced the body
     return engine;
   }
 

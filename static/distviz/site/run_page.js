@@ -5,7 +5,9 @@ import { Refusal, ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { addStylesheet, expect, startIn } from "../lib/visit.js";
 import { linkedId, useEngine } from "./backend.js";
-import { keepFragment, withEngine } from "./stage_page.js";
+import { dataFile } from "./data_file.js";
+import { keepFragment } from "./fragment.js";
+import { withEngine } from "./stage_page.js";
 
 /** `systems`: by key, {kernel, stage, workbench}; the last two are {module, styles}. See simulator/web/site/stages.py. */
 export async function start(root, { systems }) {
@@ -18,6 +20,7 @@ export async function start(root, { systems }) {
   const system = systems[key];
   const engine = useEngine(key);
   expect("stage", { system, system_module: system.stage.module });
+  const stories = dataFile(`stories-${key}.json`).catch(() => ({ offers: {}, lessons: [] })); // the stage works without them
   let data;
   try {
     data = await ask("GET", `/api/stages/${id}/`);
@@ -29,7 +32,14 @@ export async function start(root, { systems }) {
   const { module, styles } = data.editable ? system.workbench : system.stage;
   await Promise.all(styles.map(addStylesheet));
   removeEventListener("hashchange", reload); // the stage follows its own addresses
-  await startIn(root, "stage", withEngine({ ...data, system_module: module }));
+  await startIn(root, "stage", withEngine({ ...data, ...offerOf(await stories, data.story_of), system_module: module }));
+}
+
+/** The story's next step, and the way back to the concept or lesson in the query. See simulator/web/site/stories.py. */
+function offerOf({ offers, lessons }, scenario) {
+  const from = new URLSearchParams(location.search).get("concept");
+  const own = offers[scenario];
+  return own ? own[Object.hasOwn(own, from) ? from : ""] : { concept: lessons.find(({ key }) => key === from) };
 }
 
 function showRefusal(root, { message }) {
@@ -37,6 +47,6 @@ function showRefusal(root, { message }) {
   render(html`<div class="page stack">
     <h1>${t("This run cannot be opened")}</h1>
     <p class="note warning" role="alert">${message}</p>
-    <p><a class="button" href="scenarios.html">${t("Choose a scenario")}</a></p>
+    <p><a class="button" href="home.html#find">${t("Choose a scenario")}</a></p>
   </div>`, root);
 }

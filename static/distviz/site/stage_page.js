@@ -5,6 +5,7 @@ import { effect } from "../lib/html.js";
 import { backend } from "../lib/rest.js";
 import { EmbeddedFeed } from "../sharing/embedded_feed.js";
 import { EngineFeed } from "./feed.js";
+import { keepFragment } from "./fragment.js";
 
 /** `recording`: what an EmbeddedFeed needs, if the run's trace came with the page. That run keeps the page's address. */
 export function withEngine(data, recording = null) {
@@ -25,19 +26,4 @@ export function withEngine(data, recording = null) {
   };
   const feed = (handlers) => new EngineFeed(handlers, recording && new EmbeddedFeed(recording, handlers), (id) => runOf(id));
   return { ...data, t_ns, feed, onStart };
-}
-
-/** The fragment holds the run, so a link within the page must not replace it, and the other language needs it too. */
-export function keepFragment() {
-  document.addEventListener("click", followLink);
-}
-
-function followLink(event) {
-  const link = event.target.closest?.("a[href]");
-  if (link?.hreflang) link.href = `../${link.hreflang.toLowerCase()}/${location.pathname.split("/").at(-1)}${location.search}${location.hash}`;
-  const target = link?.getAttribute("href").startsWith("#") && document.getElementById(link.hash.slice(1));
-  if (!target || event.defaultPrevented) return;
-  event.preventDefault();
-  target.scrollIntoView();
-  target.focus();
 }

@@ -22,12 +22,18 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
         parser.add_argument("folder", metavar="DIR", help="a new or empty folder, or an earlier export to replace")
+        parser.add_argument(
+            "--interactive",
+            action="store_true",
+            help="include the simulator, so that readers can change runs in their browser (needs Node.js, and one download)",
+        )
         parser.add_argument("--server", type=_url, metavar="URL", help="a distviz server to link to for challenges and changes")
         parser.add_argument("--source", type=_url, metavar="URL", help="where readers can download distviz")
         parser.add_argument("--lessons", metavar="DIR", help="folder of custom lessons (default: DISTVIZ_LESSONS)")
 
     def handle(self, *args: object, folder: str, server: str | None = None, source: str | None = None, **options: object) -> None:
-        """Write the site. Raises CommandError if the folder or a lesson cannot be used, and on Ctrl-C."""
+        """Write the site. Raises CommandError if the folder, a lesson or the runtime cannot be used, and on Ctrl-C."""
+        from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
         from simulator.standalone.lessons import library
         from simulator.standalone.lessons.errors import LessonError
         from simulator.web.course import site  # not for --help: this loads every system
@@ -37,9 +43,15 @@ class Command(BaseCommand):
             with library.using_folder(str(options.get("lessons") or "")):
                 if problems := library.folder_problems():
                     raise CommandError("\n".join(map(printable, problems)))
-                sizes = site.write_all(site.Site(target, server or "", source or ""), self._report)
+                sizes = site.write_all(
+                    site.Site(target, server or "", source or "", interactive=bool(options.get("interactive"))), self._report
+                )
         except LessonError as error:
             raise CommandError(printable(str(error))) from None
+        except RuntimeUnavailableError as error:
+            raise CommandError(f"{error}\nNothing was exported. Without --interactive, the site plays recorded runs only.") from None
+        except site.EngineFolderError as error:
+            raise CommandError(f"{error} is not from an earlier export, and --interactive needs that name. Move it first.") from None
         except site.OccupiedError:
             raise CommandError(f"{target} is neither an empty folder nor an earlier export. Choose another folder.") from None
         except OSError as error:

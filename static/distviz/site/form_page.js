@@ -1,0 +1,50 @@
+// Starts a scenario's setup or comparison form on an interactive site (simulator/web/site/forms.py).
+
+import { html, render } from "../lib/html.js";
+import { Refusal, ask } from "../lib/rest.js";
+import { same } from "../lib/schema.js";
+import { t } from "../lib/text.js";
+import { linkedId, useEngine } from "./backend.js";
+import { dataFile } from "./data_file.js";
+import { keepFragment } from "./fragment.js";
+
+/** The page's entry point for `form`, the module that a server's page starts. */
+export function starter(form) {
+  return { start: (root, page) => start(root, page, form) };
+}
+
+async function start(root, { system, files }, form) {
+  const engine = useEngine(system.key);
+  const place = root.querySelector("#form");
+  const reload = () => root.isConnected && location.reload();
+  const id = root.dataset.page === "site_setup" ? linkedId() : "";
+  keepFragment();
+  addEventListener("hashchange", reload);
+  if (id) render(html`<p class="note" role="status">${t("Reading the run's options…")}</p>`, place);
+  try {
+    const data = Object.assign({}, ...(await Promise.all(files.map(dataFile))));
+    const linked = id && (await fromRun(root, data, id));
+    render(null, place);
+    form.start(root, { ...data, document: data.scenario.document, based_on: data.scenario.key, ...linked });
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
+    return render(html`<p class="note warning" role="alert">${error.message}${" "}
+      ${id && html`<a href=${location.pathname}>${t("Use the scenario's own options")}</a>`}</p>`, place);
+  }
+  root.querySelector("#run-now button")?.removeAttribute("disabled");
+  place.addEventListener("input", () => engine.expect(), { once: true });
+}
+
+/** The part of the page data that fills the form in from the run `id`. */
+async function fromRun(root, { scenario, system }, id) {
+  const { trial, runs } = await ask("GET", `/api/stages/${id}/`);
+  if (trial?.document.system !== system.key) throw new Refusal(t("This link is not a single run of {system}.", { system: system.title }));
+  const edited = { ...trial.document, seed: runs[0].seed };
+  if (same(edited.title, scenario.document.title)) return { edited };
+  // A run with its own title, such as a playground's, only borrows this form. The scenario's texts do not describe it.
+  root.querySelector("h1").textContent = runs[0].title;
+  document.title = `${runs[0].title} · distviz`;
+  for (const text of root.querySelectorAll(".setup-text > :has(~ .sketch)")) text.remove();
+  return { scenario: { ...scenario, document: edited, warnings: [], unsaved: true } };
+}
