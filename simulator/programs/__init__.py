@@ -12,7 +12,7 @@ A test is a run of `simulator.maelstrom` in which only the nodes' output comes f
 
 Unmodified processes are not run in virtual time: some never go idle, so the end of a step cannot be detected, and the clock of a static
 binary cannot be replaced. A WebAssembly module has neither problem (wasi/). Only lock-step tests are repeatable, so only they can be
-hunted and shrunk (hunt.py).
+hunted and shrunk (hunt.py). A browser has no processes, so there a Python program runs inside the host (in_process/).
 
 With `--open`, another process replays the recording while it grows (live/). Its page can send faults, but cannot name a program, file
 or option. Nodes run in their own process groups, which reaper.py kills even if the command is killed.

@@ -62,17 +62,7 @@ class LockStepHost(Host):
     def deliver(self, node: int, message: Message, event: int, now_ns: int, clock_ns: int) -> Sequence[Output]:
         """See Programs."""
         self.log_received(message)
-        if self._modules:
-            outputs = self._modules.running[node].step(message, event, now_ns, clock_ns)
-            if (now_s := monotonic()) > self._check_s[node]:
-                self._check_s[node] = now_s + CHECK_S
-                outputs += self._limits(node, self._modules.peak_mb())
-        elif failure := self._failures[node]:
-            outputs = [failure]
-        else:
-            process = self.processes[node]
-            process.enqueue(message, event, b'"time":%d,' % max(0, clock_ns))
-            outputs = self._step(node, process, message, now_ns)
+        outputs = self._respond(node, message, event, now_ns, clock_ns)
         self.log_sent(outputs)
         self.checksums.append(_checksum(outputs))
         self.times.append(now_ns)
@@ -85,6 +75,20 @@ class LockStepHost(Host):
     def stop(self) -> None:
         """See Programs."""
         self.close()
+
+    def _respond(self, node: int, message: Message, event: int, now_ns: int, clock_ns: int) -> list[Output]:
+        if self._modules:
+            outputs = self._modules.running[node].step(message, event, now_ns, clock_ns)
+            if (now_s := monotonic()) > self._check_s[node]:
+                self._check_s[node] = now_s + CHECK_S
+                outputs += self._limits(node, self._modules.peak_mb())
+        elif failure := self._failures[node]:
+            outputs = [failure]
+        else:
+            process = self.processes[node]
+            process.enqueue(message, event, b'"time":%d,' % max(0, clock_ns))
+            outputs = self._step(node, process, message, now_ns)
+        return outputs
 
     def _step(self, node: int, process: NodeProcess, message: Message, now_ns: int) -> list[Output]:
         """The log lines, and then the messages up to `done`."""

@@ -1,11 +1,9 @@
 """One process of a node, with non-blocking pipes."""
 
 import errno
-import fcntl
 import os
 import signal
 import subprocess
-import termios
 from collections.abc import Iterator
 from contextlib import suppress
 from select import POLLIN, poll
@@ -91,6 +89,9 @@ class NodeProcess:
 
     def has_unread_input(self) -> bool:
         """Whether input is waiting in the pipe. False where the system does not report that to the writer."""
+        import fcntl  # a browser has neither
+        import termios
+
         try:
             return any(fcntl.ioctl(self.stdin, termios.FIONREAD, bytes(4)))
         except OSError:

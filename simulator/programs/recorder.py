@@ -1,6 +1,5 @@
 """Collects what the programs write, and enforces the limits on its amount."""
 
-import resource
 import sys
 import zlib
 from collections.abc import Callable, Sequence
@@ -68,4 +67,8 @@ class Recorder:
 
 
 def _peak_memory_mb() -> float:
+    if sys.platform == "emscripten":  # the browser limits the memory
+        return 0
+    import resource
+
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)

@@ -2,7 +2,7 @@
 
 import gc
 from collections import deque
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Protocol, cast
@@ -32,6 +32,7 @@ from simulator.python_api.forked_workers import ForkedWorkers
 REPORT_NS = 50 * MS
 STARTUP_FAILURES = ("exited", "signalled", "closed_stdout", "not_started", "not_json", "bad_setup_reply")
 """How a program ends that misses a file. Some build tools print their errors on standard output."""
+NewHost = Callable[[Command, Config, Recorder, Logging], LockStepHost]
 
 
 @dataclass(frozen=True)
@@ -73,10 +74,17 @@ def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
             return first
         forked = cast(tuple[RecordedRun, Steps] | None, workers.finished()[1].result if workers.running else None)
     second, other = forked or _run_again(same_faults(first, trial.command))
-    if second.problem in DEPEND_ON_TIMING:
-        return second
-    difference = first_difference((first.recording, host), (second.recording, other))
-    return replace(first.with_header(repeatable=not difference), difference=difference)
+    return _compared(first, host, second, other)
+
+
+def run_hosted(trial: Trial, new_host: NewHost, observers: tuple[Observer | None, Observer | None] = (None, None)) -> RecordedRun:
+    """`run_test` for a deterministic test with another kind of host. Each of the two runs has its own observer."""
+    first, host = _run_once(trial, observers[0], new_host)
+    if first.problem in DEPEND_ON_TIMING:
+        return first
+    second, other = _run_once(same_faults(first, trial.command), observers[1], new_host)
+    assert isinstance(host, LockStepHost) and isinstance(other, LockStepHost)
+    return _compared(first, host, second, other)
 
 
 def same_faults(recorded: RecordedRun, command: Command) -> Trial:
@@ -122,6 +130,13 @@ def drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, ob
     return applied
 
 
+def _compared(first: RecordedRun, host: LockStepHost, second: RecordedRun, other: LockStepHost | Steps) -> RecordedRun:
+    if second.problem in DEPEND_ON_TIMING:
+        return second
+    difference = first_difference((first.recording, host), (second.recording, other))
+    return replace(first.with_header(repeatable=not difference), difference=difference)
+
+
 def _in_directory(trial: Trial, shared: bool) -> Trial:
     return replace(trial, command=replace(trial.command, shares_directory=shared))
 
@@ -139,10 +154,10 @@ def _run_again(trial: Trial) -> tuple[RecordedRun, Steps]:
     return recorded, Steps(host.checksums, host.times)
 
 
-def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:
+def _run_once(trial: Trial, observer: Observer | None, new_host: NewHost = LockStepHost) -> tuple[RecordedRun, Host]:
     config = trial.config
     recorder = Recorder(config, listener=observer.recorded if observer else None)
-    host = (LockStepHost if config.deterministic else RealTimeHost)(trial.command, config, recorder, trial.logging)
+    host = (new_host if config.deterministic else RealTimeHost)(trial.command, config, recorder, trial.logging)
     with closing(host), _without_collections():
         run = MaelstromRun(SYSTEM, config, trial.seed, plan(MAX_NS), {}, False, host, check=False)
         applied = drive(run, host, trial, observer)

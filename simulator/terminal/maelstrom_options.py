@@ -2,23 +2,22 @@
 
 import re
 import secrets
-from argparse import SUPPRESS, Action, ArgumentParser, ArgumentTypeError, Namespace
+from argparse import ArgumentParser
 from collections.abc import Mapping
 from dataclasses import replace
-from math import isfinite, prod
-from typing import cast, get_args
+from math import prod
+from typing import cast
 
-from pydantic import ValidationError
-
-from simulator.maelstrom.config import FAULTS, MAX_CLIENTS, MAX_NODES, WORKLOADS, Config, Distribution, Topology
+from simulator.maelstrom.config import Config
 from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command, is_module
 from simulator.programs.wasi.commands import go_command, module_command
-from simulator.scenarios.spelling import did_you_mean
+from simulator.standalone.inputs import program_flags
+from simulator.standalone.inputs.errors import InputError
+from simulator.standalone.inputs.program_flags import TEST_DEFAULTS as TEST_DEFAULTS
+from simulator.standalone.inputs.program_flags import add_test as add_test
 
-MAX_OPERATIONS = 200_000
 OPTIMIZED_OPERATIONS = 2000
 """From this size on, and in a hunt, a module is worth the slower compiler."""
-DETERMINISTIC_JITTER_MS = 1.0
 HUNT_DEFAULTS = {"time_limit": 10.0, "nemesis": ("partition", "pause", "loss", "delay"), "nemesis_interval": 2.0}
 VARIED = (
     "time_limit",
@@ -33,17 +32,6 @@ VARIED = (
     "recovery_time",
 )
 """A guided hunt chooses these options unless they are given."""
-TEST_DEFAULTS = {"time_limit": 60.0, "nemesis": (), "nemesis_interval": 10.0}
-_FLAGS = {
-    "rate_per_s": "--rate",
-    "time_limit_s": "--time-limit",
-    "recovery_s": "--recovery-time",
-    "init_timeout_s": "--init-timeout",
-    "network.latency_ms": "--latency",
-    "targets.msgs_per_op": "--max-msgs-per-op",
-    "targets.median_latency_ms": "--max-median-latency",
-    "targets.max_latency_ms": "--max-latency",
-}
 
 
 def add_program(parser: ArgumentParser) -> None:
@@ -53,46 +41,14 @@ def add_program(parser: ArgumentParser) -> None:
         "--go", metavar="DIR", help="instead of --bin: build this Go program as WebAssembly, and run it unchanged in virtual time"
     )
     parser.add_argument(
-        "--memory-limit", type=_positive, default=DEFAULT_MEMORY_MB, metavar="MB", help="for each node, on Linux (default: %(default)s)"
+        "--memory-limit",
+        type=program_flags.positive,
+        default=DEFAULT_MEMORY_MB,
+        metavar="MB",
+        help="for each node, on Linux (default: %(default)s)",
     )
     parser.add_argument("--shared-dir", action="store_true", help="run all nodes in the current directory, not each in an empty one")
     parser.add_argument("arguments", nargs="*", metavar="ARGUMENT", help="for the program; put -- before any that begins with a dash")
-
-
-def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
-    """The options that describe a test."""
-    usual_faults = ",".join(cast(tuple[str, ...], defaults["nemesis"])) or "none"
-    parser.register("action", None, _Given)
-    add = parser.add_argument_group("as in Maelstrom").add_argument
-    add("-w", "--workload", choices=WORKLOADS, default="lin-kv", metavar="NAME", help=f"{', '.join(WORKLOADS)} (default: %(default)s)")
-    add("--node-count", type=int, metavar="N", help="run the nodes n0, n1, ... (default: five, n1 to n5)")
-    add("-n", "--node", "--nodes", action="append", dest="nodes", metavar="NAMES", help="the nodes' names, separated by commas")
-    add("--time-limit", type=float, metavar="SECONDS", help="how long the clients send requests (default: %(default)g)")
-    add("--rate", type=float, default=5.0, help="requests a second, over all clients (default: %(default)g)")
-    add("--concurrency", metavar="N", help="the number of clients; 2n is two for each node (default: 1n, in lin-kv 2n)")
-    add("--latency", type=float, default=0.0, metavar="MS", help="mean latency between nodes and services (default: %(default)g)")
-    add("--latency-dist", choices=get_args(Distribution), default="constant", help="(default: %(default)s)")
-    add(
-        "--nemesis",
-        type=_faults,
-        metavar="FAULTS",
-        help=(f"any of {', '.join(FAULTS)}, separated by commas; or all, or none (default: {usual_faults})"),
-    )
-    add("--nemesis-interval", type=_positive, metavar="SECONDS", help="mean time until a fault starts or stops (default: %(default)g)")
-    add("--topology", choices=get_args(Topology), default="grid", help="the neighbours that broadcast suggests (default: %(default)s)")
-    add("--availability", type=_availability, metavar="SHARE", help="the share of requests that must succeed: 0 to 1, or total")
-    add("--consistency-models", default="strict-serializable", metavar="MODELS", help="for transactions (default: %(default)s)")
-    add("--key-count", type=int, metavar="N", help="keys in use at a time, for transactions and kafka")
-    add("--max-txn-length", type=int, default=4, metavar="N", help="(default: %(default)s)")
-    add("--max-writes-per-key", type=int, default=16, metavar="N", help="(default: %(default)s)")
-    add("--no-ssh", "--leave-db-running", action="store_true", help=SUPPRESS)  # Jepsen's, without a meaning here
-    add = parser.add_argument_group("only in distviz").add_argument
-    add("--recovery-time", type=float, default=10.0, metavar="SECONDS", help="the wait before the final reads (default: %(default)g)")
-    add("--init-timeout", type=float, default=10.0, metavar="SECONDS", help="the time to answer init (default: %(default)g)")
-    add("--max-msgs-per-op", type=float, metavar="N", help="fail unless messages between nodes per operation stay below this")
-    add("--max-median-latency", type=float, metavar="MS", help="fail unless the median stable latency stays below this")
-    add("--max-latency", type=float, metavar="MS", help="fail unless the maximum stable latency stays below this")
-    parser.set_defaults(**defaults)
 
 
 def command_of(options: Mapping[str, object]) -> Command:
@@ -144,114 +100,12 @@ def seed_of(options: Mapping[str, object]) -> int:
 
 def config_of(options: Mapping[str, object], deterministic: bool) -> Config:
     """The test. Raises ProgramError with a sentence that names the flag."""
-    nodes = _nodes(options)
-    values = {name: options[name] for name in ("workload", "topology", "availability", "key_count", "max_txn_length", "max_writes_per_key")}
     try:
-        config = Config.model_validate(
-            values
-            | {
-                "nodes": nodes,
-                "concurrency": _concurrency(options["concurrency"], len(nodes)),
-                "rate_per_s": options["rate"],
-                "time_limit_s": options["time_limit"],
-                "recovery_s": options["recovery_time"],
-                "init_timeout_s": options["init_timeout"],
-                "consistency_models": _words(str(options["consistency_models"])),
-                "deterministic": deterministic,
-                "initial_keys": options["workload"] == "kafka",
-                "network": {
-                    "latency_ms": options["latency"],
-                    "distribution": options["latency_dist"],
-                    "jitter_ms": DETERMINISTIC_JITTER_MS * deterministic,
-                },
-                "nemesis": {"faults": options["nemesis"], "rate_per_s": _fault_rate(cast(float, options["nemesis_interval"]))},
-                "targets": {
-                    "msgs_per_op": options["max_msgs_per_op"],
-                    "median_latency_ms": options["max_median_latency"],
-                    "max_latency_ms": options["max_latency"],
-                },
-            }
-        )
-    except ValidationError as invalid:
-        error = invalid.errors()[0]
-        path = ".".join(map(str, error["loc"]))
-        flag = _FLAGS.get(path, f"--{path.replace('_', '-')}")
-        reason = error["msg"].removeprefix("Value error, ").replace("Input should", "The value must").replace("Tuple should", "It must")
-        raise ProgramError(f"{flag}: {reason.rstrip('.')}.") from None
-    _check_together(config)
-    return config
+        return program_flags.config_of(options, deterministic)
+    except InputError as error:
+        raise ProgramError(str(error)) from None
 
 
 def varied_options(options: Mapping[str, object]) -> frozenset[str]:
     """Those of VARIED that are not on the command line."""
     return frozenset(VARIED).difference(cast(tuple[str, ...], options.get("given", ())))
-
-
-class _Given(Action):
-    """Stores a value, and lists its name in `given`: a flag counts as set even if it repeats the default."""
-
-    def __call__(self, parser: ArgumentParser, namespace: Namespace, values: object, option_string: str | None = None) -> None:
-        setattr(namespace, self.dest, values)
-        namespace.given = (*getattr(namespace, "given", ()), self.dest)
-
-
-def _check_together(config: Config) -> None:
-    if (operations := config.rate_per_s * config.time_limit_s) > MAX_OPERATIONS:
-        raise ProgramError(f"--rate times --time-limit is {operations:,.0f} operations, but the limit is {MAX_OPERATIONS:,}.")
-    if (config.targets.median_latency_ms or config.targets.max_latency_ms) and config.workload not in ("broadcast", "g-set"):
-        raise ProgramError("Only broadcast and g-set have stable latencies, so only they take --max-median-latency and --max-latency.")
-
-
-def _nodes(options: Mapping[str, object]) -> tuple[str, ...]:
-    count, names = options["node_count"], cast(list[str] | None, options["nodes"])
-    if not isinstance(count, int):
-        return _words(",".join(names)) if names else Config().nodes
-    if not 1 <= count <= MAX_NODES:
-        raise ProgramError(f"--node-count must be from 1 to {MAX_NODES}.")
-    return tuple(f"n{number}" for number in range(count))
-
-
-def _concurrency(text: object, nodes: int) -> int | None:
-    if text is None:
-        return None
-    found = re.fullmatch(r"(\d{1,9})(n?)", str(text).strip().lower(), re.ASCII)
-    count = int(found[1]) * (nodes if found[2] else 1) if found else 0
-    if not 1 <= count <= MAX_CLIENTS:
-        raise ProgramError(f"--concurrency must give 1 to {MAX_CLIENTS} clients: a number such as 10, or 2n for two per node.")
-    return count
-
-
-def _fault_rate(interval_s: float) -> float:
-    if interval_s < 0.01:
-        raise ProgramError("--nemesis-interval must be at least 0.01 s.")
-    return 1 / interval_s
-
-
-def _words(text: str) -> tuple[str, ...]:
-    return tuple(word for word in re.split(r"[\s,]+", text) if word)
-
-
-def _faults(text: str) -> tuple[str, ...]:
-    words = [word for word in _words(text.lower()) if word != "none"]
-    for word in words:
-        if word not in (*FAULTS, "all"):
-            hint = did_you_mean(word, FAULTS) or f"Choose from: {', '.join(FAULTS)}."
-            raise ArgumentTypeError(f"{word} is not a fault. {hint}")
-    return tuple(fault for fault in FAULTS if fault in words or "all" in words)
-
-
-def _availability(text: str) -> float:
-    try:
-        return 1.0 if text.lower() == "total" else float(text)
-    except ValueError:
-        raise ArgumentTypeError("must be total, or a number from 0 to 1") from None
-
-
-def _positive(text: str) -> float:
-    try:
-        value = float(text)
-    except ValueError:
-        value = 0.0
-    if not (value > 0 and isfinite(value)):
-        raise ArgumentTypeError("must be a positive number")
-    return value
