@@ -42,6 +42,7 @@ MOVED: dict[str, str] = {
     "parts.balancing.machine_code": "parts.balancing.compiled_strategies",
     "parts.balancing.newcomers": "parts.balancing.hot_reload",
     "parts.machine_code": "parts.jit",
+    "programs.recorded_run": "standalone.inputs.recorded_run",
     "python_api.stage_page": "standalone.stage.lanes",
     "python_api.stage_request": "former.python_api",
     "runs.advice": "standalone.advice",

@@ -23,11 +23,11 @@ from simulator.programs.directories import misses_a_local_file
 from simulator.programs.host import Host, Logging
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
-from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.recorder import Recorder
 from simulator.programs.repeatability import Steps, first_difference
 from simulator.python_api.cores import usable_cores
 from simulator.python_api.forked_workers import ForkedWorkers
+from simulator.standalone.inputs.recorded_run import RecordedRun
 
 REPORT_NS = 50 * MS
 STARTUP_FAILURES = ("exited", "signalled", "closed_stdout", "not_started", "not_json", "bad_setup_reply")

@@ -14,9 +14,9 @@ from simulator.programs.command import ProgramError
 from simulator.programs.jepsen_files.history import history_entries, text_line
 from simulator.programs.jepsen_files.layout import flat
 from simulator.programs.jepsen_files.results import CLOSING_LINES, results_edn
-from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import Replayed
 from simulator.reports.program import verdict_of
+from simulator.standalone.inputs.recorded_run import RecordedRun
 
 RUN, PAGE, RESULTS, HISTORY, LOGS, LATEST = "run.json", "run.html", "results.json", "history.edn", "node-logs", "latest"
 RESULTS_EDN, HISTORY_TEXT, JEPSEN_LOG, CURRENT = "results.edn", "history.txt", "jepsen.log", "current"

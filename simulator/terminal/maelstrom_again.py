@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 from simulator.programs.command import Command
-from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.runner import Trial, same_faults
 from simulator.standalone.inputs.program_flags import DETERMINISTIC_JITTER_MS
+from simulator.standalone.inputs.recorded_run import RecordedRun
 
 SHOWN_DIGITS = 12
 

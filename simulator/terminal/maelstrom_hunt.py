@@ -10,7 +10,6 @@ from simulator.maelstrom.phases import longest_ns
 from simulator.maelstrom.results import SHARED_DIRECTORY
 from simulator.programs.command import ProgramError
 from simulator.programs.hunt import Found, hunt
-from simulator.programs.recorded_run import RecordedRun, scenario_of
 from simulator.programs.runner import Trial, run_test, with_directory_chosen
 from simulator.programs.search.space import Space, has_targets, with_faults
 from simulator.python_api.pool import MAX_JOBS
@@ -19,6 +18,7 @@ from simulator.reports.program import HIDDEN_RACES, program_hunt_report, with_sh
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.hunts.search import check_seeds
 from simulator.scenarios.mistake import Mistake
+from simulator.standalone.inputs.recorded_run import RecordedRun, scenario_of
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.maelstrom_report import EXIT_CODES, VALID, HuntAddition
 from simulator.terminal.page import Page

@@ -14,11 +14,11 @@ from simulator.programs.command import ProgramError
 from simulator.programs.live.branches import Branch, plan_branch
 from simulator.programs.live.messages import KEPT_TESTS, Began, Finished, Request, Response, Stored
 from simulator.programs.live.viewer_link import OVER, Forwarder, ViewerLink
-from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import Replayed, replay
 from simulator.programs.runner import Observer, Trial, run_test, same_faults, with_directory_chosen
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.standalone.inputs.recorded_run import RecordedRun
 from simulator.terminal.maelstrom_report import HuntAddition, results_document
 
 if TYPE_CHECKING:

@@ -54,8 +54,8 @@ def report_text(screen: Screen, options: Mapping[str, object], finished: Finishe
     inputs, summary, page = finished.inputs, finished.summary, Page(screen)
     commands = _next(options, inputs, bool(summary.get("breaches")))
     if inputs.programs:
-        from simulator.programs.recorded_run import RecordedRun
         from simulator.programs.replay import Replayed
+        from simulator.standalone.inputs.recorded_run import RecordedRun
         from simulator.terminal.maelstrom_report import write_test_report
 
         recorded = RecordedRun(next(iter(inputs.programs.values())))

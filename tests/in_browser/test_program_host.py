@@ -10,12 +10,12 @@ import pytest
 from simulator.maelstrom.recording import ProgramRecording
 from simulator.programs.command import Command
 from simulator.programs.in_process import entry
-from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
 from simulator.scenarios.exercises.library import exercises
 from simulator.scenarios.exercises.starter_kit import kit_files
 from simulator.standalone.inputs.program_flags import deterministic_config
+from simulator.standalone.inputs.recorded_run import RecordedRun
 from simulator.terminal.maelstrom_report import report_of
 
 KIT = kit_files("python")

@@ -13,8 +13,8 @@ from simulator.maelstrom.recording import Replay
 from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
 from simulator.programs.command import Command
-from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.runner import Trial
+from simulator.standalone.inputs.recorded_run import RecordedRun
 
 Step = tuple[int, int, int]
 """The time of an input, its node, and a hash of the messages and timers that it caused."""

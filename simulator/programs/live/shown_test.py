@@ -16,11 +16,11 @@ from simulator.maelstrom.faults import ACTIONS
 from simulator.maelstrom.phases import longest_ns
 from simulator.maelstrom.workloads import workload_class
 from simulator.programs.live.messages import Began, Finished, Progressed
-from simulator.programs.recorded_run import scenario_of
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.standalone.histories.translation import translated_verdicts
+from simulator.standalone.inputs.recorded_run import scenario_of
 from simulator.standalone.stage.data import JsonObject, RunData
 from simulator.standalone.stage.explanation import explanation, in_words
 from simulator.standalone.stage.lanes import Lane, stage_file

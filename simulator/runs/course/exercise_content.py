@@ -12,7 +12,7 @@ from simulator.runs.course import content
 from simulator.runs.course.content import Entry, Term
 from simulator.runs.course.listings import Line, difference, listing
 from simulator.scenarios.content import Lines, Sentences, in_language
-from simulator.scenarios.exercises.library import Exercise, exercises
+from simulator.scenarios.exercises.library import BUG_SEED, Exercise, exercises
 from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, kit_files
 
 _STARTERS = {
@@ -98,6 +98,25 @@ def page(key: str) -> Page:
         credit=(_text(found.credit.text), found.credit.url) if found.credit else None,
         bug=_bug(exercise),
     )
+
+
+def editor_data(key: str) -> dict[str, object]:
+    """What the editor of an interactive site starts with. Its tests are the page's checks."""
+    exercise, files = exercises()[key], _kit_files("python")
+    tests = [("", exercise.flags), *((_text(benchmark.title), benchmark.flags) for benchmark in exercise.page.benchmarks)]
+    return {
+        "key": key,
+        "title": _text(exercise.page.title),
+        "starter": files["starter.py"],
+        "bug": {"source": files[f"bugs/{exercise.step.name}.py"], "seed": BUG_SEED},
+        "tests": [{"title": title, "flags": f"-w {exercise.step.workload} {flags}".strip()} for title, flags in tests],
+    }
+
+
+@cache
+def adapter_listing() -> list[Line]:
+    """The Python adapter, for readers who have no kit."""
+    return listing(_kit_files("python")["distviz_node.py"], "python")
 
 
 def _check(exercise: Exercise, title: str, flags: str) -> Check:

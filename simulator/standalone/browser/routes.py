@@ -12,6 +12,9 @@ from simulator.standalone.stage.data import JsonObject
 ROUTES = {
     "GET stages/*/": "run_routes.stage",
     "POST scenarios/check/": "run_routes.check",
+    "POST programs/": "program_routes.replay",
+    "POST programs/flags/": "program_routes.check_flags",
+    "POST programs/export/": "program_routes.export",
     "POST runs/": "run_routes.create_run",
     "GET runs/*/": "run_routes.show",
     "POST runs/*/branch/": "run_routes.branch",

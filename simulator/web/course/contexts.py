@@ -99,13 +99,15 @@ def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
 def exercise(key: str, outline: Outline, links: ServerLinks) -> Context:
     """An exercise's page."""
     page = exercise_content.page(key)
+    editor = {"editor": exercise_content.editor_data(key)} if links.interactive else {}
     chapters = _chapters(outline, links)
     return (
         _common(outline, chapters, links)
         | _position(key, "", chapters)
         | {
             "page": page,
-            "page_data": {"concept": key, "answer": page.bug.answer},
+            "page_data": {"concept": key, "answer": page.bug.answer, **editor},
+            "adapter": exercise_content.adapter_listing() if editor else [],
             "scenario": Link(page.scenario, links.stage(key, page.scenario.key)),
             "related": [Link(term, links.concept(term.key)) for term in page.concepts],
         }

@@ -13,6 +13,13 @@ export function start(root, data) {
   offerLanguages(root);
   for (const button of root.querySelectorAll("[data-copy]")) button.addEventListener("click", () => copyCommand(button.parentElement));
   askQuestion(root, data);
+  if (data.editor) import("../programs/editor_panel.js").then((editor) => editor.start(root, data.editor));
+  else awaitLinkedCode(root);
+}
+
+function awaitLinkedCode(root) {
+  if (location.hash.startsWith("#code=")) import("../programs/linked_code.js").then((linked) => linked.start(root));
+  else addEventListener("hashchange", () => awaitLinkedCode(root), { once: true });
 }
 
 function offerLanguages(root) {

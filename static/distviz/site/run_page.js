@@ -23,6 +23,7 @@ export async function start(root, { systems }) {
   const stories = dataFile(`stories-${key}.json`).catch(() => ({ offers: {}, lessons: [] })); // the stage works without them
   let data;
   try {
+    if (key === "maelstrom") await (await import("../programs/recordings.js")).restoreRecording(id);
     data = await ask("GET", `/api/stages/${id}/`);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;

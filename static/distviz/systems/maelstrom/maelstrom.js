@@ -2,6 +2,7 @@
 
 import { LazyModule } from "../../controls/lazy.js";
 import { html } from "../../lib/html.js";
+import { backend } from "../../lib/rest.js";
 import { t } from "../../lib/text.js";
 import { Trail } from "../../stage/breadcrumbs.js";
 import { against, groupsText } from "../../stage/partition_groups.js";
@@ -56,7 +57,7 @@ export function adapt(kernel) {
  *  trace/store.js calls `adaptSegment`, and the modules of the space-time diagram read `diagram`. */
 function prepare(data) {
   const [{ config, nodes, summary }] = data.runs;
-  const recorded = Boolean(config.recording) && !data.feed;
+  const recorded = Boolean(config.recording && (backend.local || !data.feed));
   const refused = recorded ? data.system.actions.map(({ kind }) => [kind, recordedReason()])
     : config.deterministic ? []
       : ["skew", "drift"].map((kind) => [kind, t("Only a deterministic program takes its clock from the simulator.")]);
@@ -82,6 +83,7 @@ function TestTrail(props) {
 }
 
 function recordedReason() {
+  if (backend.local) return t("This run is a recording. For other faults, run the program again in the editor with a flag such as --nemesis kill.");
   return t("This run is a recording. To inject faults, run the program again with distviz maelstrom test --open.");
 }
 

@@ -1,0 +1,46 @@
+// The reader's program for each exercise, in localStorage: a PROGRAM (code_link.js) with the exercise's `title` and `saved_at`.
+
+import { asProgram } from "./code_link.js";
+
+const PREFIX = "distviz.draft.";
+
+/** Null if there is none, or it cannot be read. */
+export function loadDraft(exercise) {
+  return withStorage((storage) => {
+    const stored = JSON.parse(storage.getItem(PREFIX + exercise));
+    return asProgram(stored) && { ...asProgram(stored), title: String(stored.title), saved_at: Number(stored.saved_at) };
+  });
+}
+
+/** Returns whether the browser stored it. */
+export function saveDraft(exercise, title, program) {
+  const text = JSON.stringify({ ...program, title, saved_at: Date.now() });
+  return withStorage((storage) => storage.setItem(PREFIX + exercise, text)) !== null;
+}
+
+export function removeDraft(exercise) {
+  withStorage((storage) => storage.removeItem(PREFIX + exercise));
+}
+
+/** Every draft, with its `exercise`. */
+export function allDrafts() {
+  const exercises = (withStorage(Object.keys) ?? []).filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
+  return exercises.map((exercise) => ({ exercise, ...loadDraft(exercise) })).filter((draft) => "source" in draft);
+}
+
+/** Calls `changed(draft)` when another tab saves it. */
+export function watchDraft(exercise, changed) {
+  addEventListener("storage", ({ key }) => {
+    const draft = key === PREFIX + exercise && loadDraft(exercise);
+    if (draft) changed(draft);
+  });
+}
+
+/** Null if storage is blocked or full. */
+function withStorage(use) {
+  try {
+    return use(localStorage);
+  } catch {
+    return null;
+  }
+}
