@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from math import isfinite
 
 from pydantic import BaseModel, ValidationError
@@ -77,8 +78,8 @@ def _decoded(raw):
 def _without_twins(pairs: list[tuple]) -> dict:
     result = dict(pairs)
     if len(result) < len(pairs):
-        names = [name for name, _value in pairs]
-        twin = next(name for name in result if names.count(name) > 1)
+        counts = Counter(name for name, _value in pairs)
+        twin = next(name for name in result if counts[name] > 1)
         raise Mistake(twin, Phrase(N_("{field} appears twice in the same object."), field=twin))
     return result
 

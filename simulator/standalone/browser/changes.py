@@ -2,15 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 from copy import deepcopy
+from typing import Annotated
 
-from pydantic import JsonValue
+from pydantic import Field, JsonValue
 
 from simulator.engine.words import N_
+from simulator.scenarios.checked import MAX_DEPTH
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.standalone.stage.data import JsonObject
 
-Path = list[str | int]
+Path = Annotated[list[str | int], Field(min_length=1, max_length=MAX_DEPTH, fail_fast=True)]
 Change = tuple[Path, JsonValue] | tuple[Path]
+Changes = Annotated[list[Change], Field(fail_fast=True)]
+"""Validation stops at the first error, because a short link can hold 100,000 of them."""
 
 
 def changes_between(old: JsonObject, new: JsonObject) -> list[Change]:
@@ -25,7 +29,7 @@ def applied(old: JsonObject, changes: Sequence[Change]) -> JsonObject:
         path = change[0]
         try:
             _apply(new, path, deepcopy(change[1:]))
-        except (LookupError, TypeError):
+        except LookupError:
             sentence = N_("This link changes {option}, which its scenario does not have. It may be from another version of distviz.")
             raise Mistake("link", Phrase(sentence, option=".".join(map(str, path))[:100])) from None
     return new
@@ -33,8 +37,8 @@ def applied(old: JsonObject, changes: Sequence[Change]) -> JsonObject:
 
 def _apply(parent: object, path: Path, value: tuple[JsonValue, ...]) -> None:
     step = path[0]
-    if not isinstance(parent, dict | list):
-        raise TypeError
+    if not isinstance(parent, dict if isinstance(step, str) else list) or (isinstance(step, int) and step < 0):
+        raise LookupError
     if path[1:]:
         _apply(parent[step], path[1:], value)  # type: ignore[index]
     elif value:

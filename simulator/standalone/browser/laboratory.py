@@ -14,7 +14,7 @@ from simulator.scenarios.program_replay import recording_of
 from simulator.standalone.browser import computation
 from simulator.standalone.browser.computation import LinkedRun, Steps
 from simulator.standalone.browser.failures import as_mistake
-from simulator.standalone.browser.links import DAMAGED, Link, decoded
+from simulator.standalone.browser.links import DAMAGED, with_lane
 from simulator.standalone.challenges.hidden_bug import RunWithHiddenBug
 from simulator.standalone.inputs.documents import checked_journal
 from simulator.standalone.inputs.simulation_inputs import Inputs
@@ -60,7 +60,7 @@ class Laboratory:
 
     def lanes(self, link_id: str) -> tuple[list[LinkedRun], ComparisonData | None]:
         """The runs on the stage of `link_id`, and their comparison if there are several."""
-        link, lane = _split(link_id)
+        link, lane = with_lane(link_id)
         if link.lanes is None or lane is not None:
             return [self.run(link_id)], None
         document, parent = link.document().document(), link.parent()
@@ -129,7 +129,7 @@ class Laboratory:
 
 def linked_run(run_id: str, recordings: "dict[str, ProgramRecording]") -> LinkedRun:
     """The run with this id, of which nothing is computed yet. Raises Mistake."""
-    link, lane = _split(run_id)
+    link, lane = with_lane(run_id)
     if link.lanes and lane is None:
         raise Mistake("link", DAMAGED)
     document = link.document(lane)
@@ -146,14 +146,3 @@ def linked_run(run_id: str, recordings: "dict[str, ProgramRecording]") -> Linked
         data.comparison_id, data.lane, data.lane_title = run_id.rpartition(".")[0], lane, link.lanes[lane].title
     programs = {key: recordings[key] for key in document.recordings()}
     return LinkedRun(link, Inputs(document, journal=journal, seed=link.seed, programs=programs), data)
-
-
-def _split(run_id: str) -> tuple[Link, int | None]:
-    """The link in an id, and the number of the lane if it names one."""
-    if run_id.count(".") < 2:
-        return decoded(run_id), None
-    text, _dot, lane = run_id.rpartition(".")
-    link = decoded(text)
-    if lane not in map(str, range(len(link.lanes or ()))):
-        raise Mistake("link", DAMAGED)
-    return link, int(lane)

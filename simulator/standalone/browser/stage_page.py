@@ -15,6 +15,7 @@ from simulator.standalone.stage.data import ComparisonData, JsonObject, RunData
 from simulator.standalone.stage.page_data import STRANGER, UNSEEN, Viewer, description, stage_data
 from simulator.standalone.stage.proposed_lanes import trial_lanes
 from simulator.standalone.stage.run_json import system_json
+from simulator.standalone.told import said
 
 WHO = STRANGER | {"open_mode": True, "may_create": True}
 OWN = {"mine": True, "can_act": True, "visibility": "unlisted"}
@@ -47,6 +48,7 @@ def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = No
     unchanged = None if link.changes or link.lanes else link.scenario
     own = {
         "who": WHO,
+        "link_notice": said(notice) if (notice := link.notice()) else None,
         "system": system,
         "story_of": None if link.changes or link.challenge else link.scenario,
         "editable": is_variable,
