@@ -6,7 +6,7 @@ import pytest
 from simulator.parts.maglev import maglev, orders
 from simulator.parts.placement import by_jumps, by_score, copied, modulo, on_ring, without
 from simulator.parts.rendezvous import rendezvous
-from simulator.parts.ring import owner, points_of, ring
+from simulator.parts.ring import owner, points_of, positions_of, ring
 
 KEYS = range(4000)
 
@@ -133,3 +133,9 @@ def test_the_last_takes_the_place_of_one_that_leaves_a_jump_hash():
     assert without("abcd", "b") == ("a", "d", "c") and without("abcd", "d") == ("a", "b", "c") and without("ab", "x") == ("a", "b")
     before, after = (by_jumps(nodes, ITEMS, 1) for nodes in (range(10), without(range(10), 4)))
     assert copied(before, after) / ITEMS == pytest.approx(2 / 10, abs=0.03), "its items, and those of the one that takes its place"
+
+
+def test_the_positions_computed_without_numpy_are_those_of_the_ring():
+    positions, owners = ring([0, 3, 700], [50, 50, 50], 9)
+    for node in (0, 3, 700):
+        assert list(positions_of(node, 50, 9)) == positions[owners == node].tolist()

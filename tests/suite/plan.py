@@ -7,6 +7,9 @@ from typing import NamedTuple
 
 from tests.suite.rotation import SHARES, share_of_case
 
+ROTATION_ONLY = ("tests/in_browser/test_every_scenario.py",)
+"""Files that no change selects: nearly every change affects them, and they would use up the time limit."""
+
 
 class Proof(NamedTuple):
     """A case. position: among the cases of its function. subjects: its own, and the system that it is about."""
@@ -28,8 +31,9 @@ def plan(proofs: Sequence[Proof], share: int | None, ranks: Sequence[Sequence[st
     chosen = {proof for proof in proofs if share_of_case(proof.function, proof.position) == share}
     left_out: set[Proof] = set()
     spent_s = sum(proof.seconds for proof in chosen)
+    candidates = [proof for proof in proofs if not proof.function.startswith(ROTATION_ONLY)]
     for targets in map(set, ranks):
-        wanted = [proof for proof in proofs if proof not in chosen and matches(proof.function, proof.subjects, targets)]
+        wanted = [proof for proof in candidates if proof not in chosen and matches(proof.function, proof.subjects, targets)]
         for proof in _broadest_first(wanted, share or 0):
             if spent_s + proof.seconds <= budget_s:
                 chosen.add(proof)

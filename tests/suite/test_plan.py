@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from tests.suite import affected, table
-from tests.suite.cases import systems
+from tests.suite.cases import SUBJECT_OF_FILE, systems
 from tests.suite.changes import Changes
 from tests.suite.importers import Importers
-from tests.suite.plan import Proof, matches, plan
+from tests.suite.plan import ROTATION_ONLY, Proof, matches, plan
 from tests.suite.rotation import SHARES
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -37,6 +37,14 @@ def test_a_change_adds_its_proofs_to_the_share():
     raft, edge = cases("test_seeds", 80, 1), cases("test_seeds", 80, 1, "edge")
     chosen, left_out = plan(raft + edge, 7, [["raft"]], 1000)
     assert (chosen - set(edge), len(chosen & set(edge)), left_out) == (set(raft), 2, set())
+
+
+@pytest.mark.parametrize("file", ROTATION_ONLY)
+def test_a_sweep_runs_only_in_its_shares(file):
+    proofs = [Proof(f"{file}::test_a", position, ("parity", "raft"), 1) for position in range(2 * SHARES)]
+    chosen, left_out = plan(proofs, 7, [[file], ["parity", "raft"], ["tests"]], 1000)
+    assert (ROOT / file).is_file()
+    assert (len(chosen), left_out) == (2, set())
 
 
 def test_the_less_relevant_proofs_give_way():
@@ -106,7 +114,7 @@ def test_the_rules_name_only_subjects_and_paths_that_exist_and_reach_every_subje
     named = {target for _pattern, *lists in affected.RULES for target in " ".join(lists).split() if "\\" not in target}
     named |= {target for rank in targets(*paths) for target in rank}
     folders = {folder.name for folder in (ROOT / "tests").iterdir()}
-    subjects = {*table.subject_totals(table.read(ROOT)), *systems().values()}
+    subjects = {*table.subject_totals(table.read(ROOT)), *systems().values(), *SUBJECT_OF_FILE.values()}
     assert [target for target in named if target not in subjects | folders and not (ROOT / target).exists()] == []
     assert subjects - named == set()
 

@@ -1,0 +1,32 @@
+"""The worker's Python needs only the packages that a browser has, and a protocol needs no NumPy."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+from simulator.standalone.browser_runtime.contents import NUMPY_SYSTEMS
+from tests.builtin import ROOT, builtin
+from tests.in_browser.parity import SMALL, visit_builtin
+
+REPLAY = """
+import json, sys
+sys.modules.update(dict.fromkeys(["numpy", "orjson", "numba", "llvmlite", "django", "rich", "yaml"]))
+from simulator.standalone.browser import entry
+entry.connect(lambda text, content: print(json.dumps([json.loads(text), content and content.hex()])))
+for message in json.load(sys.stdin):
+    entry.receive(json.dumps(message))
+    while entry.step():
+        pass
+"""
+
+
+@pytest.mark.quick_rows("multi-paxos-gap")
+@pytest.mark.parametrize("key", [*(key for key in SMALL if builtin()[key].system not in NUMPY_SYSTEMS), "resize-modulo"])
+def test_a_protocol_gives_the_same_replies_without_numpy_and_orjson(key):
+    _names, messages, replies = zip(*visit_builtin(key).exchanges, strict=True)
+    done = subprocess.run([sys.executable, "-c", REPLAY], input=json.dumps(messages), capture_output=True, text=True, cwd=ROOT, check=False)
+    assert (done.returncode, done.stderr) == (0, "")
+    expected = [[head, content and content.hex()] for some in replies for head, content in some]
+    assert [*map(json.loads, done.stdout.splitlines())] == expected

@@ -1,0 +1,98 @@
+"""Pyodide gives the native replies for a scenario of each system, and for options that no built-in scenario has."""
+
+import inspect
+from math import nextafter
+
+import numpy as np
+import pytest
+
+from simulator.scenarios.document import ScenarioDocument, parse, with_config
+from simulator.standalone.browser_runtime.contents import NUMPY_SYSTEMS
+from simulator.systems.architecture.tracing import segment_writer
+from tests.builtin import builtin, strategies, systems
+from tests.in_browser.parity import SMALL, differences, is_rounding, mismatches, replayed, visit, visit_builtin
+from tests.in_browser.pyodide import ENTRY, Worker
+from tests.in_browser.varied_actions import varied_actions
+
+HASH_TABLES = [
+    {"name": "nginx_hash", "method": "consistent"},
+    {"name": "nginx_hash", "method": "ip"},
+    {"name": "haproxy_hash", "consistent": True},
+]
+
+
+def lasting(key: str, duration_s: float) -> ScenarioDocument:
+    return parse(builtin()[key].document() | {"duration_s": duration_s, "warm_up_s": 0, "actions": [], "beats": None})
+
+
+def one_service(duration_s: float) -> ScenarioDocument:
+    """An architecture that gets 500 requests and is about as busy, however long it runs."""
+    users = {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": 500 / duration_s}, "patience_ms": None}
+    work = {"do": "work", "time": {"law": "exponential", "mean_ms": 3 * duration_s}}
+    web = {"kind": "service", "name": "web", "instances": 2, "cores": 1, "endpoints": [{"name": "get", "steps": [work]}]}
+    config = {"parts": [users, web], "links": [{"source": "users", "target": "web", "timeout_ms": None}]}
+    return parse(lasting("architecture-three-layers", duration_s).document() | {"config": config})
+
+
+def test_every_system_has_a_small_scenario():
+    assert sorted(builtin()[key].system for key in SMALL) == sorted(systems())
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("key", SMALL)
+def test_a_small_scenario_and_its_branch_give_the_native_replies(key):
+    with Worker(numpy=builtin()[key].system in NUMPY_SYSTEMS) as worker:
+        assert mismatches(visit_builtin(key), worker) == []
+
+
+@pytest.mark.proof
+def test_every_strategy_gives_the_native_replies():
+    with Worker(numpy=True) as worker:
+        for strategy in [*({"name": name} for name in strategies()), *HASH_TABLES]:
+            assert mismatches(visit(with_config(lasting("calm", 3), {"strategy": strategy})), worker) == [], strategy
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("duration_s", [2, 86_400])
+def test_the_size_of_times_makes_no_difference(duration_s):
+    """NumPy stores times below 2.1 s as int32, unless it is told otherwise. In the long run, even latencies exceed that."""
+    load = {"arrivals": {"rate_per_s": 500 / duration_s}, "service": {"mean_ms": 20 * duration_s}}
+    with Worker(numpy=True) as worker:
+        for document in (with_config(lasting("calm", duration_s), load), one_service(duration_s)):
+            assert mismatches(visit(document, varied_actions(document, 0)), worker) == [], document.system
+
+
+@pytest.mark.proof
+def test_a_planted_overflow_is_found_although_the_digest_is_equal():
+    """The planted sort key has the platform's default integer type, which is harmless with 64 bits."""
+    source = inspect.getsource(segment_writer._latency_columns)
+    planted = source.replace("sample * bound + latencies", "(sample * bound + latencies).astype(int)")
+    assert planted != source
+    entry = f"import {segment_writer.__name__} as writer\nexec({planted!r}, vars(writer))\nfrom {ENTRY} import connect, receive, step"
+    with Worker("planted", numpy=True, files={"planted.py": entry}) as worker:
+        found = [path for path, _native, _other in replayed(visit(one_service(3600)), worker)]
+    assert found
+    assert all(".p99_ms." in path for path in found)
+
+
+@pytest.mark.parametrize(
+    ("native", "other"),
+    [
+        (0.1, nextafter(0.1, 1)),
+        (1, 1.0),
+        (float("nan"), 0.0),
+        ([1], [1, 2]),
+        ({"a": 1}, {"a": 1, "b": 2}),
+        (np.zeros(2, "i8"), np.zeros(2, "i4")),
+        (np.array([np.nan, 1]), np.array([np.nan, 2])),
+    ],
+)
+def test_the_smallest_difference_is_reported(native, other):
+    (found,) = differences("run", {"summary": [native]}, {"summary": [other]})
+    assert not is_rounding(*found)
+
+
+def test_only_the_last_digits_of_predicted_staleness_are_tolerated():
+    assert is_rounding("summary.staleness.predicted", 0.1, nextafter(0.1, 1))
+    assert not is_rounding("summary.staleness.predicted", 0.1, 0.1000000001)
+    assert not is_rounding("summary.staleness.bins.0.share", 0.1, nextafter(0.1, 1))
