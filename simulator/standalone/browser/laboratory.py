@@ -4,7 +4,7 @@ The id of a run or a comparison is its link, and that of a lane is the compariso
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from simulator.engine.simulation import plan
@@ -91,6 +91,19 @@ class Laboratory:
             run.data.state = "cancelled"
             self._on_end(run)
         return run
+
+    def rename(self, run_id: str, new_id: str) -> None:
+        """Give what is computed of a run, and its job, to a run that differs only in its title or positions."""
+        new, run = linked_run(new_id, self.recordings), self._runs.pop(run_id, None)
+        if run is None:
+            return
+        self._runs |= {run_id: replace(run, data=replace(run.data)), new_id: run}
+        run.link, run.inputs = new.link, new.inputs  # in place, because the job's steps refer to it
+        run.data.id, run.data.parent_id, run.data.document = new_id, new.data.parent_id, new.data.document
+        if run_id in self._jobs:
+            self._jobs[new_id] = self._jobs.pop(run_id)
+        elif run.data.state != "running":
+            self._on_end(run)  # the page may have missed the end under the former id
 
     def finished(self, run_id: str) -> LinkedRun:
         """The run once it has ended. The worker answers nothing meanwhile."""

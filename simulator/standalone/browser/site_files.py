@@ -5,6 +5,7 @@ INSTALLATION = "server.html"
 
 RUN = "run.html"
 CHALLENGES = "challenges.html"
+DRAW = "draw.html"
 
 
 def run(link: str) -> str:

@@ -6,7 +6,7 @@ from typing import cast
 
 from simulator.scenarios.content import ScheduledAction
 from simulator.standalone.browser import site_files
-from simulator.standalone.browser.computation import LinkedRun
+from simulator.standalone.browser.computation import MAX_EVENTS, LinkedRun
 from simulator.standalone.browser.laboratory import linked_run
 from simulator.standalone.browser.links import link_to, parsed
 from simulator.standalone.challenges.hidden_bug import HIDDEN_BUG, RunWithHiddenBug
@@ -14,6 +14,7 @@ from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.data import ComparisonData, JsonObject, RunData
 from simulator.standalone.stage.page_data import STRANGER, UNSEEN, Viewer, description, stage_data
 from simulator.standalone.stage.proposed_lanes import trial_lanes
+from simulator.standalone.stage.reworded import reworded_sentences
 from simulator.standalone.stage.run_json import system_json
 from simulator.standalone.told import said
 
@@ -43,8 +44,8 @@ def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = No
     """`editable` says whether the stage is a workbench, if its system has one."""
     first = lanes[0]
     link, document = first.link, first.inputs.document
-    system = cast(JsonObject, system_json(document.system)) | {"url": site_files.system(document.system)}
     is_variable = comparison is None and not document.facts.replays_program and not link.hides_bug()
+    system = _system(document.system)
     unchanged = None if link.changes or link.lanes else link.scenario
     own = {
         "who": WHO,
@@ -70,6 +71,15 @@ def recorded_page_data(finished: RunData, scenario: str | None = None) -> JsonOb
     data = page_data([run])
     system = {name: value for name, value in cast(JsonObject, data["system"]).items() if name not in UNSEEN}
     return data | {"system": system, "editable": False, "reports": {str(run.data.id): HOLDER.report([run.data])}}
+
+
+def blank_page_data(system: str) -> JsonObject:
+    """That of a workbench without a run."""
+    return {"who": WHO, "system": _system(system), "runs": [], "comparison": None, "reworded": reworded_sentences(system), "t_ns": 0}
+
+
+def _system(key: str) -> JsonObject:
+    return cast(JsonObject, system_json(key)) | {"url": site_files.system(key), "max_events": MAX_EVENTS}
 
 
 def _scenario_pages(run: LinkedRun) -> JsonObject:

@@ -105,6 +105,10 @@ class InteractiveLinks(SiteLinks):
 
     interactive = True
 
+    def draw(self) -> str:
+        """The workbench."""
+        return "draw.html"
+
 
 def _version(built: BuiltLesson) -> str:
     """Empty unless the lesson comes from lesson_cache.py."""

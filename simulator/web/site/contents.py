@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
-from simulator.web.site import forms, gallery, stages, stories
+from simulator.web.site import forms, gallery, stages, stories, workbench
 from simulator.web.site.page import DataFile, Page
 
 SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
@@ -10,5 +10,6 @@ SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
     forms.pages,
     stories.files,
     stages.pages,
+    workbench.pages,
 ]
 """Each is called with the keys of the exported scenarios, once in each language, within `site_urls` and without a database."""

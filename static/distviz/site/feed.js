@@ -9,7 +9,7 @@ const PROGRESS_MS = 250;
 
 export class EngineFeed {
   connection = signal({ state: "live", failures: 0 });
-  /** By id, the runs that the engine has yet to finish: {store, reportedAt, isInterrupted}. */
+  /** By id, the runs that the engine has yet to finish: {store, reportedAt, isInterrupted, formerIds}. */
   #watched = new Map();
   #played = new WeakSet();
   #queue = Promise.resolve();
@@ -44,6 +44,13 @@ export class EngineFeed {
     const watched = this.#watched.get(run);
     this.#watched.delete(run);
     if (watched && !watched.isInterrupted) backend.local.send({ do: "unwatch", run }).catch(() => {}); // a failed engine computes nothing
+  }
+
+  /** Continues `run` under the id `to`, which differs only in its title or positions. */
+  rename(run, to) {
+    const watched = this.#watched.get(run);
+    if (this.#watched.delete(run)) this.#watched.set(to, { ...watched, formerIds: [...(watched.formerIds ?? []), run] });
+    ask("POST", `/api/runs/${run}/rename/`, { to }).catch((error) => this.#interrupt(to, error.message));
   }
 
   /** Actions go through REST. */
@@ -81,7 +88,7 @@ export class EngineFeed {
   }
 
   async #store({ run, number, progress_ns }, payload) {
-    const watched = this.#watched.get(run);
+    const watched = this.#watched.get(run) ?? [...this.#watched.values()].find(({ formerIds }) => formerIds?.includes(run));
     if (!watched) return;
     try {
       await watched.store.put(number, payload);

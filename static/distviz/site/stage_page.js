@@ -20,7 +20,7 @@ export function withEngine(data, recording = null) {
   keepFragment();
   let runOf = () => null;
   const onStart = (desk, acting) => {
-    runOf = (id) => [...desk.lanes.peek(), ...(acting.coming?.lanes ?? [])].find(({ run }) => run.id === id)?.run;
+    runOf = (id) => [...desk.lanes.peek(), ...(acting.coming?.lanes ?? []), ...(desk.workbench?.runner.comingLanes ?? [])].find(({ run }) => run.id === id)?.run;
     effect(() => void ((desk.menu.value?.target || desk.cutting.value) && backend.local.expect()));
     effect(() => void (desk.pictured.value && backend.local.resume()));
   };

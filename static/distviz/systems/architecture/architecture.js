@@ -1,6 +1,8 @@
 // The stage of an architecture: a card for each component, with its live figures. workbench.js adds editing.
 
-import { moment } from "../../lib/format.js";
+import { moment, urlSeconds } from "../../lib/format.js";
+import { html } from "../../lib/html.js";
+import { backend } from "../../lib/rest.js";
 import { t } from "../../lib/text.js";
 import { refinements } from "../../trace/cluster.js";
 import { withLevels } from "./levels.js";
@@ -31,9 +33,16 @@ export const headline = () => [];
 export function adapt(kernel) {
   return {
     findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, OperationDetails: Waterfall, selectionOf, Told: withLimits(kernel.Told),
-    signs, hands: () => ({ ...kernel.hands(), signs: signNotes() }), slowedMessages: false,
+    signs, hands: () => ({ ...kernel.hands(), signs: signNotes() }), slowedMessages: false, Tool: EditLink,
     offers: (desk, target) => kernel.offers(desk, target).flatMap((offer) => (offer.spec.kind === "deploy" ? deployOffers(desk, offer) : applies(desk, offer) ? [offer] : [])),
   };
+}
+
+/** A recording on an interactive site loads no editor. `edit` makes the address differ from a branch's, so that the browser loads it. */
+function EditLink({ desk }) {
+  const [{ run }, other] = desk.lanes.value;
+  if (!backend.installation || desk.workbench || desk.challenge || other) return null;
+  return html`<a class="button small edit-diagram" href=${run.url.replace("#", `?t=${urlSeconds(desk.readout.value)}&edit#`)}>${t("Edit the diagram")}</a>`;
 }
 
 const partsOf = (desk) => desk.lanes.peek().flatMap(({ run }) => run.config.parts);

@@ -1,7 +1,7 @@
 // Imports a file that was dropped on the canvas, and opens its run. For traces, it first asks for what they do not record.
 
 import { html, signal as stateSignal, useEffect, useRef, useState } from "../../../lib/html.js";
-import { Refusal, ask, upload } from "../../../lib/rest.js";
+import { Refusal, ask, backend, upload } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { readJson } from "../../../controls/file_transfer.js";
 import { NO_FACTS, TraceFields, isAtTraceField } from "../../../recordings/trace_fields.js";
@@ -50,6 +50,7 @@ async function begin(file, system, signal) {
     if (document.system !== system.key) throw new Refusal(t("This file is not a scenario for {system}.", { system: system.title }));
     return open({ document }, signal);
   }
+  if (backend.local) throw new Refusal(t("This file is not a scenario. Imports of traces, Compose and Kubernetes files need an installed distviz."));
   const preview = await upload("/api/recordings/preview/", formOf({ file }), { signal }).catch((error) => {
     if (!(error instanceof Refusal)) throw error; // else the import says what is wrong with the file as an architecture
   });

@@ -2,6 +2,7 @@
 
 import { html } from "../../../lib/html.js";
 import { icon } from "../editor/icons.js";
+import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";
@@ -13,6 +14,7 @@ import { Questions } from "./questions.js";
 import { readingsOf } from "./readings_of.js";
 
 const Breakdown = new LazyModule(() => import("../breakdown.js")).component("Breakdown");
+const Budget = new LazyModule(() => import("./budget.js")).component("Budget");
 const SystemPanel = new LazyModule(() => import("./system_panel.js")).component("SystemPanel");
 
 /** The props are those of inspector/inspector.js, which still shows instances, messages and requests. */
@@ -37,6 +39,7 @@ export function WorkbenchInspector({ desk, acting, open }) {
       </footer>`}
     </div>
     ${!subject && html`<${FaultHint} desk=${desk} />`}
+    ${backend.local && !desk.blank && html`<${Guard} View=${Budget} given=${{ desk }} title=${t("Budget in the browser")} />`}
   </aside>`;
 }
 

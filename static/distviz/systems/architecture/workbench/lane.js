@@ -1,6 +1,7 @@
 // The lane of the workbench: the editing surface with the live picture, and what appears above it.
 
 import { html, signal, useLayoutEffect, useMemo, useRef, useState } from "../../../lib/html.js";
+import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { unattended } from "../../../lib/unattended.js";
 import { Guard } from "../../../controls/error_boundary.js";
@@ -48,9 +49,10 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
     workbench.file.value = event.dataTransfer.files[0] ?? null;
   };
   const { run } = desk.lanes.value[index];
+  const advice = backend.local && run.state === "budget" && t("Reduce the load or the duration, or use an installed distviz.");
   return html`<article class="lane workbench ${fileOver ? "file-over" : ""}" ref=${root} aria-label=${run.title} onDrop=${drop}
     onDragOver=${(event) => (event.preventDefault(), setFileOver(event.dataTransfer.types.includes("Files")))} onDragLeave=${() => setFileOver(false)}>
-    ${(run.error || run.unattended) && html`<p class="note warning lane-error" role="status">${run.error || unattended()}</p>`}
+    ${(run.error || run.unattended) && html`<p class="note warning lane-error" role="status">${run.error || unattended()}${advice && ` ${advice}`}</p>`}
     <${Surface} editor=${editor} live=${live} note=${html`<${Change} workbench=${workbench} />`}>
       ${!editor.diagram.value.parts.length && html`<${Guard} View=${Start} given=${{ workbench }} title=${t("Templates")} />`}
       <${Ahead} desk=${desk} index=${index} />

@@ -1,6 +1,7 @@
 // The one-click questions on the workbench. Their module is loaded once there is a run to ask about.
 
 import { html } from "../../../lib/html.js";
+import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";
@@ -18,6 +19,7 @@ function scenarioOf({ wanted, desk }) {
 export function Questions({ workbench, component }) {
   const scenario = scenarioOf(workbench);
   if (workbench.desk.blank || !scenario || (component && !scenario.config.parts.some(({ name }) => name === component))) return null;
+  if (backend.local) return html`<p class="workbench-installed">${t("Sizing and what-if questions run many simulations.")} <a href=${backend.installation}>${t("Needs an installed distviz")}</a></p>`;
   const given = { scenario, component, stale: workbench.stale.value, apply: (config) => workbench.applyConfig(config) };
   return html`<${Guard} View=${Panel} given=${given} title=${t("Questions")} />`;
 }
@@ -31,7 +33,7 @@ export async function askAbout(workbench, key, component) {
 
 /** The questions as commands of a menu. */
 export async function questionCommands(workbench, component) {
-  if (workbench.stale.peek()) return [];
+  if (workbench.stale.peek() || backend.local) return [];
   await questions.load();
   return (questions.exports?.questionsFor(workbench.wanted.peek(), component) ?? []).map(({ key, title }) => ({ title, run: () => askAbout(workbench, key, component) }));
 }

@@ -1,7 +1,7 @@
 // Reruns the diagram after an edit, and puts the new run on the stage once it covers the cursor. Moves and renames are saved without a rerun.
 
 import { batch, signal } from "../../../lib/html.js";
-import { ask } from "../../../lib/rest.js";
+import { ask, backend } from "../../../lib/rest.js";
 import { same } from "../../../lib/schema.js";
 import { addressOf } from "../../../stage/branching.js";
 import { isGoing } from "../../../stage/run_progress.js";
@@ -10,6 +10,8 @@ import { setupOf } from "./documents.js";
 
 /** The worker reaches earlier segments as soon as they could be computed ahead of it. */
 const FIRST_AHEAD = 15;
+/** How long the engine in the browser may take to reach the cursor, before the run is shown from its start instead. */
+const CURSOR_WAIT_MS = 2000;
 
 export class Runner {
   /** Whether a run or a save is on its way. */
@@ -21,7 +23,8 @@ export class Runner {
   #sending = false;
   #isAhead = false;
 
-  /** `events`: {running(): the document of the run on the stage, entering(run, document), refused(error, document)}. */
+  /** `events`: {running(): the document of the run on the stage, entering(run, document), refused(error, document),
+   *  renamed(run): the run on the stage gets another id, rewind(): it has not reached the cursor}. */
   constructor(desk, acting, events) {
     Object.assign(this, { desk, acting, events });
     addEventListener("blur", () => this.keep()); // the user may have copied the address
@@ -29,6 +32,10 @@ export class Runner {
 
   get #run() {
     return this.desk.lanes.peek()[0].run;
+  }
+
+  get comingLanes() {
+    return this.#coming ? [this.#coming.lane] : [];
   }
 
   /** Brings the stage up to date with `document`. null gives up whatever is on its way. */
@@ -46,10 +53,12 @@ export class Runner {
     const setup = (of) => of && setupOf(of, this.desk.system.schema);
     if (this.#coming && !same(setup(document), setup(this.#coming.document))) this.#abandon();
     if (!document) return;
+    const isSameSetup = this.#coming || same(setup(document), setup(this.events.running()));
     try {
-      if (this.#coming) this.#coming.lane.run = await this.#saveLayout(this.#coming.lane.run, document);
-      else if (same(setup(document), setup(this.events.running()))) this.desk.news(await this.#saveLayout(this.#run, document));
-      else this.#await(await ask("POST", "/api/runs/", { document }), document);
+      if (!isSameSetup) this.#await(await ask("POST", "/api/runs/", { document }), document);
+      else if (backend.local) await this.#relink(document);
+      else if (this.#coming) this.#coming.lane.run = await this.#saveLayout(this.#coming.lane.run, document);
+      else this.desk.news(await this.#saveLayout(this.#run, document));
     } catch (error) {
       if (error.field === undefined) throw error;
       if (document === this.#wanted) this.events.refused(error, document);
@@ -57,18 +66,47 @@ export class Runner {
   }
 
   /** The run with the title and positions of `document`. Those of somebody else's run are saved with the first edit. */
-  async #saveLayout(run, { title, positions }) {
-    const changes = { ...(title !== run.title && { title }), ...(!same(positions, run.positions ?? {}) && { positions }) };
-    if (!Object.keys(changes).length) return run;
+  async #saveLayout(run, document) {
+    const changes = layoutChanges(run, document);
+    if (!changes) return run;
     if (run.mine) await ask("PATCH", `/api/runs/${run.id}/layout/`, changes);
     return { ...([this.#coming?.lane.run, this.#run].find((known) => known?.id === run.id) ?? run), ...changes };
+  }
+
+  /** Without a server a run's id is its link, which holds the layout too. So the run gets another id, and keeps what is computed. */
+  async #relink(document) {
+    const current = () => this.#coming?.lane ?? this.desk.lanes.peek()[0];
+    const { run } = current();
+    const changes = layoutChanges(run, document);
+    if (!changes) return;
+    const { id, url, parent } = await ask("PATCH", `/api/runs/${run.id}/layout/`, changes);
+    if (current().run.id !== run.id) return this.#send(this.#wanted); // a branch has taken the stage meanwhile
+    const lane = { ...current(), title: document.title, run: { ...current().run, ...changes, id, url, parent } };
+    this.desk.feed.rename(run.id, id);
+    if (this.#coming) return void (this.#coming.lane = lane);
+    batch(() => {
+      this.events.renamed(lane.run);
+      this.acting.show({ lanes: [lane], comparison: null }, false);
+    });
   }
 
   #await(run, document) {
     const [lane] = lanesOf([run], this.desk.system);
     this.#coming = { lane, document };
+    if (backend.local) return this.#awaitEngine(this.#coming);
     this.desk.feed.watch(run.id, lane.store);
     this.#fetchAhead(lane);
+  }
+
+  #awaitEngine(coming) {
+    const { lane } = coming;
+    const earlier = this.acting.sets.get(backend.pageOf(lane.run.id)); // an undone edit has its former id again
+    if (earlier) lane.store = earlier.lanes[0].store;
+    this.desk.feed.watch(lane.run.id, lane.store, null, lane.store.numberAt(this.desk.cursor.peek()));
+    setTimeout(() => {
+      coming.isLate = true;
+      this.stored();
+    }, CURSOR_WAIT_MS);
   }
 
   /** Asks for the segment at the cursor. It is only a shortcut, so a failure needs no message. */
@@ -85,8 +123,8 @@ export class Runner {
   #abandon() {
     const { run } = this.#coming.lane;
     this.#coming = null;
-    this.desk.feed.unwatch(run.id);
-    discard(run);
+    if (run.id !== this.#run.id) this.desk.feed.unwatch(run.id);
+    if (!backend.local) discard(run);
   }
 
   news(run) {
@@ -100,10 +138,11 @@ export class Runner {
   stored() {
     if (!this.#coming || this.#sending) return;
     const { desk } = this;
-    const { lane, document } = this.#coming;
+    const { lane, document, isLate } = this.#coming;
     const needed = Math.min(lane.store.numberAt(desk.cursor.peek()), isGoing(lane.run) ? Infinity : lane.run.segments - 1);
-    if (lane.run.duration_ns !== desk.duration_ns) return location.assign(addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)));
-    if (needed >= 0 && !lane.store.has(needed)) return;
+    if (lane.run.duration_ns !== desk.duration_ns && !backend.local) return location.assign(addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)));
+    const isBehind = needed >= 0 && !lane.store.has(needed);
+    if (isBehind && !(isLate && lane.store.has(0))) return;
     const before = this.#run;
     const replaces = this.#transient.has(before.id) && before.visibility === "private" && !before.kept && !desk.lesson?.state.peek();
     this.#coming = null;
@@ -111,6 +150,7 @@ export class Runner {
     batch(() => {
       this.events.entering(lane.run, document);
       this.acting.show({ lanes: [{ ...lane, title: lane.run.title }], comparison: null }, !replaces && before.id !== null);
+      if (isBehind) this.events.rewind();
       this.busy.value = false;
     });
     if (replaces) discard(before);
@@ -121,6 +161,12 @@ export class Runner {
   keep(id = this.#run.id) {
     this.#transient.delete(id);
   }
+}
+
+/** The title and the positions of a document as far as they differ from those of `run`, or null. */
+function layoutChanges(run, { title, positions }) {
+  const changes = { ...(title !== run.title && { title }), ...(!same(positions, run.positions ?? {}) && { positions }) };
+  return Object.keys(changes).length ? changes : null;
 }
 
 async function discard(run) {

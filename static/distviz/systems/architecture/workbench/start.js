@@ -1,6 +1,8 @@
 // What an empty canvas offers: templates, and importing a file.
 
+import { number } from "../../../lib/format.js";
 import { html } from "../../../lib/html.js";
+import { backend } from "../../../lib/rest.js";
 import { complete } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { Tile } from "../editor/palette.js";
@@ -19,7 +21,8 @@ export function Start({ workbench }) {
     <ul>${templates().map((template) => html`<li key=${template.title}><button type="button" onClick=${() => use(template)}>
       <span aria-hidden="true">${Object.values(template.components).map(([kind], index) => html`<${Tile} key=${index} kind=${kind} />`)}</span>
       <strong>${template.title}</strong><small>${template.about}</small></button></li>`)}</ul>
-    <p>${t("Or drop traces, a compose file or Kubernetes manifests here.")} <${FileButton} workbench=${workbench} look="small" /></p>
+    <p>${backend.local ? t("Or drop a scenario's JSON file here.") : t("Or drop traces, a compose file or Kubernetes manifests here.")} <${FileButton} workbench=${workbench} look="small" /></p>
+    ${backend.local && html`<p class="workbench-installed">${t("Your browser simulates up to {most} events per run. Larger runs, and imports of traces, Compose and Kubernetes files, need an installed distviz.", { most: number(workbench.desk.system.max_events) })} <a href=${backend.installation}>${t("Get distviz")}</a></p>`}
   </div>`;
 }
 
@@ -28,5 +31,5 @@ export function FileButton({ workbench, look }) {
     workbench.file.value = event.target.files[0] ?? null;
     event.target.value = ""; // the same file can be chosen again after it was changed
   };
-  return html`<label class="button ${look}">${t("Import a file…")}<input class="visually-hidden" type="file" onChange=${pick} /></label>`;
+  return html`<label class="button ${look}">${backend.local ? t("Import JSON…") : t("Import a file…")}<input class="visually-hidden" type="file" accept=${backend.local && ".json"} onChange=${pick} /></label>`;
 }

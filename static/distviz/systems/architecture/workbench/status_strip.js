@@ -1,12 +1,14 @@
 // The status line of the workbench: an error in the diagram, else the next drawing step if nothing runs, else the state of the run.
 
 import { html } from "../../../lib/html.js";
+import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { VerdictStrip } from "../../../stage/verdict_strip.js";
 import { diagramErrors, errorText } from "../editor/errors.js";
 import { hintOf } from "../editor/hint.js";
 import { askAbout } from "./questions.js";
 import { readingsOf } from "./readings_of.js";
+import { OVER_BUDGET } from "./workbench.js";
 
 export function StatusStrip({ desk, acting }) {
   const { workbench } = desk;
@@ -19,7 +21,7 @@ export function StatusStrip({ desk, acting }) {
   }
   const component = overloaded(readingsOf(desk) ?? {});
   const isOverloaded = component && workbench.instancesOf(component).every(({ state }) => state !== "down" && state !== "paused");
-  const first = isOverloaded && !workbench.stale.value ? { title: t("Size {name} for this load", { name: component }), run: () => askAbout(workbench, "size", component) } : null;
+  const first = isOverloaded && !workbench.stale.value && !backend.local ? { title: t("Size {name} for this load", { name: component }), run: () => askAbout(workbench, "size", component) } : null;
   return html`<${VerdictStrip} desk=${desk} acting=${acting} first=${first} />`;
 }
 
@@ -39,6 +41,7 @@ function Refusal({ workbench, error }) {
   return html`<div class="verdict-strip failed" role="alert">
     <p>${subject ? t("Not running: check {name}.", { name: subject }) : t("Not running.")} <span>${errorText(error)}</span></p>
     ${selection && html`<button type="button" class="button small" onClick=${() => workbench.show(selection)}>${t("Show settings")}</button>`}
+    ${path === OVER_BUDGET && workbench.editor.history.past.length > 0 && html`<button type="button" class="button small" onClick=${() => workbench.editor.undo()}>${t("Undo")}</button>`}
     ${path === "config" && html`<button type="button" class="button small" onClick=${() => workbench.retry()}>${t("Try again")}</button>`}
   </div>`;
 }

@@ -2,6 +2,7 @@
 
 import { html, useState } from "../../../lib/html.js";
 import { icon } from "../../../lib/icons.js";
+import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { download } from "../../../controls/file_transfer.js";
 import { LazyModule } from "../../../controls/lazy.js";
@@ -48,7 +49,7 @@ function Steps() {
   return html`<ol class="workbench-steps">
     <li>${t("Click a component in the palette, or drag it onto the canvas.")}</li>
     <li>${t("Drag the + on a card to the component that it calls.")}</li>
-    <li>${t("Select a card to change it, crash it or ask what would happen.")}</li>
+    <li>${backend.local ? t("Select a card to change it or crash it.") : t("Select a card to change it, crash it or ask what would happen.")}</li>
   </ol>`;
 }
 
@@ -70,7 +71,8 @@ function Files({ workbench }) {
   return html`<section class="workbench-files">
     <${FileButton} workbench=${workbench} look="small" />
     <button type="button" class="button small" disabled=${!document} onClick=${() => download("diagram.json", document)}>${t("Download JSON")}</button>
-    <button type="button" class="button small" disabled=${!document} onClick=${() => setSaving(true)}>${t("Save as scenario…")}</button>
+    ${backend.local ? html`<p class="workbench-installed">${t("Saving as a scenario, and imports of traces, Compose and Kubernetes files, need an installed distviz.")} <a href=${backend.installation}>${t("Get distviz")}</a></p>`
+      : html`<button type="button" class="button small" disabled=${!document} onClick=${() => setSaving(true)}>${t("Save as scenario…")}</button>`}
     ${saving && html`<${SaveDialog} url="/api/scenarios/" document=${document} scenario=${{ title: document.title, text: workbench.desk.scenario?.text }} close=${() => setSaving(false)}
       fail=${(error) => workbench.desk.toast(error.message, { bad: true })} />`}
   </section>`;

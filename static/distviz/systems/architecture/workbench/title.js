@@ -2,6 +2,7 @@
 
 import { html, useLayoutEffect, useRef, useState } from "../../../lib/html.js";
 import { icon } from "../editor/icons.js";
+import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { Trail } from "../../../stage/breadcrumbs.js";
 
@@ -14,7 +15,7 @@ export function Title({ desk, acting }) {
     if (text.trim() && text.trim() !== title) editor.documentForm.set("title", text.trim());
   };
   if (typing) return html`<div class="trail"><${TitleInput} title=${title} end=${end} /></div>`;
-  const state = runner.busy.value ? t("running…") : edited && !stale.value ? t("saved") : "";
+  const state = runner.busy.value ? t("running…") : edited && !stale.value ? (backend.local ? t("saved in the link") : t("saved")) : "";
   return html`<${Trail} desk=${desk} acting=${acting} title=${title} note=${state}>
     <button type="button" class="button quiet icon small" aria-label=${t("Rename the diagram")} title=${t("Rename the diagram")} onClick=${() => setTyping(true)}>${icon("pencil")}</button>
   </${Trail}>`;

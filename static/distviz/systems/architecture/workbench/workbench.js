@@ -1,6 +1,8 @@
 // Connects the diagram editor to the stage: the draft follows the run on the stage, and an edit of the draft starts a new run.
 
+import { moment } from "../../../lib/format.js";
 import { computed, effect, signal } from "../../../lib/html.js";
+import { backend } from "../../../lib/rest.js";
 import { complete, problems, same } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { FormState } from "../../../setup/form_state.js";
@@ -16,6 +18,8 @@ import { Runner } from "./runner.js";
 
 /** How long an edit of a field waits for the next keystroke, or for the next of a series of clicks. */
 const TYPING_MS = 250;
+/** The path of the error that the run is too large for the browser. */
+export const OVER_BUDGET = "budget";
 
 export class Workbench {
   /** The run before the last edit, with a summary, or null. */
@@ -45,6 +49,7 @@ export class Workbench {
     this.stale = computed(() => !this.wanted.value || !same(...[this.wanted.value, this.running.value].map((document) => setupOf(document, desk.system.schema))));
     this.runner = new Runner(desk, acting, {
       running: () => this.running.peek(), entering: (next, document) => this.#entering(next, document), refused: (error, document) => this.#refused(error, document),
+      renamed: (next) => this.#use(next, this.context), rewind: () => this.#rewind(),
     });
     this.#listen();
   }
@@ -79,6 +84,7 @@ export class Workbench {
 
   #schedule(wanted) {
     clearTimeout(this.#timer);
+    if (this.form.refused.peek().has(OVER_BUDGET)) this.form.refused.value = new Map(); // any edit may fix that
     const { startTime } = performance.mark("edit");
     const mayContinue = document.activeElement?.matches("input, textarea") || startTime - this.#editedAt < 2 * TYPING_MS;
     this.#editedAt = startTime;
@@ -99,7 +105,16 @@ export class Workbench {
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) desk.play();
   }
 
+  #rewind() {
+    const { desk } = this;
+    const from_ns = desk.cursor.peek();
+    const time = moment(from_ns, desk.duration_ns);
+    desk.seek(0);
+    desk.toast(t("Showing the run from its start, because the simulation has not reached {time} yet.", { time }), { also: { title: t("Go to {time}", { time }), run: () => desk.seek(from_ns) } });
+  }
+
   #use(run, context) {
+    if (run.duration_ns !== this.desk.duration_ns) this.desk.setDuration(run.duration_ns);
     this.#contexts.set(run.id, (this.context = context));
     Object.assign(this.desk, { trial: context.trial, scenario: context.scenario });
     this.desk.story.beats = context.beats;
@@ -113,14 +128,16 @@ export class Workbench {
     this.runner.keep(shown.id);
     this.#use(run, this.#contexts.get(run.id) ?? this.context);
     this.baseline.value = null;
-    const { actions, config, seed, positions } = this.running.peek();
-    const values = context === this.context ? { actions, seed } : { actions, seed, config, positions: { ...form.document.peek().positions, ...positions } };
+    const { actions, config, seed, positions, duration_s, warm_up_s, objective } = this.running.peek();
+    const values = context === this.context ? { actions, seed } : { actions, seed, config, duration_s, warm_up_s, objective, positions: { ...form.document.peek().positions, ...positions } };
     editor.history.change(values, editor.selection.peek());
+    if (backend.local) this.#schedule(this.wanted.peek()); // its link may have an earlier layout
   }
 
   /** Shows the server's error at the component that it is about. A fault that no longer applies is dropped. */
-  #refused({ field, message }, document) {
+  #refused({ field, message, status }, document) {
     const { editor, form } = this;
+    if (backend.local && status === 413) return void (form.refused.value = new Map([[OVER_BUDGET, message]]));
     const [, list, index, rest] = /^(?:document\.)?(actions|config\.parts|config\.links)\.(\d+)(.*)$/.exec(field) ?? [];
     const item = list && (list === "actions" ? document.actions : document.config[list.slice("config.".length)])[index];
     if (list === "actions" && item) {

@@ -1,0 +1,153 @@
+"""The workbench of an interactive site: draw, edit, break, and find it all in the address."""
+
+import json
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.standalone.browser.links import decoded
+from tests.front.canvas import add, connect, drag, middle, part
+from tests.in_browser.native import Worker
+from tests.in_browser.pyodide import require_runtime
+from tests.in_browser.stage import linked_id
+from tests.lessons.exported import served
+
+RECORDED = "architecture-pool-deadlock"
+WATCH_WORKER = """
+window.heard = [];
+window.Worker = class extends Worker {
+  set onmessage(handle) {
+    super.onmessage = (event) => {
+      const message = event.data.is === "message" ? JSON.parse(event.data.text) : {};
+      heard.push(message);
+      if (!window.withholds?.(message)) handle(event);
+    };
+  }
+};"""
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    from simulator.web.course.site import Site
+
+    require_runtime()
+    root = tmp_path_factory.mktemp("host")
+    Site(root / "lab", interactive=True).write([], [RECORDED], lambda _done, _total: None)
+    with served(root) as url:
+        yield f"{url}lab/en/"
+
+
+def document(page):
+    return decoded(linked_id(page)).document().document()
+
+
+def edited(page, edit):
+    """The id in the address after `edit`."""
+    before = linked_id(page)
+    edit()
+    page.wait_for_url(lambda url: url.partition("#run=")[2] not in ("", before))
+    return linked_id(page)
+
+
+def digest(page):
+    """That of the run on the stage, as the worker reports it."""
+    ended = "id => heard.findLast((message) => message.run?.id === id)?.run.digest"
+    return page.wait_for_function(ended, arg=linked_id(page), polling=100).json_value()
+
+
+def setting(page, name):
+    return page.get_by_role("complementary", name="Inspector").get_by_label(name).and_(page.locator("input")).first
+
+
+def start(page, duration_s=4):
+    page.add_init_script(WATCH_WORKER)
+    page.goto("draw.html")
+    setting(page, "Duration").fill(str(duration_s))
+
+
+@pytest.mark.proof
+def test_every_template_runs_with_the_native_digest(reader):
+    start(reader, 2)
+    templates = reader.locator(".workbench-start li button")
+    expect(templates).to_have_count(6)
+    for index in range(6):
+        run = edited(reader, templates.nth(index).click)
+        assert digest(reader) == Worker().watch(run)[0]["digest"]
+        reader.keyboard.press("Control+z")
+
+
+@pytest.mark.proof
+def test_the_address_follows_edits_faults_and_the_layout(reader):
+    start(reader)
+    add(reader, "Clients", "Service")
+    drawn = edited(reader, lambda: connect(reader, "users", "service"))
+    reader.keyboard.press("Escape")
+    longer = edited(reader, lambda: setting(reader, "Duration").fill("6"))
+    time = reader.get_by_role("slider", name="Time")
+    expect(time).to_have_attribute("aria-valuemax", "6")
+    assert edited(reader, reader.go_back) == drawn
+    expect(time).to_have_attribute("aria-valuemax", "4")
+    expect(setting(reader, "Duration")).to_have_value("4")
+    assert edited(reader, reader.go_forward) == longer
+
+    part(reader, "service").click()
+    edited(reader, reader.get_by_role("button", name="Crash service").click)
+    computed, before = digest(reader), document(reader)["positions"]["service"]
+    reader.evaluate("heard.length = 0")
+    x, y = middle(part(reader, "service"))
+    edited(reader, lambda: drag(reader, (x, y), (x, y + 96)))
+    reader.get_by_role("button", name="Rename the diagram").click()
+    renamed = edited(reader, lambda: reader.get_by_role("textbox", name="Title").press_sequentially("商店 <b>\n"))
+    assert digest(reader) == computed and not reader.evaluate("heard.some((message) => message.is === 'segment')")
+    assert document(reader)["positions"]["service"][1] > before[1]
+
+    reader.evaluate("sessionStorage.clear()")
+    reader.reload()
+    expect(reader.get_by_role("heading", level=1)).to_have_text("商店 <b>")
+    assert linked_id(reader) == renamed and digest(reader) == computed
+    edited(reader, reader.get_by_role("button", name="Go to the parent run").click)
+    reader.get_by_role("tab", name="Results").click()
+    expect(reader.locator("#view-results")).to_contain_text(Worker().ask("GET", f"runs/{longer}/report/")["headline"])
+
+
+@pytest.mark.proof
+def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
+    start(reader)
+    expect(reader.locator(".workbench-start")).to_contain_text(re.compile(r"up to [\d,]+ events"))
+    edited(reader, reader.get_by_role("button", name="Web shop").click)
+    expect(reader.get_by_role("group", name="Budget in the browser")).to_contain_text(re.compile(r"Estimate: [\d,]+ of [\d,]+ events"))
+    setting(reader, "Duration").fill("80000")
+    expect(reader.get_by_role("alert")).to_contain_text("Reduce the load or the duration")
+    reader.get_by_role("alert").get_by_role("button", name="Undo").click()
+    expect(reader.get_by_role("alert")).to_have_count(0)
+
+    digest(reader)
+    time = reader.get_by_role("slider", name="Time")
+    time.click()
+    expect(time).not_to_have_attribute("aria-valuenow", "0")
+    reader.evaluate("void (window.withholds = (message) => message.number > 0 || message.is === 'run')")
+    edited(reader, lambda: setting(reader, "Seed").fill("2"))
+    expect(reader.get_by_text("Showing the run from its start")).to_be_visible()
+    expect(time).to_have_attribute("aria-valuenow", "0")
+
+
+@pytest.mark.proof
+def test_a_recording_leads_to_the_editor_whose_json_can_be_imported_again(reader, tmp_path):
+    reader.goto(f"scenario-{RECORDED}.html?t=0")
+    link = reader.get_by_role("link", name="Edit the diagram")
+    link.wait_for()
+    assert [url for url in reader.requests if "/engine/" in url or "/workbench" in url] == []
+    link.click()
+    expect(reader.get_by_role("link", name="Needs an installed distviz")).to_have_attribute("href", "server.html")
+    with reader.expect_download() as download:
+        reader.get_by_role("button", name="Download JSON").click()
+    config = document(reader)["config"]
+    (tmp_path / "compose.yml").write_text("services: {}")
+    reader.get_by_label("Import JSON").set_input_files(tmp_path / "compose.yml")
+    expect(reader.get_by_role("dialog")).to_contain_text("need an installed distviz")
+    reader.get_by_role("dialog").get_by_role("button", name="Close").click()
+    (tmp_path / "own.json").write_text(json.dumps(json.loads(download.value.path().read_text()) | {"title": "Imported"}))
+    reader.get_by_label("Import JSON").set_input_files(tmp_path / "own.json")
+    expect(reader.get_by_role("heading", level=1)).to_have_text("Imported")
+    assert [part["name"] for part in document(reader)["config"]["parts"]] == [part["name"] for part in config["parts"]]
