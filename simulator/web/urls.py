@@ -1,5 +1,6 @@
 """Every address of the product. The socket's own is in socket/routing.py."""
 
+from django.conf import settings
 from django.contrib import admin
 from django.contrib.auth import views as auth
 from django.urls import include, path
@@ -19,7 +20,7 @@ from simulator.web.hunts import pages as hunt_pages
 from simulator.web.lessons import pages as lesson_pages
 from simulator.web.my_work.api import WorkRow
 from simulator.web.my_work.pages import my_work
-from simulator.web.sharing import embed
+from simulator.web.sharing import embed, open_link
 from simulator.web.signing import SignIn
 from simulator.web.workbench import pages as workbench_pages
 
@@ -43,6 +44,10 @@ urlpatterns = [
     path("runs/", my_work, name="runs"),
     path("runs/rows/<uuid:key>/", WorkRow.as_view(), name="work-row"),
     path("runs/<uuid:id>/", pages.run, name="run"),
+    path("open/", open_link.open_page, name="open-link"),
+    path("open/preview/", open_link.LinkPreview.as_view()),
+    path("open/runs/", open_link.LinkedRuns.as_view()),
+    *(path(f"{code}/run.html", RedirectView.as_view(pattern_name="open-link", query_string=True)) for code, _name in settings.LANGUAGES),
     path("compare/new/", pages.compare_new, name="compare-new"),
     path("compare/<uuid:id>/", pages.compare, name="compare"),
     path("follow/", lesson_pages.code, name="follow"),

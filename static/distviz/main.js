@@ -26,6 +26,7 @@ const PAGES = {
   hunt: () => import("./hunt/hunt.js"),
   judge: () => import("./history/judge.js"),
   my_work: () => import("./my_work/my_work.js"),
+  open_link: () => import("./my_work/open_link.js"),
   pictures: () => import("./sharing/pictures.js"), // no page: the stage asks for it
   question: () => import("./experiment/question.js"),
   recording: () => import("./recordings/recording.js"),
@@ -41,6 +42,7 @@ const PAGES = {
   site_run: () => import("./site/run_page.js"),
   site_setup: async () => (await import("./site/form_page.js")).starter(await PAGES.scenario()),
   site_stage: async ({ system }) => (await import("./course/site_stage.js")).starter(await byKernel(system, STAGES)()),
+  site_work: () => import("./site/work_page.js"),
   stage: ({ system }) => byKernel(system, STAGES)(),
   system: () => import("./gallery/gallery.js"),
 };

@@ -18,6 +18,7 @@ from simulator.standalone.browser.changes import applied, changes_between
 from tests.in_browser.native import Worker
 
 RAFT = "raft-first-election"
+CHALLENGE = "raft-bug"
 CRASH = {"at_ns": 1_000_000_000, "kind": "crash", "target": "server-2"}
 SHARED = json.loads(Path(__file__).with_name("shared_links.json").read_text())
 """Links as they were first made. Add to them, but never regenerate one."""
@@ -139,6 +140,8 @@ def test_a_link_of_another_version_says_so():
     assert notice(link()) is None
     assert f"engine version 1, and this is version {ENGINE_VERSION}" in notice(link(engine="1"))
     assert f"{RAFT} is not the same here" in notice(link(base="00000000"))
+    attempt = links.decoded(Worker().ask("POST", f"challenges/{CHALLENGE}/runs/")["id"])
+    assert attempt.notice() is None and CHALLENGE in attempt.but(base="00000000").notice()
     assert refusal(link(format="distviz-link/2", more=1)).sentence == links.NEWER
     assert "another version" in refusal(link(engine="9999", changes=[[["config", "new_option"], 1]])).sentence
     assert refusal(link(scenario="../gone")).status == 404

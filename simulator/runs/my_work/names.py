@@ -24,7 +24,7 @@ def name_of(item: WorkItem, lanes: Sequence[Run]) -> str:
     """lanes: the runs on its stage, if it has one. Raises Mistake if an experiment's system is gone."""
     subject = item.subject
     if item.role == Role.BRANCH and lanes[0].journal:
-        return said(_action(lanes[0], lanes[0].journal[-1]))
+        return said(action_name(lanes[0].document["system"], lanes[0].journal[-1]))
     if isinstance(subject, Comparison):
         titles = (lane_title(lane.lane_title, lane.document["config"]) for lane in lanes)
         return said(Phrase(N_("Comparison: {lanes}"), lanes=said(Phrase(N_(", "))).join(titles)))
@@ -37,8 +37,9 @@ def name_of(item: WorkItem, lanes: Sequence[Run]) -> str:
     return said(Phrase(NAMES[Role(item.role)]))
 
 
-def _action(run: Run, action: Mapping[str, object]) -> Phrase:
-    words = action_words(find_system(run.document["system"]), action)  # type: ignore[arg-type]
+def action_name(system: str, action: Mapping[str, object]) -> Phrase:
+    """The action and its time."""
+    words = action_words(find_system(system), action)  # type: ignore[arg-type]
     return Phrase(N_("{action} at {time}"), action=words, time=time(action["at_ns"]))  # type: ignore[arg-type]
 
 

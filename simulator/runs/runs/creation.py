@@ -116,9 +116,17 @@ def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Sce
     refuse_program(whole)
     if not 2 <= len(lanes) <= LANES_AT_MOST:
         raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=LANES_AT_MOST))
+    setups = ((lane["title"], with_config(whole, lane["config"], f"lanes.{number}.config")) for number, lane in enumerate(lanes))
+    return compare_setups(whole, setups, who, scenario, seed, visibility)
+
+
+def compare_setups(whole: ScenarioDocument, setups: Iterable[tuple[str, ScenarioDocument]], who: Who, scenario: Scenario | None,
+                   seed: int | None, visibility: str = Visibility.PRIVATE) -> Comparison:
+    """`create_comparison` for a caller that has the title and the checked document of each lane."""
+    needs_create(who)
     comparison = Comparison(title=whole.document()["title"], document=whole.document(), scenario=scenario, visibility=visibility, **who.marks())
-    runs = [_new(with_config(whole, lane["config"], f"lanes.{number}.config"), who, seed, (), scenario=scenario, visibility=visibility,
-                 comparison=comparison, lane=number, lane_title=lane["title"]) for number, lane in enumerate(lanes)]
+    runs = [_new(setup, who, seed, (), scenario=scenario, visibility=visibility,
+                 comparison=comparison, lane=number, lane_title=title) for number, (title, setup) in enumerate(setups)]
     _begin_all(runs, who, comparison)
     return comparison
 

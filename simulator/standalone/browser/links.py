@@ -50,7 +50,7 @@ class LinkedLane(Part):
 class Link(Part):
     """`changes` apply to the built-in `scenario`, or else to an empty document. Each of `actions` made a branch, in this order.
 
-    `base` is the fingerprint that the scenario had when the link was made.
+    `base` is the fingerprint that the built-in scenario or challenge had when the link was made.
     """
 
     format: Literal["distviz-link/1"]
@@ -68,13 +68,13 @@ class Link(Part):
 
     def but(self, **fields: object) -> Self:
         """A copy with other `fields`, made by this version."""
-        base = _fingerprint(key) if (key := fields.get("scenario", self.scenario)) else None
+        base = _fingerprint(fields.get("scenario", self.scenario), fields.get("challenge", self.challenge))
         return self.model_copy(update={"engine": ENGINE_VERSION, "base": base, **fields})
 
     def notice(self) -> Phrase | None:
         """Why the run may not be the one that the link was made for."""
-        if self.scenario and self.base != _fingerprint(self.scenario):
-            return Phrase(OTHER_SCENARIO, key=self.scenario)
+        if (base := _fingerprint(self.scenario, self.challenge)) and base != self.base:
+            return Phrase(OTHER_SCENARIO, key=self.challenge or self.scenario)
         return Phrase(OTHER_ENGINE, made=self.engine, current=ENGINE_VERSION) if self.engine != ENGINE_VERSION else None
 
     def document(self, lane: int | None = None) -> ScenarioDocument:
@@ -140,7 +140,7 @@ def decoded(text: str) -> Link:
     try:
         document = link.document()
     except Mistake as mistake:
-        if mistake.field in ("link", "scenario") or not link.notice():
+        if mistake.status == 404 or not link.notice():
             raise
         sentence = N_("This link is from another version of distviz, and is not valid in this one: {reason}")
         raise Mistake("link", Phrase(sentence, reason=mistake.sentence), mistake.status) from None
@@ -183,9 +183,18 @@ def _titles(system: str) -> dict[str, object]:
 
 
 @lru_cache(maxsize=16)
-def _fingerprint(key: str) -> str:
+def _fingerprint(scenario: str | None, challenge: str | None) -> str | None:
     """Of the file as written, so that neither a reworded story nor a new option changes it. A changed default is a new engine version."""
-    raw = loaded(builtin_files()[key].read_bytes())
+    if challenge:
+        from simulator.scenarios.challenges.library import FOLDER
+
+        file = next((file for file in FOLDER.glob("*.json") if file.stem == challenge), None)
+    else:
+        file = builtin_files().get(scenario) if scenario else None
+    if file is None:
+        return None
+    content = loaded(file.read_bytes())
+    raw = content["scenario"] if challenge else content
     return sha256(json.dumps([raw.get(name) for name in SETUP], sort_keys=True).encode()).hexdigest()[:8]
 
 

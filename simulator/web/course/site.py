@@ -189,7 +189,7 @@ class Site:
     def _render(self, page: Page) -> bytes:
         context = {**page.context, "links": self.links, "page_file": page.file, "section": page.section}
         if self.interactive:
-            context = {"layout": "site/base.html", "site": WHO} | context
+            context = {"layout": "site/base.html", "site": WHO, "linked_server": self.server} | context
         return str(render_to_string(page.template, context)).replace(f'"{settings.STATIC_URL}', '"../static/').encode()
 
     def _write(self, name: str, data: bytes) -> None:

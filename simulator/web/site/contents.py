@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
-from simulator.web.site import forms, gallery, stages, stories, workbench
+from simulator.web.site import forms, gallery, stages, stories, work, workbench
 from simulator.web.site.page import DataFile, Page
 
 SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
@@ -10,6 +10,7 @@ SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
     forms.pages,
     stories.files,
     stages.pages,
+    work.pages,
     workbench.pages,
 ]
 """Each is called with the keys of the exported scenarios, once in each language, within `site_urls` and without a database."""

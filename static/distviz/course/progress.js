@@ -36,6 +36,13 @@ export async function loadProgress() {
   return inBrowser ? stored() : ask("GET", "/api/course/progress/").catch(refused);
 }
 
+/** Adds the progress of another browser to this one's, whose own answers stay. Resolves to whether it was stored. */
+export function mergeProgress(other) {
+  const own = stored();
+  const both = (name) => [...new Set([...own[name], ...other[name]])];
+  return store({ answers: { ...other.answers, ...own.answers }, scenarios: both("scenarios"), challenges: both("challenges") });
+}
+
 /** Records a choice, unless the question was answered before. Resolves to whether it was stored. */
 export function recordAnswer(concept, choice) {
   if (!inBrowser) return send("POST", "/api/course/answers/", { concept, choice });

@@ -52,7 +52,7 @@ export function storeVisibility(desk, visibility) {
 
 /** Copies the link to this moment and makes it readable by link. On a loopback server, opens the dialog for saving a file instead. */
 export async function share(desk) {
-  if (desk.loopback) return void (desk.dialog.value = "share");
+  if (desk.loopback || (desk.sharing && location.protocol === "file:")) return void (desk.dialog.value = "share");
   const done = copy(desk); // before any await: browsers allow copying only shortly after the click
   const shown = visibilityOf(desk) === "private" && isOwn(desk) && (await setVisibility(desk, "unlisted"));
   if (!(await done)) return;
@@ -73,7 +73,8 @@ export async function copyLink(desk) {
 
 /** Resolves to whether the link was copied. If not, it is shown in a toast. */
 async function copy(desk) {
-  const link = String(desk.address());
+  if (desk.sharing?.isProgram) return void (desk.dialog.value = "share"); // its link is read from storage, too late for the clipboard
+  const link = String(desk.sharing?.link() ?? desk.address());
   desk.workbench?.runner.keep();
   const done = await copied(link);
   if (!done) desk.toast(t("The browser blocked clipboard access. The link is: {link}", { link }));

@@ -5,16 +5,17 @@ import { icon } from "../lib/icons.js";
 import { urlSeconds } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
+import { Guard } from "../controls/error_boundary.js";
 import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";
 import { savePage } from "../controls/file_transfer.js";
 import { apiOf, copyLink, makePrivate, isOwn, share, setVisibility, visibilityOf } from "./link.js";
 
-/** The file formats in display order: {key, title, about, save(desk), early: available while the run is being computed}. save()
+/** The file formats in display order: {key, title, about, save(desk), isOffered?(desk), early: available while the run is being computed}. save()
  *  resolves to an error message or "". */
 const FILES = [
-  { key: "html", title: () => t("Save as a single HTML file"), about: () => t("Plays offline in any browser, without a server."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false },
+  { key: "html", title: () => t("Save as a single HTML file"), about: () => t("Plays offline in any browser, without a server."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false, isOffered: (desk) => !desk.sharing },
   { key: "svg", title: () => t("Save this moment as an image (SVG)"), about: () => t("Vector graphics for papers and slides."), save: (desk) => picture(desk, "moment"), early: true },
   { key: "gif", title: () => t("Export a clip (GIF)…"), about: () => t("Plays in slides, chats and course pages."), save: (desk) => picture(desk, "animation"), early: true },
 ];
@@ -26,6 +27,7 @@ async function picture(desk, wanted) {
 
 /** The entries of the Share menu. A link to a loopback server is of no use to anyone else, so copying it shares nothing. */
 export function shareCommands(desk) {
+  if (desk.sharing) return desk.sharing.commands(); // there is no server: see site/sharing.js
   const canLead = desk.who?.may_create && desk.lesson && desk.lesson.state.value?.role !== "follows";
   return [
     desk.loopback ? { title: t("Copy a link to this moment"), hint: t("Opens only on this computer"), shortcut: "Y", run: () => copyLink(desk) }
@@ -48,15 +50,19 @@ function OpenDialog({ desk }) {
     <header class="row apart"><h2 id="share-title">${t("Share this")}</h2>
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
     ${desk.loopback && html`<p class="note">${t("This server is only reachable from this computer, so a link will not work elsewhere. An exported file works anywhere.")}</p>`}
-    ${desk.loopback ? parts.slice(2) : parts}
+    ${desk.sharing ? html`<${Guard} View=${desk.sharing.Section} given=${{ desk, files: parts[2] }} title=${t("Share")} />` : desk.loopback ? parts.slice(2) : parts}
   </dialog>`;
+}
+
+export function LinkField({ address, label }) {
+  return html`<div class="row share-text"><input class="input" readonly value=${address} aria-label=${label} onFocus=${(event) => event.target.select()} /><${Copy} text=${() => address} label=${t("Copy")} /></div>`;
 }
 
 function LinkSection({ desk }) {
   const hidden = visibilityOf(desk) === "private";
   const address = String(desk.address());
   return html`<section><h3>${t("Link to this moment")}</h3>
-    <div class="row share-text"><input class="input" readonly value=${address} aria-label=${t("Link to this moment")} onFocus=${(event) => event.target.select()} /><${Copy} text=${() => address} label=${t("Copy")} /></div>
+    <${LinkField} address=${address} label=${t("Link to this moment")} />
     <p class="row small quiet-text"><span>${hidden ? t("Currently only you can open it.") : t("Anyone with the link can open it.")}</span>
       ${isOwn(desk) && (hidden ? html`<button type="button" class="link-button" onClick=${() => setVisibility(desk, "unlisted")}>${t("Share with anyone who has the link")}</button>`
     : html`<button type="button" class="link-button" onClick=${() => makePrivate(desk)}>${t("Make it private again")}</button>`)}</p></section>`;
@@ -82,7 +88,7 @@ function embedCode(desk) {
 
 function FileSection({ desk }) {
   const computing = desk.lanes.value.some(({ run }) => isGoing(run));
-  return html`<section><h3>${t("Files")}</h3>${FILES.map((file) => html`<${Saver} key=${file.key} desk=${desk} file=${file} early=${computing && !file.early} />`)}</section>`;
+  return html`<section><h3>${t("Files")}</h3>${FILES.filter((file) => file.isOffered?.(desk) ?? true).map((file) => html`<${Saver} key=${file.key} desk=${desk} file=${file} early=${computing && !file.early} />`)}</section>`;
 }
 
 function Saver({ desk, file, early }) {

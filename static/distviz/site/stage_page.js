@@ -6,6 +6,7 @@ import { backend } from "../lib/rest.js";
 import { EmbeddedFeed } from "../sharing/embedded_feed.js";
 import { EngineFeed } from "./feed.js";
 import { keepFragment } from "./fragment.js";
+import { startSharing } from "./sharing.js";
 
 /** `recording`: what an EmbeddedFeed needs, if the run's trace came with the page. That run keeps the page's address. */
 export function withEngine(data, recording = null) {
@@ -21,6 +22,7 @@ export function withEngine(data, recording = null) {
   let runOf = () => null;
   const onStart = (desk, acting) => {
     runOf = (id) => [...desk.lanes.peek(), ...(acting.coming?.lanes ?? []), ...(desk.workbench?.runner.comingLanes ?? [])].find(({ run }) => run.id === id)?.run;
+    startSharing(desk, data, Boolean(recording));
     effect(() => void ((desk.menu.value?.target || desk.cutting.value) && backend.local.expect()));
     effect(() => void (desk.pictured.value && backend.local.resume()));
   };

@@ -1,0 +1,99 @@
+// Adds the runs and comparisons on the stage to My work. Rows are formed as on a server (simulator/runs/my_work/grouping.py).
+
+import { t } from "../lib/text.js";
+import { actionAt } from "../stage/actions.js";
+import { loadEntry, newRow, removeEntry, saveEntry, sitePath, updateEntry } from "./work_store.js";
+
+const LAST = "distviz-last-work";
+const DIAGRAMS = "architecture";
+const SKETCHED_NODES = 100;
+const MAX_CARD_LENGTH = 20000;
+
+export class Recorder {
+  #link = null;
+  #headline = "";
+  /** The entry that an edit on this page made. The next edit replaces it, unless the reader has gone elsewhere meanwhile. */
+  #transient = null;
+  /** What Undo and Back lead to is no new work. */
+  #passed = new Set();
+  #hasWarned = false;
+
+  /** `first`: the RUN with which the page began. */
+  constructor(desk, first) {
+    Object.assign(this, { desk, first });
+  }
+
+  /** Call this whenever the stage's RUNs, its comparison or their report change. */
+  record(runs, comparison, report) {
+    const { id, parent, title } = comparison ?? runs[0];
+    try {
+      if (id !== this.#link) this.#enter({ link: id, title, ...this.#described(runs, comparison) }, parent);
+      if (report && report.headline !== this.#headline) updateEntry(id, { headline: (this.#headline = report.headline), severity: report.severity });
+    } catch (error) {
+      if (!(error instanceof DOMException)) throw error;
+      const also = { title: t("Share"), run: () => (this.desk.dialog.value = "share") };
+      if (!this.#hasWarned) this.desk.toast(t("Your work is not being saved: this browser's storage is full or blocked. Copy the link to keep this run."), { also, bad: true });
+      this.#hasWarned = true;
+    }
+  }
+
+  /** Call this instead when the stage shows nothing to keep. */
+  leave() {
+    this.#link = this.#transient = null;
+  }
+
+  #enter(entry, parent) {
+    const [before, transient, wasPassed] = [this.#link, this.#transient, this.#passed.has(entry.link)];
+    [this.#link, this.#transient, this.#headline] = [entry.link, null, ""];
+    this.#passed.add(parent);
+    const known = loadEntry(entry.link);
+    if (!known && wasPassed) return;
+    const { row, label, category } = known ?? this.#placed(entry, loadEntry(parent) ?? this.#previous(entry, before));
+    saveEntry({ site: sitePath(), ...known, ...entry, row, label, category, touched: Date.now() });
+    if (!known && this.desk.workbench && entry.link !== this.first?.id && parent !== (before ?? this.first?.id ?? "")) {
+      if (transient && loadEntry(transient)?.row === row) removeEntry(transient);
+      this.#transient = entry.link;
+    }
+    sessionStorage.setItem(LAST, entry.link);
+  }
+
+  /** The entry from which the reader came here. Comparing and changing options lead to another page, and keep the title. */
+  #previous({ link, title }, before) {
+    const last = loadEntry(sessionStorage.getItem(LAST));
+    const isContinued = this.first?.id && last?.title === title && last.link.split(".")[0] === link.split(".")[0];
+    return loadEntry(before) ?? (isContinued && (before || !this.desk.scenario?.key) ? last : null);
+  }
+
+  #placed({ title, challenge, card }, origin) {
+    const { scenario, system } = this.desk;
+    const key = title === this.first?.title ? scenario?.key : null;
+    const category = challenge ? "challenge" : system.key === DIAGRAMS && !key ? "diagram" : "scenario";
+    if (origin?.category === category && isSimilar(origin.card, card)) return { ...origin, label: origin.title === title ? origin.label : "" };
+    return { category, row: category === "diagram" ? newRow() : `${category}:${challenge || key || `${system.key}:${title}`}` };
+  }
+
+  #described(runs, comparison) {
+    const [run] = runs;
+    const { system, challenge } = this.desk;
+    const lanes = comparison && t("Comparison: {lanes}", { lanes: runs.map((lane) => lane.lane_label ?? lane.lane_title).join(", ") });
+    const action = run.journal.length > 0 && actionAt(system, run.journal.at(-1), run.duration_ns);
+    const earlier = run.journal.length > 1 && t("and {count} earlier", { count: run.journal.length - 1 });
+    const plain = system.key === DIAGRAMS ? t("Diagram with {count} components", { count: run.config.parts.length }) : t("Run with seed {seed}", { seed: run.seed });
+    const card = {
+      system: system.key, config: run.config, nodes: (run.nodes ?? []).slice(0, SKETCHED_NODES), actions: [...run.actions, ...run.journal], duration_s: run.duration_ns / 1e9,
+    };
+    return {
+      kind: action ? "branch" : comparison ? "comparison" : "run",
+      name: [lanes, earlier ? `${action} ${earlier}` : action].filter(Boolean).join(" · ") || plain,
+      card: JSON.stringify(card).length > MAX_CARD_LENGTH ? undefined : card,
+      ...(challenge && { challenge: challenge.key, title: challenge.title }),
+    };
+  }
+}
+
+/** False for two diagrams that share less than half their components, such as a drawing and the template that replaced it. */
+function isSimilar(...cards) {
+  const [before, after] = cards.map((card) => card?.config?.parts?.filter(({ kind }) => kind !== "clients").map(({ name }) => name) ?? []);
+  const shared = before.filter((name) => after.includes(name)).length;
+  return 2 * shared >= Math.min(before.length, after.length) || Math.max(before.length, after.length) === 1;
+}
