@@ -4,6 +4,7 @@ from simulator.reports.language import get_language, gettext
 from simulator.scenarios.challenges.document import ChallengeDocument
 from simulator.scenarios.challenges.goal_checks import describe_goal
 from simulator.scenarios.challenges.grading import Grade
+from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.challenges.options import EditableOption, value_at
 from simulator.scenarios.challenges.rules import free_kinds
 from simulator.scenarios.content import in_language
@@ -33,6 +34,11 @@ def challenge_json(key: str, document: ChallengeDocument, builtin: bool = True, 
         "builtin": builtin,
         "mine": mine,
     }
+
+
+def builtin_challenges() -> list[tuple[ChallengeJson, str]]:
+    """Every built-in challenge with its lesson, easiest first."""
+    return [(challenge_json(key, document), lesson(document)) for key, document in challenges().items()]
 
 
 def action_kinds(document: ChallengeDocument) -> dict[str, list[str]]:

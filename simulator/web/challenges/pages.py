@@ -47,25 +47,14 @@ def challenges(request: HttpRequest) -> HttpResponse:
     """All challenges."""
     who = remembered(request)
     found = presentation.challenges(access.visible(who, Challenge.objects.all()), who)
-    system = request.GET.get("system", "")
-    shown = [item for item in found if system in ("", item["system"])]
-    titles = [(1, _("Beginner")), (2, _("Intermediate")), (3, _("Advanced"))]
-    built_in = [item for item in found if item["builtin"]]
     assignments = access.mine(who, Assignment.objects.order_by("-created"))[:ASSIGNMENTS_SHOWN]
-    by_level = {level: [item for item in shown if item["builtin"] and item["level"] == level] for level, _title in titles}
     name = presentation.last_name(who)
     return render(
         request,
         "challenges.html",
         {
-            "levels": [{"title": title, "challenges": by_level[level]} for level, title in titles if by_level[level]],
-            "own": [item for item in shown if not item["builtin"]],
-            "system": system,
-            "systems": [
-                {"key": key, "title": title} for key, title in dict.fromkeys((item["system"], item["system_title"]) for item in found)
-            ],
-            "count": len(built_in),
-            "solved": sum(item["solved"] for item in built_in),
+            **presentation.catalogue(found, request.GET.get("system", "")),
+            "solved": sum(item["solved"] for item in found if item["builtin"]),
             "assignments": [presentation.brief(row, who, name) for row in assignments],
             "page_data": data_of(request),
         },

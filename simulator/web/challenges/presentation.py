@@ -1,10 +1,11 @@
 """JSON representations of challenges, assignments and submissions for pages, REST and the stage, in the active language."""
 
 import logging
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import TypedDict
 
 from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.access import Who
@@ -89,6 +90,20 @@ def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | Non
         except Mistake as error:
             log.warning("challenge %s is invalid: %s", row.key, error)
     return sorted(items, key=lambda item: (item["level"], item["order"], item["key"]))
+
+
+def catalogue(found: Sequence[LinkedChallenge], system: str = "") -> dict[str, object]:
+    """The context of challenges.html that lists `found`, or only those of one system."""
+    shown = [item for item in found if system in ("", item["system"])]
+    titles = {1: _("Beginner"), 2: _("Intermediate"), 3: _("Advanced")}
+    by_level = {level: [item for item in shown if item["builtin"] and item["level"] == level] for level in titles}
+    return {
+        "levels": [{"title": titles[level], "challenges": items} for level, items in by_level.items() if items],
+        "own": [item for item in shown if not item["builtin"]],
+        "system": system,
+        "systems": [{"key": key, "title": title} for key, title in dict.fromkeys((item["system"], item["system_title"]) for item in found)],
+        "count": sum(item["builtin"] for item in found),
+    }
 
 
 def attempt_json(run: Run, who: Who) -> dict[str, object] | None:

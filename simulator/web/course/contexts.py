@@ -38,7 +38,7 @@ class ChapterView:
     past_due: bool
     url: str = ""
     lesson: LessonOutline | None = None
-    static: bool = False
+    is_solvable: bool = True
 
     @property
     def steps(self) -> list[str]:
@@ -47,9 +47,9 @@ class ChapterView:
 
     @property
     def attributes(self) -> str:
-        """The HTML attributes from which marks.js counts progress. On a static site, no challenge can be solved."""
+        """The HTML attributes from which marks.js counts progress. On a site without the engine, no challenge can be solved."""
         keys = {"data-steps": " ".join(self.steps), "data-concepts": " ".join(link.to.key for link in self.concepts)}
-        challenge = self.challenge.to.key if self.challenge and not self.static else None
+        challenge = self.challenge.to.key if self.challenge and self.is_solvable else None
         return flatatt({"data-chapter": True, "data-ends-in": challenge, **keys})
 
 
@@ -127,7 +127,9 @@ def _chapter(number: int, chapter: OutlineChapter, lesson: LessonOutline | None,
     concepts = [_concept(key, links) for key in chapter.concepts]
     challenge = Link(content.challenge(chapter.challenge), links.challenge(chapter.challenge)) if chapter.challenge else None
     about, url = content.chapter(chapter.key), links.lesson(chapter.key) if lesson else concepts[0].url
-    return ChapterView(number, about, concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter), url, lesson, links.static)
+    return ChapterView(
+        number, about, concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter), url, lesson, links.has_challenges
+    )
 
 
 def _concept(key: str, links: ServerLinks) -> Link:

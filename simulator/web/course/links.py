@@ -2,6 +2,7 @@
 
 from django.urls import reverse
 
+from simulator.standalone.browser import site_files
 from simulator.standalone.lessons.built import BuiltLesson
 
 
@@ -11,6 +12,7 @@ class ServerLinks:
     layout = "base.html"
     static = False
     interactive = False
+    has_challenges = True
 
     def overview(self) -> str:
         """The course's first page."""
@@ -58,6 +60,7 @@ class SiteLinks(ServerLinks):
 
     layout = "course/site_base.html"
     static = True
+    has_challenges = False
 
     def overview(self) -> str:
         """The course's first page."""
@@ -104,6 +107,11 @@ class InteractiveLinks(SiteLinks):
     """The URLs of a site that has the engine."""
 
     interactive = True
+    has_challenges = True
+
+    def challenge(self, key: str) -> str:
+        """A challenge."""
+        return site_files.challenge(key)
 
     def draw(self) -> str:
         """The workbench."""

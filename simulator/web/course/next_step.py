@@ -13,6 +13,7 @@ from django.urls import reverse
 from simulator.runs.access import Who
 from simulator.runs.course import content, service
 from simulator.runs.course.lesson_steps import has_lesson
+from simulator.runs.course.outlines import Outline
 from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
 from simulator.runs.models import Challenge, Scenario
 from simulator.standalone import told
@@ -33,8 +34,12 @@ def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dic
 
 def after_solving(challenge: Challenge, who: Who) -> dict[str, str]:
     """Where a solved challenge leads: {"url", "chapter": the title of the next chapter, or "" for the course's overview}."""
-    course = service.outline(who)
-    step = after_challenge(challenge.key, course)
+    return after_solving_in(service.outline(who), challenge.key)
+
+
+def after_solving_in(course: Outline, challenge: str) -> dict[str, str]:
+    """The same for a given course and the key of a challenge."""
+    step = after_challenge(challenge, course)
     if step is None:
         return {"url": reverse("learn"), "chapter": ""}
     chapter = next(chapter for chapter in course.chapters if step.key in chapter.concepts)

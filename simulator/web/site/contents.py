@@ -2,13 +2,14 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
-from simulator.web.site import forms, gallery, stages, stories, work, workbench
+from simulator.web.site import challenges, forms, gallery, stages, stories, work, workbench
 from simulator.web.site.page import DataFile, Page
 
 SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
     gallery.pages,
     forms.pages,
     stories.files,
+    challenges.pages,
     stages.pages,
     work.pages,
     workbench.pages,

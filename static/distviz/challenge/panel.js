@@ -2,8 +2,10 @@
 
 import { html, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { HandIn } from "./hand_in.js";
+import { useCourseProgress } from "./site_progress.js";
 import { useVerdict } from "./verdict.js";
 import { Linked } from "../stage/concepts.js";
 
@@ -15,13 +17,14 @@ export function ChallengePanel({ desk }) {
 
 function Panel({ desk, challenge }) {
   const [answer, setAnswer] = useState(challenge.answer);
-  const { verdict, refused } = useVerdict(desk, challenge, answer);
+  const { verdict, refused, isChecking } = useVerdict(desk, challenge, answer);
   const goals = verdict?.findings.filter(({ about }) => about === "goal");
   const met = goals?.filter((goal) => goal.met).length ?? 0;
+  const pending = isChecking ? t("Checking the goals…") : t("Goals are checked when the run finishes.");
   const open = useState(() => matchMedia(WIDE).matches)[0];
   return html`<section class=${`story challenge-panel ${verdict?.met ? "solved" : ""}`} aria-label=${t("Challenge")}>
     <details open=${open}>
-      <summary>${challenge.title} <small>${verdict ? t("{met} of {count} met", { met, count: goals.length }) : t("Goals are checked when the run finishes.")}</small></summary>
+      <summary>${challenge.title} <small>${verdict ? t("{met} of {count} met", { met, count: goals.length }) : pending}</small></summary>
       <p class="challenge-text"><${Linked} desk=${desk} text=${challenge.text} /></p>
       <${Findings} challenge=${challenge} verdict=${verdict} />
       ${challenge.answers.length > 0 && html`<${Answer} challenge=${challenge} answer=${answer} setAnswer=${setAnswer} />`}
@@ -64,18 +67,20 @@ function Hints({ desk, hints }) {
 /** The available next steps. */
 function NextSteps({ desk, challenge, verdict, answer }) {
   const { run } = desk.lanes.value[0];
-  const optionsUrl = `${challenge.url}${challenge.url.includes("?") ? "&" : "?"}run=${run.id}`;
-  const home = challenge.assignment?.url ?? "/challenges/";
+  const course = useCourseProgress(desk, challenge, verdict?.met);
+  if (backend.local && !backend.installation) return null; // a saved file has no other pages
+  const optionsUrl = challenge.options_url ?? `${challenge.url}${challenge.url.includes("?") ? "&" : "?"}run=${run.id}`;
+  const home = challenge.assignment?.url ?? challenge.list_url ?? "/challenges/";
   const own = challenge.own || run.id !== challenge.run; // a branch made here belongs to the user
   return html`<div class="challenge-do">
     ${challenge.assignment && own && verdict && !verdict.untouched && html`<${HandIn} key=${run.id} desk=${desk} challenge=${challenge} verdict=${verdict} answer=${answer} />`}
     ${challenge.options.length > 0 && !verdict?.met && html`<a class="button small" href=${optionsUrl}>${t("Change the options")}</a>`}
-    ${verdict?.met && html`<${CourseLink} challenge=${challenge} /><a class="button small" href=${home}>${t("More challenges")}</a>`}
+    ${verdict?.met && html`${course && html`<${CourseLink} course=${course} assignment=${challenge.assignment} />`}<a class="button small" href=${home}>${t("More challenges")}</a>`}
   </div>`;
 }
 
 /** Leads to the next chapter or to the course's overview. In an assignment, submitting remains the main step. */
-function CourseLink({ challenge: { course, assignment } }) {
+function CourseLink({ course, assignment }) {
   return html`<a class=${`button small challenge-course ${course.chapter && !assignment ? "primary" : ""}`} href=${course.url}>
     ${course.chapter ? t("Next chapter: {title}", { title: course.chapter }) : t("Back to the course")}</a>`;
 }

@@ -1,9 +1,9 @@
-// Requests the verdict from the server's checkers once the run on the stage is done.
+// Requests the verdict once the run on the stage is done.
 
 import { useEffect, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
 
-/** {verdict, refused} for the run on the stage and `answer`. Both are undefined until the server responds. */
+/** {verdict, refused} for the run on the stage and `answer`. Until the response arrives, it is {isChecking}. */
 export function useVerdict(desk, challenge, answer) {
   const { run } = desk.lanes.value[0];
   const [result, setResult] = useState({});
@@ -21,5 +21,5 @@ export function useVerdict(desk, challenge, answer) {
       });
     return () => controller.abort();
   }, [requestKey, done]);
-  return result.requestKey === requestKey ? result : {};
+  return result.requestKey === requestKey ? result : { isChecking: done };
 }

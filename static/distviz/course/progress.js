@@ -57,9 +57,21 @@ export function finishScenario(key) {
   return store({ ...progress, scenarios: [...new Set([...progress.scenarios, key])] });
 }
 
+/** Records a challenge that was solved without a server, which keeps its own verdicts. Resolves to whether it was stored. */
+export function recordSolved(key) {
+  const progress = stored();
+  return store({ ...progress, challenges: [...new Set([...progress.challenges, key])] });
+}
+
+/** Whether `recordSolved` has stored this challenge. */
+export function isSolved(key) {
+  return stored().challenges.includes(key);
+}
+
 /** Deletes the answers and finished stories. Resolves to whether that worked. */
 export function resetProgress() {
-  const cleared = store({});
+  const { challenges } = stored();
+  const cleared = store(challenges.length ? { challenges } : {});
   return inBrowser ? cleared : send("DELETE", "/api/course/progress/");
 }
 
@@ -79,7 +91,8 @@ function stored() {
   } catch {
     // Storage is blocked or holds something else: start afresh.
   }
-  return { answers: { ...found?.answers }, scenarios: Array.isArray(found?.scenarios) ? found.scenarios : [], challenges: [] };
+  const list = (keys) => (Array.isArray(keys) ? keys : []);
+  return { answers: { ...found?.answers }, scenarios: list(found?.scenarios), challenges: list(found?.challenges) };
 }
 
 async function store(progress) {

@@ -2,7 +2,7 @@
 
 import { percent } from "../lib/format.js";
 import { html, useEffect, useState } from "../lib/html.js";
-import { Refusal, ask } from "../lib/rest.js";
+import { Refusal, ask, backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { FindingChart, unbroken } from "./report.js";
 import { LaneName, lanesOfReport } from "./report_lanes.js";
@@ -47,6 +47,16 @@ export function RepeatsCard({ source, colours }) {
     </div>
     ${report && html`<${Estimates} report=${report} lanes=${lanesOfReport(report, colours)} />`}
     <${Unfinished} repeats=${repeats} error=${error} />
+  </section>`;
+}
+
+/** Takes the place of RepeatsCard without a server. */
+export function RepeatsNeedServer() {
+  return html`<section class="report-card repeats" aria-label=${t("Does it hold with other seeds?")}>
+    <div class="repeats-head">
+      <div><h3>${t("Does it hold with other seeds?")}</h3><p>${t("These results are from one random seed. Repeating with more seeds needs an installed distviz.")}</p></div>
+      ${backend.installation && html`<a class="report-link" href=${backend.installation}>${t("Get distviz")}</a>`}
+    </div>
   </section>`;
 }
 

@@ -4,17 +4,19 @@ import { Copy } from "../controls/copy_button.js";
 import { saveText } from "../controls/file_transfer.js";
 import { number, span, urlSeconds } from "../lib/format.js";
 import { html, useEffect, useState } from "../lib/html.js";
-import { ask } from "../lib/rest.js";
+import { ask, backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { ImportReport } from "../recordings/import_report.js";
 import { ReadingNote } from "../recordings/reading_note.js";
+import { pageOf } from "../sharing/link.js";
 import { isGoing } from "../stage/run_progress.js";
 import { Changed } from "./changed.js";
 import { Engines } from "./engine_versions.js";
+import { ExportFiles } from "./export_files.js";
 import { Histogram } from "./histogram.js";
 import { Predictions } from "./prediction.js";
 import { ProxyChanges } from "./proxy_changes.js";
-import { RepeatsCard } from "./repeats.js";
+import { RepeatsCard, RepeatsNeedServer } from "./repeats.js";
 import { Report, Tables, lanesOfReport } from "./report.js";
 import { LaneName } from "./report_lanes.js";
 import { tableCsv } from "./table_csv.js";
@@ -28,7 +30,7 @@ export function Results({ desk }) {
   const colours = lanes.map(({ colour }) => colour);
   const source = lanes.length > 1 ? { comparison: desk.comparison.value.id } : { run: lane.run.id };
   const canRepeat = !desk.reader && !desk.system.recorded && desk.who?.may_create && lanes.every(({ run }) => run.state === "done");
-  const repeats = canRepeat && html`<${RepeatsCard} key=${source.comparison ?? source.run} source=${source} colours=${colours} />`;
+  const repeats = canRepeat && html`<${backend.local ? RepeatsNeedServer : RepeatsCard} key=${source.comparison ?? source.run} source=${source} colours=${colours} />`;
   const linkOf = (finding) => {
     const step = desk.kernel.evidenceOf?.(finding, lanes[finding.lanes[0] ?? 0]);
     return step && { title: step.title, run: () => step.run(desk) };
@@ -112,20 +114,20 @@ function OneLane({ desk, lane }) {
     <${ReadingNote} reading=${run.summary.recording} />`;
 }
 
-/** The digest, the run's files, which the server recomputes, and a link to this moment. */
+/** The digest, the run's files, and a link to this moment. */
 function Exports({ desk, run }) {
   const lanes = desk.lanes.value;
   const { events, engine_version: version, digest } = run.summary;
-  const files = [...desk.kernel.files(run), [`/api/runs/${run.id}/document.json`, t("everything (JSON)")]];
-  const link = (path) => () => new URL(`${path}?t=${urlSeconds(desk.cursor.peek())}`, location.href).href;
+  const link = (comparison) => () => new URL(pageOf(run.id, comparison, `?t=${urlSeconds(desk.cursor.peek())}`), location.href).href;
+  const hasLink = !(backend.local && run.recorded); // a program's recording is in this browser only
   const hasTable = lanes.length > 1 && lanes.every((lane) => lane.run.summary);
   return html`<div class="results-proof"><p>${t("Seed {seed}, {events} events, engine {version}.", { seed: run.seed, events: number(events), version })}</p>
       <p class="results-digest"><span>${t("Digest")}</span> <code>${digest}</code> <${Copy} text=${() => digest} label=${t("Copy the digest")} /></p></div>
     ${(hasTable || !desk.reader) && html`<div class="results-files"><span>${t("Export")}</span>
       ${hasTable && html`<button type="button" class="button small"
         onClick=${() => saveText("comparison.csv", tableCsv(lanes, desk.system), "text/csv")}>${t("Table (CSV)")}</button>`}
-      ${!desk.reader && html`${files.map(([url, label]) => html`<a key=${url} class="button small" href=${url} download>${label}</a>`)}
-        <${Copy} text=${link(`/runs/${run.id}/`)} label=${t("Copy link")} />
-        ${lanes.length > 1 && html`<${Copy} text=${link(`/compare/${desk.comparison.value.id}/`)} label=${t("Copy the link to this comparison")} />`}`}
+      ${!desk.reader && html`<${ExportFiles} desk=${desk} run=${run} />
+        ${hasLink && html`<${Copy} text=${link(null)} label=${t("Copy link")} />`}
+        ${lanes.length > 1 && html`<${Copy} text=${link(desk.comparison.value.id)} label=${t("Copy the link to this comparison")} />`}`}
     </div>`}`;
 }
