@@ -31,6 +31,7 @@ def file_of(worker, run_id, name):
     return content
 
 
+@pytest.mark.quick_rows("raft")
 @pytest.mark.parametrize("system", CASES)
 def test_every_file_has_the_bytes_that_a_server_sends(server, system, monkeypatch):
     worker = Worker()
