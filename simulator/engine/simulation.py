@@ -1,6 +1,6 @@
 """The contract between a kernel and everything above it, and the loop that cuts a Run into Segments."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Protocol
 
@@ -114,15 +114,24 @@ def record(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: 
     computed (the past must be lived through) but neither built nor yielded. lived() is called after each sample: a window may
     take long, and who waits for it wants to know that somebody is at work. None: nobody does.
     """
+    for segment in record_steps(simulation, actions, cut, first, cut.sample_ns if lived else None):
+        if segment:
+            yield segment
+        elif lived:
+            lived()
+
+
+def record_steps(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: int, step_ns: int | None) -> Iterator[Segment | None]:
+    """Like `record`, but also yields None at each multiple of `step_ns`, so that the caller can pause."""
     waiting = sorted(actions, key=lambda action: action.at_ns)  # stable: ties as they were given
     now_ns = 0
     for number, (from_ns, until_ns) in _windows(simulation, cut, first):
         keyframe = simulation.keyframe() if number >= first else None
         while waiting and waiting[0].at_ns < until_ns:
             action = waiting.pop(0)
-            now_ns = _advance(simulation, now_ns, action.at_ns, cut.sample_ns, lived)
+            now_ns = yield from _advance(simulation, now_ns, action.at_ns, step_ns)
             simulation.apply(action)
-        now_ns = _advance(simulation, now_ns, until_ns, cut.sample_ns, lived)
+        now_ns = yield from _advance(simulation, now_ns, until_ns, step_ns)
         tables = simulation.tables(number >= first)
         if number >= first:
             yield Segment(number, from_ns, until_ns, keyframe, tables)
@@ -137,14 +146,14 @@ def _windows(simulation: Simulation, cut: Plan, first: int) -> list[tuple[int, t
     return [(first - 1, (0, min(first * cut.window_ns, cut.duration_ns))), *wanted]
 
 
-def _advance(simulation: Simulation, now_ns: int, until_ns: int, step_ns: int, lived: Callable[[], None] | None) -> int:
+def _advance(simulation: Simulation, now_ns: int, until_ns: int, step_ns: int | None) -> Generator[None, None, int]:
     """Sample by sample where somebody wants to know; until_ns."""
-    if lived is None:
+    if step_ns is None:
         simulation.advance(until_ns)
         return until_ns
     while True:
         now_ns = min(until_ns, (now_ns // step_ns + 1) * step_ns)
         simulation.advance(now_ns)
-        lived()
+        yield
         if now_ns == until_ns:
             return until_ns

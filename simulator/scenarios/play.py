@@ -1,6 +1,7 @@
 """Plays a Scenario: the same Scenario, seed and journal give the same Trace, byte for byte."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.runtime import standstill
@@ -8,7 +9,7 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.runtime.garbage import GARBAGE_AFTER as GARBAGE_AFTER, rare_collections
 from simulator.engine.rows import FATES, IN_FLIGHT, OUTSIDE, WAITING
-from simulator.engine.simulation import Measuring, Plan, Segment, Simulation, plan, record
+from simulator.engine.simulation import Measuring, Plan, Segment, Simulation, plan, record, record_steps
 from simulator.engine.metrics.timeline import Timeline
 from simulator.engine.words import N_
 from simulator.scenarios.action_validation import check_action
@@ -87,8 +88,18 @@ class Playing:
         Mistake names an Action that the system refused. One that something done by hand before it has
         made meaningless (a scheduled crash of a server that is down already) is a row in the Trace instead.
         """
-        try:
+        with self._naming_mistakes():
             yield from record(_Counting(self._simulation, self, self._probing), self.actions, self.plan, first, lived)
+
+    def steps(self, first: int = 0) -> Iterator[Segment | None]:
+        """Like `segments`, but also yields None after each sample, so that a single thread can do other work in between."""
+        with self._naming_mistakes():
+            yield from record_steps(_Counting(self._simulation, self, self._probing), self.actions, self.plan, first, self.plan.sample_ns)
+
+    @contextmanager
+    def _naming_mistakes(self) -> Iterator[None]:
+        try:
+            yield
         except ActionRefused as refused:
             field = f"{self._deeds[self._done][0]}.{refused.field}"
             raise Mistake(field, Phrase("{field}: {said}", field=field, said=str(refused))) from None
@@ -97,8 +108,12 @@ class Playing:
 
     def segment(self, number: int, lived: Callable[[], None] | None = None) -> Segment | None:
         """Segment `number` alone, or None unless the system has a quick way to it. Nothing can be asked afterwards."""
+        return next(self.segments(number, lived)) if self.skip_to(number) else None
+
+    def skip_to(self, number: int) -> bool:
+        """Before anything is computed: only the Segments from `number` on will be asked. Returns whether that saves much time."""
         skip_to = getattr(self._simulation, "skip_to", None)
-        return next(self.segments(number, lived)) if skip_to and skip_to(number * self.plan.window_ns) else None
+        return bool(skip_to and skip_to(number * self.plan.window_ns))
 
     def rush(self, stop: Callable[[], bool | None] = lambda: False) -> None:
         """Run to the end without Segments, or until `stop()`, which is asked a hundred times on the way. Once only.

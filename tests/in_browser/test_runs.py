@@ -7,7 +7,7 @@ from simulator.scenarios import play
 from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin_scenario
 from simulator.standalone import codec
-from simulator.standalone.browser import computation
+from simulator.standalone.browser import budget, computation
 from tests.in_browser.native import Worker
 
 RAFT = "raft-first-election"
@@ -83,7 +83,7 @@ def test_a_run_far_above_the_budget_is_rejected_before_it_starts(worker):
 
 def test_a_run_that_exceeds_its_estimate_ends_at_the_budget_with_a_report(worker, monkeypatch):
     run = raft(worker)
-    monkeypatch.setattr(computation, "MAX_TRACE_BYTES", 20_000)
+    monkeypatch.setattr(budget, "MAX_TRACE_BYTES", 20_000)
     ended, _segments = worker.watch(run["id"])
     assert ended["state"] == "budget"
     assert 0 < ended["progress_ns"] < ended["duration_ns"]

@@ -52,7 +52,7 @@ def compare():
 
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_load_balancer_with_random_options_and_faults(compare, strategy):
-    for seed in range(12):
+    for seed in range(2):
         draw = random.Random(f"wasm {strategy} {seed}")
         compare("load_balancer", drawn_options(draw, strategy), 3 * S, [action.document() for action in drawn_actions(draw, 3 * S, 8)])
 

@@ -1,16 +1,18 @@
 """Computes a run in short steps, between which the worker can answer the page."""
 
+import gc
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
+from time import monotonic
 
-from simulator.engine.words import N_
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import effect_steps
-from simulator.scenarios.limits import Limits, check_limits
-from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.size import expected_work
+from simulator.scenarios.mistake import Mistake
 from simulator.standalone import codec
 from simulator.standalone.advice.simulation_advice import advice_for
+from simulator.standalone.browser.budget import Budget
 from simulator.standalone.browser.links import Link
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.stage.data import JsonObject, RunData
@@ -19,10 +21,14 @@ from simulator.standalone.stage.run_reports import TIMELINE
 from simulator.standalone.stage.summary import has_history, stage_summary
 from simulator.standalone.told import kept
 
-MAX_EVENTS = 3_000_000
-MAX_TRACE_BYTES = 48_000_000
-"""Less than a page keeps of one run (trace/store.js), so that it never asks for a segment again."""
-LIMITS = Limits(1024, 600)
+STEP_S = 0.02
+"""A step ends with the first sample after this time."""
+MIN_AHEAD = 15
+"""A segment that is fewer windows away is reached as soon as it could be computed ahead."""
+SEGMENTS_AHEAD = 4
+"""Playback continues with these while the run catches up."""
+MAX_AHEAD_EVENTS = 1_000_000
+"""Beyond this, the workbench has stopped waiting and shows the run from its start."""
 
 Steps = Iterator[tuple[int, bytes] | None]
 """After each step, the number and payload of the segment that it completed, if any."""
@@ -42,28 +48,38 @@ class LinkedRun:
         return play.prepare(self.inputs.document, self.inputs.seed, self.inputs.journal, self.inputs.replayed)
 
 
-def check_budget(inputs: Inputs) -> None:
-    """Raise Mistake if the run is expected to be too large for a browser."""
-    document = inputs.document
-    expected = expected_work(document, [*document.deeds(), *inputs.journal], inputs.replayed)
-    if expected > MAX_EVENTS:
-        sentence = N_(
-            "This run needs about {count:,} events, but the limit in the browser is {most:,}. Reduce the load or the duration, or use an "
-            "installed distviz."
-        )
-        raise Mistake("duration_s", Phrase(sentence, count=round(expected), most=MAX_EVENTS), status=413)
-    check_limits(document, inputs.replayed, LIMITS, bool(inputs.journal))
+def steps(run: LinkedRun, first: int, need: int = 0) -> Steps:
+    """Compute the segments from number `first` on, and the results unless `run` has them. Raises Mistake if an action is refused.
+
+    need: the segment at the cursor. If there is a quick way to it, it follows the first one, and comes again in its turn.
+    """
+    samples = _samples(run, first, need)
+    while True:
+        deadline = monotonic() + STEP_S
+        with rare_collections():
+            for segment in samples:
+                if segment or monotonic() >= deadline:
+                    break
+            else:
+                return
+        yield segment
 
 
-def steps(run: LinkedRun, first: int) -> Steps:
-    """Compute the segments from number `first` on, and the results unless `run` has them. Raises Mistake if an action is refused."""
-    data, playing, size = run.data, run.prepare(), 0
-    for segment in playing.segments(first):
-        payload = codec.pack(segment)
-        size += len(payload)
-        data.segment_count, data.progress_ns = max(data.segment_count, segment.number + 1), max(data.progress_ns, segment.until_ns)
-        yield segment.number, payload
-        if playing.now_ns < data.duration_ns and (limit := _reached_limit(playing.events, size)):
+def _samples(run: LinkedRun, first: int, need: int) -> Steps:
+    data, budget, playing = run.data, Budget(run.inputs.document.system), run.prepare()
+    for segment in playing.steps(first):
+        if segment is None:
+            yield None
+        else:
+            payload = codec.pack(segment)
+            budget.trace_bytes += len(payload)
+            data.segment_count, data.progress_ns = max(data.segment_count, segment.number + 1), max(data.progress_ns, segment.until_ns)
+            yield segment.number, payload
+            if segment.number == first:
+                if first + MIN_AHEAD <= need < playing.plan.count and playing.events * need / (first + 1) <= MAX_AHEAD_EVENTS:
+                    yield from _ahead(run, need)
+                gc.collect()  # earlier runs are cycles that hold large arrays; by now the page has something to show
+        if playing.now_ns < data.duration_ns and (limit := budget.exceeded(playing.events)):
             data.summary = playing.summary() | advice_for(run.inputs, playing).stored() | {TIMELINE: playing.timeline()}
             data.state, data.error = "budget", kept(limit)
             return
@@ -71,16 +87,23 @@ def steps(run: LinkedRun, first: int) -> Steps:
         yield from _conclude(run, playing)
 
 
+def _ahead(run: LinkedRun, need: int) -> Steps:
+    if run.inputs.document.system != "architecture":
+        return
+    budget, playing = Budget(run.inputs.document.system), run.prepare()
+    with suppress(Mistake):  # the run itself reports it, after the segments before it
+        for segment in playing.steps(need) if playing.skip_to(need) else ():
+            yield (segment.number, codec.pack(segment)) if segment else None
+            is_last = segment and segment.number == need + SEGMENTS_AHEAD - 1
+            if is_last or playing.events > MAX_AHEAD_EVENTS or budget.exceeded(playing.events):
+                return
+
+
 def _conclude(run: LinkedRun, playing: play.Playing) -> Steps:
     inputs, data = run.inputs, run.data
     summary = stage_summary(inputs, playing, playing.summary())
     run.history = playing.told if has_history(inputs.document) else None
+    playing.close()
     if inputs.journal and (effect := (yield from effect_steps(inputs.document, data.seed, inputs.journal, inputs.recordings))):
         summary[CHANGE] = effect
     data.state, data.summary, data.digest = "done", summary, str(summary["digest"])
-
-
-def _reached_limit(events: int, size: int) -> Phrase | None:
-    if events > MAX_EVENTS:
-        return Phrase(N_("Limit reached: {most:,} events."), most=MAX_EVENTS)
-    return Phrase(N_("Trace size limit reached: {most:,} bytes."), most=MAX_TRACE_BYTES) if size > MAX_TRACE_BYTES else None

@@ -3,6 +3,7 @@
 {"id", "method", "path", "body"}    {"is": "response", "id", "status", "type"} and the body
 {"do": "watch", "run", "have"}      {"is": "segment", "run", "number", "progress_ns"} and the payload, for each after number `have`;
                                     then {"is": "run", "run": RUN}, or instead of all that {"is": "error", "run", "error"}
+                                    With "need", the segment of that number may also come early.
 {"do": "unwatch", "run"}            nothing
 """
 
@@ -37,7 +38,7 @@ class Connection:
             if "id" in message:
                 self._respond(message["id"], message["method"], message["path"], message.get("body") or {})
             elif message["do"] == "watch":
-                self._watch(message["run"], message["have"] + 1)
+                self._watch(message["run"], message["have"] + 1, message.get("need") or 0)
             else:
                 self.laboratory.unwatch(message["run"])
 
@@ -54,9 +55,9 @@ class Connection:
             status, download = mistake.status, _as_download({"error": mistake.say(gettext), "field": mistake.field})
         self._send({"is": "response", "id": number, "status": status, "type": download.media_type}, download.content)
 
-    def _watch(self, run_id: str, first: int) -> None:
+    def _watch(self, run_id: str, first: int, need: int) -> None:
         try:
-            self.laboratory.watch(run_id, first)
+            self.laboratory.watch(run_id, first, need)
         except Exception as error:
             self._send({"is": "error", "run": run_id, "error": as_mistake(error).say(gettext)})
 

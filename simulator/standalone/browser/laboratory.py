@@ -11,7 +11,7 @@ from simulator.engine.simulation import plan
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.program_replay import recording_of
-from simulator.standalone.browser import computation
+from simulator.standalone.browser import budget, computation
 from simulator.standalone.browser.computation import LinkedRun, Steps
 from simulator.standalone.browser.failures import as_mistake
 from simulator.standalone.browser.links import DAMAGED, with_lane
@@ -32,6 +32,7 @@ KEPT = 16
 class _Job:
     run: LinkedRun
     next_segment: int
+    need: int
     steps: Steps | None = None
 
 
@@ -52,7 +53,7 @@ class Laboratory:
         run = self._runs.pop(run_id, None)
         if run is None or run.data.state in ("cancelled", "failed"):
             run = linked_run(run_id, self.recordings)
-            computation.check_budget(run.inputs)
+            budget.check_budget(run.inputs)
         self._runs[run_id] = run
         for oldest in [key for key in self._runs if key not in self._jobs][:-KEPT]:
             del self._runs[oldest]
@@ -69,8 +70,8 @@ class Laboratory:
             comparison.parent_id, comparison.branch_at_ns = parent.encoded(), link.actions[-1].at_ns
         return [self.run(f"{link_id}.{number}") for number in range(len(link.lanes))], comparison
 
-    def watch(self, run_id: str, first: int) -> None:
-        """Begin to compute the run for a page that has its segments before number `first`."""
+    def watch(self, run_id: str, first: int, need: int = 0) -> None:
+        """Begin to compute the run for a page that has its segments before number `first`, and waits for number `need`."""
         run = self.run(run_id)
         data = run.data
         if data.state == "running":
@@ -78,7 +79,7 @@ class Laboratory:
         elif first >= data.segment_count:
             self._on_end(run)
             return
-        self._jobs[run_id] = _Job(run, first)
+        self._jobs[run_id] = _Job(run, first, need)
 
     def unwatch(self, run_id: str) -> None:
         """Stop computing the run. It starts again when it is watched."""
@@ -123,7 +124,7 @@ class Laboratory:
     def _advance(self, run_id: str) -> None:
         job = self._jobs[run_id]
         # The job is left without steps if one raises, and so starts again once the worker has loaded a missing package.
-        steps, job.steps = job.steps or computation.steps(job.run, job.next_segment), None
+        steps, job.steps = job.steps or computation.steps(job.run, job.next_segment, job.need), None
         try:
             segment = next(steps)
         except StopIteration:
@@ -133,7 +134,7 @@ class Laboratory:
         else:
             job.steps = steps
             if segment:
-                job.next_segment = segment[0] + 1
+                job.next_segment += segment[0] == job.next_segment  # others are computed ahead
                 self._on_segment(job.run, *segment)
             return
         self._on_end(job.run)

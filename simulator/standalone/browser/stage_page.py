@@ -6,7 +6,8 @@ from typing import cast
 
 from simulator.scenarios.content import ScheduledAction
 from simulator.standalone.browser import site_files
-from simulator.standalone.browser.computation import MAX_EVENTS, LinkedRun
+from simulator.standalone.browser.budget import max_events
+from simulator.standalone.browser.computation import LinkedRun
 from simulator.standalone.browser.laboratory import linked_run
 from simulator.standalone.browser.links import link_to, parsed
 from simulator.standalone.challenges.hidden_bug import HIDDEN_BUG, RunWithHiddenBug
@@ -79,7 +80,7 @@ def blank_page_data(system: str) -> JsonObject:
 
 
 def _system(key: str) -> JsonObject:
-    return cast(JsonObject, system_json(key)) | {"url": site_files.system(key), "max_events": MAX_EVENTS}
+    return cast(JsonObject, system_json(key)) | {"url": site_files.system(key), "max_events": max_events(key)}
 
 
 def _scenario_pages(run: LinkedRun) -> JsonObject:

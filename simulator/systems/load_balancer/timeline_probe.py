@@ -47,7 +47,7 @@ class TimelineProbe:
             return Queue(name=name, long=long, lengths=lengths[rows].tolist(), backlogs=found)
 
         total = waiting.sum(axis=1) + (np.array(recorder.inside).sum(axis=1) if recorder.inside else 0)
-        slots = self._slots_up[min(len(rows) - 1, bisect_left(rows, int(total.argmax())))] or int(nodes["slots"].max())
+        slots = self._slots_up[min(len(self._slots_up) - 1, bisect_left(rows, int(total.argmax())))] or int(nodes["slots"].max())
         queues = [queue("", total, slots * LONG_PER_SLOT // 2)]
         waits = (waiting.max(axis=0) + waiting[-1] + 1) * departure_ns(self._run)
         deepest = int((waiting.max(axis=0) / nodes["slots"]).argmax())
