@@ -57,16 +57,20 @@ class Worker:
     `files` adds modules or data by their path in site-packages. `numpy`: True installs it first, None when it is missed, False never.
     """
 
+    with_all_systems = False
+
     def __init__(
         self, entry: str = ENTRY, *, numpy: bool | None = None, files: Mapping[str, str | bytes] | None = None, timeout_s: float = 1800
     ) -> None:
         self.printed: list[str] = []
         self.installed: list[str] = []
+        self.systems: list[str] = []
         self._manifest = manifest = json.loads(bundle()[MANIFEST])
         added = {f"{SITE_PACKAGES}/{path}": data.encode() if isinstance(data, str) else data for path, data in (files or {}).items()}
         self.node = NodeWorker(decompress(bundle()[manifest["worker"]]).decode(), timeout_s)
-        if numpy:
-            self._install("numpy")
+        for name in manifest["packages"]:
+            if numpy if name == "numpy" else self.with_all_systems:
+                self._install(name)
         contents = [*(bundle()[name] for name in manifest["archives"]), archives.pack(added)]
         optional = [name for name in manifest["packages"] if name != "numpy" or numpy is not False]
         self.node.post({"do": "start", "wasm": bundle()[manifest["wasm"]], "archives": contents, "entry": entry, "optional": optional})
@@ -90,12 +94,14 @@ class Worker:
         return json.loads(event["text"]), event["bytes"]
 
     def _install(self, name: str) -> None:
-        self.installed.append(name)
+        (self.installed if name == "numpy" else self.systems).append(name)
         self.node.post({"do": "install", "name": name, "archives": [bundle()[file] for file in self._manifest["packages"][name]]})
 
 
 class Python(Worker):
     """An interpreter that keeps its variables from one script to the next."""
+
+    with_all_systems = True  # a missing package would make the script start again
 
     def __init__(self, *, numpy: bool | None = True, files: Mapping[str, str | bytes] | None = None, timeout_s: float = 1800) -> None:
         super().__init__("script_entry", numpy=numpy, files={**(files or {}), "script_entry.py": SCRIPT_ENTRY}, timeout_s=timeout_s)

@@ -29,13 +29,17 @@ def engine_files() -> dict[str, bytes]:
         listing[name] = {"size": len(stored), "sha256": stored_digest, "unpacked_size": len(content), "unpacked_sha256": digest}
         return name
 
-    base = {"standard-library": third_party.standard_library(), "libraries": third_party.libraries(), **_own_archives()}
+    layers, optional = _own_archives()
+    base = {"standard-library": third_party.standard_library(), "libraries": third_party.libraries(), **layers}
+    packages = {name: [add(f"distviz-{name}", content)] for name, content in optional.items()}
+    packages["numpy"].append(add("numpy", third_party.numpy()))
     manifest = {
         "worker": add("worker", interpreter.worker_script().encode()),
         "wasm": add("python", interpreter.webassembly()),
         "archives": [add(stem, content) for stem, content in base.items()],
-        "packages": {"numpy": [add("numpy", third_party.numpy())]},
-        "systems": {system: ["numpy"] for system in contents.NUMPY_SYSTEMS},
+        "packages": packages,
+        "systems": {key: [key, "numpy"] if key in contents.NUMPY_SYSTEMS else [key] for key in packages if key != "numpy"},
+        "version": cache.key_of(*listing)[:16],
         "files": listing,
     }
     cache.remove_unused()
@@ -49,21 +53,27 @@ def files_for(files: dict[str, bytes], system: str) -> dict[str, bytes]:
     return {name: files[name] for name in (MANIFEST, manifest["worker"], manifest["wasm"], *manifest["archives"], *optional)}
 
 
-def _own_archives() -> dict[str, bytes]:
-    """One archive for each layer, so that a change invalidates little in the build's cache and in the browser's."""
+def _own_archives() -> tuple[dict[str, bytes], dict[str, bytes]]:
+    """The archives that every start needs, and those of the optional packages.
+
+    Each layer has its own, so that a change invalidates little in the build's cache and in the browser's.
+    """
     files = contents.own_files()
-    sources = {f"{_FOLDER}/{path}": files[path] for path in files if path.endswith(".py") and contents.is_compiled(path)}
+    sources = {f"{_FOLDER}/{path}": files[path] for path in files if contents.is_compiled(path)}
     code = bytecode.compile_all(sources, bytecode.COMPLETE, third_party.standard_library)
     layers: dict[str, dict[str, bytes]] = defaultdict(dict)
+    optional: dict[str, dict[str, bytes]] = defaultdict(dict)
     for path, content in files.items():
-        layer, target = layers[path.partition("/")[0] if "/" in path else "engine"], f"{_FOLDER}/{path}"
+        package, target = contents.package_of(path), f"{_FOLDER}/{path}"
+        archive = optional[package] if package else layers[path.partition("/")[0] if "/" in path else "engine"]
         if target not in code:
-            layer[target] = content
+            archive[target] = content
         elif contents.keeps_source(path):
-            layer |= {target: content, _cached_path(target): code[target]}
+            archive |= {target: content, _cached_path(target): code[target]}
         else:
-            layer[f"{target}c"] = code[target]
-    return {f"distviz-{name}": archives.pack(layer) for name, layer in layers.items()}
+            archive[f"{target}c"] = code[target]
+    layers["systems"] |= {f"{_FOLDER}/{path}": source for path, source in contents.placeholders(optional.keys() - {"numpy"}).items()}
+    return {f"distviz-{name}": archives.pack(layers[name]) for name in layers}, {name: archives.pack(optional[name]) for name in optional}
 
 
 def _cached_path(source: str) -> str:

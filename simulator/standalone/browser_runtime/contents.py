@@ -1,6 +1,7 @@
 """Selects the files of distviz that the browser gets. Paths are relative to the package `simulator`."""
 
 import os
+from collections.abc import Iterable
 from pathlib import Path
 
 from simulator.standalone.browser_runtime.kernel_files import kernel_files
@@ -14,11 +15,43 @@ _is_included = matcher("""
     __init__ moved engine parts judges systems maelstrom scenarios importers reports standalone programs
     python_api/__init__ python_api/cores python_api/forked_workers web/locale/*/django.mo
 """)
-_is_excluded = matcher("*.pyi *.pyc *.md */.* *~ standalone/browser_runtime standalone/lessons programs/wasi programs/store_browser")
+_is_excluded = matcher("""
+    *.pyi *.pyc *.md */.* *~ standalone/browser_runtime standalone/lessons scenarios/conformance
+    programs/wasi programs/store_browser programs/live importers/compose importers/kubernetes importers/deployments
+""")
 
-is_compiled = matcher("__init__ moved engine parts judges systems scenarios reports standalone")
-keeps_source = matcher("parts systems/architecture systems/load_balancer scenarios/exercises/kit")
-"""The interpreted kernels read their own source."""
+WITH_NUMPY = (
+    "importers/logs", "importers/proxies", "importers/traces", "parts/balancing", "parts/jit", "scenarios/questions", "scenarios/recordings"
+)
+"""Packages that no protocol uses. They are downloaded together with NumPy."""
+
+_stays_source = matcher("""
+    importers judges/transactions programs/search programs/jepsen_files maelstrom/workloads
+    scenarios/exercises scenarios/experiments scenarios/hunts scenarios/questions
+    standalone/custom_systems standalone/experiment_report standalone/experiments standalone/inputs
+""")
+keeps_source = matcher("parts/balancing parts/jit parts/load systems/architecture systems/load_balancer */__init__")
+"""The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
+
+
+def is_compiled(path: str) -> bool:
+    """Bytecode loads faster than source but is twice as large, so modules that few runs import stay source."""
+    return path.endswith(".py") and not _stays_source(path)
+
+
+def package_of(path: str) -> str | None:
+    """The optional package that holds a file: a system's key or "numpy". None if every start needs the file."""
+    parts = path.split("/")
+    if parts[0] == "systems" and len(parts) > 2:
+        return parts[1]
+    return "numpy" if "/".join(parts[:2]) in WITH_NUMPY else None
+
+
+def placeholders(systems: Iterable[str]) -> dict[str, bytes]:
+    """The modules that stand in for optional packages. Importing one makes the worker get the package."""
+    source = "from worker_adapter import PackageMissing\n\nraise PackageMissing({!r})\n"
+    for_systems = {f"systems/{key}/__init__.py": source.format(key).encode() for key in systems}
+    return for_systems | {f"{package}/__init__.py": b"import numpy\n" for package in WITH_NUMPY}
 
 
 def own_files() -> dict[str, bytes]:

@@ -1,6 +1,8 @@
 """Pyodide's files, in the form in which the worker takes them."""
 
+import json
 from functools import cache
+from pathlib import Path
 
 from simulator.standalone.browser_runtime import archives, downloads
 from simulator.standalone.browser_runtime.cache import cached, key_of
@@ -15,11 +17,13 @@ def worker_script() -> str:
     """Pyodide's JavaScript and worker.js in one classic script: Chromium starts no module worker from a blob without an origin."""
     loader = _files()["pyodide.js"].decode().partition("//# sourceMappingURL")[0]
     module = _files()["pyodide.asm.mjs"].decode().replace("import.meta.url", '"file:///"').rpartition("export default")[0]
+    adapter = Path(__file__).with_name("worker_adapter.py").read_text(encoding="utf-8")
     return (
         '"use strict";\n'
         f"// Contains Pyodide {PYODIDE.version}, under the Mozilla Public License 2.0. See licences/README.txt.\n"
         f"self.definePyodide = (fetch) => {{\n{loader}\n{module}\n"
         "return { loadPyodide: loadPyodide.loadPyodide, createPyodideModule: _createPyodideModule };\n};\n"
+        f"self.adapterSource = {json.dumps(adapter)};\n"
         f"{static_files.read('distviz/engine/worker.js')}"
     )
 

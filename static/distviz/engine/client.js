@@ -41,38 +41,56 @@ export class Engine {
 
   #begin() {
     const manifest = Promise.resolve().then(checkBrowser).then(() => this.#options.files.manifest());
-    const attempt = { manifest, ready: deferred(), ended: deferred(), packages: new Map(), reads: [], worker: null, isReady: false };
+    const attempt = { manifest, ready: deferred(), ended: deferred(), packages: new Map(), installs: [], reads: [], isReady: false };
     this.#attempt = attempt;
-    attempt.spawned = this.#spawn(attempt).catch((error) => this.#fail(attempt, error));
+    this.#spawn(attempt).catch((error) => this.#fail(attempt, error));
     this.state.value = { ...IDLE, phase: "downloading" };
     return attempt;
   }
 
-  async #spawn(attempt) {
+  async #spawn(attempt, mayRestore = true) {
+    const { files, entry, spawn } = this.#options;
     const manifest = await attempt.manifest;
-    const [script, wasm, ...archives] = await this.#read(attempt, [manifest.worker, manifest.wasm, ...manifest.archives]);
+    const [[script, wasm, ...archives], snapshot] = await Promise.all([
+      this.#read(attempt, [manifest.worker, manifest.wasm, ...manifest.archives]),
+      files.snapshot?.(entry),
+    ]);
     try {
       const source = new TextDecoder().decode(await unpacked(script));
       if (attempt !== this.#attempt) return;
-      const worker = await this.#options.spawn(source);
+      const worker = await spawn(source);
       if (attempt !== this.#attempt) return worker.terminate();
-      attempt.worker = worker;
-      worker.onmessage = ({ data }) => this.#receive(attempt, data);
+      const saved = mayRestore ? snapshot?.bytes : null;
+      Object.assign(attempt, { worker, isRestored: Boolean(saved), saveSnapshot: snapshot?.save });
+      worker.onmessage = ({ data }) => worker === attempt.worker && this.#receive(attempt, data);
       worker.onerror = (event) => {
         event?.preventDefault?.();
-        this.#fail(attempt, explained(event?.message));
+        if (worker === attempt.worker) this.#receive(attempt, { is: "failed", detail: event?.message ?? "" });
       };
-      worker.postMessage({ do: "start", wasm, archives, entry: this.#options.entry, optional: Object.keys(manifest.packages) });
+      const start = { do: "start", wasm, archives, entry, optional: Object.keys(manifest.packages) };
+      worker.postMessage({ ...start, snapshot: saved, wantsSnapshot: Boolean(snapshot) && !saved }, saved ? [saved.buffer] : []);
+      for (const message of attempt.installs) worker.postMessage(message);
     } catch (error) {
       throw explained(String(error));
     }
   }
 
+  /** The reader need not know that a snapshot was unusable: a start without it replaces it. */
+  #crashed(attempt, detail) {
+    if (attempt.isReady || !attempt.isRestored) return this.#fail(attempt, explained(detail));
+    console.warn(detail);
+    attempt.worker.terminate();
+    attempt.worker = null;
+    this.#spawn(attempt, false).catch((error) => this.#fail(attempt, error));
+  }
+
   #install(attempt, name) {
     const install = async () => {
-      const archives = await this.#read(attempt, (await attempt.manifest).packages[name]);
-      await attempt.spawned;
-      if (attempt === this.#attempt) attempt.worker.postMessage({ do: "install", name, archives });
+      const { packages } = await attempt.manifest;
+      if (!Object.hasOwn(packages, name)) throw explained(`Unknown package: ${name}`);
+      const message = { do: "install", name, archives: await this.#read(attempt, packages[name]) };
+      attempt.installs.push(message);
+      if (attempt === this.#attempt) attempt.worker?.postMessage(message);
     };
     if (!attempt.packages.has(name)) attempt.packages.set(name, install());
     return attempt.packages.get(name);
@@ -98,8 +116,10 @@ export class Engine {
   #receive(attempt, data) {
     if (attempt !== this.#attempt) return;
     if (data?.is === "message") this.#options.onMessage(JSON.parse(data.text), data.bytes ?? null);
-    else if (data?.is === "missing") this.#install(attempt, data.name).catch((error) => this.#fail(attempt, error));
-    else if (data?.is === "failed") this.#fail(attempt, explained(String(data.detail)));
+    else if (data?.is === "missing") this.#install(attempt, String(data.name)).catch((error) => this.#fail(attempt, error));
+    else if (data?.is === "failed") this.#crashed(attempt, String(data.detail));
+    else if (attempt.isReady) return; // by now the worker may have run a reader's code, which must not outlive it in a snapshot
+    else if (data?.is === "snapshot") attempt.saveSnapshot?.(data.bytes);
     else if (data?.is === "ready") {
       attempt.isReady = true;
       this.#flush();

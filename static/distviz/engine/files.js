@@ -5,7 +5,7 @@ import { t } from "../lib/text.js";
 const STALLED_MS = 60_000;
 
 /** The files in the folder at `url`: manifest(), and read(name, onProgress), which reports the number of bytes read so far.
- *  Both reject with a sentence for the reader. */
+ *  Both reject with a sentence for the reader. snapshot(entry) gives {bytes, save(bytes)} for the worker's memory, or null without storage. */
 export function siteFiles(url) {
   const folder = new URL(String(url).replace(/\/?$/, "/"), globalThis.location?.href);
   const address = (name) => new URL(name, folder).href;
@@ -15,9 +15,20 @@ export function siteFiles(url) {
 
   async function manifest() {
     known ??= parseManifest(await download(address("manifest.json"), "no-cache"));
-    const current = new Set(Object.keys(known.files).map(address));
-    await withCache(async (cache) => Promise.all((await cache.keys()).map((request) => current.has(request.url) || cache.delete(request))));
+    const { files, version } = known;
+    const isCurrent = (name) => Object.hasOwn(files, name) || name.startsWith(`snapshot.${version}.`);
+    withCache(async (cache) => Promise.all((await cache.keys()).map((key) => isCurrent(fileName(key.url)) || cache.delete(key))));
     return known;
+  }
+
+  async function snapshot(entry) {
+    const key = address(`snapshot.${(known ?? (await manifest())).version}.${entry}`);
+    const browser = encodeURI(globalThis.navigator?.userAgent); // Pyodide adapts to the browser's features when it starts
+    const save = (bytes) => withCache((cache) => cache.put(key, new Response(bytes, { headers: { browser } })));
+    return withCache(async (cache) => {
+      const kept = await cache.match(key);
+      return { bytes: kept?.headers.get("browser") === browser ? new Uint8Array(await kept.arrayBuffer()) : null, save };
+    });
   }
 
   async function read(name, onProgress = () => {}) {
@@ -35,7 +46,7 @@ export function siteFiles(url) {
     }
   }
 
-  return { manifest, read };
+  return { manifest, read, snapshot };
 }
 
 /** The content of an engine file. A host may have decompressed it already. */

@@ -1,35 +1,17 @@
 // The worker that runs a Python entry module. It gets every file as bytes, and so needs no network, storage or origin.
-// This is not a module: simulator/standalone/browser_runtime/interpreter.py puts Pyodide in front of it, as `self.definePyodide`.
+// This is not a module: simulator/standalone/browser_runtime/interpreter.py puts `self.definePyodide` and `self.adapterSource` before it.
 //
-// From the page: {do: "start", wasm, archives, entry, optional, env}, {do: "install", name, archives}, {do: "receive", text}
-// To the page:   {is: "ready"}, {is: "message", text, bytes}, {is: "missing", name}, {is: "failed", detail}
+// From the page: {do: "start", wasm, archives, entry, optional, env, snapshot, wantsSnapshot}, {do: "install", name, archives},
+//                {do: "receive", text}
+// To the page:   {is: "snapshot", bytes}, {is: "ready"}, {is: "message", text, bytes}, {is: "missing", name}, {is: "failed", detail}
 
-const ADAPTER = `
-import gc, importlib, sys
-from pyodide.ffi import to_js
-
-def load(name, send):
-    global entry
-    gc.disable()  # imports make many objects and little garbage
-    entry = importlib.import_module(name)
-    gc.freeze()
-    gc.enable()
-    entry.connect(lambda text, data=None: send(text, None if data is None else to_js(data)))
-
-def call(name, *arguments):
-    try:
-        return bool((load if name == "load" else getattr(entry, name))(*arguments))
-    except ModuleNotFoundError as error:
-        package = (error.name or "").partition(".")[0]
-        if not is_absent(package):
-            raise
-        return package
-`;
+const STANDARD_LIBRARY = "/lib/python3.14";
+const SNAPSHOT_HEADER = 4096;
 
 const inbox = [];
 const absent = new Set();
 const delivered = new Map();
-let python, callEntry;
+let python, adapter;
 let wake = () => {};
 
 self.onmessage = ({ data }) => {
@@ -39,31 +21,36 @@ self.onmessage = ({ data }) => {
   wake();
 };
 
+self.onunhandledrejection = ({ reason }) => fail(reason);
+
 function fail(error) {
   const detail = error?.name === "PythonError" ? error.message : `${error?.name ?? "Error"}: ${error?.message ?? error}`;
   self.postMessage({ is: "failed", detail });
 }
 
-async function run({ wasm, archives, entry, optional = [], env = {} }) {
+async function run({ wasm, archives, entry, optional = [], env = {}, snapshot = null, wantsSnapshot = false }) {
   for (const name of optional) absent.add(name);
-  python = await startPython(wasm, archives, env);
-  const globals = python.toPy({ is_absent: (name) => absent.has(name) });
-  python.runPython(ADAPTER, { globals });
-  callEntry = globals.get("call");
-  await call("load", entry, (text, bytes = null) => self.postMessage({ is: "message", text, bytes }, bytes ? [bytes.buffer] : []));
+  const layout = await startPython(wasm, archives, env, snapshot && readSnapshot(snapshot));
+  snapshot = wasm = archives = null; // this function never returns
+  adapter = python.pyimport("worker_adapter");
+  adapter.set_absent(...absent);
+  if (wantsSnapshot && adapter.load(entry) === true) postSnapshot(layout);
+  await withPackages(() => adapter.load(entry));
+  adapter.connect(entry, (text, bytes = null) => self.postMessage({ is: "message", text, bytes }, bytes ? [bytes.buffer] : []));
   self.postMessage({ is: "ready" });
+  const { call } = adapter;
   for (;;) {
-    while (inbox.length) await call("receive", inbox.shift());
-    if (await call("step")) await nextTask();
+    for (; inbox.length; inbox.shift()) await withPackages(() => call(entry, "receive", inbox[0]));
+    if (await withPackages(() => call(entry, "step"))) await nextTask();
     else if (!inbox.length) await nextMessage();
   }
 }
 
-/** Calls the entry module. If that needs an optional package, gets it from the page and repeats the call. */
-async function call(name, ...values) {
+/** Calls the adapter. If that needs an optional package, gets it from the page and repeats the call. */
+async function withPackages(call) {
   for (;;) {
     await installDelivered();
-    const result = callEntry(name, ...values);
+    const result = call();
     if (typeof result === "boolean") return result;
     self.postMessage({ is: "missing", name: result });
     while (!delivered.has(result)) await nextMessage();
@@ -73,28 +60,74 @@ async function call(name, ...values) {
 async function installDelivered() {
   for (const [name, archives] of delivered) {
     for (const archive of await Promise.all(archives.map(unpacked))) extract(python.FS, archive);
-    python.runPython("import importlib; importlib.invalidate_caches()");
     delivered.delete(name);
     absent.delete(name);
+    adapter.set_absent(...absent);
   }
 }
 
-async function startPython(wasm, archives, env) {
+/** Sets `python`, and resolves to the layout that linking gave. */
+async function startPython(wasm, archives, env, snapshot) {
   self.importScripts = undefined; // Pyodide rejects a classic worker, in which it could not import its parts; here it has them
   const [module, ...contents] = await Promise.all([unpacked(wasm).then(WebAssembly.compile), ...archives.map(unpacked)]);
   // Pyodide's loader only logs a failed instantiation, and would wait for ever.
   WebAssembly.instantiateStreaming = (_response, imports) =>
     WebAssembly.instantiate(module, imports).then((instance) => ({ instance, module }), fail);
   const { loadPyodide, createPyodideModule } = self.definePyodide(async () => new Response(""));
-  return loadPyodide({
+  let layout;
+  const prepare = (emscripten) => {
+    const paths = contents.flatMap((archive) => extract(emscripten.FS, archive));
+    emscripten.FS.writeFile(`${STANDARD_LIBRARY}/worker_adapter.py`, self.adapterSource);
+    layout = link(emscripten, paths.filter((path) => path.endsWith(".so")));
+    if (snapshot) prepareRestore(emscripten, layout, snapshot);
+  };
+  python = await loadPyodide({
     indexURL: "file:///",
     lockFileContents: { info: { abi_version: "2026_0" }, packages: {} },
-    env: { PYTHONPATH: "/lib/python3.14", ...env },
-    createPyodideModule: (settings) => {
-      settings.preRun.push(({ FS }) => contents.forEach((archive) => extract(FS, archive)));
-      return createPyodideModule({ ...settings, onAbort: fail });
-    },
+    env: { PYTHONPATH: STANDARD_LIBRARY, LANG: "C.UTF-8", ...env },
+    _loadSnapshot: snapshot?.memory,
+    createPyodideModule: (settings) =>
+      createPyodideModule(Object.assign(settings, { onAbort: fail, onRuntimeInitialized: () => prepare(settings) })),
   });
+  snapshot = python._api.config._loadSnapshot = null;
+  if (python._module.wasmTable.length !== (layout.expectedFunctions ?? python._module.wasmTable.length)) throw new Error("Stale snapshot");
+  return layout;
+}
+
+// A snapshot is Python's memory after the entry module was imported, and before any message. It spares later pages those imports.
+// Pyodide restores only the memory, so the extension modules must be linked at the same addresses as when it was taken.
+
+/** Links the extension modules before Python allocates anything, which makes their addresses repeatable. */
+function link(emscripten, libraries) {
+  for (const path of libraries) emscripten.loadDynamicLibrary(path, { global: false, nodelete: true }, {});
+  return { addresses: `${emscripten._malloc(1 << 16)} ${emscripten.wasmTable.length}` };
+}
+
+function postSnapshot({ addresses }) {
+  const { LDSO, wasmTable } = python._module;
+  const handles = Object.entries(LDSO.loadedLibsByHandle).map(([handle, { name }]) => [handle, name]);
+  const header = new TextEncoder().encode(JSON.stringify({ addresses, functions: wasmTable.length, handles }).padEnd(SNAPSHOT_HEADER));
+  try {
+    python._api.config._makeSnapshot = true; // as an option of loadPyodide, it would also wrap every global in a Proxy
+    const memory = python.makeMemorySnapshot();
+    const bytes = new Uint8Array(SNAPSHOT_HEADER + memory.length);
+    bytes.set(header);
+    bytes.set(memory, SNAPSHOT_HEADER);
+    self.postMessage({ is: "snapshot", bytes }, [bytes.buffer]);
+  } catch (error) {
+    console.warn(`No snapshot was taken: ${error}`);
+  }
+}
+
+function readSnapshot(bytes) {
+  return { ...JSON.parse(new TextDecoder().decode(bytes.subarray(0, SNAPSHOT_HEADER))), memory: bytes.subarray(SNAPSHOT_HEADER) };
+}
+
+function prepareRestore(emscripten, layout, { addresses, functions, handles, memory }) {
+  if (addresses !== layout.addresses) throw new Error("Stale snapshot");
+  layout.expectedFunctions = functions;
+  for (const [handle, name] of handles) emscripten.LDSO.loadedLibsByHandle[handle] = emscripten.LDSO.loadedLibsByName[name];
+  emscripten.growMemory(memory.length);
 }
 
 /** A host may have decompressed the file already. */
@@ -103,17 +136,19 @@ async function unpacked(bytes) {
   return new Uint8Array(await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer());
 }
 
-/** Puts an archive's files (browser_runtime/archives.py) into Python's file system, without copying them. */
+/** Puts an archive's files (browser_runtime/archives.py) into Python's file system, without copying them, and returns their paths. */
 function extract(FS, archive) {
   let offset = archive.indexOf(10) + 1;
   const folders = new Set();
-  for (const [path, size] of JSON.parse(new TextDecoder().decode(archive.subarray(0, offset)))) {
+  const index = JSON.parse(new TextDecoder().decode(archive.subarray(0, offset)));
+  for (const [path, size] of index) {
     const folder = path.slice(0, path.lastIndexOf("/"));
     if (!folders.has(folder)) FS.mkdirTree(folder);
     folders.add(folder);
     FS.writeFile(path, archive.subarray(offset, offset + size), { canOwn: true });
     offset += size;
   }
+  return index.map(([path]) => path);
 }
 
 function nextMessage() {
