@@ -60,7 +60,7 @@ def _own_archives() -> tuple[dict[str, bytes], dict[str, bytes]]:
     """
     files = contents.own_files()
     sources = {f"{_FOLDER}/{path}": files[path] for path in files if contents.is_compiled(path)}
-    code = bytecode.compile_all(sources, bytecode.COMPLETE, third_party.standard_library)
+    code = bytecode.compile_all(sources, bytecode.OWN, third_party.standard_library)
     layers: dict[str, dict[str, bytes]] = defaultdict(dict)
     optional: dict[str, dict[str, bytes]] = defaultdict(dict)
     for path, content in files.items():

@@ -10,8 +10,8 @@ from simulator.standalone.browser_runtime import archives, cache, interpreter
 from simulator.standalone.browser_runtime.node import NodeWorker
 from simulator.standalone.browser_runtime.pins import PYODIDE
 
-COMPLETE, STRIPPED = 0, 2
-"""Optimisation levels: the second drops docstrings and assertions."""
+OWN, THIRD_PARTY = 0, 2
+"""Optimisation levels: the first keeps assertions and the docstrings of classes, and the second is `python -OO`."""
 
 _COMPILER = Path(__file__).with_name("compiler.py")
 _ENVIRONMENT = {"PYTHONHASHSEED": "0", "PYTHONNODEBUGRANGES": "1"}  # tracebacks keep their lines, and lose only the columns

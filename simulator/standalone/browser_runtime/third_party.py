@@ -15,6 +15,7 @@ _is_unused_module = matcher("""
     asyncio/__main__ asyncio/tools asyncio/windows_* asyncio/proactor_events concurrent/futures/process concurrent/futures/interpreter
     concurrent/interpreters configparser ctypes email http mimetypes nturl2path pyodide/console pyodide/http socketserver symtable tarfile
     logging/config logging/handlers tracemalloc urllib/request urllib/robotparser urllib/error urllib/response html/parser _markupbase
+    stringprep _py_abc _threading_local
 """)
 _is_used_part = matcher("""
     email/__init__ encodings/__init__ encodings/aliases encodings/ascii encodings/cp437 encodings/cp1252 encodings/latin_1
@@ -63,7 +64,7 @@ def _wheels(*pins: Pin) -> dict[str, bytes]:
 
 
 def _compiled(files: Mapping[str, bytes], library: Callable[[], bytes]) -> bytes:
-    code = bytecode.compile_all({path: files[path] for path in files if path.endswith(".py")}, bytecode.STRIPPED, library)
+    code = bytecode.compile_all({path: files[path] for path in files if path.endswith(".py")}, bytecode.THIRD_PARTY, library)
     return archives.pack({path: files[path] for path in files if path not in code} | {f"{path}c": code[path] for path in code})
 
 
