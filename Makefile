@@ -25,7 +25,7 @@ PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgr
 QUICKLY = OPENBLAS_NUM_THREADS=1 $(PYTEST) --whole-files --low-overhead
 PROOFS = $(if $(ONLY),--only=$(ONLY),$(if $(FULL),,$(if $(SHARE),--share=$(SHARE),--share=commit '--changed-since=$(BASE)')))
 
-.PHONY: run tools chromium kernels test proof costs transcripts witnesses validate bench docs messages lint format lock wheels ranges
+.PHONY: run tools chromium firefox browser-runtime kernels test proof costs transcripts witnesses validate bench docs messages lint format lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -36,6 +36,14 @@ tools:
 
 chromium: tools
 	@$(VENV) -m tests.tools.chromium
+
+# After Chromium, because both may need apt-get.
+firefox: chromium
+	@$(VENV) -m tests.in_browser.firefox
+
+# Downloads and builds Python for the browser. Without it the proofs of the interactive site skip, except in CI.
+browser-runtime: tools
+	@$(VENV) -m simulator.standalone.browser_runtime || [ -z "$$CI$$REQUIRE_BROWSER_RUNTIME" ]
 
 # Compile once here, so that parallel test processes do not all do it. The stamp lies in Numba's cache, and is deleted with it.
 COMPILED = simulator/parts/jit/__pycache__/compiled.stamp
@@ -51,10 +59,10 @@ test: chromium kernels
 	@$(QUICKLY) -m "not proof and not lint"
 
 # FULL=1 can be interrupted, and resumes if the code has not changed.
-proof: chromium kernels
+proof: chromium firefox browser-runtime kernels
 	@$(PYTEST) -m proof $(if $(FULL),-p tests.tools.journal) $(PROOFS)
 
-costs: chromium kernels
+costs: chromium firefox browser-runtime kernels
 	@$(QUICKLY) --record-costs=$(if $(ONLY)$(FULL),all,changed) $(if $(ONLY),--only=$(ONLY))
 
 transcripts: chromium kernels

@@ -2,12 +2,25 @@
 
 import json
 from collections import defaultdict
+from collections.abc import Mapping
 from functools import partial
 from hashlib import sha256
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 
-from simulator.standalone.browser_runtime import archives, bytecode, cache, contents, downloads, interpreter, third_party
+from simulator.standalone.browser_runtime import (
+    archives,
+    bytecode,
+    cache,
+    contents,
+    data_files,
+    downloads,
+    interpreter,
+    licences,
+    third_party,
+)
+from simulator.standalone.browser_runtime.kernel_files import kernel_files
 from simulator.standalone.browser_runtime.pins import PINS, PYTHON
+from simulator.standalone.stage import static_files
 
 MANIFEST = "manifest.json"
 _FOLDER = f"{interpreter.SITE_PACKAGES}/simulator"
@@ -17,6 +30,50 @@ def engine_files() -> dict[str, bytes]:
     """Everything in `engine/`, by relative path. Downloads and compiles what is not cached, or raises `RuntimeUnavailableError`."""
     for pin in PINS:
         downloads.package(pin)
+    sources = contents.own_files()
+    key = _key(sources)
+    files = _load(key)
+    if files is None:
+        files = _build(sources)
+        cache.store(key, files[MANIFEST])
+        cache.remove_unused()
+    return files
+
+
+def cached_engine_files() -> dict[str, bytes] | None:
+    """`engine_files()` if it has been built for exactly this code, else None. Downloads nothing and starts no process."""
+    return _load(_key(contents.own_files()))
+
+
+def files_for(files: dict[str, bytes], system: str) -> dict[str, bytes]:
+    """The manifest and those of `engine_files()` that `Engine.start(system)` reads."""
+    manifest = json.loads(files[MANIFEST])
+    optional = [name for package in manifest["systems"].get(system, []) for name in manifest["packages"][package]]
+    return {name: files[name] for name in (MANIFEST, manifest["worker"], manifest["wasm"], *manifest["archives"], *optional)}
+
+
+def _key(sources: Mapping[str, bytes]) -> str:
+    return cache.key_of(_builder_key(), static_files.read(interpreter.WORKER), *sources, *sources.values())
+
+
+def _builder_key() -> str:
+    return cache.key_of(*(path.read_bytes() for path in sorted([*Path(__file__).parent.glob("*.py"), *licences.TEXTS.glob("*.txt")])))
+
+
+def _load(key: str) -> dict[str, bytes] | None:
+    manifest, texts = cache.load(key), cache.load(cache.key_of("licences", _builder_key()))
+    if manifest is None or texts is None:
+        return None
+    files = {MANIFEST: manifest}
+    for name, facts in json.loads(manifest)["files"].items():
+        stored = cache.load(cache.key_of("gzip", facts["unpacked_sha256"]))
+        if stored is None or sha256(stored).hexdigest() != facts["sha256"]:
+            return None
+        files[name] = stored
+    return files | archives.unpack(texts)
+
+
+def _build(sources: dict[str, bytes]) -> dict[str, bytes]:
     files: dict[str, bytes] = {}
     listing: dict[str, dict[str, int | str]] = {}
 
@@ -29,7 +86,7 @@ def engine_files() -> dict[str, bytes]:
         listing[name] = {"size": len(stored), "sha256": stored_digest, "unpacked_size": len(content), "unpacked_sha256": digest}
         return name
 
-    layers, optional = _own_archives()
+    layers, optional = _own_archives(sources | kernel_files(sources) | data_files.reduced(sources))
     base = {"standard-library": third_party.standard_library(), "libraries": third_party.libraries(), **layers}
     packages = {name: [add(f"distviz-{name}", content)] for name, content in optional.items()}
     packages["numpy"].append(add("numpy", third_party.numpy()))
@@ -42,23 +99,15 @@ def engine_files() -> dict[str, bytes]:
         "version": cache.key_of(*listing)[:16],
         "files": listing,
     }
-    cache.remove_unused()
-    return {MANIFEST: json.dumps(manifest, indent=1).encode(), **files}
+    texts = cache.cached(cache.key_of("licences", _builder_key()), lambda: archives.pack(licences.licence_files()))
+    return {MANIFEST: json.dumps(manifest).encode(), **files, **archives.unpack(texts)}
 
 
-def files_for(files: dict[str, bytes], system: str) -> dict[str, bytes]:
-    """The manifest and those of `engine_files()` that `Engine.start(system)` reads."""
-    manifest = json.loads(files[MANIFEST])
-    optional = [name for package in manifest["systems"].get(system, []) for name in manifest["packages"][package]]
-    return {name: files[name] for name in (MANIFEST, manifest["worker"], manifest["wasm"], *manifest["archives"], *optional)}
-
-
-def _own_archives() -> tuple[dict[str, bytes], dict[str, bytes]]:
+def _own_archives(files: Mapping[str, bytes]) -> tuple[dict[str, bytes], dict[str, bytes]]:
     """The archives that every start needs, and those of the optional packages.
 
     Each layer has its own, so that a change invalidates little in the build's cache and in the browser's.
     """
-    files = contents.own_files()
     sources = {f"{_FOLDER}/{path}": files[path] for path in files if contents.is_compiled(path)}
     code = bytecode.compile_all(sources, bytecode.OWN, third_party.standard_library)
     layers: dict[str, dict[str, bytes]] = defaultdict(dict)

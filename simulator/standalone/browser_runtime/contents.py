@@ -4,7 +4,6 @@ import os
 from collections.abc import Iterable
 from pathlib import Path
 
-from simulator.standalone.browser_runtime.kernel_files import kernel_files
 from simulator.standalone.browser_runtime.patterns import matcher
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -12,24 +11,21 @@ ROOT = Path(__file__).resolve().parents[2]
 NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
 
 _is_included = matcher("""
-    __init__ moved engine parts judges systems maelstrom scenarios importers reports standalone programs
-    python_api/__init__ python_api/cores python_api/forked_workers web/locale/*/django.mo
+    __init__ moved engine parts judges systems maelstrom scenarios reports standalone programs web/locale/*/django.mo
+    importers/__init__ importers/encoding importers/report python_api/__init__ python_api/cores python_api/forked_workers
 """)
 _is_excluded = matcher("""
-    *.pyi *.pyc *.md */.* *~ standalone/browser_runtime standalone/lessons scenarios/conformance
-    programs/wasi programs/store_browser programs/live importers/compose importers/kubernetes importers/deployments
+    *.pyi *.pyc *.md */.* *~ scenarios/conformance
+    parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view systems/*/kernel/compilation
+    programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
+    standalone/advice/experiment_changes standalone/browser_runtime standalone/custom_systems/checking standalone/experiment_report
+    standalone/experiments standalone/inputs/architectures standalone/inputs/import_inputs standalone/inputs/proxy_terms standalone/lessons
 """)
 
-WITH_NUMPY = (
-    "importers/logs", "importers/proxies", "importers/traces", "parts/balancing", "parts/jit", "scenarios/questions", "scenarios/recordings"
-)
+WITH_NUMPY = ("parts/balancing", "parts/jit", "parts/load", "scenarios/experiments", "scenarios/questions", "scenarios/recordings")
 """Packages that no protocol uses. They are downloaded together with NumPy."""
 
-_stays_source = matcher("""
-    importers judges/transactions programs/search programs/jepsen_files maelstrom/workloads
-    scenarios/exercises scenarios/experiments scenarios/hunts scenarios/questions
-    standalone/custom_systems standalone/experiment_report standalone/experiments standalone/inputs
-""")
+_stays_source = matcher("importers scenarios/exercises/kit scenarios/experiments scenarios/questions")
 keeps_source = matcher("parts/balancing parts/jit parts/load systems/architecture systems/load_balancer */__init__")
 """The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
 
@@ -61,5 +57,4 @@ def own_files() -> dict[str, bytes]:
         subfolders[:] = [name for name in subfolders if name != "__pycache__"]
         relative = Path(folder).relative_to(ROOT)
         paths += [(relative / name).as_posix() for name in names]
-    files = {path: (ROOT / path).read_bytes() for path in sorted(paths) if _is_included(path) and not _is_excluded(path)}
-    return files | kernel_files(files)
+    return {path: (ROOT / path).read_bytes() for path in sorted(paths) if _is_included(path) and not _is_excluded(path)}

@@ -9,6 +9,7 @@ from simulator.standalone.browser_runtime.cache import cached, key_of
 from simulator.standalone.browser_runtime.pins import PYODIDE, PYTHON
 from simulator.standalone.stage import static_files
 
+WORKER = "distviz/engine/worker.js"
 STANDARD_LIBRARY = f"/lib/python{PYTHON}"
 SITE_PACKAGES = f"{STANDARD_LIBRARY}/site-packages"
 
@@ -24,7 +25,7 @@ def worker_script() -> str:
         f"self.definePyodide = (fetch) => {{\n{loader}\n{module}\n"
         "return { loadPyodide: loadPyodide.loadPyodide, createPyodideModule: _createPyodideModule };\n};\n"
         f"self.adapterSource = {json.dumps(adapter)};\n"
-        f"{static_files.read('distviz/engine/worker.js')}"
+        f"{static_files.read(WORKER)}"
     )
 
 

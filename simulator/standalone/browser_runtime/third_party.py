@@ -13,17 +13,18 @@ _is_unused_module = matcher("""
     modulefinder multiprocessing netrc optparse pdb pickletools plistlib poplib pty pyclbr pydoc rlcompleter shelve smtplib
     sqlite3 tabnanny this trace tty unittest wave wsgiref xml xmlrpc zipapp
     asyncio/__main__ asyncio/tools asyncio/windows_* asyncio/proactor_events concurrent/futures/process concurrent/futures/interpreter
-    concurrent/interpreters configparser ctypes email http mimetypes nturl2path pyodide/console pyodide/http socketserver symtable tarfile
+    concurrent/interpreters configparser ctypes email http mimetypes nturl2path pyodide/console pyodide/http socketserver symtable
     logging/config logging/handlers tracemalloc urllib/request urllib/robotparser urllib/error urllib/response html/parser _markupbase
-    stringprep _py_abc _threading_local
+    stringprep _py_abc _threading_local importlib/metadata/_adapters
 """)
 _is_used_part = matcher("""
     email/__init__ encodings/__init__ encodings/aliases encodings/ascii encodings/cp437 encodings/cp1252 encodings/latin_1
     encodings/*unicode_escape encodings/utf_*
 """)
 _is_needed_by_numpy = matcher("ctypes/__init__ ctypes/_endian ctypes/_layout")
+_is_smaller_as_source = matcher("*/html/entities")
 _is_unused_in_wheel = matcher("""
-    *.dist-info *.pyi *.pxd *.typed *.a */tests annotated_types/test_cases msgpack/fallback pydantic/v1 pydantic/mypy pydantic/color
+    *.dist-info *.pyi *.pxd *.typed *.a */tests annotated_types/test_cases msgpack/fallback pydantic/v1 pydantic/mypy pydantic/color pydantic/deprecated/json numpy/ma/testutils numpy/_core/cversions
     pydantic/experimental numpy/fft numpy/polynomial numpy/core numpy/doc numpy/matlib numpy/linalg/lapack_lite.* numpy/_core/_simd.*
     numpy/*_tests.* numpy/_core/include numpy/_core/lib numpy/_pyinstaller numpy/conftest numpy/f2py numpy/testing numpy/random/_examples
 """)
@@ -64,7 +65,8 @@ def _wheels(*pins: Pin) -> dict[str, bytes]:
 
 
 def _compiled(files: Mapping[str, bytes], library: Callable[[], bytes]) -> bytes:
-    code = bytecode.compile_all({path: files[path] for path in files if path.endswith(".py")}, bytecode.THIRD_PARTY, library)
+    sources = {path: files[path] for path in files if path.endswith(".py") and not _is_smaller_as_source(path)}
+    code = bytecode.compile_all(sources, bytecode.THIRD_PARTY, library)
     return archives.pack({path: files[path] for path in files if path not in code} | {f"{path}c": code[path] for path in code})
 
 

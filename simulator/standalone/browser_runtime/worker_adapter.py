@@ -7,6 +7,7 @@ from collections.abc import Callable
 from importlib import import_module, invalidate_caches
 
 _absent: set[str] = set()
+_connected: list[str] = []
 
 
 class PackageMissing(BaseException):
@@ -20,20 +21,24 @@ def set_absent(*packages: str) -> None:
     invalidate_caches()
 
 
-def load(entry: str) -> bool | str:
-    """Import the entry module; the result is as for `call`."""
+def load(module: str) -> bool | str:
+    """Import a module, and those that its `PRELOAD` names. The result is as for `call`."""
+    was_enabled = gc.isenabled()
     gc.disable()  # imports make many objects and little garbage
     try:
-        return _or_missing(lambda: import_module(entry))
+        return _or_missing(lambda: [import_module(name) for name in (module, *getattr(import_module(module), "PRELOAD", ()))])
     finally:
-        gc.freeze()
-        gc.enable()
+        if not _connected:  # later, this would also keep the runs in memory for ever
+            gc.freeze()
+        if was_enabled:
+            gc.enable()
 
 
 def connect(entry: str, send: Callable[[str, object], object]) -> None:
     """Give the entry module its `post`."""
     from pyodide.ffi import to_js
 
+    _connected.append(entry)
     random.seed()  # a snapshot contains the generator's state
     sys.modules[entry].connect(lambda text, data=None: send(text, None if data is None else to_js(data)))
 

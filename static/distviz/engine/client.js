@@ -21,9 +21,8 @@ export class Engine {
   /** Resolves when the engine can run `system`. Rejects with the reason if it fails, or with an AbortError if it is stopped. */
   start(system) {
     const attempt = this.#attempt ?? this.#begin();
-    const packages = attempt.manifest.then(({ systems }) => (Object.hasOwn(systems, system) ? systems[system] : []));
-    const installed = packages.then((names) => Promise.all(names.map((name) => this.#install(attempt, name))));
-    const started = Promise.all([attempt.ready.promise, installed]).catch((error) => this.#fail(attempt, error));
+    if (!attempt.systems.has(system)) attempt.systems.set(system, this.#prepare(attempt, system));
+    const started = Promise.all([attempt.ready.promise, attempt.systems.get(system)]).catch((error) => this.#fail(attempt, error));
     return Promise.race([attempt.ended.promise, started]).then(() => {});
   }
 
@@ -41,7 +40,7 @@ export class Engine {
 
   #begin() {
     const manifest = Promise.resolve().then(checkBrowser).then(() => this.#options.files.manifest());
-    const attempt = { manifest, ready: deferred(), ended: deferred(), packages: new Map(), installs: [], reads: [], isReady: false };
+    const attempt = { manifest, ready: deferred(), ended: deferred(), systems: new Map(), packages: new Map(), setup: [], reads: [] };
     this.#attempt = attempt;
     this.#spawn(attempt).catch((error) => this.#fail(attempt, error));
     this.state.value = { ...IDLE, phase: "downloading" };
@@ -69,7 +68,7 @@ export class Engine {
       };
       const start = { do: "start", wasm, archives, entry, optional: Object.keys(manifest.packages) };
       worker.postMessage({ ...start, snapshot: saved, wantsSnapshot: Boolean(snapshot) && !saved }, saved ? [saved.buffer] : []);
-      for (const message of attempt.installs) worker.postMessage(message);
+      for (const message of attempt.setup) worker.postMessage(message);
     } catch (error) {
       throw explained(String(error));
     }
@@ -84,13 +83,24 @@ export class Engine {
     this.#spawn(attempt, false).catch((error) => this.#fail(attempt, error));
   }
 
+  /** The worker imports the system at once, while the reader is still choosing an action. */
+  async #prepare(attempt, system) {
+    const { systems } = await attempt.manifest;
+    if (!Object.hasOwn(systems, system)) return;
+    await Promise.all(systems[system].map((name) => this.#install(attempt, name)));
+    this.#setUp(attempt, { do: "import", module: `simulator.systems.${system}` });
+  }
+
+  #setUp(attempt, message) {
+    if (!attempt.isReady) attempt.setup.push(message); // the worker may not exist yet, or be replaced
+    if (attempt === this.#attempt) attempt.worker?.postMessage(message);
+  }
+
   #install(attempt, name) {
     const install = async () => {
       const { packages } = await attempt.manifest;
       if (!Object.hasOwn(packages, name)) throw explained(`Unknown package: ${name}`);
-      const message = { do: "install", name, archives: await this.#read(attempt, packages[name]) };
-      attempt.installs.push(message);
-      if (attempt === this.#attempt) attempt.worker?.postMessage(message);
+      this.#setUp(attempt, { do: "install", name, archives: await this.#read(attempt, packages[name]) });
     };
     if (!attempt.packages.has(name)) attempt.packages.set(name, install());
     return attempt.packages.get(name);

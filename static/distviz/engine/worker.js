@@ -2,7 +2,7 @@
 // This is not a module: simulator/standalone/browser_runtime/interpreter.py puts `self.definePyodide` and `self.adapterSource` before it.
 //
 // From the page: {do: "start", wasm, archives, entry, optional, env, snapshot, wantsSnapshot}, {do: "install", name, archives},
-//                {do: "receive", text}
+//                {do: "import", module}, {do: "receive", text}
 // To the page:   {is: "snapshot", bytes}, {is: "ready"}, {is: "message", text, bytes}, {is: "missing", name}, {is: "failed", detail}
 
 const STANDARD_LIBRARY = "/lib/python3.14";
@@ -17,7 +17,7 @@ let wake = () => {};
 self.onmessage = ({ data }) => {
   if (data.do === "start") run(data).catch(fail);
   else if (data.do === "install") delivered.set(data.name, data.archives);
-  else if (data.do === "receive") inbox.push(data.text);
+  else inbox.push(data);
   wake();
 };
 
@@ -40,7 +40,10 @@ async function run({ wasm, archives, entry, optional = [], env = {}, snapshot = 
   self.postMessage({ is: "ready" });
   const { call } = adapter;
   for (;;) {
-    for (; inbox.length; inbox.shift()) await withPackages(() => call(entry, "receive", inbox[0]));
+    while (inbox.length) {
+      const { module, text } = inbox.shift();
+      await withPackages(() => (module ? adapter.load(module) : call(entry, "receive", text)));
+    }
     if (await withPackages(() => call(entry, "step"))) await nextTask();
     else if (!inbox.length) await nextMessage();
   }
@@ -89,21 +92,22 @@ async function startPython(wasm, archives, env, snapshot) {
     createPyodideModule: (settings) =>
       createPyodideModule(Object.assign(settings, { onAbort: fail, onRuntimeInitialized: () => prepare(settings) })),
   });
-  snapshot = python._api.config._loadSnapshot = null;
-  if (python._module.wasmTable.length !== (layout.expectedFunctions ?? python._module.wasmTable.length)) throw new Error("Stale snapshot");
+  if (snapshot && snapshot.functions !== python._module.wasmTable.length) throw new Error("The snapshot has other functions");
+  snapshot = python._api.config._loadSnapshot = null; // frees its memory
   return layout;
 }
 
 // A snapshot is Python's memory after the entry module was imported, and before any message. It spares later pages those imports.
 // Pyodide restores only the memory, so the extension modules must be linked at the same addresses as when it was taken.
 
-/** Links the extension modules before Python allocates anything, which makes their addresses repeatable. */
+/** Links the extension modules before Python allocates anything, which makes their addresses repeatable.
+ *  Returns the next free address and function index, as a fingerprint of the layout. */
 function link(emscripten, libraries) {
   for (const path of libraries) emscripten.loadDynamicLibrary(path, { global: false, nodelete: true }, {});
-  return { addresses: `${emscripten._malloc(1 << 16)} ${emscripten.wasmTable.length}` };
+  return `${emscripten._malloc(1 << 16)} ${emscripten.wasmTable.length}`;
 }
 
-function postSnapshot({ addresses }) {
+function postSnapshot(addresses) {
   const { LDSO, wasmTable } = python._module;
   const handles = Object.entries(LDSO.loadedLibsByHandle).map(([handle, { name }]) => [handle, name]);
   const header = new TextEncoder().encode(JSON.stringify({ addresses, functions: wasmTable.length, handles }).padEnd(SNAPSHOT_HEADER));
@@ -123,9 +127,8 @@ function readSnapshot(bytes) {
   return { ...JSON.parse(new TextDecoder().decode(bytes.subarray(0, SNAPSHOT_HEADER))), memory: bytes.subarray(SNAPSHOT_HEADER) };
 }
 
-function prepareRestore(emscripten, layout, { addresses, functions, handles, memory }) {
-  if (addresses !== layout.addresses) throw new Error("Stale snapshot");
-  layout.expectedFunctions = functions;
+function prepareRestore(emscripten, layout, { addresses, handles, memory }) {
+  if (addresses !== layout) throw new Error("The snapshot has other addresses");
   for (const [handle, name] of handles) emscripten.LDSO.loadedLibsByHandle[handle] = emscripten.LDSO.loadedLibsByName[name];
   emscripten.growMemory(memory.length);
 }

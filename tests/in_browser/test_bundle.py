@@ -1,0 +1,147 @@
+"""The engine's files: their size, their completeness, and the worker that runs them."""
+
+import gettext
+import io
+import json
+import re
+from gzip import decompress
+from pathlib import Path
+
+import polib
+import pytest
+
+from simulator.engine.system import system_keys
+from simulator.standalone.browser_runtime import archives, bytecode, cache, contents, third_party
+from simulator.standalone.browser_runtime.bundle import MANIFEST, cached_engine_files, files_for
+from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
+from simulator.standalone.browser_runtime.interpreter import SITE_PACKAGES, STANDARD_LIBRARY
+from simulator.standalone.browser_runtime.pins import PINS
+from tests.in_browser.pyodide import Python, Worker, bundle
+
+IMPORT_ALL = """
+import importlib
+for name in {names}:
+    try:
+        importlib.import_module(name)
+    except Exception as error:
+        print(name, repr(error))
+"""
+COUNTER = """
+import json
+steps = 0
+def connect(function):
+    global post
+    post = function
+def receive(text):
+    post(json.dumps(eval(json.loads(text))), b"\\0\\xff")
+def step():
+    global steps
+    steps += 1
+    return True
+"""
+
+
+@pytest.fixture(scope="module")
+def shipped():
+    """Every file of the worker's file system, with all optional packages."""
+    manifest = json.loads(bundle()[MANIFEST])
+    names = [*manifest["archives"], *(name for package in manifest["packages"].values() for name in package)]
+    return {path: content for name in names for path, content in archives.unpack(decompress(bundle()[name])).items()}
+
+
+@pytest.mark.proof
+def test_the_download_is_at_most_9_mb_for_a_protocol_and_14_mb_with_numpy():
+    systems = json.loads(bundle()[MANIFEST])["systems"]
+    assert len(systems) >= 12 and set(systems) <= set(system_keys())
+    for system in systems:
+        size = sum(map(len, files_for(bundle(), system).values()))
+        assert size <= (14e6 if system in contents.NUMPY_SYSTEMS else 9e6), system
+
+
+@pytest.mark.proof
+def test_every_shipped_module_can_be_imported(shipped):
+    paths = [path for path in shipped if re.search(r"\.pyc?$", path) and not re.search("__pycache__|__main__|/exercises/kit/", path)]
+    names = [re.sub(rf"^({SITE_PACKAGES}|{STANDARD_LIBRARY})/|(/__init__)?\.pyc?$", "", path).replace("/", ".") for path in paths]
+    assert {"argparse", "numpy.random", "simulator.standalone.browser.entry", "simulator.systems.raft.server"} <= set(names)
+    with Python() as python:
+        assert python.run(IMPORT_ALL.format(names=sorted(names))) == ""
+
+
+@pytest.mark.proof
+def test_the_files_name_no_local_path_and_come_with_their_licences(shipped):
+    for local in (contents.ROOT, cache.folder()):
+        assert [path for path, content in shipped.items() if str(local).encode() in content] == []
+    index = bundle()["licences/README.txt"].decode()
+    texts = {Path(name).name for name in bundle() if name.startswith("licences/")}
+    assert {"README.txt", *re.findall(r"[\w.-]+\.txt", index)} == texts
+    assert [pin for pin in PINS if f"{pin.name} {pin.version}" not in index.lower()] == []
+
+
+@pytest.mark.proof
+def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):
+    path = "web/locale/zh_Hans/LC_MESSAGES/django"
+    reduced = gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path}.mo"]))
+    files = {f"simulator/{file}" for file in contents.own_files()}
+    entries = [entry for entry in polib.pofile(contents.ROOT / f"{path}.po") if files & {file for file, _line in entry.occurrences}]
+    assert len(entries) > 3000
+    assert [entry.msgid for entry in entries if reduced.gettext(entry.msgid) != (entry.msgstr or entry.msgstr_plural[0])] == []
+
+
+@pytest.mark.proof
+def test_bytecode_does_not_depend_on_what_was_compiled_before(shipped, monkeypatch):
+    paths = [f"{SITE_PACKAGES}/simulator/{path}" for path in contents.own_files() if re.fullmatch(r"reports/[a-z]\w+\.py", path)]
+    sources = {path: (contents.ROOT / "reports" / Path(path).name).read_bytes() for path in reversed(paths)}
+    library = third_party.standard_library()
+    monkeypatch.setattr(cache, "load", lambda _key: None)
+    monkeypatch.setattr(cache, "store", lambda _key, _content: None)
+    compiled = bytecode.compile_all(sources, bytecode.OWN, lambda: library)
+    assert paths and [path for path in paths if compiled[path] != shipped[f"{path}c"]] == []
+
+
+@pytest.mark.proof
+def test_a_server_gets_the_built_files_only_for_the_same_code(monkeypatch):
+    assert bundle() == cached_engine_files()
+    changed = contents.own_files() | {"engine/clock.py": b""}
+    monkeypatch.setattr(contents, "own_files", lambda: changed)
+    assert cached_engine_files() is None
+
+
+@pytest.mark.proof
+def test_a_busy_worker_takes_messages_gets_missing_packages_and_reports_an_exception():
+    with Worker("counter", files={"counter.py": COUNTER}) as worker:
+
+        def value_of(expression):
+            worker.send(expression)
+            return worker.receive()
+
+        assert value_of("'一'") == ("一", b"\0\xff")
+        assert value_of("steps")[0] < value_of("steps")[0]
+        assert value_of("bool(__import__('simulator.systems.paxos.config'))")[0]
+        assert (worker.systems, worker.installed) == (["paxos"], [])
+        assert value_of("int(__import__('numpy').arange(5).sum())")[0] == 10
+        with pytest.raises(RuntimeUnavailableError, match=r"No module named 'numpy\.absent'"):
+            value_of("__import__('numpy.absent')")
+        assert worker.installed == ["numpy"]
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(
+    ("system", "scenario"),
+    [("raft", "raft-first-election"), ("load_balancer", "one-slow-server"), ("architecture", "architecture-lying-replica")],
+)
+def test_a_run_needs_only_the_packages_that_a_saved_file_has(system, scenario):
+    with Worker() as worker:
+
+        def ask(method, path, body=None):
+            worker.send({"id": 1, "method": method, "path": f"/api/{path}", "body": body, "language": "zh-hans"})
+            head, content = worker.receive()
+            assert head["status"] == 200, content
+            return json.loads(content)
+
+        run = ask("POST", "runs/", {"scenario": scenario})["id"]
+        worker.send({"do": "watch", "run": run, "have": -1})
+        while worker.receive()[0]["is"] == "segment":
+            pass
+        ask("GET", f"stages/{run}/")
+        assert re.search("[一-鿿]", ask("GET", f"runs/{run}/report/")["headline"])
+        assert worker.systems + worker.installed == json.loads(bundle()[MANIFEST])["systems"][system]
