@@ -26,7 +26,9 @@ WITH_NUMPY = ("parts/balancing", "parts/jit", "parts/load", "scenarios/experimen
 """Packages that no protocol uses. They are downloaded together with NumPy."""
 
 _stays_source = matcher("importers scenarios/exercises/kit scenarios/experiments scenarios/questions")
-keeps_source = matcher("parts/balancing parts/jit parts/load systems/architecture systems/load_balancer */__init__")
+keeps_source = matcher(
+    "parts/balancing parts/jit parts/load systems/architecture systems/load_balancer systems/*/__init__ scenarios/*/__init__"
+)
 """The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
 
 

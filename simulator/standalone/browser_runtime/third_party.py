@@ -24,7 +24,8 @@ _is_used_part = matcher("""
 _is_needed_by_numpy = matcher("ctypes/__init__ ctypes/_endian ctypes/_layout")
 _is_smaller_as_source = matcher("*/html/entities")
 _is_unused_in_wheel = matcher("""
-    *.dist-info *.pyi *.pxd *.typed *.a */tests annotated_types/test_cases msgpack/fallback pydantic/v1 pydantic/mypy pydantic/color pydantic/deprecated/json numpy/ma/testutils numpy/_core/cversions
+    *.dist-info *.pyi *.pxd *.typed *.a */tests annotated_types/test_cases msgpack/fallback pydantic/v1 pydantic/mypy pydantic/color
+    pydantic/deprecated/json numpy/ma/testutils numpy/_core/cversions
     pydantic/experimental numpy/fft numpy/polynomial numpy/core numpy/doc numpy/matlib numpy/linalg/lapack_lite.* numpy/_core/_simd.*
     numpy/*_tests.* numpy/_core/include numpy/_core/lib numpy/_pyinstaller numpy/conftest numpy/f2py numpy/testing numpy/random/_examples
 """)
