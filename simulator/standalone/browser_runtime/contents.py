@@ -15,7 +15,7 @@ _is_included = matcher("""
     importers/__init__ importers/encoding importers/report python_api/__init__ python_api/cores python_api/forked_workers
 """)
 _is_excluded = matcher("""
-    *.pyi *.pyc *.md */.* *~ scenarios/conformance
+    *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs scenarios/conformance
     parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view systems/*/kernel/compilation
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
     standalone/advice/experiment_changes standalone/browser_runtime standalone/custom_systems/checking standalone/experiment_report
@@ -25,7 +25,7 @@ _is_excluded = matcher("""
 WITH_NUMPY = ("parts/balancing", "parts/jit", "parts/load", "scenarios/experiments", "scenarios/questions", "scenarios/recordings")
 """Packages that no protocol uses. They are downloaded together with NumPy."""
 
-_stays_source = matcher("importers scenarios/exercises/kit scenarios/experiments scenarios/questions")
+_stays_source = matcher("importers standalone/custom_systems scenarios/exercises/kit scenarios/experiments scenarios/questions")
 keeps_source = matcher(
     "parts/balancing parts/jit parts/load systems/architecture systems/load_balancer systems/*/__init__ scenarios/*/__init__"
 )
