@@ -1,25 +1,18 @@
 """The in-process host gives the results of the subprocess host."""
 
 import gc
-import json
 import os
 import sys
 
 import pytest
 
-from simulator.maelstrom.recording import ProgramRecording
 from simulator.programs.command import Command
 from simulator.programs.in_process import entry
-from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
 from simulator.scenarios.exercises.library import exercises
-from simulator.scenarios.exercises.starter_kit import kit_files
 from simulator.standalone.inputs.program_flags import deterministic_config
-from simulator.standalone.inputs.recorded_run import RecordedRun
-from simulator.terminal.maelstrom_report import report_of
+from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
 
-KIT = kit_files("python")
-ECHO = "-w echo --node-count 2 --time-limit 1"
 DURABLE = """
 import os, pickle, random
 from dataclasses import dataclass
@@ -57,16 +50,6 @@ raise AssertionError("not reached")
 """
 
 
-def in_process(source, flags=ECHO):
-    """The recording, the last message and the posted log lines."""
-    posted = []
-    entry.connect(lambda text, data: posted.append((json.loads(text), data)))
-    entry.receive(json.dumps({"source": source, "flags": flags, "seed": 1}))
-    assert not entry.step()
-    lines = [line for message, _data in posted for line in message.get("lines", ())]
-    return ProgramRecording.from_bytes(posted[-1][1]), posted[-1][0], lines
-
-
 def in_subprocesses(folder, source, flags):
     (folder / "node.py").write_text(source)
     (folder / "distviz_node.py").write_text(KIT["distviz_node.py"])
@@ -74,22 +57,12 @@ def in_subprocesses(folder, source, flags):
     return run_test(Trial(command, deterministic_config(flags), 1)).recording
 
 
-def results(recording):
-    replayed = replay(RecordedRun(recording), with_trace=False)
-    return replayed.summary["digest"], report_of(replayed).document(str)
-
-
-def echo_with(statement):
-    handler = f'@node.on("echo")\ndef echo(request):\n    {statement}\n    node.reply(request, {{"echo": request.body.echo}})\n'
-    return f"from distviz_node import Node\nnode = Node()\n{handler}node.run()\n"
-
-
 @pytest.mark.quick_rows("build-echo-bugs")
 @pytest.mark.parametrize("folder", ["solutions", "bugs"])
 @pytest.mark.parametrize("key", exercises())
 def test_a_program_of_the_kit_has_the_same_digest_and_report(key, folder, tmp_path):
     exercise = exercises()[key]
-    source, flags = KIT[f"{folder}/{exercise.step.name}.py"], f"-w {exercise.step.workload} {exercise.flags}"
+    source, flags = KIT[f"{folder}/{exercise.step.name}.py"], flags_of(key)
     digest, report = results(in_process(source, flags)[0])
     assert (digest, report) == results(in_subprocesses(tmp_path, source, flags))
     assert report["headline"].startswith("Valid" if folder == "solutions" else "Invalid")
