@@ -30,10 +30,12 @@ def test_a_planted_bug_leads_to_its_counterexample_and_back_to_its_code(reader):
     reader.get_by_role("tab", name="Results").click()
     expect(reader.locator("#view-results")).to_contain_text(report["headline"])
     reader.get_by_role("button", name="Share", exact=True).click()
-    expect(reader.get_by_text("has been copied").first).to_be_visible()
-    reader.goto(reader.evaluate("navigator.clipboard.readText()"))
+    reader.goto(reader.get_by_role("textbox", name="Link to the program").input_value())
     expect(reader.locator(".editor-origin")).to_contain_text("came with the link")
     assert downloaded(reader, "node.py") == KIT["bugs/echo.py"]
+    reader.get_by_role("button", name="Share").click()
+    expect(reader.locator(".editor-notice")).to_contain_text("has been copied")
+    assert reader.evaluate("navigator.clipboard.readText()") == reader.url
 
 
 @pytest.mark.proof

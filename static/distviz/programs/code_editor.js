@@ -51,7 +51,7 @@ export class CodeEditor {
 
   /** The reader can undo it. */
   replace(source) {
-    this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert: source } });
+    if (source !== this.source) this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert: source } });
   }
 
   /** Underlines the line of `error`, {line, message}, until the next edit. Null removes the mark. */

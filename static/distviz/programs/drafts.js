@@ -28,12 +28,14 @@ export function allDrafts() {
   return exercises.map((exercise) => ({ exercise, ...loadDraft(exercise) })).filter((draft) => "source" in draft);
 }
 
-/** Calls `changed(draft)` when another tab saves it. */
+/** Calls `changed(draft)` when another tab saves it, and after Back, where the page has missed that. */
 export function watchDraft(exercise, changed) {
-  addEventListener("storage", ({ key }) => {
-    const draft = key === PREFIX + exercise && loadDraft(exercise);
+  const read = () => {
+    const draft = loadDraft(exercise);
     if (draft) changed(draft);
-  });
+  };
+  addEventListener("storage", ({ key }) => key === PREFIX + exercise && read());
+  addEventListener("pageshow", ({ persisted }) => persisted && read());
 }
 
 /** Null if storage is blocked or full. */

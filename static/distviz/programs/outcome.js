@@ -44,6 +44,7 @@ function NextSteps({ workspace, program, result }) {
       ${t("Keep seed {seed}", program)}</button>`}
     <ul class="exercise-note">
       <li>${t("Only seed {seed} was tested. A hunt over many seeds, and tests with real processes, need an installed distviz.", program)}</li>
+      ${result.report.outcome === "yes" && html`<li>${t("Both runs shared one interpreter, so a dependence on the order of a set of strings would go unnoticed.")}</li>`}
       ${workspace.exercise.tests.length > 1 && html`<li>${t("Only the selected test of this exercise was run.")}</li>`}
       ${program.flags.trim() && html`<li>${t("These flags changed the exercise's test: {flags}", program)}</li>`}
       ${printed && html`<li>${t("Here, print() writes to the log. An installed distviz reserves standard output for messages and would fail this test, so use node.log() there.")}</li>`}

@@ -28,7 +28,7 @@ export class Tester {
 
   constructor(exercise) {
     this.exercise = exercise;
-    this.#backend.files = () => this.#files;
+    this.#backend.files = async () => this.#files;
   }
 
   /** Resolves to the response of /api/programs/, with `error`, `printed`, `request` and `isKept`. Rejects with a sentence. */
