@@ -1,0 +1,42 @@
+"""Challenges and exports in Pyodide, where the kernels are interpreted and NumPy's indices have 32 bits."""
+
+import pytest
+
+from simulator.scenarios.challenges.library import builtin_challenge
+from tests.in_browser import native, pyodide
+from tests.in_browser.test_challenges import FILES, attempted, verdict
+from tests.in_browser.test_exports import CASES, file_of, run_on
+
+pytestmark = pytest.mark.proof
+
+
+class Requests(native.Worker):
+    """Sends requests to `engine` instead of this process."""
+
+    def __init__(self, engine):
+        self.engine, self.replies = engine, []
+
+    def send(self, **message):
+        self.engine.send(message)
+        while (reply := self.engine.receive())[0]["is"] != "response":
+            pass
+        self.replies.append(reply)
+
+
+@pytest.fixture(scope="module")
+def worker():
+    with pyodide.Worker() as engine:
+        yield Requests(engine)
+
+
+@pytest.mark.parametrize("key", FILES)
+def test_the_solution_passes(worker, key):
+    solution = builtin_challenge(key).solution
+    assert verdict(worker, key, attempted(worker, key, solution), solution.answer)["met"]
+
+
+@pytest.mark.parametrize("system", CASES)
+def test_every_file_has_the_native_bytes(worker, system):
+    here, run = native.Worker(), run_on(worker, system)
+    for name in CASES[system][1]:
+        assert file_of(worker, run, name).split(b"\n") == file_of(here, run, name).split(b"\n"), name
