@@ -168,22 +168,23 @@ class Run(Outcome):
         facts = self.scenario.document.facts
         return self._again(lambda playing: run_tables.explanation(playing, facts, invariant or violated[0]))
 
-    def html(self) -> str:
-        """The stage as one HTML page that plays offline."""
-        from simulator.python_api.stage import stage_html
+    def html(self, *, interactive: bool = False) -> str:
+        """The stage as one HTML page that plays offline. An `interactive` one also holds the engine, to inject faults."""
+        from simulator.python_api.stage import engine_for, stage_html
 
         with user_errors():
-            return stage_html([load_scenario(self.scenario)], digests=[self.digest])
+            scenario = load_scenario(self.scenario)
+            return stage_html([scenario], digests=[self.digest], engine=engine_for(scenario) if interactive else None)
 
-    def save(self, path: str | os.PathLike[str]) -> None:
+    def save(self, path: str | os.PathLike[str], *, interactive: bool = False) -> None:
         """Write `html()` to a file."""
-        display.save_page(self.html, path)
+        display.save_page(lambda: self.html(interactive=interactive), path)
 
-    def open(self) -> Path:
+    def open(self, *, interactive: bool = False) -> Path:
         """Show the stage in the browser, and return the temporary file."""
         from simulator.python_api.stage import open_in_browser
 
-        return open_in_browser(self.html(), self.scenario.system)
+        return open_in_browser(self.html(interactive=interactive), self.scenario.system)
 
     def __repr__(self) -> str:
         text = f"{display.printable(self.scenario.heading)}, seed {self.seed}: {display.report_text(self.report)}"

@@ -4,7 +4,7 @@ import os
 import re
 import tempfile
 import webbrowser
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -34,11 +34,17 @@ border: 1px solid #8884; border-radius: 6px; }}
 srcdoc="{page}">Trust this notebook, or run the cell again, to play the stage.</iframe></div>"""
 
 
-def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: int = 0, digests: Sequence[str] = ()) -> str:
+def stage_html(
+    lanes: Sequence["Scenario"],
+    labels: Sequence[str] = (),
+    at_ns: int = 0,
+    digests: Sequence[str] = (),
+    engine: Mapping[str, bytes] | None = None,
+) -> str:
     """The self-contained HTML file of one run, or of a comparison of 2 to 4 lanes with their `labels`.
 
     It plays from the start, or opens paused at `at_ns`. If `digests` of earlier runs are given, the lanes must reproduce them.
-    Raises DistvizError if they do not, or if the run is too long for a file.
+    Raises DistvizError if they do not, or if the run is too long for a file. `engine`, from `engine_for`, makes it interactive.
     """
     if not 1 <= len(lanes) <= MAX_LANES:
         raise DistvizError(f"A stage shows 1 to {MAX_LANES} lanes.", "lanes")
@@ -57,7 +63,21 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
     if len(lanes) == 1 and lanes[0].changes:
         played[0].run.document = played[0].run.document | {"title": lanes[0].heading}
     with user_errors():
-        return stage_file(played, max(0, min(at_ns, first.duration_ns)))
+        return stage_file(played, max(0, min(at_ns, first.duration_ns)), engine)
+
+
+def engine_for(scenario: "Scenario") -> dict[str, bytes]:
+    """The engine for an interactive file, which is downloaded once. Raises DistvizError if that fails, or if it cannot run `scenario`."""
+    from simulator.standalone.browser_runtime.bundle import engine_files
+    from simulator.standalone.browser_runtime.errors import RuntimeUnavailableError
+    from simulator.standalone.stage import interactive_file
+
+    with user_errors():
+        interactive_file.check(scenario.inputs)
+    try:
+        return engine_files()
+    except RuntimeUnavailableError as error:
+        raise DistvizError(str(error), "interactive") from None
 
 
 def inline(html: str) -> str:

@@ -11,20 +11,10 @@ from tests.front.canvas import add, connect, drag, middle, part
 from tests.in_browser.native import Worker
 from tests.in_browser.pyodide import require_runtime
 from tests.in_browser.stage import linked_id
+from tests.in_browser.worker_messages import WATCH_WORKER, digest
 from tests.lessons.exported import served
 
 RECORDED = "architecture-pool-deadlock"
-WATCH_WORKER = """
-window.heard = [];
-window.Worker = class extends Worker {
-  set onmessage(handle) {
-    super.onmessage = (event) => {
-      const message = event.data.is === "message" ? JSON.parse(event.data.text) : {};
-      heard.push(message);
-      if (!window.withholds?.(message)) handle(event);
-    };
-  }
-};"""
 
 
 @pytest.fixture(scope="module")
@@ -48,12 +38,6 @@ def edited(page, edit):
     edit()
     page.wait_for_url(lambda url: url.partition("#run=")[2] not in ("", before))
     return linked_id(page)
-
-
-def digest(page):
-    """That of the run on the stage, as the worker reports it."""
-    ended = "id => heard.findLast((message) => message.run?.id === id)?.run.digest"
-    return page.wait_for_function(ended, arg=linked_id(page), polling=100).json_value()
 
 
 def setting(page, name):

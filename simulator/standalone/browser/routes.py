@@ -35,6 +35,8 @@ ROUTES = {
     "GET runs/*/document.json": "export_routes.document",
     "POST challenges/*/runs/": "challenge_routes.start",
     "POST challenges/*/judge/": "challenge_routes.judge",
+    "POST runs/*/needed-files/": "file_routes.needed_files",
+    "POST runs/*/file.html": "file_routes.file",
     "PATCH runs/*/layout/": "workbench_routes.layout",
     "POST runs/*/rename/": "workbench_routes.rename",
     "GET runs/*/budget/": "workbench_routes.budget",

@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Callable, Sequence
 from functools import cache, lru_cache
 from hashlib import sha256
-from typing import cast
+from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
 from simulator.reports.language import LANGUAGES, catalogue, get_language, override
@@ -69,13 +69,26 @@ PAGE = """<!doctype html>
 <noscript><p class="note">{needs}</p></noscript><p class="note" id="unread" hidden>{unread}</p></div>
 </main>
 {blocks}
-<script nonce="{nonce}">{bootstrap}</script>
+<script nonce="{nonce}">{bootstrap}</script>{appendix}
 </body>
 </html>
 """
 
 
-def assemble(page_data: Callable[[], JsonObject], blocks: Sequence[bytes], analyses: Analyses, at_ns: int = 0) -> str:
+class Variant(NamedTuple):
+    """The module that opens a file, its content security policy, and the markup after its first script."""
+
+    entry: str
+    policy: str
+    appendix: str = ""
+
+
+PLAIN = Variant(ENTRY, POLICY)
+
+
+def assemble(
+    page_data: Callable[[], JsonObject], blocks: Sequence[bytes], analyses: Analyses, at_ns: int = 0, variant: Variant = PLAIN
+) -> str:
     """The file. It plays from the start, or opens paused at `at_ns`.
 
     page_data: gives that of the stage in the active language. blocks: the trace of each lane (bundle.py).
@@ -83,7 +96,7 @@ def assemble(page_data: Callable[[], JsonObject], blocks: Sequence[bytes], analy
     explanations, verdicts = analyses
     shown = page_data()
     first = cast(list[JsonObject], shown["runs"])[0]
-    modules = _modules(str(first["system"]))
+    modules = _modules(str(first["system"]), variant.entry)
     languages: dict[str, JsonObject] = {}
     for language in LANGUAGES:
         is_shown = language == get_language()
@@ -96,7 +109,8 @@ def assemble(page_data: Callable[[], JsonObject], blocks: Sequence[bytes], analy
             }
     content = {"languages": languages, "made_in": get_language(), "modules": modules, **({"at_ns": at_ns} if at_ns else {})}
     packed = zlib.compress(json.dumps(content, ensure_ascii=False, separators=(",", ":")).encode(), 9)
-    return _render(str(cast(JsonObject, shown["comparison"] or first)["title"]), str(first["system"]), packed, blocks)
+    title = str(cast(JsonObject, shown["comparison"] or first)["title"])
+    return _render(title, str(first["system"]), packed, blocks, variant.policy, appendix=variant.appendix)
 
 
 def served_page(title: str, system: str, entry: str, style: str) -> str:
@@ -145,7 +159,9 @@ def _modules(system: str, entry: str = ENTRY) -> dict[str, str]:
     return {"opening": "\n".join(opening), **bundle(entry, stage, *([own] if own else []))}
 
 
-def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes], policy: str = POLICY, style: str = "") -> str:
+def _render(
+    title: str, system: str, content: bytes, blocks: Sequence[bytes], policy: str = POLICY, style: str = "", appendix: str = ""
+) -> str:
     """The page. Its script nonce is a hash of the content, so that a title cannot contain it."""
     nonce = sha256(content).hexdigest()[:32]
     styles = filter(None, [*STYLES, system_file(system, "stage.css"), style])
@@ -163,6 +179,7 @@ def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes], po
         dark=_inline("distviz/style/tokens_dark.css"),
         styles=SafeString("\n".join(map(_inline, styles))),
         theme=_inline("distviz/lib/theme.js"),
+        appendix=appendix,
         bootstrap=_inline(BOOTSTRAP),
         blocks=format_html_join("\n", '<script type="application/octet-stream">{}</script>', packed),
     )

@@ -96,13 +96,22 @@ def on_one_stage(lanes: Sequence[Lane]) -> tuple[list[RunData], ComparisonData |
     return numbered, comparison
 
 
-def stage_file(lanes: Sequence[Lane], at_ns: int = 0) -> str:
-    """The self-contained HTML file. It plays from the start, or opens paused at `at_ns`. Raises Mistake if a run is far too long."""
+def stage_file(lanes: Sequence[Lane], at_ns: int = 0, engine: Mapping[str, bytes] | None = None) -> str:
+    """The self-contained HTML file. It plays from the start, or opens paused at `at_ns`. Raises Mistake if a run is far too long.
+
+    With the `engine`'s files, that of a single lane is interactive; see interactive_file.py.
+    """
     runs, comparison = on_one_stage(lanes)
     blocks = [bundle_payloads(lane.payloads.copy, html_file.MAX_BLOCKS // len(lanes), ZLIB_LEVEL).block for lane in lanes]
     beats_ns = beat_times_ns(runs, comparison)
     explanations = [lane.explanations(beats_ns) if _is_worth_explaining(lane) else [] for lane in lanes]
-    return html_file.assemble(lambda: read_only_data(runs, comparison), blocks, (explanations, [lane.verdicts() for lane in lanes]), at_ns)
+    analyses = explanations, [lane.verdicts() for lane in lanes]
+    if engine is None:
+        return html_file.assemble(lambda: read_only_data(runs, comparison), blocks, analyses, at_ns)
+    from simulator.standalone.stage import interactive_file
+
+    assert comparison is None
+    return interactive_file.assemble(runs[0], blocks[0], analyses, engine, at_ns)
 
 
 def _is_worth_explaining(lane: Lane) -> bool:

@@ -1,7 +1,9 @@
 """Runs one scenario, and prints a report for a terminal, `key: value` lines for a pipe, or JSON."""
 
 from argparse import ArgumentParser
+from functools import cache
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.slo_text import EXAMPLE
@@ -9,18 +11,22 @@ from simulator.standalone.inputs.errors import InputError
 from simulator.standalone.inputs.scenario_files import check_name
 from simulator.standalone.kernels import compile_on_demand
 from simulator.terminal import simulation_text
-from simulator.terminal.arguments import add_systems, use_systems
-from simulator.terminal.browser import add_open, show
+from simulator.terminal.arguments import add_output, add_systems, output_path, use_systems
+from simulator.terminal.browser import add_open, save, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.errors import reported_errors
 from simulator.terminal.process import INPUT_OPTIONS
 from simulator.terminal.simulate_report import Finished, report_text, run
+
+if TYPE_CHECKING:
+    from simulator.standalone.inputs.simulation_inputs import Inputs
 
 
 class Command(TerminalCommand):
     """Runs one scenario."""
 
     help = "Simulate a scenario and print its summary and digest. Needs no running server."
+    _engine: dict[str, bytes] | None = None
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -70,9 +76,18 @@ class Command(TerminalCommand):
         add_systems(parser)
         parser.add_argument("--json", action="store_true", help="print the full summary and the report as JSON")
         add_open(parser, "the run")
+        add_output(parser, "save the run as one HTML file that plays offline")
+        parser.add_argument(
+            "--interactive", action="store_true", help="with --open or --output: include the engine, so that faults can be injected offline"
+        )
 
     def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
         """Print the result, then open the stage, paused at the first violation."""
+        output = output_path(options)
+        if output and output.suffix.lower() not in (".html", ".htm"):
+            raise CommandError("--output saves the stage, so the name must end in .html. For the summary, use --json.")
+        if options["interactive"] and not (output or options["open"]):
+            raise CommandError("--interactive needs --open or --output FILE.html.")
         with self.start():
             if options["scenario"] is not None and systems is None:
                 check_name(str(options["scenario"]))
@@ -80,25 +95,40 @@ class Command(TerminalCommand):
                 use_systems(systems, self.stderr)
                 try:
                     finished, text = self._simulate()
-                except (Mistake, InputError, OSError):
+                except (Mistake, InputError, OSError, CommandError):
                     raise  # each becomes one sentence
                 except Exception as error:
                     self._shorten_traceback(error)
                     raise
         self.stdout.write(text)
+        page = cache(lambda: _stage(finished, self._engine))
+        if output:
+            save(self, page, output)
         if options["open"]:
-            show(self, lambda: _stage(finished), finished.inputs.document.system)
+            show(self, page, finished.inputs.document.system)
 
     def _simulate(self) -> tuple[Finished, str]:
         from simulator.standalone.inputs.simulation_inputs import Options, read_inputs
 
         inputs = read_inputs(Options(**{name: self.options[name] for name in ("scenario", "seed", *INPUT_OPTIONS)}))  # type: ignore[arg-type]
+        self._engine = self._engine_for(inputs) if self.options["interactive"] else None
         finished = run(inputs, self.progress)
         if self.options["json"]:
             return finished, simulation_text.as_json(inputs, finished.summary, finished.advice, finished.report)
         if self.screen.is_terminal:
             return finished, report_text(self.screen, self.options, finished)
         return finished, simulation_text.as_lines(finished.summary, finished.advice, finished.report)
+
+    def _engine_for(self, inputs: "Inputs") -> dict[str, bytes]:
+        from simulator.python_api.errors import DistvizError
+        from simulator.python_api.scenarios import Scenario
+        from simulator.python_api.stage import engine_for
+
+        self.progress.step("Preparing the engine for the browser")
+        try:
+            return engine_for(Scenario(inputs))
+        except DistvizError as error:
+            raise CommandError(f"--interactive: {error}") from None
 
     def _shorten_traceback(self, error: Exception) -> None:
         """On a terminal, an exception in custom code becomes a CommandError with only that code's frames."""
@@ -108,9 +138,9 @@ class Command(TerminalCommand):
             raise CommandError("\n".join([*lines, "Add --traceback for all frames."])) from None
 
 
-def _stage(finished: Finished) -> str:
+def _stage(finished: Finished, engine: dict[str, bytes] | None) -> str:
     from simulator.python_api.scenarios import Scenario
     from simulator.python_api.stage import stage_html
 
     violations_ns = [finding.at_ns or 0 for finding in finished.report.findings if finding.kind == "violation"]
-    return stage_html([Scenario(finished.inputs)], at_ns=min(violations_ns, default=0))
+    return stage_html([Scenario(finished.inputs)], at_ns=min(violations_ns, default=0), engine=engine)

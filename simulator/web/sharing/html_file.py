@@ -8,7 +8,10 @@ from simulator.moved import forward
 from simulator.runs import Mistake, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import UNFINISHED, Comparison, Run
+from simulator.runs.runs import interactive, timelines
+from simulator.standalone.browser_runtime import bundle
 from simulator.standalone.stage import html_file as plain
+from simulator.standalone.stage import interactive_file
 from simulator.standalone.stage.data import JsonObject
 from simulator.standalone.stage.html_file import MAX_BLOCKS, Analyses
 from simulator.standalone.stage.page_data import beat_times_ns
@@ -29,6 +32,21 @@ def page(subject: Run | Comparison, original: str = "") -> str:
     beats_ns = beat_times_ns(lanes, subject if isinstance(subject, Comparison) else None)
     analyses = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
     return web_jobs.call(assemble, subject, lanes, original, [block.block for block in blocks], analyses)
+
+
+def interactive_page(run: Run) -> str:
+    """The file with the engine. Raises Mistake if the run cannot have one, or if no command has prepared the engine yet."""
+    interactive.check(run)
+    engine = bundle.cached_engine_files()
+    if engine is None:
+        sentence = N_(
+            "This server does not have the engine for browsers yet. To fetch it, run this command once on the server: "
+            "distviz simulate raft --interactive -o raft.html"
+        )
+        raise interactive_file.refusal(sentence)
+    timelines.complete(run)
+    analyses = [_explanations(run, beat_times_ns([run]))], [_verdicts(run)]
+    return web_jobs.call(interactive_file.assemble, interactive.run_data(run), service.bundle_of(run, MAX_BLOCKS).block, analyses, engine)
 
 
 def assemble(

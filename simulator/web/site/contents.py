@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
-from simulator.web.site import challenges, forms, gallery, stages, stories, work, workbench
+from simulator.web.site import challenges, file_sources, forms, gallery, stages, stories, work, workbench
 from simulator.web.site.page import DataFile, Page
 
 SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
@@ -13,5 +13,6 @@ SOURCES: list[Callable[[Sequence[str]], Iterable[Page | DataFile]]] = [
     stages.pages,
     work.pages,
     workbench.pages,
+    file_sources.files,
 ]
 """Each is called with the keys of the exported scenarios, once in each language, within `site_urls` and without a database."""

@@ -10,7 +10,7 @@ import { onThemeChange } from "../lib/canvas.js";
 const NAMES = { en: ["EN", "English"], "zh-hans": ["中文", "中文"] };
 
 export function ReaderTools({ desk }) {
-  const { original, languages, language, inline } = desk.reader;
+  const { original, languages, language, inline } = desk.reader ?? desk.file; // the latter: site/saved_file.js
   return html`${original && html`<${Original} desk=${desk} look="small reader-original" words=${t("Open in distviz")} />`}
     ${languages && html`<${Languages} all=${languages} current=${language} /><${Colours} />`}
     ${inline && document.fullscreenEnabled && html`<${FullScreen} />`}`;

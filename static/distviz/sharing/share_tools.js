@@ -16,9 +16,16 @@ import { apiOf, copyLink, makePrivate, isOwn, share, setVisibility, visibilityOf
  *  resolves to an error message or "". */
 const FILES = [
   { key: "html", title: () => t("Save as a single HTML file"), about: () => t("Plays offline in any browser, without a server."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false, isOffered: (desk) => !desk.sharing },
+  { key: "interactive", title: () => t("Save as an interactive HTML file"), about: () => t("Includes the simulator, to inject faults offline. 10 to 20 MB."), save: interactive, early: false,
+    isOffered: (desk) => !desk.file && desk.lanes.value.length === 1 && !desk.system.recorded },
   { key: "svg", title: () => t("Save this moment as an image (SVG)"), about: () => t("Vector graphics for papers and slides."), save: (desk) => picture(desk, "moment"), early: true },
   { key: "gif", title: () => t("Export a clip (GIF)…"), about: () => t("Plays in slides, chats and course pages."), save: (desk) => picture(desk, "animation"), early: true },
 ];
+
+async function interactive(desk) {
+  const [{ run }] = desk.lanes.peek();
+  return desk.sharing ? (await import("../site/file_saving.js")).saveInteractive(run) : savePage(`/api/runs/${run.id}/file.html?interactive=true`);
+}
 
 async function picture(desk, wanted) {
   await open("pictures", { desk, wanted });

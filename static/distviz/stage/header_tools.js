@@ -20,6 +20,7 @@ export function Tools({ desk, acting }) {
     ${configure && html`<${Tool} ...${configure} />`}
     ${desk.reader ? html`<${ReaderTools} desk=${desk} />`
       : html`<${MenuButton} desk=${desk} title=${t("Share")} commands=${() => shareCommands(desk)}>${icon("link")}${t("Share")}</${MenuButton}>`}
+    ${desk.file && html`<${ReaderTools} desk=${desk} />`}
     <${MenuButton} desk=${desk} title=${t("More")} look="stage-more" commands=${() => moreCommands(desk, acting)}>${t("More")}${icon("down")}</${MenuButton}>
     <button type="button" class="button quiet icon" aria-label=${t("Help")} title=${`${t("Help")} (?)`} onClick=${() => (desk.dialog.value = "help")}>${icon("help")}</button>
   </div>`;
@@ -62,5 +63,6 @@ function moreCommands(desk, acting) {
     cutAllowed(desk) && { title: desk.cutting.value ? t("Cancel the network partition tool") : t("Draw a network partition"), shortcut: "P", run: () => partition(desk, acting, []) },
     ...view.filter(Boolean).map((command) => ({ ...command, about: t("View") })),
     ...(isFolded && !desk.reader ? shareCommands(desk).map((command) => ({ ...command, about: t("Share") })) : []),
+    ...(desk.file?.commands ?? []),
   ].filter(Boolean);
 }

@@ -1,0 +1,34 @@
+"""Decides whether a stored run can be saved as an interactive HTML file."""
+
+from dataclasses import fields
+
+from simulator.engine.action import Action
+from simulator.engine.words import N_
+from simulator.runs.access import Who
+from simulator.runs.models import Run, State
+from simulator.runs.privacy.redaction import redacted_document
+from simulator.scenarios.document import parse
+from simulator.standalone.custom_systems.folder import engine_of
+from simulator.standalone.inputs.simulation_inputs import Inputs
+from simulator.standalone.stage import interactive_file
+from simulator.standalone.stage.data import RunData
+
+_OF_SERVER = ("older", "comparison_id", "lane", "lane_title")
+
+
+def check(run: Run) -> None:
+    """Raise Mistake with the reason if it cannot. The file holds the whole scenario, so nothing in it may be hidden from a stranger.
+
+    Only a planted bug and the names in a replayed log are ever hidden, and both are refused.
+    """
+    if run.state != State.DONE:
+        raise interactive_file.refusal(N_("An interactive file needs a run that was simulated to its end."))
+    if run.engine_version != engine_of(run.document):
+        raise interactive_file.refusal(N_("An older engine computed this run. Run it again to save it as an interactive file."))
+    document = parse(redacted_document(run, Who()))
+    interactive_file.check(Inputs(document, journal=[Action(**action) for action in run.journal], seed=run.seed))
+
+
+def run_data(run: Run) -> RunData:
+    """A run that passed `check`, without its relations to other runs."""
+    return RunData(**{field.name: getattr(run, field.name) for field in fields(RunData) if field.name not in _OF_SERVER})
