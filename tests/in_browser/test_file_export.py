@@ -64,11 +64,12 @@ def test_numpy_is_included_if_it_can_be_needed(scenario, has_numpy):
         ([SMALL, "-o", "run.json"], "must end in .html"),
         (["load_balancer", "--set=duration_s=80000", "--set=arrivals.rate_per_s=9000", "--open"], "the limit in the browser"),
         (["--recording", "log.csv", "--open"], "cannot replay an imported log"),
-        (["--preset", "nginx", "--open"], "proxy"),
+        (["--proxy-config", "nginx.conf", "--open"], "cannot read a proxy configuration"),
     ],
 )
 def test_the_command_refuses_before_it_downloads_or_simulates(monkeypatch, tmp_path, arguments, reason):
     monkeypatch.chdir(tmp_path)
+    (tmp_path / "nginx.conf").write_text("upstream app { server a; server b; }")
     (tmp_path / "log.csv").write_text("timestamp,duration_ms\n" + "".join(f"{1_700_000_000 + at},5\n" for at in range(50)))
     monkeypatch.setattr(bundle, "engine_files", lambda: pytest.fail("downloaded"))
     monkeypatch.setattr(play, "prepare", lambda *_, **__: pytest.fail("simulated"))

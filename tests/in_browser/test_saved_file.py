@@ -56,6 +56,9 @@ def test_a_branch_has_results_explanations_and_an_address_in_both_languages(brow
         page.get_by_role("application").wait_for()
         assert page.workers == []
         run = assert_branches(page, "crash server-0")
+        for export in page.locator(".results-files").get_by_role("button", name=re.compile(r"\(|ShiViz")).all():
+            with page.expect_download():
+                export.click()
         page.get_by_role("button", name="More", exact=True).click()
         assert page.evaluate("[...document.links].filter((link) => link.pathname !== location.pathname).map((link) => link.href)") == []
         with page.expect_download() as download:

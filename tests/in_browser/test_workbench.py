@@ -109,11 +109,11 @@ def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
     digest(reader)
     time = reader.get_by_role("slider", name="Time")
     time.click()
-    expect(time).not_to_have_attribute("aria-valuenow", "0")
+    expect(time).not_to_have_attribute("aria-valuenow", "0.000")
     reader.evaluate("void (window.withholds = (message) => message.number > 0 || message.is === 'run')")
     edited(reader, lambda: setting(reader, "Seed").fill("2"))
     expect(reader.get_by_text("Showing the run from its start")).to_be_visible()
-    expect(time).to_have_attribute("aria-valuenow", "0")
+    expect(time).to_have_attribute("aria-valuenow", "0.000")
 
 
 @pytest.mark.proof

@@ -12,7 +12,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.standalone.browser import computation
+from simulator.standalone.browser.budget import check_budget, max_events
 from simulator.standalone.browser.laboratory import linked_run
 from simulator.standalone.browser.links import link_to, parsed
 from simulator.standalone.browser.stage_page import recorded_page_data
@@ -38,7 +38,7 @@ def check(inputs: Inputs) -> None:
     is_builtin = document.facts.build.__module__.startswith("simulator.systems.")
     if name := next(_custom_strategies(document.config), "") if is_builtin else document.system:
         raise refusal(Phrase(N_("An interactive file has only the built-in systems and strategies, and {name} is custom."), name=name))
-    computation.check_budget(inputs)
+    check_budget(inputs)
     actions = [ScheduledAction.model_validate(action.document()) for action in inputs.journal]
     linked_run(link_to(document, inputs.seed).but(actions=actions).encoded(), {})
 
@@ -50,10 +50,10 @@ def refusal(sentence: str) -> Mistake:
 
 def assemble(run: RunData, block: bytes, analyses: html_file.Analyses, engine: Mapping[str, bytes], at_ns: int = 0) -> str:
     """The file of a finished run that passed `check`. engine: the files of a site's `engine/`, at least those of `needed_files`."""
-    events = cast(int, (run.summary or {})["events"])
-    if events > computation.MAX_EVENTS:  # more than estimated
+    events, most = cast(int, (run.summary or {})["events"]), max_events(str(run.document["system"]))
+    if events > most:  # more than estimated
         sentence = N_("This run has {count:,} events, but the limit in the browser is {most:,}. Reduce the load or the duration.")
-        raise refusal(Phrase(sentence, count=events, most=computation.MAX_EVENTS))
+        raise refusal(Phrase(sentence, count=events, most=most))
     variant = html_file.Variant(ENTRY, POLICY, _engine_markup(engine, parsed(run.document)))
     return html_file.assemble(lambda: recorded_page_data(run), [block], analyses, at_ns, variant)
 
