@@ -20,6 +20,8 @@ from tests.in_browser.varied_actions import varied_actions
 
 Reply = tuple[dict, bytes | None]
 
+JSON = "application/json"
+
 SMALL = (
     "architecture-three-layers",
     "calm",
@@ -62,7 +64,7 @@ class Conversation:
     def request(self, name: str, path: str, body: dict | None = None) -> dict:
         head, content = self.send(name, id=len(self.exchanges), method="POST" if body else "GET", path=f"/api/{path}", body=body)[-1]
         assert head["status"] == 200, (name, content)
-        return json.loads(content)
+        return json.loads(content) if head["type"] == JSON else {}
 
     def finish(self, name: str, run_id: str, have: int = -1) -> dict:
         """Watch a run to its end, and request its report."""
@@ -158,4 +160,6 @@ def _decoded(reply: Reply, system: str) -> dict:
         return json.loads(re.sub(rf'(?<=["=]){system}\.[\w-]{{20,}}', "LINK", text))
 
     head, content = reply
-    return parsed(json.dumps(head)) | {"body": codec.unpack(content) if head["is"] == "segment" else content and parsed(content.decode())}
+    if head["is"] == "response":
+        return head | {"body": parsed(content.decode()) if head["type"] == JSON else content.splitlines(keepends=True)}
+    return parsed(json.dumps(head)) | {"body": content and codec.unpack(content)}

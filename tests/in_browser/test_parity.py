@@ -10,7 +10,7 @@ from simulator.scenarios.document import ScenarioDocument, parse, with_config
 from simulator.standalone.browser_runtime.contents import NUMPY_SYSTEMS
 from simulator.systems.architecture.tracing import segment_writer
 from tests.builtin import builtin, strategies, systems
-from tests.in_browser.parity import SMALL, differences, is_rounding, mismatches, replayed, visit, visit_builtin
+from tests.in_browser.parity import SMALL, Conversation, differences, is_rounding, mismatches, replayed, visit, visit_builtin
 from tests.in_browser.pyodide import ENTRY, Worker
 from tests.in_browser.varied_actions import varied_actions
 
@@ -43,6 +43,25 @@ def test_every_system_has_a_small_scenario():
 def test_a_small_scenario_and_its_branch_give_the_native_replies(key):
     with Worker(numpy=builtin()[key].system in NUMPY_SYSTEMS) as worker:
         assert mismatches(visit_builtin(key), worker) == []
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(
+    ("key", "files"),
+    [
+        ("calm", "requests.csv"),
+        ("architecture-three-layers", "messages.csv chrome-trace.json"),
+        ("store-eventual", "messages.csv history.json history.edn shiviz.log chrome-trace.json"),
+    ],
+    ids=["load_balancer", "architecture", "replicated_store"],
+)
+def test_the_exports_are_the_native_ones(key, files):
+    talk = Conversation(builtin()[key].system)
+    run = talk.finish("run", talk.request("create", "runs/", {"document": lasting(key, 5).document()})["id"])
+    for file in ("document.json", "series.csv", *files.split()):
+        talk.request(file, f"runs/{run['id']}/{file}")
+    with Worker(numpy=talk.system in NUMPY_SYSTEMS) as worker:
+        assert mismatches(talk, worker) == []
 
 
 @pytest.mark.proof
