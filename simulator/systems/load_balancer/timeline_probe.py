@@ -50,9 +50,10 @@ class TimelineProbe:
         slots = self._slots_up[min(len(self._slots_up) - 1, bisect_left(rows, int(total.argmax())))] or int(nodes["slots"].max())
         queues = [queue("", total, slots * LONG_PER_SLOT // 2)]
         waits = (waiting.max(axis=0) + waiting[-1] + 1) * departure_ns(self._run)
+        by_window = [*self._servers, np.stack([nodes["sent"], nodes["ok"]])][: len(rows)]  # a limit may stop a run within a window
         deepest = int((waiting.max(axis=0) / nodes["slots"]).argmax())
         for server in dict.fromkeys([*np.argsort(-waits, kind="stable")[:MAX_SERVERS].tolist(), deepest]):
-            sent, ok = np.array([row[:, server] if server < row.shape[1] else (0, 0) for row in self._servers]).T.tolist()
+            sent, ok = np.array([row[:, server] if server < row.shape[1] else (0, 0) for row in by_window]).T.tolist()
             found = queue(f"server-{server}", waiting[:, server], LONG_PER_SLOT * int(nodes["slots"][server]))
             queues.append(found | {"sent": sent, "ok": ok, "pauses": bool(nodes["stops"][server])})
         timeline["queues"], pool = queues, self._run.state.pool
