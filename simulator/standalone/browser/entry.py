@@ -19,6 +19,9 @@ from simulator.standalone.browser.laboratory import Laboratory
 from simulator.standalone.browser.stage_page import HOLDER
 from simulator.standalone.stage.data import JsonObject
 
+PRELOAD = ("simulator.standalone.browser.run_routes",)
+"""Imported when the worker starts, because the first click needs it."""
+
 Post = Callable[[str, bytes | None], object]
 
 

@@ -27,4 +27,7 @@ Options, JSON keys and stored traces keep their released names: a *part* is a co
 from simulator.engine.system import enlist
 from simulator.systems.architecture.facts import ARCHITECTURE
 
+PRELOAD = (f"{__name__}.simulation", "numpy.ma")
+"""The browser's worker imports these while the reader is still choosing an action."""
+
 enlist(ARCHITECTURE)

@@ -21,6 +21,9 @@ from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.costs import costs
 from simulator.systems.load_balancer.measures import MEASURES
 
+PRELOAD = (f"{__name__}.simulation",)
+"""The browser's worker imports these while the reader is still choosing an action."""
+
 
 def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
     """How many requests a Run of `duration_ns` is expected to send, with the load unchanged."""
