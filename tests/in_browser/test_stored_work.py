@@ -10,9 +10,11 @@ from playwright.sync_api import expect
 from simulator.standalone.browser.links import decoded
 from tests.browser.conftest import run_id, wait_until_done
 from tests.conftest import PATIENCE_MS
+from tests.front.canvas import add, connect, part
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
 from tests.in_browser.test_open_link import DOCUMENT, LANES, link_with
+from tests.in_browser.test_workbench import edited, setting, start
 
 RAFT = "scenario-raft-first-election.html"
 MARKUP = "<img src=x onerror=alert(1)>"
@@ -102,6 +104,22 @@ def test_work_goes_from_the_site_through_a_file_to_a_server_with_its_digests(rea
     assert {wait_until_done(visitor, f"/api/runs/{run['id']}/")["digest"] for run in branches} == digests
     progress = visitor.request.get("/api/course/progress/").json()
     assert (progress["scenarios"], progress["challenges"]) == (PROGRESS["scenarios"], [])
+
+
+@pytest.mark.proof
+def test_a_diagram_is_one_row_with_its_last_edit_and_its_branches(reader):
+    listing = reader.context.new_page()
+    listing.goto("work.html")
+    start(reader, 2)
+    add(reader, "Clients", "Service")
+    edited(reader, lambda: connect(reader, "users", "service"))
+    reader.keyboard.press("Escape")
+    longer = edited(reader, lambda: setting(reader, "Duration").fill("3"))
+    part(reader, "service").click()
+    crashed = edited(reader, reader.get_by_role("button", name="Crash service").click)
+    listing.get_by_role("button", name="1 run, 1 branch").click()
+    expect(listing.locator(".work-title")).to_have_text(["My system diagram"])
+    assert [entry["link"] for entry in json.loads(downloaded(listing, "Export all"))["runs"]] == [crashed, longer]
 
 
 @pytest.mark.proof
