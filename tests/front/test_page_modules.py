@@ -60,6 +60,8 @@ SHOWN = {
     "home/home.js": (40, 135, {"home", "lib", "marks", "player", "trace", "vendor"}),
     "hunt/hunt.js": (5, 10, {"hunt", "lib"}),
     "my_work/my_work.js": (20, 65, CARDS | {"controls", "my_work"}),
+    "my_work/open_link.js": (14, 60, {"lib", "my_work", "vendor"}),
+    "site/work_page.js": (25, 95, CARDS | {"controls", "course", "my_work", "programs", "site"}),
     "results/run_list.js": (10, 30, {"controls", "lib", "results", "vendor"}),
     "recordings/recordings.js": (23, 150, {"controls", "lib", "recordings", "vendor"}),
     "recordings/recording.js": (25, 140, CARDS | {"recordings"}),

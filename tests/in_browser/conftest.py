@@ -7,6 +7,8 @@ from tests.conftest import PATIENCE_MS
 from tests.lessons.exported import served
 
 SCENARIOS = ("raft-first-election", "one-slow-server")
+SERVER = "https://distviz.example/"
+"""Only linked to, never requested."""
 
 
 @pytest.fixture(scope="session")
@@ -15,7 +17,7 @@ def site_folder(tmp_path_factory):
 
     require_runtime()
     folder = tmp_path_factory.mktemp("host") / "lab"
-    Site(folder, interactive=True).write([], SCENARIOS, lambda _done, _total: None)
+    Site(folder, SERVER, interactive=True).write([], SCENARIOS, lambda _done, _total: None)
     return folder
 
 

@@ -11,6 +11,7 @@ from simulator.standalone.browser.links import decoded
 from tests.browser.conftest import run_id, wait_until_done
 from tests.conftest import PATIENCE_MS
 from tests.front.canvas import add, connect, part
+from tests.in_browser.conftest import SERVER
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
 from tests.in_browser.test_open_link import DOCUMENT, LANES, link_with
@@ -64,7 +65,8 @@ def test_a_recording_is_shared_without_the_engine_and_is_no_work(reader):
     dialog = share_dialog(reader)
     address, link = dialog.get_by_role("textbox").input_value().split("#run=")
     assert address.endswith("/lab/en/run.html?t=2") and decoded(link).scenario == "raft-first-election"
-    expect(dialog.get_by_role("button", name=re.compile("HTML|private"))).to_have_count(0)
+    expect(dialog.get_by_role("button", name=re.compile("single HTML|private"))).to_have_count(0)
+    expect(dialog.get_by_role("link", name="Open on the server")).to_have_attribute("href", f"{SERVER}open/?t=2#run={link}")
     assert b"<svg" in downloaded(reader, "(SVG)")
     assert [url for url in reader.requests if "/engine/" in url or "work_" in url] == []
     reader.goto("work.html")
@@ -169,13 +171,13 @@ def test_an_import_overwrites_nothing_and_names_what_it_leaves_out(reader):
 
 @pytest.mark.proof
 def test_damaged_entries_another_sites_work_and_blocked_storage_are_reported(reader):
-    unreadable = {"distviz.work.raft.A": "{", "distviz.work.raft.B": '{"format": "distviz-work/2"}'}
+    unreadable = {"distviz.work.raft.A": "{", "distviz.draft.build-echo": "[", "distviz.work.raft.B": '{"format": "distviz-work/2"}'}
     foreign = {"format": "distviz-work/1", "site": "/other/", "touched": 1e99, "card": {"system": "edge", "config": {}}}
     reader.goto("work.html")
     reader.evaluate("items => void Object.assign(localStorage, items)", unreadable | {"distviz.work.edge.C": json.dumps(foreign)})
     reader.reload()
     reader.get_by_role("button", name="1 run").click()
-    expect(reader.get_by_role("main")).to_contain_text(re.compile("newer version of distviz: 2.*from the site at /other/"))
+    expect(reader.get_by_role("main")).to_contain_text(re.compile("newer version of distviz: 3.*from the site at /other/"))
     assert json.loads(downloaded(reader, "Export all"))["unreadable"] == unreadable
     reader.add_init_script("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('', 'SecurityError'); } })")
     reader.reload()
@@ -188,5 +190,7 @@ def test_the_stage_reports_a_link_of_another_version_and_full_storage(reader):
     reader.evaluate(FILL_STORAGE)
     reader.goto("run.html#run=" + decoded(link_with(1, document=DOCUMENT | {"title": MARKUP})).but(engine="1").encoded())
     expect(reader.get_by_text("Your work is not being saved")).to_be_visible()
-    expect(reader.get_by_text("made with engine version 1,")).to_be_visible()
+    notice = reader.get_by_text("made with engine version 1,")
+    notice.get_by_role("button", name="Close").click()
+    expect(notice).to_have_count(0)
     expect(reader.get_by_role("heading", name=MARKUP, level=1)).to_be_visible()

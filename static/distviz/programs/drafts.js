@@ -2,7 +2,7 @@
 
 import { asProgram } from "./code_link.js";
 
-const PREFIX = "distviz.draft.";
+export const PREFIX = "distviz.draft.";
 
 /** Null if there is none, or it cannot be read. */
 export function loadDraft(exercise) {

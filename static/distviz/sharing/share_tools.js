@@ -93,9 +93,13 @@ function embedCode(desk) {
   return frame.outerHTML;
 }
 
+export function filesFor(desk) {
+  return FILES.filter((file) => file.isOffered?.(desk) ?? true);
+}
+
 function FileSection({ desk }) {
   const computing = desk.lanes.value.some(({ run }) => isGoing(run));
-  return html`<section><h3>${t("Files")}</h3>${FILES.filter((file) => file.isOffered?.(desk) ?? true).map((file) => html`<${Saver} key=${file.key} desk=${desk} file=${file} early=${computing && !file.early} />`)}</section>`;
+  return html`<section><h3>${t("Files")}</h3>${filesFor(desk).map((file) => html`<${Saver} key=${file.key} desk=${desk} file=${file} early=${computing && !file.early} />`)}</section>`;
 }
 
 function Saver({ desk, file, early }) {

@@ -20,7 +20,7 @@ export function ShareSection({ desk, files }) {
     </section>
     ${files}
     <section><h3>${t("Continue in an installed distviz")}</h3>
-      <p class="small quiet-text">${t("Hunts, experiments, embedding, Follow me and saving an HTML file need an installed distviz. Paste the link there under My work, “Open a link”.")}</p>
+      <p class="small quiet-text">${t("Hunts, experiments, embedding and Follow me need an installed distviz. Paste the link there under My work, “Open a link”.")}</p>
       ${backend.installation && html`<p class="row share-away">
         ${onServer && html`<a class="button" href=${onServer} target="_blank" rel="noopener">${t("Open on the server")} ${icon("away")}</a>`}
         <a class="small" href=${backend.installation}>${t("Get distviz")}</a></p>`}

@@ -6,15 +6,24 @@ import { effect } from "../lib/html.js";
 import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { copyLink } from "../sharing/link.js";
+import { filesFor } from "../sharing/share_tools.js";
 
 const Section = new LazyModule(() => import("./share_section.js")).component("ShareSection");
 
 /** Sets `desk.sharing` for sharing/share_tools.js, and stores the reader's work. `isRecorded`: whether the first run came with the page. */
 export function startSharing(desk, { runs: [first], link_notice }, isRecorded) {
-  if (link_notice) say(link_notice, "warning");
+  if (link_notice) showNotice(link_notice);
   const isProgram = Boolean(first?.recorded);
   desk.sharing = { Section, isProgram, commands: () => commandsOf(desk), link: () => linkOf(desk), onServer: () => (isProgram ? null : onServer(desk)) };
   if (backend.installation && !isProgram) keepWork(desk, first, isRecorded ? first.id : null);
+}
+
+/** Unlike a toast, it stays until it is closed. */
+function showNotice(text) {
+  say(text, "warning");
+  const place = document.querySelector("ul.messages");
+  const close = Object.assign(document.createElement("button"), { className: "link-button", textContent: t("Close"), onclick: () => place.remove() });
+  place.firstChild.append(" ", close);
 }
 
 function commandsOf(desk) {
@@ -22,7 +31,7 @@ function commandsOf(desk) {
   const hint = location.protocol === "file:" ? t("Opens only on this computer") : t("The link holds the whole run");
   return [
     desk.sharing.isProgram ? { title: t("Share the program…"), run: showDialog } : { title: t("Copy a link to this moment"), hint, shortcut: "Y", run: () => copyLink(desk) },
-    { title: t("Link and files…"), hint: t("SVG or GIF"), run: showDialog },
+    { title: t("Link and files…"), hint: filesFor(desk).some(({ key }) => key === "interactive") ? t("HTML, SVG or GIF") : t("SVG or GIF"), run: showDialog },
     server && { title: t("Open on the server"), href: server },
   ].filter(Boolean);
 }

@@ -6,13 +6,15 @@ import { Refusal } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { FORMAT, asEntry, asProgress, fullName, notImported, readWork } from "../my_work/work_file.js";
 import { asProgram } from "../programs/code_link.js";
-import { allDrafts, loadDraft, saveDraft } from "../programs/drafts.js";
+import { PREFIX as DRAFTS, allDrafts, loadDraft, saveDraft } from "../programs/drafts.js";
 import { allEntries, loadEntry, saveEntry, sitePath } from "./work_store.js";
 
 /** {entries, unreadable, programs, progress}, or null if storage is blocked. */
 export function storedWork() {
   try {
-    return { ...allEntries(), programs: allDrafts(), progress: asProgress(openProgress(null)) };
+    const { entries, unreadable } = allEntries();
+    for (const [key, text] of Object.entries(localStorage)) if (key.startsWith(DRAFTS) && !loadDraft(key.slice(DRAFTS.length))) unreadable[key] = text;
+    return { entries, unreadable, programs: allDrafts(), progress: asProgress(openProgress(null)) };
   } catch {
     return null;
   }
