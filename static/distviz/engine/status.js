@@ -43,7 +43,7 @@ export function EngineStatus({ engine }) {
     <button type="button" class="button quiet icon small" aria-label=${t("Dismiss")} onClick=${() => dismiss(state)}>
       ${icon("close")}
     </button>
-    <p>${state.error} ${t("Recorded runs still play.")}</p>
+    <p>${state.error}<br />${t("Recorded runs still play.")}</p>
     <button type="button" class="button small" onClick=${() => engine.start().catch(() => {})}>${t("Retry")}</button>
   </div>`;
 }
