@@ -22,6 +22,10 @@ const STYLE = `
 }
 .engine-notice [role=alert] { width: min(460px, 100vw - 16px); border-left: 3px solid var(--failed); pointer-events: auto; }
 @media (min-width: 900px) { .engine-notice { left: auto; right: var(--space-2); transform: none; } }
+@media (min-width: 1200px) { .engine-notice { right: 260px; } }
+@media (max-width: 480px) {
+  .engine-notice .engine-status:not([role]) { width: calc(100vw - 12px); padding-block: 1px 3px; row-gap: 0; box-shadow: none; }
+}
 @media (prefers-reduced-motion: no-preference) {
   .engine-status .progress:indeterminate { animation: engine-sweep 1s ease-in-out infinite alternate; }
 }
