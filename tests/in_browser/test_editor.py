@@ -48,7 +48,7 @@ def test_an_endless_loop_is_stopped_and_an_error_points_at_its_line(reader):
     stops = {"There is no verdict": reader.get_by_role("button", name="Stop").click, "limit of 180 s": lambda: reader.evaluate("timeUp()")}
     for words, stop in stops.items():
         code(reader).press("ControlOrMeta+Enter")
-        expect(reader.get_by_role("group", name="Output")).to_have_text("n0 <b>looping</b>")
+        expect(reader.get_by_role("group", name="Program output")).to_have_text("n0 <b>looping</b>")
         [sandboxed] = [worker for worker in reader.workers if worker.url.startswith("blob:null")]
         with sandboxed.expect_event("close"):
             stop()

@@ -6,13 +6,16 @@ import sys
 
 import pytest
 
+from simulator.maelstrom.recording import ProgramRecording
 from simulator.programs.command import Command
 from simulator.programs.in_process import entry
 from simulator.programs.runner import Trial, run_test
 from simulator.scenarios.exercises.library import exercises
 from simulator.standalone.inputs.program_flags import deterministic_config
 from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
+from tests.in_browser.pyodide import Worker
 
+CRASHES = "-w unique-ids --node-count 2 --time-limit 6 --rate 20 --nemesis kill,pause --nemesis-interval 0.7"
 DURABLE = """
 import os, pickle, random
 from dataclasses import dataclass
@@ -68,12 +71,23 @@ def test_a_program_of_the_kit_has_the_same_digest_and_report(key, folder, tmp_pa
     assert report["headline"].startswith("Valid" if folder == "solutions" else "Invalid")
 
 
+@pytest.mark.proof
+def test_pyodide_records_every_workload_and_crashes_as_subprocesses_do(tmp_path):
+    tests = [
+        (KIT[f"bugs/{exercise.step.name}.py"], f"{flags_of(key)} --time-limit 1 --recovery-time 1") for key, exercise in exercises().items()
+    ]
+    with Worker(entry.__name__, numpy=False) as worker:  # the sandbox cannot load a package
+        for source, flags in [(DURABLE, CRASHES), *tests]:
+            worker.send({"source": source, "flags": flags, "seed": 1})
+            data = next(data for _message, data in iter(worker.receive, None) if data)
+            assert results(ProgramRecording.from_bytes(data)) == results(in_subprocesses(tmp_path, source, flags)), flags
+
+
 @pytest.mark.filterwarnings("ignore::ResourceWarning")
 def test_a_crash_keeps_only_the_disk(tmp_path):
-    flags = "-w unique-ids --node-count 2 --time-limit 6 --rate 20 --nemesis kill,pause --nemesis-interval 0.7"
-    recording, _last, lines = in_process(DURABLE, flags)
+    recording, _last, lines = in_process(DURABLE, CRASHES)
     assert any(" life 6 " in line for line in lines) and recording.header.repeatable
-    assert results(recording) == results(in_subprocesses(tmp_path, DURABLE, flags))
+    assert results(recording) == results(in_subprocesses(tmp_path, DURABLE, CRASHES))
     gc.collect()  # the open files would otherwise warn in a later test
 
 

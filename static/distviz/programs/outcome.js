@@ -62,7 +62,7 @@ function Output({ lines, total, editor }) {
     const [, before, frame, at, after] = line.match(FRAME) ?? [];
     return frame ? html`${before}<button type="button" class="link-button" onClick=${() => editor.goTo(Number(at))}>${frame}</button>${after}` : line;
   };
-  return html`<div class="report-card editor-output"><h3>${t("Output")}</h3>
+  return html`<div class="report-card editor-output"><h3>${t("Program output")}</h3>
     ${total > lines.length && html`<p>${t("The last {count} of {total} lines.", { count: lines.length, total: number(total) })}</p>`}
-    <pre ref=${box} tabindex="0" role="group" aria-label=${t("Output")} translate="no">${lines.map((line) => html`<div>${linked(line)}</div>`)}</pre></div>`;
+    <pre ref=${box} tabindex="0" role="group" aria-label=${t("Program output")} translate="no">${lines.map((line) => html`<div>${linked(line)}</div>`)}</pre></div>`;
 }
