@@ -23,9 +23,10 @@ def test_a_planted_bug_leads_to_its_counterexample_and_back_to_its_code(reader):
     assert list(barriers(reader)) == []
     reader.goto(reader.get_by_role("link", name="See the counterexample").get_attribute("href"))
     expect(reader.locator("#stage")).to_contain_text("c2 received echo_ok")
-    reader.keyboard.press("Control+k")
-    reader.get_by_role("dialog").get_by_role("combobox").fill("crash")
-    expect(reader.get_by_role("dialog")).to_contain_text("This run is a recording")
+    reader.wait_for_function("() => performance.getEntriesByName('first picture').length > 0")
+    reader.keyboard.press("n")
+    reader.keyboard.press("b")
+    expect(reader.get_by_role("menu")).to_contain_text("This run is a recording")
     reader.keyboard.press("Escape")
     reader.get_by_role("tab", name="Results").click()
     expect(reader.locator("#view-results")).to_contain_text(report["headline"])

@@ -5,6 +5,7 @@ from http.server import SimpleHTTPRequestHandler
 
 import pytest
 
+from tests.in_browser import firefox
 from tests.in_browser.programs import PAGE, echo_with
 
 PROBE = """self.onmessage = async ({ data: url }) => {
@@ -71,10 +72,10 @@ def probed(monkeypatch):
     return names
 
 
-@pytest.fixture(scope="module", params=["chromium"])
-def evaluate(request, site):
+@pytest.fixture(scope="module", params=["chromium", "firefox"])
+def evaluate(request, playwright, browser, site):
     """Calls a function on an exercise's page."""
-    with request.getfixturevalue("browser").new_context() as context:
+    with firefox.launch(playwright) if request.param == "firefox" else browser.new_context() as context:
         page = context.new_page()
         page.goto(site + PAGE)
         yield page.evaluate
@@ -96,6 +97,8 @@ def test_only_limited_messages_leave_the_sandbox(evaluate):
         'for (let sent = 0; sent < 10_000; sent += 1) postMessage({ is: "missing", name: "numpy" }); postMessage({ is: "message" })',
     ):
         assert evaluate(FIRST_REPLY, [source, None, True]) == "sandbox limit exceeded"
+    late_snapshot = 'for (const is of ["ready", "snapshot", "message"]) postMessage({ is, text: is })'
+    assert evaluate(FIRST_REPLY, [late_snapshot, None, True]) == "message"
 
 
 @pytest.mark.proof

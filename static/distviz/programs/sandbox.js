@@ -34,7 +34,7 @@ export function spawnSandboxed(source) {
 function relay() {
   addEventListener("message", ({ source: sender, data: { source, limits, exceeded }, ports: [page] }) => {
     if (sender !== window.parent) return;
-    let worker;
+    let worker, isReady;
     const fail = (detail) => {
       page.postMessage({ is: "failed", detail: typeof detail === "string" ? detail.slice(-2000) : "" });
       page.close();
@@ -48,6 +48,8 @@ function relay() {
     page.onmessage = ({ data }) => worker.postMessage(data);
     worker.onerror = ({ message }) => fail(message);
     worker.onmessage = ({ data }) => {
+      isReady ||= data?.is === "ready"; // a program arrives only after that, so it is in no snapshot
+      if (!isReady && data?.is === "snapshot") return page.postMessage(data);
       const text = typeof data?.text === "string" ? data.text : "null";
       const bytes = data?.bytes instanceof Uint8Array ? data.bytes : null;
       const left = [(limits.messages -= 1), limits.characters - text.length, (limits.allCharacters -= text.length), (limits.bytes -= bytes?.length ?? 0)];

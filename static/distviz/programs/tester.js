@@ -113,6 +113,7 @@ function sharedFiles(open) {
   const opened = () => (files ??= open());
   return {
     manifest: () => (manifest ??= opened().then((source) => source.manifest()).catch(forget)),
+    snapshot: async (entry) => (await opened()).snapshot(entry),
     async read(name, onProgress) {
       const read = reads.get(name) ?? { listeners: new Set() };
       reads.set(name, read);
