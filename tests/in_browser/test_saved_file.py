@@ -1,7 +1,7 @@
 """An interactive HTML file, opened from a disk: it branches with the native digests and requests nothing."""
 
 import re
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
 
 import pytest
 from playwright.sync_api import expect
@@ -26,12 +26,9 @@ def raft_file(tmp_path_factory):
 
 @contextmanager
 def opened(browser, path):
-    with browser.new_context(viewport={"width": 1440, "height": 900}) as context:
+    with browser.new_context(viewport={"width": 1440, "height": 900}, offline=True, reduced_motion="reduce") as context:
         page, requests, errors = context.new_page(), [], []
         page.set_default_timeout(PATIENCE_MS)
-        if browser.browser_type.name == "chromium":  # Firefox has both as preferences
-            context.set_offline(True)
-            page.emulate_media(reduced_motion="reduce")
         page.on("request", lambda request: requests.append(request.url))
         page.on("pageerror", lambda error: errors.append(str(error)))
         page.goto(f"{path.as_uri()}?t=1")
@@ -74,11 +71,16 @@ def test_a_branch_has_results_explanations_and_an_address_in_both_languages(brow
 
 
 @pytest.mark.proof
-def test_firefox_branches_and_undoes(playwright, raft_file):
-    with closing(firefox.launch(playwright)) as browser, opened(browser, raft_file) as page:
-        assert_branches(page, "crash server-0")
-        page.get_by_role("button", name="Go to the parent run").click()
-        expect(page.locator(".branch-chip")).to_have_count(0)
+def test_firefox_branches_and_undoes(raft_file):
+    with firefox.opened() as page:
+        page.goto(f"{raft_file.as_uri()}?t=1")
+        page.evaluate(f"() => {{{WATCH_WORKER}}}")
+        run = firefox.act(page, "crash server-0")
+        ended = "() => heard.findLast((message) => message.is === 'run')?.run"
+        page.wait_for_function(ended)
+        assert page.evaluate(ended)["digest"] == Worker().watch(run)[0]["digest"]
+        page.press("u")
+        page.wait_for_function("() => !location.hash && !document.querySelector('.branch-chip')")
 
 
 @pytest.mark.proof

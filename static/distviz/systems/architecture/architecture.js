@@ -42,7 +42,8 @@ export function adapt(kernel) {
 function EditLink({ desk }) {
   const [{ run }, other] = desk.lanes.value;
   if (!backend.installation || desk.workbench || desk.challenge || other) return null;
-  return html`<a class="button small edit-diagram" href=${run.url.replace("#", `?t=${urlSeconds(desk.readout.value)}&edit#`)}>${t("Edit the diagram")}</a>`;
+  const text = innerWidth > 700 ? t("Edit the diagram") : t("Edit"); // a phone needs the room for the title
+  return html`<a class="button small edit-diagram" href=${run.url.replace("#", `?t=${urlSeconds(desk.readout.value)}&edit#`)}>${text}</a>`;
 }
 
 const partsOf = (desk) => desk.lanes.peek().flatMap(({ run }) => run.config.parts);
