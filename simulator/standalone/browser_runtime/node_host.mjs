@@ -1,7 +1,10 @@
 // Runs the engine's worker script under Node, which poses as a web worker so that the same code runs as in a browser.
 // Messages are lines of JSON on stdin and stdout, with bytes as {"base64": "..."}. The first one holds the script.
 
+import { Buffer } from "node:buffer";
+import process from "node:process";
 import { createInterface } from "node:readline";
+import { setImmediate } from "node:timers";
 import { runInThisContext } from "node:vm";
 
 const decode = (_key, value) => (typeof value?.base64 === "string" ? new Uint8Array(Buffer.from(value.base64, "base64")) : value);
