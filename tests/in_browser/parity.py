@@ -9,6 +9,7 @@ from math import isclose, isnan
 import numpy as np
 
 from simulator.engine.action import Action
+from simulator.engine.rows import DELIVERED
 from simulator.reports.language import LANGUAGES
 from simulator.scenarios.document import ScenarioDocument
 from simulator.standalone import codec
@@ -147,10 +148,10 @@ def differences(path: str, native: object, other: object) -> Iterator[tuple[str,
 
 
 def _late_message(talk: Conversation) -> int:
-    """The number of the last message that is cheap to explain, in the run that was watched last."""
+    """The number of the last delivered message that is cheap to explain, in the run that was watched last."""
     segments = {head["number"]: content for *_, replies in talk.exchanges for head, content in replies if head["is"] == "segment"}
     tables = (codec.table(payload, "messages") for payload in reversed(segments.values()))
-    return next(int(number) for table in tables for number in table["id"][::-1] if number < 100_000)
+    return next(int(number) for table in tables for number in table["id"][table["fate"] == DELIVERED][::-1] if number < 100_000)
 
 
 def _decoded(reply: Reply, system: str) -> dict:
