@@ -70,6 +70,7 @@ def test_the_address_follows_edits_faults_and_the_layout(reader):
     longer = edited(reader, lambda: setting(reader, "Duration").fill("6"))
     time = reader.get_by_role("slider", name="Time")
     expect(time).to_have_attribute("aria-valuemax", "6")
+    expect(reader.locator(".transport-time")).to_contain_text("/ 6.0")
     assert edited(reader, reader.go_back) == drawn
     expect(time).to_have_attribute("aria-valuemax", "4")
     expect(setting(reader, "Duration")).to_have_value("4")

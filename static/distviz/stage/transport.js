@@ -46,7 +46,8 @@ function Press({ name, label, hint, press }) {
 }
 
 function Time({ desk, acting }) {
-  const now = useMemo(() => computed(() => moment(desk.readout.value, desk.duration_ns)), []);
+  desk.lanes.value; // an edit on a workbench may change the duration
+  const now = useMemo(() => computed(() => moment(desk.readout.value, desk.duration_ns)), [desk.duration_ns]);
   const note = useMemo(() => computed(() => {
     const lanes = desk.lanes.value;
     if (desk.acting.value) return desk.acting.value.queued ? t("queued for a worker…") : t("branching…");
