@@ -31,6 +31,7 @@ def test_a_planted_bug_leads_to_its_counterexample_and_back_to_its_code(reader):
     reader.get_by_role("tab", name="Results").click()
     expect(reader.locator("#view-results")).to_contain_text(report["headline"])
     reader.get_by_role("button", name="Share", exact=True).click()
+    reader.get_by_role("menuitem", name="Share the program").click()
     reader.goto(reader.get_by_role("textbox", name="Link to the program").input_value())
     expect(reader.locator(".editor-origin")).to_contain_text("came with the link")
     assert downloaded(reader, "node.py") == KIT["bugs/echo.py"]
