@@ -87,7 +87,7 @@ def protocol(page: Page) -> Iterator[Row]:
     page.goto(f"scenario-{PROTOCOL}.html?t=6")
     page.get_by_role("slider", name="Time").wait_for()
     yield from _start(page, "raft", 9)
-    for number, which in enumerate(("first", "second")):
+    for number, which in enumerate(("first", "second"), 2):
         yield _timed(page, f"{PROTOCOL}: {which} click at mid-run to frame", 1, partial(act, page, f"crash server-{number}"), "frame")
         _since_click(page, "run ended")
 
