@@ -14,16 +14,17 @@ const HEIGHT = 300;
 const STILL_FRAME = 0.9; // fraction of the run that is shown with reduced motion
 
 /** Shows `playback` (see playback.js) in `root`. `about`: a caption; `from_ns`: where the first pass starts; `onServer(id, at_ns)`:
- *  called when a server is clicked. Returns the writable signals {at: time in ns, playing}. */
+ *  called when a server is clicked; if it resolves to false, the click is undone.
+ *  Returns the writable signals {at: time in ns, playing}. */
 export function show(root, playback, { about = "", from_ns = 0, onServer } = {}) {
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
   const [at, playing, theme] = [signal(from_ns), signal(!reducedMotion), signal(readTheme())];
   if (reducedMotion) at.value = STILL_FRAME * playback.until_ns;
   const chosen = signal("");
-  const choose = onServer && ((id) => {
+  const choose = onServer && (async (id) => {
     chosen.value = id;
     playing.value = false;
-    onServer(id, at.peek());
+    if ((await onServer(id, at.peek())) === false) chosen.value = "";
   });
   addEventListener("pageshow", () => (chosen.value = "")); // reset after navigating back
   render(html`<${Player} ...${{ playback, at, playing, theme, about, chosen, choose }} />`, root);
