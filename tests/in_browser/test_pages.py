@@ -1,0 +1,176 @@
+"""From the home page, the forms, a story and a lesson to a stage, on an interactive site."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.scenarios.document import parse, with_config
+from simulator.scenarios.home import home
+from simulator.scenarios.play import prepare
+from simulator.standalone.browser.links import builtin, decoded, link_to
+from simulator.standalone.inputs.documents import checked_journal
+from simulator.web.course.site import Site
+from tests.in_browser.pyodide import require_runtime
+from tests.in_browser.stage import act, linked_id
+from tests.lessons.exported import served
+
+pytestmark = pytest.mark.proof
+RAFT, TRAFFIC, DIAGRAM = "raft-first-election", "one-slow-server", "architecture-cold-starts"
+DIGESTS = """async (id) => {
+  const { ask } = await import("../static/distviz/lib/rest.js");
+  const made = await ask("GET", `/api/runs/${id}/`);
+  await ask("GET", `/api/${made.runs ? "comparisons" : "runs"}/${id}/report/`);
+  return Promise.all((made.runs ?? [made]).map(async (run) => (await ask("GET", `/api/runs/${run.id}/`)).summary.digest));
+}"""
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    """Also has a lesson and an architecture."""
+    require_runtime()
+    host = tmp_path_factory.mktemp("pages")
+    Site(host / "lab", lessons=["basics"], interactive=True).write([], [RAFT, TRAFFIC, DIAGRAM], lambda _done, _total: None)
+    with served(host) as url:
+        yield f"{url}lab/en/"
+
+
+def native_digest(document, journal=()):
+    playing = prepare(document, journal=checked_journal(document, list(journal)))
+    for _segment in playing.segments():
+        pass
+    return playing.summary()["digest"]
+
+
+def changed(key, **fields):
+    return parse(builtin(key).document() | fields)
+
+
+def on_stage(page):
+    page.wait_for_url(re.compile(r"/run\.html.*#run="))
+    page.locator("#stage > .stage").wait_for()
+    return decoded(linked_id(page))
+
+
+def digests(page):
+    return page.evaluate(DIGESTS, linked_id(page))
+
+
+def engine_starts(page):
+    return sum(url.endswith("/engine/manifest.json") for url in page.requests)
+
+
+def field(page, path):
+    return page.locator(f'[data-path="{path}"] input').first
+
+
+def run(page):
+    page.locator(".setup-bar").get_by_role("button", name="Run", exact=True).click()
+
+
+def test_browsing_and_searching_load_no_engine(reader):
+    reader.goto("../")
+    reader.locator(".player").wait_for()
+    reader.get_by_role("searchbox").fill("leader election")
+    expect(reader.locator(".catalogue-matches dt a")).to_have_attribute("href", "concept-leader-election.html")
+    reader.locator(f'.catalogue-matches a[href$="setup-{RAFT}.html"]').click()
+    field(reader, "seed").wait_for()
+    expect(reader.locator(".setup-bar")).not_to_contain_text(re.compile("Save|Hunt|Experiment"))
+    reader.get_by_role("link", name="What the model includes and omits").click()
+    reader.locator(".sketch svg").wait_for()
+    reader.get_by_role("link", name="Compare:").click()
+    reader.get_by_role("button", name="Start the comparison").wait_for()
+    assert [url for url in reader.requests if "/engine/" in url] == []
+
+
+def test_a_click_on_the_home_page_crashes_the_server_in_both_lanes(reader):
+    reader.goto("home.html")
+    reader.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()
+    link = on_stage(reader)
+    assert [(action.kind, action.target) for action in link.actions] == [("crash", "server-4")]
+    document = builtin(home().demonstration.scenario)
+    lanes = [with_config(document, document.compare[place].config) for place in home().demonstration.lanes]
+    assert digests(reader) == [native_digest(lane, link.journal()) for lane in lanes]
+    assert engine_starts(reader) == 1
+    reader.go_back()
+    reader.locator(".player").wait_for()
+
+
+def test_the_home_page_undoes_the_click_if_the_engine_cannot_start(reader):
+    reader.route("**/engine/manifest.json", lambda route: route.fulfill(status=404))
+    reader.goto("home.html")
+    reader.get_by_role("button", name="Crash server-4").first.click()
+    reader.get_by_role("button", name="Retry").wait_for()
+    expect(reader.locator(".player-foot")).to_contain_text("Click a server to crash it")
+    reader.errors.clear()
+
+
+def test_a_form_is_filled_in_from_a_run_and_runs_its_changes(reader):
+    reader.goto(f"setup-{RAFT}.html#run={link_to(builtin(RAFT), seed=77).encoded()}")
+    assert field(reader, "seed").input_value() == "77"
+    field(reader, "duration_s").fill("9")
+    run(reader)
+    assert on_stage(reader).scenario == RAFT
+    assert digests(reader) == [native_digest(changed(RAFT, seed=77, duration_s=9, beats=None))]
+    assert engine_starts(reader) == 1
+
+
+def test_a_damaged_link_offers_the_plain_form(reader):
+    reader.goto(f"setup-{RAFT}.html#run=raft.AAAA")
+    reader.get_by_role("alert").filter(has_text="incomplete or damaged").get_by_role("link").click()
+    assert field(reader, "seed").input_value() == str(builtin(RAFT).seed)
+
+
+def test_a_comparison_takes_over_the_forms_changes(reader):
+    reader.goto(f"setup-{RAFT}.html")
+    field(reader, "seed").fill("9")
+    reader.get_by_role("button", name="Compare…").click()
+    reader.get_by_role("button", name="Start the comparison").click()
+    link = on_stage(reader)
+    assert link.seed == 9
+    assert digests(reader) == [native_digest(link.document(lane)) for lane in range(len(link.lanes))]
+
+
+def test_the_form_of_an_architecture_opens_the_workbench(reader):
+    reader.goto(f"setup-{DIAGRAM}.html")
+    run(reader)
+    on_stage(reader)
+    reader.locator(".workbench").wait_for()
+    assert digests(reader) == [native_digest(builtin(DIAGRAM))]
+
+
+def test_a_linked_story_keeps_its_next_step_its_concept_and_progress(reader):
+    reader.goto(f"run.html?concept=leader-election&t=1000#run={link_to(builtin(RAFT)).encoded()}")
+    assert reader.get_by_role("link", name="Back to:").get_attribute("href") == "concept-leader-election.html"
+    reader.get_by_role("link", name="Next").wait_for()
+    assert any(RAFT in value for key, value in reader.evaluate("Object.entries(localStorage)") if re.search("course|progress", key))
+
+
+def test_a_playground_can_be_branched_and_configured(reader):
+    reader.goto("playground-basics-0.html")
+    back = reader.get_by_role("link", name="Back to:")
+    assert back.get_attribute("href") == "lesson-basics.html#playground"
+    title = reader.title()
+    act(reader, "Crash")
+    original = decoded(linked_id(reader)).document()
+    reader.get_by_role("slider", name="Time").press("End")  # the query is written when the cursor moves
+    reader.wait_for_url(re.compile("concept=lesson-basics"))
+    reader.reload()
+    back.wait_for()
+    reader.get_by_role("link", name="Configure").click()
+    field(reader, "seed").fill("5")
+    assert reader.title() == title
+    run(reader)
+    on_stage(reader)
+    assert digests(reader) == [native_digest(parse(original.document() | {"seed": 5}))]
+    expect(reader.get_by_role("link", name="Configure")).to_be_visible()
+
+
+def test_the_policy_blocks_other_hosts(browser, site, tmp_path):
+    reaches = "(url) => fetch(url, { mode: 'no-cors' }).then(() => true, () => false)"
+    with served(tmp_path) as other, browser.new_context() as context:
+        page = context.new_page()
+        page.goto(f"{site}../traces/")  # the file server's own listing, which has no policy
+        assert page.evaluate(reaches, other)
+        page.goto(f"{site}server.html")
+        assert not page.evaluate(reaches, other)
