@@ -52,7 +52,7 @@ def test_no_url_is_absolute_or_dangling(site_folder):
     for file in (site_folder / "index.html", *site_folder.glob("en/*"), *site_folder.glob("zh-hans/*")):
         if file.suffix == ".html":
             page = Page(file.read_text(encoding="utf-8"))
-            assert not page.posts, file
+            assert not page.posts or file.name.startswith("challenge-"), file  # whose script handles the form
             assert page.has_policy or file.parent == site_folder, file
             found |= {(file.parent, url): file.name for url in page.urls}
         elif file.suffix == ".json":
