@@ -1,6 +1,5 @@
 """Under Pyodide the kernels run as WebAssembly, with Numba's traces: for every strategy, with random options and faults."""
 
-import json
 import random
 
 import pytest
@@ -13,15 +12,13 @@ from tests.systems.load_balancer.twins import STRATEGIES, drawn_actions, drawn_o
 pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("wasm_kernels")]
 
 SOURCE = """
-import json
 from contextlib import suppress
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.simulation import Plan
 from simulator.engine.system import system_named
 import simulator.systems
 
-def outcome(case):
-    key, options, duration_ns, actions = json.loads(case)
+def outcome(key, options, duration_ns, actions):
     system = system_named(key)
     run = system.build(system.config.model_validate(options), 2, Plan(duration_ns, duration_ns, duration_ns // 20), {}, {}, True)
     for action in actions:
@@ -42,10 +39,10 @@ def compare():
         python.run(SOURCE)
 
         def check(*case):
-            text = json.dumps(case)
-            outcome = python.run(f"print(outcome({text!r}))")
+            # An uncaught exception would end the interpreter, which the other tests share.
+            outcome = python.run(f"try: print(outcome(*{case!r}))\nexcept Exception as error: print(repr(error))")
+            assert outcome == native["outcome"](*case), case
             assert outcome.startswith("interpreted: False")
-            assert outcome == native["outcome"](text), text
 
         yield check
 
