@@ -12,6 +12,7 @@ from tests.systems.load_balancer.twins import STRATEGIES, drawn_actions, drawn_o
 pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("wasm_kernels")]
 
 SOURCE = """
+import json
 from contextlib import suppress
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.simulation import Plan
@@ -20,7 +21,8 @@ import simulator.systems
 
 def outcome(key, options, duration_ns, actions):
     system = system_named(key)
-    run = system.build(system.config.model_validate(options), 2, Plan(duration_ns, duration_ns, duration_ns // 20), {}, {}, True)
+    config = system.config.model_validate_json(json.dumps(options))
+    run = system.build(config, 2, Plan(duration_ns, duration_ns, duration_ns // 20), {}, {}, True)
     for action in actions:
         run.advance(action["at_ns"])
         with suppress(ActionRefused):
