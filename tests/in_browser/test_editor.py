@@ -21,6 +21,7 @@ def test_a_planted_bug_leads_to_its_counterexample_and_back_to_its_code(reader):
     expect(reader.locator(".editor-next")).to_contain_text("Only seed 1 was tested")
     assert json.loads(downloaded(reader, "run.json"))["digest"] == digest
     assert list(barriers(reader)) == []
+    reader.set_viewport_size({"width": 1440, "height": 900})  # that check ends at the width of a phone
     reader.goto(reader.get_by_role("link", name="See the counterexample").get_attribute("href"))
     expect(reader.locator("#stage")).to_contain_text("c2 received echo_ok")
     reader.wait_for_function("() => performance.getEntriesByName('first picture').length > 0")

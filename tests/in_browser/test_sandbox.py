@@ -73,10 +73,9 @@ def probed(monkeypatch):
 
 
 @pytest.fixture(scope="module", params=["chromium", "firefox"])
-def evaluate(request, playwright, browser, site):
+def evaluate(request, browser, site):
     """Calls a function on an exercise's page."""
-    with firefox.launch(playwright) if request.param == "firefox" else browser.new_context() as context:
-        page = context.new_page()
+    with firefox.opened() if request.param == "firefox" else browser.new_page() as page:
         page.goto(site + PAGE)
         yield page.evaluate
 
