@@ -4,6 +4,7 @@ Times are scaled to the reference CPU by SimPy's documented pattern, which runs 
 first visit, and clicks once the engine is ready. The machine must be idle, because they measure elapsed time.
 """
 
+import gc
 import os
 import statistics
 import tempfile
@@ -143,9 +144,14 @@ def visit(url: str, part: Callable[[Page], Iterator[Row]]) -> Iterator[Row]:
         yield from part(page)
 
 
+def _simpy_s() -> float:
+    gc.collect()  # otherwise SimPy pays for the garbage of the part before
+    return simpy_pattern(16, REQUESTS)[0]
+
+
 def report(part: Iterator[Row]) -> None:
-    before_s, rows = simpy_pattern(16, REQUESTS)[0], list(part)
-    simpy_per_s = 2 * REQUESTS / (before_s + simpy_pattern(16, REQUESTS)[0])
+    before_s, rows = _simpy_s(), list(part)
+    simpy_per_s = 2 * REQUESTS / (before_s + _simpy_s())
     print(f"SimPy baseline {simpy_per_s:,.0f} requests/CPU-s")
     for title, value, target, unit, note in rows:
         scaled = value * simpy_per_s / SIMPY_PER_S if unit == "s" else value
