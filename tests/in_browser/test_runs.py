@@ -108,3 +108,10 @@ def test_a_step_that_lacks_numpy_can_be_repeated(worker, monkeypatch):
 @pytest.mark.parametrize("path", ["hunts/", "experiments/", "repeats/", "recordings/"])
 def test_what_needs_a_server_says_so(worker, path):
     assert "installed distviz" in worker.ask("POST", path, {}, 501)["error"]
+
+
+@pytest.mark.parametrize("path", ["scenarios/check/", "runs/"])
+def test_a_scenario_from_a_proxy_configuration_is_refused(worker, path):
+    proxy = {"product": "nginx", "upstream": "app", "servers": 2, "strategy": "", "directives": [], "report": [], "options": {}}
+    document = builtin_scenario("one-slow-server").document() | {"proxy": proxy}
+    assert "proxy configuration needs an installed" in worker.ask("POST", path, {"document": document}, 400)["error"]

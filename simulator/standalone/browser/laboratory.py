@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from simulator.engine.simulation import plan
 from simulator.engine.words import N_
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.program_replay import recording_of
 from simulator.standalone.browser import budget, computation
@@ -141,12 +142,19 @@ class Laboratory:
         del self._jobs[run_id]
 
 
+def refuse_proxy(document: ScenarioDocument) -> None:
+    """Raise Mistake if the scenario came from a proxy configuration. Its warnings need the importers, which the browser does not get."""
+    if document.proxy:
+        raise Mistake("proxy", N_("Reading a proxy configuration needs an installed distviz."))
+
+
 def linked_run(run_id: str, recordings: "dict[str, ProgramRecording]") -> LinkedRun:
     """The run with this id, of which nothing is computed yet. Raises Mistake."""
     link, lane = with_lane(run_id)
     if link.lanes and lane is None:
         raise Mistake("link", DAMAGED)
     document = link.document(lane)
+    refuse_proxy(document)
     if document.facts.replays_program:
         recording_of(document, recordings)
     elif document.recordings():

@@ -14,7 +14,7 @@ from simulator.scenarios.program_replay import refuse_program
 from simulator.standalone.advice.changes import comparison_changes
 from simulator.standalone.advice.warnings import scenario_notes
 from simulator.standalone.browser.calls import Call
-from simulator.standalone.browser.laboratory import Laboratory
+from simulator.standalone.browser.laboratory import Laboratory, refuse_proxy
 from simulator.standalone.browser.links import MAX_ACTIONS, Link, builtin, decoded, link_to, parsed
 from simulator.standalone.browser.stage_page import HOLDER, page_data
 from simulator.standalone.stage.data import JsonObject
@@ -82,6 +82,7 @@ def stage(call: Call) -> JsonObject:
 def check(call: Call) -> JsonObject:
     """A form's document with all defaults, and its warnings."""
     document = parsed({**call.checked(_NewRun).document})
+    refuse_proxy(document)
     needs = next(iter(document.recordings()), None)
     return {"document": document.document(), "needs": needs, "warnings": scenario_notes(document)["warnings"]}
 
