@@ -112,6 +112,7 @@ function keepAddress(desk) {
   effect(() => {
     desk.cursor.value;
     desk.why.value;
+    desk.lanes.value;
     timer ??= setTimeout(() => {
       timer = null;
       const address = desk.address();
