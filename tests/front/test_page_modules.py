@@ -20,6 +20,7 @@ OWN = ROOT / "static" / "distviz"
 SYSTEMS = sorted(folder.name for folder in (OWN / "systems").iterdir() if folder.is_dir() and folder.name not in SHARED_BY_SYSTEMS)
 CARDS = {"gallery", "lib", "vendor"}
 FORM = {"controls", "lib", "setup", "stage", "trace", "vendor"}
+SITE_STAGE = {"controls", "course", "lib", "sharing", "site", "stage", "trace", "vendor"}
 STAGE = {
     "challenge",
     "controls",
@@ -61,6 +62,13 @@ SHOWN = {
     "hunt/hunt.js": (5, 10, {"hunt", "lib"}),
     "my_work/my_work.js": (20, 65, CARDS | {"controls", "my_work"}),
     "my_work/open_link.js": (14, 60, {"lib", "my_work", "vendor"}),
+    "site/challenge_pages.js": (12, 35, {"course", "lib", "site"}),
+    "site/choice_page.js": (12, 30, {"home", "lib", "site"}),
+    "site/draw_page.js": (35, 130, SITE_STAGE),
+    "site/form_page.js": (16, 70, {"lib", "site", "vendor"}),
+    "site/home_page.js": (40, 155, {"home", "lib", "marks", "player", "sharing", "site", "trace", "vendor"}),
+    "site/recorded_page.js": (35, 130, SITE_STAGE),
+    "site/run_page.js": (35, 130, SITE_STAGE),
     "site/work_page.js": (25, 95, CARDS | {"controls", "course", "my_work", "programs", "site"}),
     "results/run_list.js": (10, 30, {"controls", "lib", "results", "vendor"}),
     "recordings/recordings.js": (23, 150, {"controls", "lib", "recordings", "vendor"}),

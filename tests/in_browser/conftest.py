@@ -1,9 +1,9 @@
 """An interactive site in a subfolder of a plain file server, and a page that fails its test on an error or a request to another host."""
 
 import pytest
-from tests.in_browser.pyodide import require_runtime
 
 from tests.conftest import PATIENCE_MS
+from tests.in_browser.pyodide import require_runtime
 from tests.lessons.exported import served
 
 SCENARIOS = ("raft-first-election", "one-slow-server")

@@ -20,6 +20,7 @@ from simulator.scenarios.home import home
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.standalone import codec
+from simulator.standalone.browser.links import link_to
 
 REQUESTS = 4
 """Keep one request in this many, which is enough for a small picture."""
@@ -51,12 +52,20 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
     scenario = Scenario.objects.filter(key=home().demonstration.scenario, builtin=True).first()
     if scenario is None:
         raise Mistake("scenario", N_("Scenario not found."), status=404)
-    lanes = [{"title": title, "config": config} for title, config in lanes_of(parse(scenario.document))]
+    lanes = [{"title": title, "config": config} for title, config in _lanes_of(parse(scenario.document))]
     comparison = service.create_comparison(scenario.document, lanes, who, scenario)
     return service.branch_comparison(comparison, at_ns, {"kind": "crash", "target": server}, who) if server else comparison
 
 
-def lanes_of(document: ScenarioDocument) -> list[tuple[str, dict[str, object]]]:
+def link() -> str:
+    """The demonstration's id on an interactive site."""
+    key = home().demonstration.scenario
+    document = builtin()[key]
+    lanes = [(title, with_config(document, config)) for title, config in _lanes_of(document)]
+    return link_to(document, scenario=key).with_lanes(lanes).encoded()
+
+
+def _lanes_of(document: ScenarioDocument) -> list[tuple[str, dict[str, object]]]:
     """The title, in the current language, and the changed options of each lane. `document` is the demonstration's scenario."""
     suggested = document.lanes(get_language() or "en")
     return [(suggested[place]["title"], suggested[place]["config"]) for place in home().demonstration.lanes]

@@ -7,8 +7,8 @@ from typing import cast
 
 from simulator.runs.course import content, lesson_cache, live
 from simulator.runs.course.service import builtin_outline
-from simulator.scenarios.library import builtin
 from simulator.standalone.browser.changes import changes_between
+from simulator.standalone.browser.links import builtin
 from simulator.standalone.lessons import library
 from simulator.standalone.lessons.built import BuiltLesson
 from simulator.standalone.lessons.playground import playground_scenario
@@ -55,4 +55,4 @@ def _nearest_builtin(document: JsonObject) -> str | None:
     """The scenario whose form configures `document`. Most playgrounds are based on none, and the most similar gives a short link."""
     keys = content.scenario_keys().get(str(document["system"]), [])
     config = cast(JsonObject, document["config"])
-    return min(keys, key=lambda key: len(repr(changes_between(builtin()[key].config, config))), default=None)
+    return min(keys, key=lambda key: len(repr(changes_between(builtin(key).config, config))), default=None)

@@ -1,22 +1,25 @@
 """Which lanes a new Comparison is offered with."""
 
+from typing import cast
+
 from simulator.moved import forward
 from simulator.runs import service
 from simulator.runs.access import Who, can_see
 from simulator.runs.models import Run
 from simulator.runs.program_runs.storage import is_recorded
+from simulator.standalone.stage.data import JsonObject
 from simulator.standalone.stage.proposed_lanes import trial_lanes
 
 forward(__name__, "simulator.standalone.stage.proposed_lanes")
 
 
-def proposed(document: dict, system: dict) -> list[dict]:
+def proposed(document: JsonObject, system: JsonObject) -> list[JsonObject]:
     """The "lanes" of `trial_lanes`."""
-    return trial_lanes(service.parsed(document), system)["lanes"]
+    return cast(list[JsonObject], trial_lanes(service.parsed(document), system)["lanes"])
 
 
-def trial(run: Run, system: dict, who: Who) -> dict | None:
-    """What the stage of a Run begins a Comparison with, for `who`; None where that would reveal the bug of a challenge, and for a recorded program.
+def trial(run: Run, system: JsonObject, who: Who) -> JsonObject | None:
+    """What a run's stage begins a comparison with. None if that would reveal a challenge's bug to `who`, and for a recorded program.
 
     scenario: the key of the one that it ran as it is, else None; document: what it ran; lanes: as `proposed` gives them;
     suggested: whether the scenario itself names them, its best choice last.
@@ -24,11 +27,14 @@ def trial(run: Run, system: dict, who: Who) -> dict | None:
     if service.hides_bug(run, who) or is_recorded(run):
         return None
     document = run.document
-    known = run.scenario is not None and can_see(who, run.scenario)
-    unchanged = known and _but_seed(run.scenario.document) == _but_seed(document)
-    return {"scenario": run.scenario.key if unchanged else None, "document": service.redacted_document(run, who),
-            **service.redact(trial_lanes(service.parsed(document), system), run, who)}
+    scenario = run.scenario
+    key = scenario.key if scenario and can_see(who, scenario) and _but_seed(scenario.document) == _but_seed(document) else None
+    return {
+        "scenario": key,
+        "document": service.redacted_document(run, who),
+        **service.redact(trial_lanes(service.parsed(document), system), run, who),
+    }
 
 
-def _but_seed(document: dict) -> dict:
+def _but_seed(document: JsonObject) -> JsonObject:
     return {name: value for name, value in document.items() if name != "seed"}

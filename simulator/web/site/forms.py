@@ -10,8 +10,8 @@ from simulator.runs.access import Who
 from simulator.runs.course import content
 from simulator.runs.models import Scenario
 from simulator.runs.owners.owned import Visibility
-from simulator.scenarios.library import builtin
 from simulator.standalone.browser import site_files
+from simulator.standalone.browser.links import builtin
 from simulator.standalone.browser.stage_page import WHO
 from simulator.standalone.stage.data import JsonObject
 from simulator.standalone.stage.proposed_lanes import LANES_AT_MOST, trial_lanes
@@ -36,7 +36,7 @@ def pages(scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
 
 
 def _card(key: str) -> JsonObject:
-    unsaved = Scenario(key=key, document=builtin()[key].document(), builtin=True, visibility=Visibility.PUBLIC)
+    unsaved = Scenario(key=key, document=builtin(key).document(), builtin=True, visibility=Visibility.PUBLIC)
     return shown.whole_card(unsaved, Who()) | {"compare_url": site_files.comparison(key), "hunt_url": None, "experiment_url": None}
 
 
@@ -53,7 +53,7 @@ def _description(system: JsonObject, cards: Sequence[JsonObject]) -> Page:
 
 def _forms(system: JsonObject, card: JsonObject) -> Iterator[Page | DataFile]:
     key = str(card["key"])
-    own = {"scenario": _without(card, "config", "actions", "text", "watch_for"), "lanes": trial_lanes(builtin()[key], system)["lanes"]}
+    own = {"scenario": _without(card, "config", "actions", "text", "watch_for"), "lanes": trial_lanes(builtin(key), system)["lanes"]}
     data = json_file(f"setup-{key}.json", own)
     context = {
         "scenario": card,

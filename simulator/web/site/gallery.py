@@ -4,10 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from simulator.runs import service
 from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index
-from simulator.scenarios.document import with_config
-from simulator.scenarios.home import home as home_document
 from simulator.standalone.browser import site_files
-from simulator.standalone.browser.links import builtin, link_to
 from simulator.web import home
 from simulator.web.catalogue import by_system
 from simulator.web.site.page import DataFile, Page, json_file
@@ -17,7 +14,7 @@ from simulator.web.site.urls import FILES
 def pages(_scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
     """See contents.py."""
     lines, systems = home_choice.in_default_order(catalogue.builtin_lines()), service.systems()
-    comparison = _demonstration()
+    comparison = demonstration.link()
     context = {
         "home": home.listing(lines, systems, home_choice.default_choice()),
         "demonstration_url": site_files.run(comparison),
@@ -27,11 +24,3 @@ def pages(_scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
     choices = {"groups": by_system(lines, systems), "begin": "compare-new"}
     yield Page(FILES["compare-new"], "compare_new.html", "scenarios", {"choices": choices})
     yield json_file(FILES["search-index"], home.index_of(search_index.builtin_entries()))
-
-
-def _demonstration() -> str:
-    """The id of the comparison that the home page plays."""
-    key = home_document().demonstration.scenario
-    document = builtin(key)
-    lanes = [(title, with_config(document, config)) for title, config in demonstration.lanes_of(document)]
-    return link_to(document, scenario=key).with_lanes(lanes).encoded()
