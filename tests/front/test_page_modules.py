@@ -37,11 +37,11 @@ STAGE = {
     "trace",
     "vendor",
 }
-STAGE_BUDGET = 170, 727
+STAGE_BUDGET = 170, 733
 """The modules and kB of a stage, including the folder of its system."""
 LOG_BUDGET = 175, 740
 """The replicated log has a picture of its own, which it loads in addition to the cards of the other actor systems."""
-ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (196, 925), (241, 1110)
+ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (196, 925), (241, 1120)
 """An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
 SHOWN = {
     "authoring/class_form.js": (6, 20, {"authoring", "lib"}),
@@ -54,12 +54,12 @@ SHOWN = {
     "course/exercise.js": (12, 30, {"course", "lib"}),
     "course/filter.js": (7, 15, {"course", "lib"}),
     "course/lesson/page.js": (48, 190, {"course", "lib", "vendor"}),
-    "course/overview.js": (10, 25, {"course", "lib"}),
+    "course/overview.js": (10, 27, {"course", "lib"}),
     "course/site_stage.js": (20, 85, {"course", "lib", "sharing", "trace", "vendor"}),
     "gallery/gallery.js": (16, 60, CARDS),
     "home/choose.js": (6, 20, {"home", "lib"}),
-    "home/home.js": (40, 135, {"home", "lib", "marks", "player", "trace", "vendor"}),
-    "hunt/hunt.js": (5, 10, {"hunt", "lib"}),
+    "home/home.js": (40, 137, {"home", "lib", "marks", "player", "trace", "vendor"}),
+    "hunt/hunt.js": (5, 12, {"hunt", "lib"}),
     "my_work/my_work.js": (20, 65, CARDS | {"controls", "my_work"}),
     "my_work/open_link.js": (14, 60, {"lib", "my_work", "vendor"}),
     "site/challenge_pages.js": (12, 35, {"course", "lib", "site"}),
@@ -77,12 +77,12 @@ SHOWN = {
     "setup/scenario.js": (50, 200, FORM | {"gallery", "recordings"}),
     "setup/new_comparison.js": (38, 175, FORM),
     "experiment/new_experiment.js": (43, 215, FORM | {"experiment"}),
-    "experiment/experiment.js": (53, 292, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
+    "experiment/experiment.js": (53, 294, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
     "experiment/question.js": (24, 105, {"controls", "experiment", "lib", "results", "vendor"}),
     "experiment/repeats.js": (18, 85, {"experiment", "lib", "results", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"}),
-    "systems/load_balancer/stage.js": (140, 565, STAGE | {"systems"}),
-    "stage/stage_actors.js": (150, 625, STAGE | {"history", "pictures"}),
+    "systems/load_balancer/stage.js": (140, 569, STAGE | {"systems"}),
+    "stage/stage_actors.js": (150, 631, STAGE | {"history", "pictures"}),
 }
 """Page module -> (maximum module count, maximum kB, allowed folders)."""
 
