@@ -1,5 +1,7 @@
 """The home page: a playing comparison, the featured questions, and the list of all scenarios."""
 
+from collections.abc import Sequence
+
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -28,7 +30,7 @@ def page_data(who: Who) -> dict[str, object]:
     return listing(listed(who, systems, chosen), systems, chosen) | {"folder": own_folder()}
 
 
-def listing(found: list[Line], systems: list[System], chosen: Choice) -> dict[str, object]:
+def listing(found: list[Line], systems: Sequence[System], chosen: Choice) -> dict[str, object]:
     """The part of that context which needs no database."""
     return {
         "question": _localized(home().demonstration.question),

@@ -57,7 +57,7 @@ def question_runs(concept: str, language: str) -> list[RunData]:
 
 def trace_name(run: RunData) -> str:
     """A name that changes whenever the trace of one of these runs does."""
-    return f"{run.id.hex[:16]}-{run.segment_count}"
+    return f"{str(run.id).replace('-', '')[:16]}-{run.segment_count}"
 
 
 def is_cached(run: RunData) -> bool:

@@ -89,7 +89,8 @@ class Laboratory:
     def cancel(self, run_id: str) -> LinkedRun:
         """End the run where it is."""
         run = self.run(run_id)
-        if run.data.state == "running" and self._jobs.pop(run_id, None):
+        if run.data.state == "running" and run_id in self._jobs:
+            del self._jobs[run_id]
             run.data.state = "cancelled"
             self._on_end(run)
         return run

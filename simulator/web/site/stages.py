@@ -28,7 +28,7 @@ def linked_stage() -> Context:
     """The page that opens any link; see static/distviz/site/run_page.js."""
     systems = {
         system["key"]: {"kernel": system["kernel"], "stage": _files(system["key"], False), "workbench": _files(system["key"], True)}
-        for system in map(service.system, {*(listed["key"] for listed in service.systems()), "maelstrom"})
+        for system in filter(None, (*service.systems(), service.system("maelstrom")))
     }
     return {"page_data": {"systems": dict(sorted(systems.items()))}}
 
