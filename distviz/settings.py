@@ -88,6 +88,7 @@ CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"
 # Languages. Catalogues live in the web app.
 LANGUAGE_CODE = "en"
 LANGUAGES = [("en", "English"), ("zh-hans", "简体中文")]
+LOCALE_PATHS = [BASE_DIR / "simulator" / "web" / "locale"]  # otherwise the admin's translation of a word such as "Remove" wins
 USE_I18N = True
 TIME_ZONE = "UTC"
 USE_TZ = True
