@@ -105,7 +105,7 @@ def test_later_pages_use_the_cache_and_replace_what_is_old_or_damaged(reader, wa
         reader.evaluate(DAMAGE, url)
     open_stage(reader)
     assert reader.evaluate(START) == "ready"
-    assert (downloads(reader), reader.evaluate("restored")) == ([wasm.name], [False])
+    assert (downloads(reader), reader.evaluate("restored")) == ([wasm.name], [True, False])
 
 
 @pytest.mark.proof
@@ -172,13 +172,13 @@ def test_the_client_queues_stops_and_replaces_an_unusable_snapshot(reader):
       const { Engine } = await import("../static/distviz/engine/client.js");
       const log = [], size = { size: 1 };
       const manifest = { worker: "a", wasm: "a", archives: [], packages: { toy: ["a"] }, systems: { toy: ["toy"] }, files: { a: size } };
-      const snapshot = async () => ({ bytes: new Uint8Array(1), save: (bytes) => log.push(`saved ${bytes}`) });
+      const snapshot = async () => ({ blob: new Blob(), save: (blob) => log.push(`saved ${blob}`) });
       const files = { manifest: async () => manifest, read: async () => new Uint8Array(1), snapshot };
       const spawn = () => ({
         terminate: () => log.push("terminate"),
         async postMessage(message) {
           await log.push(message.do);
-          const started = [{ is: "snapshot", bytes: "early" }, { is: "ready" }, { is: "snapshot", bytes: "late" }];
+          const started = [{ is: "snapshot", blob: "early" }, { is: "ready" }, { is: "snapshot", blob: "late" }];
           if (message.do === "start") for (const data of message.snapshot ? [{ is: "failed" }] : started) this.onmessage({ data });
         },
       });

@@ -59,7 +59,7 @@ export class Engine {
       if (attempt !== this.#attempt) return;
       const worker = await spawn(source);
       if (attempt !== this.#attempt) return worker.terminate();
-      const saved = mayRestore ? snapshot?.bytes : null;
+      const saved = mayRestore ? snapshot?.blob : null;
       Object.assign(attempt, { worker, isRestored: Boolean(saved), saveSnapshot: snapshot?.save });
       worker.onmessage = ({ data }) => worker === attempt.worker && this.#receive(attempt, data);
       worker.onerror = (event) => {
@@ -67,7 +67,7 @@ export class Engine {
         if (worker === attempt.worker) this.#receive(attempt, { is: "failed", detail: event?.message ?? "" });
       };
       const start = { do: "start", wasm, archives, entry, optional: Object.keys(manifest.packages) };
-      worker.postMessage({ ...start, snapshot: saved, wantsSnapshot: Boolean(snapshot) && !saved }, saved ? [saved.buffer] : []);
+      worker.postMessage({ ...start, snapshot: saved, wantsSnapshot: Boolean(snapshot) && !saved });
       for (const message of attempt.setup) worker.postMessage(message);
     } catch (error) {
       throw explained(String(error));
@@ -129,7 +129,7 @@ export class Engine {
     else if (data?.is === "missing") this.#install(attempt, String(data.name)).catch((error) => this.#fail(attempt, error));
     else if (data?.is === "failed") this.#crashed(attempt, String(data.detail));
     else if (attempt.isReady) return; // by now the worker may have run a reader's code, which must not outlive it in a snapshot
-    else if (data?.is === "snapshot") attempt.saveSnapshot?.(data.bytes);
+    else if (data?.is === "snapshot") attempt.saveSnapshot?.(data.blob);
     else if (data?.is === "ready") {
       attempt.isReady = true;
       this.#flush();

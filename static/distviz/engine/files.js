@@ -5,7 +5,7 @@ import { t } from "../lib/text.js";
 const STALLED_MS = 60_000;
 
 /** The files in the folder at `url`: manifest(), and read(name, onProgress), which reports the number of bytes read so far.
- *  Both reject with a sentence for the reader. snapshot(entry) gives {bytes, save(bytes)} for the worker's memory,
+ *  Both reject with a sentence for the reader. snapshot(entry) gives {blob, save(blob)} for the worker's memory,
  *  or null without storage. */
 export function siteFiles(url) {
   const folder = new URL(String(url).replace(/\/?$/, "/"), globalThis.location?.href);
@@ -24,13 +24,11 @@ export function siteFiles(url) {
 
   async function snapshot(entry) {
     const key = address(`snapshot.${(known ?? (await manifest())).version}.${entry}`);
-    // Pyodide adapts to the browser's features when it starts, and damaged memory could give wrong results without an error.
-    const seal = (bytes) => `${checksum(bytes)} ${encodeURI(navigator.userAgent)}`;
-    const save = (bytes) => withCache((cache) => cache.put(key, new Response(bytes, { headers: { seal: seal(bytes) } })));
+    const browser = encodeURI(navigator.userAgent); // Pyodide adapts to the browser's features when it starts
+    const save = (blob) => withCache((cache) => cache.put(key, new Response(blob, { headers: { browser } })));
     return withCache(async (cache) => {
       const kept = await cache.match(key);
-      const bytes = kept && new Uint8Array(await kept.arrayBuffer());
-      return { bytes: kept && kept.headers.get("seal") === seal(bytes) ? bytes : null, save };
+      return { blob: kept?.headers.get("browser") === browser ? await kept.blob() : null, save };
     });
   }
 
@@ -86,14 +84,6 @@ async function isIntact(bytes, expected) {
   if (!globalThis.crypto?.subtle) return true; // on plain HTTP, gzip's checksum has to do
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
   return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("") === sha256;
-}
-
-/** FNV-1a over 32-bit words. A snapshot is too large to wait for its SHA-256 on every page. */
-function checksum(bytes) {
-  const words = new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2);
-  let hash = bytes.length;
-  for (let at = 0; at < words.length; at += 1) hash = Math.imul(hash ^ words[at], 0x01000193);
-  return hash;
 }
 
 async function download(url, cache, onProgress = () => {}) {

@@ -3,7 +3,7 @@
 //
 // From the page: {do: "start", wasm, archives, entry, optional, env, snapshot, wantsSnapshot}, {do: "install", name, archives},
 //                {do: "import", module}, {do: "receive", text}
-// To the page:   {is: "snapshot", bytes}, {is: "ready"}, {is: "message", text, bytes}, {is: "missing", name}, {is: "failed", detail}
+// To the page:   {is: "snapshot", blob}, {is: "ready"}, {is: "message", text, bytes}, {is: "missing", name}, {is: "failed", detail}
 
 const STANDARD_LIBRARY = "/lib/python3.14";
 const SNAPSHOT_HEADER = 4096;
@@ -30,7 +30,7 @@ function fail(error) {
 
 async function run({ wasm, archives, entry, optional = [], env = {}, snapshot = null, wantsSnapshot = false }) {
   for (const name of optional) absent.add(name);
-  const layout = await startPython(wasm, archives, env, snapshot && readSnapshot(snapshot));
+  const layout = await startPython(wasm, archives, env, snapshot && (await readSnapshot(snapshot)));
   snapshot = wasm = archives = null; // this function never returns
   adapter = python.pyimport("worker_adapter");
   adapter.set_absent(...absent);
@@ -108,23 +108,33 @@ function link(emscripten, libraries) {
 }
 
 function postSnapshot(addresses) {
-  const { LDSO, wasmTable } = python._module;
+  const { LDSO, wasmTable, HEAP8 } = python._module;
   const handles = Object.entries(LDSO.loadedLibsByHandle).map(([handle, { name }]) => [handle, name]);
-  const header = new TextEncoder().encode(JSON.stringify({ addresses, functions: wasmTable.length, handles }).padEnd(SNAPSHOT_HEADER));
   try {
     python._api.config._makeSnapshot = true; // as an option of loadPyodide, it would also wrap every global in a Proxy
-    const memory = python.makeMemorySnapshot();
-    const bytes = new Uint8Array(SNAPSHOT_HEADER + memory.length);
-    bytes.set(header);
-    bytes.set(memory, SNAPSHOT_HEADER);
-    self.postMessage({ is: "snapshot", bytes }, [bytes.buffer]);
+    python._module.HEAP8 = new Int8Array(); // Pyodide would copy the memory, and the copy would stay until a garbage collection
+    const parts = [python.makeMemorySnapshot(), HEAP8];
+    const header = JSON.stringify({ addresses, functions: wasmTable.length, handles, sum: parts.reduce(checksum, 0) });
+    self.postMessage({ is: "snapshot", blob: new Blob([header.padEnd(SNAPSHOT_HEADER), ...parts]) });
   } catch (error) {
     console.warn(`No snapshot was taken: ${error}`);
+  } finally {
+    python._module.HEAP8 = HEAP8;
   }
 }
 
-function readSnapshot(bytes) {
-  return { ...JSON.parse(new TextDecoder().decode(bytes.subarray(0, SNAPSHOT_HEADER))), memory: bytes.subarray(SNAPSHOT_HEADER) };
+async function readSnapshot(blob) {
+  const header = JSON.parse(await blob.slice(0, SNAPSHOT_HEADER).text());
+  const memory = new Uint8Array(await blob.slice(SNAPSHOT_HEADER).arrayBuffer());
+  if (checksum(0, memory) !== header.sum) throw new Error("The snapshot is damaged"); // it could give wrong results without an error
+  return { ...header, memory };
+}
+
+/** FNV-1a over 32-bit words. A snapshot is too large to wait for its SHA-256 on every page. */
+function checksum(hash, bytes) {
+  const words = new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2);
+  for (let at = 0; at < words.length; at += 1) hash = Math.imul(hash ^ words[at], 0x01000193);
+  return hash;
 }
 
 function prepareRestore(emscripten, layout, { addresses, handles, memory }) {
