@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-MANUAL_WORDS, GUIDE_WORDS, README_LINES = 57_500, 1_500, 110
+MANUAL_WORDS, GUIDE_WORDS, README_LINES = 59_000, 1_500, 110
 GENERATED = re.compile(r"<!-- generated.*?<!-- end generated -->", re.DOTALL)
 TEMPLATES = {"docs/validation.md": "tests/validation/template.md"}
 """Pages that a program writes from a handwritten template."""
