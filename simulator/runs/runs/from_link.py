@@ -51,7 +51,7 @@ class CheckedLink:
             link = link.model_copy(update={"changes": [*link.changes, (["title"], checked_title(title))]})
         document = link.document()
         refuse_program(document)
-        setups = [(one.title, link.document(number)) for number, one in enumerate(link.lanes or ())] or [("", document)]
+        setups = [(linked.title, link.document(number)) for number, linked in enumerate(link.lanes or ())] or [("", document)]
         journals = [checked_journal(setup, link.journal()) for _title, setup in setups]
         return cls(link, lane, document, setups, [action.document() for action in journals[0]])
 

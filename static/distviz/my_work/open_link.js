@@ -7,6 +7,7 @@ import { t } from "../lib/text.js";
 import { createRuns } from "./linked_runs.js";
 
 const PENDING = "distviz-pending-link";
+const EXAMPLE = "https://…/run.html#run=…";
 const TYPING_MS = 200;
 const STAGE_PARAMETERS = ["t", "why", "flag", "speed", "play"];
 
@@ -59,7 +60,7 @@ function Form({ given }) {
   const problem = text.trim() && !link ? t("This link holds no run. Copy the link from the Share menu: it contains “#run=”.") : error;
   return html`<form class="panel stack" onSubmit=${open}>
     <div class="field"><label for="link">${t("Link to the run")}</label>
-      <input class="input" id="link" value=${text} placeholder="https://…/run.html#run=…" autocomplete="off" spellcheck=${false} readonly=${Boolean(status)}
+      <input class="input" id="link" value=${text} placeholder=${EXAMPLE} autocomplete="off" spellcheck=${false} readonly=${Boolean(status)}
         onInput=${({ target }) => setText(target.value)} onFocus=${({ target }) => target.select()} /></div>
     ${preview && html`<${Preview} ...${preview} />`}
     ${problem && html`<p class="note error" role="alert">${problem}</p>`}

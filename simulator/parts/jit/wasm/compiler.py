@@ -33,7 +33,7 @@ class Compiler:
 
     def add_methods(self, key: str, methods: Mapping[str, FunctionType]) -> None:
         """Add one set of the functions that the kernel calls as `s.name(...)`, such as a strategy's. They take the State and integers."""
-        callees = {name: self._specialize(one, (self._state, *[INT] * (one.__code__.co_argcount - 1))) for name, one in methods.items()}
+        callees = {name: self._specialize(body, (self._state, *[INT] * (body.__code__.co_argcount - 1))) for name, body in methods.items()}
         for name, callee in callees.items():
             if kinds(callee.returns) != kinds(self._prototypes.setdefault(name, callee).returns):
                 raise UnsupportedError(f"{key}: {name} returns {callee.returns}")
