@@ -6,6 +6,7 @@
 // To the page:   {is: "snapshot", blob}, {is: "ready"}, {is: "message", text, bytes}, {is: "missing", name}, {is: "failed", detail}
 
 const STANDARD_LIBRARY = "/lib/python3.14";
+const ADAPTER = "worker_adapter"; // as a literal argument of pyimport, collectstatic would take it for a JavaScript module
 const SNAPSHOT_HEADER = 4096;
 
 const inbox = [];
@@ -32,7 +33,7 @@ async function run({ wasm, archives, entry, optional = [], env = {}, snapshot = 
   for (const name of optional) absent.add(name);
   const layout = await startPython(wasm, archives, env, snapshot && (await readSnapshot(snapshot)));
   snapshot = wasm = archives = null; // this function never returns
-  adapter = python.pyimport("worker_adapter");
+  adapter = python.pyimport(ADAPTER);
   adapter.set_absent(...absent);
   if (wantsSnapshot && adapter.load(entry) === true) postSnapshot(layout);
   await withPackages(() => adapter.load(entry));
@@ -80,7 +81,7 @@ async function startPython(wasm, archives, env, snapshot) {
   let layout;
   const prepare = (emscripten) => {
     const paths = contents.flatMap((archive) => extract(emscripten.FS, archive));
-    emscripten.FS.writeFile(`${STANDARD_LIBRARY}/worker_adapter.py`, self.adapterSource);
+    emscripten.FS.writeFile(`${STANDARD_LIBRARY}/${ADAPTER}.py`, self.adapterSource);
     layout = link(emscripten, paths.filter((path) => path.endsWith(".so")));
     if (snapshot) prepareRestore(emscripten, layout, snapshot);
   };
