@@ -27,7 +27,7 @@ def prepare(root: Path, var: Path, environment: dict) -> str:
         finally:
             kill_group(process.pid)
     if process.returncode != 0:
-        raise Refused("the database could not be prepared; see the error above.")
+        raise Refused("the database or the static files could not be prepared; see the error above.")
     stamp.write_text(now)
     return output.strip()
 

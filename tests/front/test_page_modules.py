@@ -1,6 +1,7 @@
 """A page loads only the modules for what it shows, plus the system-specific module if there is one."""
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -8,6 +9,7 @@ from django.core.management import call_command
 from django.templatetags.static import static
 from playwright.sync_api import expect
 
+from distviz.static import HashedStorage
 from simulator.scenarios import library
 from simulator.standalone.stage.browser_modules import with_imports
 from simulator.standalone.stage.system_modules import STAGES, system_entry
@@ -228,6 +230,15 @@ def test_system_module_overrides_picture_and_headline(page, site):
     FakeCluster(scenario).open(page, site, t_ns=0, system_module=module)
     expect(page.locator(".lane-headline")).to_contain_text("nodes in sight")
     expect(page.locator("body")).to_have_attribute("data-drawn", "raft")
+
+
+def test_collectstatic_rewrites_each_import_once_and_nothing_else():
+    """Its patterns also match a call that ends in "import", and the word "export" in a comment above an import."""
+    patterns = [re.compile(pattern, re.IGNORECASE) for pattern, _template in HashedStorage._js_module_import_aggregation_patterns[1]]
+    for file in modules(OWN):
+        found = [match for pattern in patterns for match in pattern.finditer(file.read_text(encoding="utf-8"))]
+        assert len({match.span("url") for match in found}) == len(found), file
+        assert [match["url"] for match in found if not (file.parent / match["url"]).is_file()] == [], file
 
 
 @pytest.fixture(scope="module")

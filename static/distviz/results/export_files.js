@@ -1,4 +1,4 @@
-// The buttons for a run's export files. A server streams them; without one, the engine in the browser computes them on a click.
+// The buttons for a run's exports. A server streams them; without one, the engine in the browser computes them on a click.
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { isSolved } from "../course/progress.js";
