@@ -2,7 +2,10 @@
 
 from typing import TypedDict
 
+from simulator.moved import forward
 from simulator.standalone.challenges.types import AnswerJson, ChoiceJson
+
+forward(__name__, "simulator.standalone.challenges.types")
 
 
 class DraftGoal(TypedDict):
