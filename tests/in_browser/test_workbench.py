@@ -104,6 +104,7 @@ def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
     expect(reader.get_by_role("group", name="Budget in the browser")).to_contain_text(re.compile(r"Estimate: [\d,]+ of [\d,]+ events"))
     setting(reader, "Duration").fill("2000")
     expect(reader.get_by_role("alert")).to_contain_text("Reduce the load or the duration")
+    expect(reader.get_by_role("group", name="Budget in the browser")).to_contain_text("Exceeded")
     reader.get_by_role("alert").get_by_role("button", name="Undo").click()
     expect(reader.get_by_role("alert")).to_have_count(0)
 

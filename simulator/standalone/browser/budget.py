@@ -2,6 +2,7 @@
 
 import sys
 from importlib import import_module
+from math import ceil
 
 from simulator.engine.cost import MB
 from simulator.engine.words import N_
@@ -15,6 +16,8 @@ MAX_COMPILED_EVENTS = {"architecture": 5_000_000, "load_balancer": 20_000_000}
 """These kernels run as WebAssembly, and protocols as Python."""
 EVENTS_PER_REQUEST = 6
 """A load balancer estimates requests. Each is sent, crosses the network four times, and is served."""
+ROUNDING = 100_000
+"""An estimate is reported as a multiple of this."""
 MAX_TRACE_BYTES = 48_000_000
 """Less than a page keeps of one run (trace/store.js), so that it never asks for a segment again."""
 MAX_MEMORY_MB = 400
@@ -37,7 +40,7 @@ def check_budget(inputs: Inputs) -> None:
             "This run needs about {count:,} events, but the limit in the browser is {most:,}. Reduce the load or the duration, or use an "
             "installed distviz."
         )
-        raise Mistake("duration_s", Phrase(sentence, count=round(expected), most=most), status=413)
+        raise Mistake("duration_s", Phrase(sentence, count=ceil(expected / ROUNDING) * ROUNDING, most=most), status=413)
     check_limits(document, inputs.replayed, LIMITS, bool(inputs.journal))
 
 

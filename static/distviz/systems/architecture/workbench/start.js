@@ -31,5 +31,5 @@ export function FileButton({ workbench, look }) {
     workbench.file.value = event.target.files[0] ?? null;
     event.target.value = ""; // the same file can be chosen again after it was changed
   };
-  return html`<label class="button ${look}">${backend.local ? t("Import JSON…") : t("Import a file…")}<input class="visually-hidden" type="file" accept=${backend.local && ".json"} onChange=${pick} /></label>`;
+  return html`<label class="button ${look}">${backend.local ? t("Import JSON…") : t("Import a file…")}<input class="visually-hidden" type="file" ...${backend.local && { accept: ".json" }} onChange=${pick} /></label>`;
 }
