@@ -92,6 +92,16 @@ def test_a_system_that_needs_numpy_branches(browser, tmp_path):
 
 
 @pytest.mark.proof
+def test_the_fragment_sets_the_time_as_in_a_plain_file(browser, raft_file):
+    with opened(browser, raft_file) as page:
+        page.goto("about:blank")
+        page.goto(f"{raft_file.as_uri()}#t=2")
+        expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", "2.000")
+        page.evaluate("location.hash = 't=3'")
+        expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", "3.000")
+
+
+@pytest.mark.proof
 def test_a_file_that_was_cut_off_plays_and_says_why_it_cannot_branch(browser, raft_file, tmp_path):
     (tmp_path / "cut.html").write_bytes(raft_file.read_bytes()[:-3_000_000])
     with opened(browser, tmp_path / "cut.html") as page:

@@ -16,6 +16,7 @@ export async function open(start, own) {
   const file = globalThis.distvizFile;
   const { runs: [recorded], reports, system } = file.page_data;
   const root = document.getElementById("stage");
+  moveTimeToQuery();
   const id = linkedId() || recorded.id;
   const pageOf = addresses(recorded.id);
   const engine = useEngine(system.key, embeddedFiles);
@@ -30,6 +31,7 @@ export async function open(start, own) {
     return showRefusal(root, error, pageOf(recorded.id));
   }
   removeEventListener("hashchange", reload); // the stage follows its own addresses
+  addEventListener("popstate", () => moveTimeToQuery() && reload());
   const { text, watch_for } = data.scenario; // without its pages, which a file does not have
   const page = withEngine({ ...data, reports, system, scenario: { text, watch_for }, challenge: null }, file);
   backend.pageOf = pageOf;
@@ -40,6 +42,16 @@ export async function open(start, own) {
     page.onStart(desk, acting);
   };
   start(root, { ...page, onStart }, own);
+}
+
+/** A plain file has its time in the fragment, and that works here too. Returns whether there was one. */
+function moveTimeToQuery() {
+  const fields = new URLSearchParams(location.hash.slice(1));
+  if (!fields.has("t")) return false;
+  const query = new URLSearchParams({ t: fields.get("t") });
+  fields.delete("t");
+  history.replaceState({}, "", `?${query}#${fields}`);
+  return true;
 }
 
 function addresses(recordedId) {
