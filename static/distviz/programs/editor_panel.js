@@ -99,7 +99,7 @@ function Settings({ workspace }) {
       <input id="editor-seed" class="input" inputmode="numeric" placeholder=${t("random")} value=${seed ?? ""} onInput=${setSeed} /></div>
     <div class="field"><label for="editor-flags">${t("Additional flags")}</label>
       <input id="editor-flags" class="input" maxlength=${MAX_FLAGS} autocapitalize="off" spellcheck=${false} value=${flags}
-        placeholder=${t("for example {flags}", { flags: "--nemesis kill" })} onInput=${({ target }) => workspace.change({ flags: target.value })} /></div>
+        placeholder=${t("for example {flags}", { flags: tests[test].flags.includes("--nemesis ") ? "--nemesis none" : "--nemesis kill" })} onInput=${({ target }) => workspace.change({ flags: target.value })} /></div>
     ${progress ? html`<${Progress} ...${progress} />` : html`<p class="editor-flags" translate="no">${tests[test].flags.split(/ (?=--)/).map((flag) => html`<span>${flag}</span>${" "}`)}</p>`}
   </form>`;
 }

@@ -8,11 +8,13 @@ import { t } from "../lib/text.js";
 import { Findings, Tables, VerdictCard } from "../results/report.js";
 
 const FRAME = /^(.*)(File "node\.py", line (\d{1,6}))(.*)$/;
+const NOT_COMPILED = /^(Syntax|Indentation|Tab)Error\b/;
 
 export function Outcome({ workspace }) {
   const { file: { editor, outcome }, tester } = workspace;
   const isRunning = Boolean(tester.progress.value);
   const { result, failure, output } = isRunning ? { output: tester.output.value } : (outcome.value ?? {});
+  const hasRun = result && !NOT_COMPILED.test(result.error?.message ?? "");
   const summary = useRef();
   useLayoutEffect(() => {
     if ((result || failure) && document.activeElement.matches(".editor-run")) summary.current.scrollIntoView({ block: "nearest" });
@@ -23,10 +25,10 @@ export function Outcome({ workspace }) {
       ${result && !workspace.isTested && html`<p class="note">${t("The code or its settings have changed since this test.")}</p>`}
       ${result?.error && html`<p class="note error editor-error"><button type="button" class="link-button" onClick=${() => editor.goTo(result.error.line)}>
         ${t("Line {line}", result.error)}</button> <samp>${result.error.message}</samp></p>`}
-      ${result && html`<${VerdictCard} report=${result.report} /><${NextSteps} workspace=${workspace} ...${outcome.value} />`}
+      ${hasRun && html`<${VerdictCard} report=${result.report} /><${NextSteps} workspace=${workspace} ...${outcome.value} />`}
     </div>
     ${output?.lines.length > 0 && html`<${Output} ...${output} editor=${editor} />`}
-    ${result && html`<${Findings} report=${result.report} /><${Tables} tables=${result.report.tables} />`}
+    ${hasRun && html`<${Findings} report=${result.report} /><${Tables} tables=${result.report.tables} />`}
   </div>`;
 }
 
