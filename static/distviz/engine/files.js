@@ -39,7 +39,7 @@ export function siteFiles(url) {
     if (kept && (await isIntact(kept, expected))) return kept;
     try {
       const bytes = await downloadIntact(address(name), expected, onProgress);
-      await withCache((cache) => cache.put(address(name), new Response(bytes)));
+      withCache((cache) => cache.put(address(name), new Response(bytes))); // the start does not wait for the disk
       return bytes;
     } catch (error) {
       known = null; // the site may have been published again

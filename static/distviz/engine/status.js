@@ -9,9 +9,9 @@ import { t } from "../lib/text.js";
 const STYLE = `
 .engine-status { display: grid; grid-template-columns: 1fr auto; gap: 6px var(--space-3); align-items: center; font-size: var(--text-s); }
 .engine-status .progress { grid-column: 1 / -1; }
-.engine-status .progress:indeterminate { background: linear-gradient(var(--accent) 0 0) 50% / 30% no-repeat var(--sunken); }
-.engine-status .progress:indeterminate::-webkit-progress-bar { background: none; }
-.engine-status .progress:indeterminate::-moz-progress-bar { background: none; }
+:is(.engine-status, [data-page=site_run] > .page) > .progress:indeterminate { background: linear-gradient(var(--accent) 0 0) 50% / 30% no-repeat var(--sunken); }
+:is(.engine-status, [data-page=site_run] > .page) > .progress:indeterminate::-webkit-progress-bar { background: none; }
+:is(.engine-status, [data-page=site_run] > .page) > .progress:indeterminate::-moz-progress-bar { background: none; }
 .engine-status p { margin: 0; overflow-wrap: anywhere; color: var(--ink-2); }
 .engine-status small { color: var(--ink-3); font-variant-numeric: tabular-nums; }
 .engine-status .button { justify-self: end; }
@@ -27,7 +27,7 @@ const STYLE = `
   .engine-notice .engine-status:not([role]) { width: calc(100vw - 12px); padding-block: 1px 3px; row-gap: 0; box-shadow: none; }
 }
 @media (prefers-reduced-motion: no-preference) {
-  .engine-status .progress:indeterminate { animation: engine-sweep 1s ease-in-out infinite alternate; }
+  :is(.engine-status, [data-page=site_run] > .page) > .progress:indeterminate { animation: engine-sweep 1s ease-in-out infinite alternate; }
 }
 @media print { .engine-notice { display: none; } }
 @keyframes engine-sweep { from { background-position: 0; } to { background-position: 100%; } }`;

@@ -52,7 +52,7 @@ export function RepeatsCard({ source, colours }) {
 
 /** Takes the place of RepeatsCard without a server. */
 export function RepeatsNeedServer() {
-  return html`<section class="report-card repeats" aria-label=${t("Does it hold with other seeds?")}>
+  return html`<section class="report-card repeats unavailable" aria-label=${t("Does it hold with other seeds?")}>
     <div class="repeats-head">
       <div><h3>${t("Does it hold with other seeds?")}</h3><p>${t("These results are from one random seed. Repeating with more seeds needs an installed distviz.")}</p></div>
       ${backend.installation && html`<a class="report-link" href=${backend.installation}>${t("Get distviz")}</a>`}

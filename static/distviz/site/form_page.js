@@ -20,6 +20,8 @@ async function start(root, { system, files }, form) {
   const id = root.dataset.page === "site_setup" ? linkedId() : "";
   keepFragment();
   addEventListener("hashchange", reload);
+  const texts = root.querySelectorAll("h1, .setup-text");
+  for (const text of id ? texts : []) text.style.visibility = "hidden"; // they may not describe the run
   if (id) render(html`<p class="note" role="status">${t("Reading the run's options…")}</p>`, place);
   try {
     const data = Object.assign({}, ...(await Promise.all(files.map(dataFile))));
@@ -31,6 +33,8 @@ async function start(root, { system, files }, form) {
     if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
     return render(html`<p class="note warning" role="alert">${error.message}${" "}
       ${id && html`<a href=${location.pathname}>${t("Use the scenario's own options")}</a>`}</p>`, place);
+  } finally {
+    for (const text of texts) text.style.visibility = "";
   }
   root.querySelector("#run-now button")?.removeAttribute("disabled");
   place.addEventListener("input", () => engine.expect(), { once: true });

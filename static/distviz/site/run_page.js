@@ -28,7 +28,7 @@ export async function start(root, { systems }) {
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
-    return showRefusal(root, error);
+    return showRefusal(root, error, key === "maelstrom");
   }
   const { module, styles } = data.editable ? system.workbench : system.stage;
   await Promise.all(styles.map(addStylesheet));
@@ -43,11 +43,11 @@ function offerOf({ offers, lessons }, scenario) {
   return own ? own[Object.hasOwn(own, from) ? from : ""] : { concept: lessons.find(({ key }) => key === from) };
 }
 
-function showRefusal(root, { message }) {
+function showRefusal(root, { message }, isProgram = false) {
   root.textContent = "";
   render(html`<div class="page stack">
     <h1>${t("This run cannot be opened")}</h1>
     <p class="note warning" role="alert">${message}</p>
-    <p><a class="button" href="home.html#find">${t("Choose a scenario")}</a></p>
+    <p><a class="button" href=${isProgram ? "index.html" : "home.html#find"}>${isProgram ? t("Go to the course") : t("Choose a scenario")}</a></p>
   </div>`, root);
 }

@@ -49,7 +49,8 @@ export class Recorder {
     const known = loadEntry(entry.link);
     if (!known && wasPassed) return;
     const { row, label, category } = known ?? this.#placed(entry, loadEntry(parent) ?? this.#previous(entry, before));
-    saveEntry({ site: sitePath(), ...known, ...entry, row, label, category, touched: Date.now() });
+    const wording = known?.name && { title: known.title, name: known.name }; // viewing it in the other language does not rename it
+    saveEntry({ site: sitePath(), ...known, ...entry, ...wording, row, label, category, touched: Date.now() });
     if (!known && this.desk.workbench && entry.link !== this.first?.id && parent !== (before ?? this.first?.id ?? "")) {
       if (transient && loadEntry(transient)?.row === row) removeEntry(transient);
       this.#transient = entry.link;
