@@ -59,16 +59,12 @@ def test_the_download_is_at_most_9_mb_for_a_protocol_and_14_mb_with_numpy():
 
 
 @pytest.mark.proof
-def test_every_shipped_module_can_be_imported(shipped):
+def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_licences(shipped):
     paths = [path for path in shipped if re.search(r"\.pyc?$", path) and not re.search("__pycache__|__main__|/exercises/kit/", path)]
     names = [re.sub(rf"^({SITE_PACKAGES}|{STANDARD_LIBRARY})/|(/__init__)?\.pyc?$", "", path).replace("/", ".") for path in paths]
     assert {"argparse", "numpy.random", "simulator.standalone.browser.entry", "simulator.systems.raft.server"} <= set(names)
     with Python() as python:
         assert python.run(IMPORT_ALL.format(names=sorted(names))) == ""
-
-
-@pytest.mark.proof
-def test_the_files_name_no_local_path_and_come_with_their_licences(shipped):
     for local in (contents.ROOT, cache.folder()):
         assert [path for path, content in shipped.items() if str(local).encode() in content] == []
     index = bundle()["licences/README.txt"].decode()

@@ -17,6 +17,8 @@ from tests.lessons.exported import served
 
 pytestmark = pytest.mark.proof
 RAFT, TRAFFIC, DIAGRAM = "raft-first-election", "one-slow-server", "architecture-cold-starts"
+BORROWED = "store-causal"
+"""The lesson's playground uses its form."""
 DIGESTS = """async (id) => {
   const { ask } = await import("../static/distviz/lib/rest.js");
   const made = await ask("GET", `/api/runs/${id}/`);
@@ -30,7 +32,7 @@ def site(tmp_path_factory):
     """Also has a lesson and an architecture."""
     require_runtime()
     host = tmp_path_factory.mktemp("pages")
-    Site(host / "lab", lessons=["basics"], interactive=True).write([], [RAFT, TRAFFIC, DIAGRAM], lambda _done, _total: None)
+    Site(host / "lab", lessons=["basics"], interactive=True).write([], [RAFT, TRAFFIC, DIAGRAM, BORROWED], lambda _done, _total: None)
     with served(host) as url:
         yield f"{url}lab/en/"
 
@@ -153,7 +155,6 @@ def test_a_playground_can_be_branched_and_configured(reader):
     title = reader.title()
     act(reader, "Crash")
     original = decoded(linked_id(reader)).document()
-    reader.get_by_role("slider", name="Time").press("End")  # the query is written when the cursor moves
     reader.wait_for_url(re.compile("concept=lesson-basics"))
     reader.reload()
     back.wait_for()

@@ -64,7 +64,5 @@ def test_no_url_is_absolute_or_dangling(site_folder):
         if scheme or host or path.startswith("/") or not (path.removeprefix("./") in elsewhere or (folder / path).exists()):
             wrong[url] = name
     assert wrong == {}
-
-
-def test_forms_do_not_repeat_their_systems_schema(site_folder):
+    # The forms refer to their system's schema instead of repeating it.
     assert [file.name for file in site_folder.glob("en/s[ey]*raft*") if b'"$defs"' in file.read_bytes()] == ["system-raft.json"]

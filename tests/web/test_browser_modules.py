@@ -89,4 +89,5 @@ def test_duplicate_and_missing_modules_are_omitted():
 
 def test_page_modules_match_entry_point_dynamic_imports():
     by_kernel = {"stage/stage_actors.js", "systems/load_balancer/stage.js", "course/concept.js", "course/site_stage.js"}
-    assert set(PAGES.values()) | by_kernel == {module.path.relative_to(MAIN.parent).as_posix() for module in opened(MAIN)}
+    wrappers = {"site/form_page.js", "site/recorded_page.js"}
+    assert set(PAGES.values()) | by_kernel | wrappers == {module.path.relative_to(MAIN.parent).as_posix() for module in opened(MAIN)}

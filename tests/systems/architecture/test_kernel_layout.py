@@ -7,7 +7,7 @@ from simulator.systems.architecture.kernel.compilation import KERNEL
 from simulator.systems.architecture.kernel.layout import LogColumn
 from simulator.systems.architecture.kernel.records import Task
 
-NOT_COMPILED = {"compilation", "interpretation"}
+NOT_COMPILED = {"compilation", "interpretation", "webassembly"}
 ONLY_RECORDS = {"records", "feature_records"}  # their layouts enter the cache key through the type of the State
 
 
