@@ -21,6 +21,7 @@ def reduced(files: Mapping[str, bytes]) -> dict[str, bytes]:
     for path, source in files.items():
         if path.endswith(".py"):
             used.update(json.loads(cache.cached(cache.key_of("literals", source), partial(_literals, source))))
+    used |= {" ".join(text.split()) for text in used}  # the docstring of a message is translated as one line
     compact = {path: json.dumps(documents[path], ensure_ascii=False, separators=(",", ":")).encode() for path in documents}
     return compact | {path: _catalogue_of(used, files[path]) for path in files if path.endswith(".mo")}
 
