@@ -160,7 +160,7 @@ def test_a_playground_can_be_branched_and_configured(reader):
     back.wait_for()
     reader.get_by_role("link", name="Configure").click()
     field(reader, "seed").fill("5")
-    assert reader.title() == title
+    assert reader.title() == f"{title.partition(' · ')[0]} · distviz"
     run(reader)
     on_stage(reader)
     assert digests(reader) == [native_digest(parse(original.document() | {"seed": 5}))]

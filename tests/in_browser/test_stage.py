@@ -24,6 +24,16 @@ def test_playback_and_its_results_need_nothing_of_the_engine(reader):
     assert [url for url in reader.requests if "/engine/" in url] == []
 
 
+def test_a_first_fault_without_a_connection_says_why_it_fails(reader):
+    reader.route("**/engine/client.js", lambda route: route.abort())
+    reader.goto(f"{RAFT}?t=2")
+    assert_results(reader, "runs/" + Worker().ask("POST", "runs/", {"scenario": "raft-first-election"})["id"])
+    reader.get_by_role("tab", name="Topology").click()
+    reader.get_by_role("application").press("b")
+    expect(reader.get_by_text("The simulator could not be loaded").first).to_be_visible()
+    reader.errors.clear()
+
+
 def test_a_fault_makes_a_branch_that_undo_and_back_leave_again(reader):
     reader.goto(f"{RAFT}?t=2")
     act(reader, "crash server-0")

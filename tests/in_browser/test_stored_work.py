@@ -131,6 +131,8 @@ def test_a_link_survives_signing_in_and_opens_at_its_moment(visitor, stack):
     visitor.get_by_role("link", name="Open a link").click()
     visitor.get_by_label("Link to the run").fill(f"run.html#run={link[:-9]}")
     expect(visitor.get_by_role("alert")).to_contain_text("incomplete or damaged")
+    visitor.get_by_label("Link to the run").fill("concept-echo.html#code=eJw")
+    expect(visitor.get_by_role("alert")).to_contain_text("link is to a program")
     visitor.goto(f"/en/run.html?t=0.5#run={link}")
     expect(visitor.get_by_role("heading", name=MARKUP)).to_be_visible()
     assert visitor.request.get("/api/runs/").json()["count"] == 0

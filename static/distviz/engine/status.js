@@ -23,6 +23,7 @@ const STYLE = `
 .engine-notice [role=alert] { width: min(460px, 100vw - 16px); border-left: 3px solid var(--failed); pointer-events: auto; }
 @media (min-width: 900px) { .engine-notice { left: auto; right: var(--space-2); transform: none; } }
 @media (min-width: 1200px) { .engine-notice { right: 260px; } }
+@media (min-width: 900px) { body:has(> #licences) .engine-notice { top: 56px; right: var(--space-2); } } /* a saved file has its tools there */
 @media (max-width: 480px) {
   .engine-notice .engine-status:not([role]) { width: calc(100vw - 12px); padding-block: 1px 3px; row-gap: 0; box-shadow: none; }
 }

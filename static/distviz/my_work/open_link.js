@@ -8,6 +8,7 @@ import { createRuns } from "./linked_runs.js";
 
 const PENDING = "distviz-pending-link";
 const EXAMPLE = "https://…/run.html#run=…";
+const PROGRAM = /#(code=|run=maelstrom\.)/;
 const TYPING_MS = 200;
 const STAGE_PARAMETERS = ["t", "why", "flag", "speed", "play"];
 
@@ -36,7 +37,8 @@ function Form({ given }) {
   const [text, setText] = useState(given);
   const [checked, setChecked] = useState({});
   const [status, setStatus] = useState("");
-  const { link, search } = parsed(text) ?? {};
+  const isProgram = PROGRAM.test(text);
+  const { link, search } = (!isProgram && parsed(text)) || {};
   const { preview, error } = checked.link === link ? checked : {};
   useEffect(() => {
     let isCurrent = true;
@@ -57,7 +59,8 @@ function Form({ given }) {
       setStatus("");
     }
   };
-  const problem = text.trim() && !link ? t("This link holds no run. Copy the link from the Share menu: it contains “#run=”.") : error;
+  const problem = text.trim() && !link ? (isProgram ? t("This link is to a program, which a server does not run. Choose “Download run.json” in the editor, and import that file under My work.")
+    : t("This link holds no run. Copy the link from the Share menu: it contains “#run=”.")) : error;
   return html`<form class="panel stack" onSubmit=${open}>
     <div class="field"><label for="link">${t("Link to the run")}</label>
       <input class="input" id="link" value=${text} placeholder=${EXAMPLE} autocomplete="off" spellcheck=${false} readonly=${Boolean(status)}

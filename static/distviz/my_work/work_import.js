@@ -30,7 +30,7 @@ export async function importWork(file, onStatus) {
     notes.push(notImported(title, t("A server does not store or run source code. Download the program from the site's My work, and test it with “distviz maelstrom”.")));
   }
   if (progress.challenges.length) {
-    notes.push(t("These challenges count as solved only after you check your attempts here: {names}.", { names: progress.challenges.join(", ") }));
+    notes.push(t("This server checks challenges itself. If one of these is not marked as solved, open your attempt: {names}.", { names: progress.challenges.join(", ") }));
   }
   return [t("Imported runs and comparisons: {count} of {total}. Course answers and stories: {steps}.", { count, total: runs.length, steps }), notes];
 }

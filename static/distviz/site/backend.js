@@ -3,6 +3,7 @@
 
 import { setConceptUrl } from "../lib/concept_links.js";
 import { backend } from "../lib/rest.js";
+import { t } from "../lib/text.js";
 
 const USED = "distviz-engine-used";
 
@@ -22,7 +23,7 @@ class LocalBackend {
   engine() {
     this.#engine ??= this.#create().catch((error) => {
       this.#engine = null;
-      throw error;
+      throw new Error(t("The simulator could not be loaded. Check your connection and try again."), { cause: error });
     });
     return this.#engine;
   }

@@ -47,8 +47,9 @@ async function fromRun(root, { scenario, system }, id) {
   const edited = { ...trial.document, seed: runs[0].seed };
   if (same(edited.title, scenario.document.title)) return { edited };
   // A run with its own title, such as a playground's, only borrows this form. The scenario's texts do not describe it.
-  root.querySelector("h1").textContent = runs[0].title;
-  document.title = `${runs[0].title} · distviz`;
+  [edited.title] = runs[0].title.split(" · "); // without the values of the playground's controls, which the form may change
+  root.querySelector("h1").textContent = edited.title;
+  document.title = `${edited.title} · distviz`;
   for (const text of root.querySelectorAll(".setup-text > :has(~ .sketch)")) text.remove();
   return { scenario: { ...scenario, document: edited, warnings: [], unsaved: true } };
 }
