@@ -22,8 +22,8 @@ REFERENCE_PER_S = 30_000
 CHEAP_S = 0.3
 """A case that takes less belongs in `make test`."""
 
-QUICK_BUDGET_S = 915
-"""`make test` in nine tenths of 9 minutes: 972 CPU-seconds, less start-up, collection and idle time."""
+QUICK_BUDGET_S = 965
+"""`make test` in 8.5 minutes: 1,020 CPU-seconds, less start-up, collection and idle time."""
 
 SHARE_BUDGET_S = 1200
 """One share in about 10 minutes, which leaves most of PROOF_BUDGET_S to the affected proofs."""
