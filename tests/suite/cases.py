@@ -39,6 +39,7 @@ SUBJECT_OF_FILE = {
     "tests/front/test_status_line.py": "stage",
     "tests/in_browser/test_every_scenario.py": "parity",
     "tests/in_browser/test_parity.py": "parity",
+    "tests/in_browser/test_same_as_server.py": "in_browser",
     "tests/in_browser/test_wasm_compiler.py": "parity",
     "tests/in_browser/test_wasm_kernels.py": "parity",
     "tests/runs/test_restarts.py": "restarts",
