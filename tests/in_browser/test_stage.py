@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.in_browser.native import Worker
-from tests.in_browser.stage import act, linked_id
+from tests.in_browser.stage import act, choose, linked_id
 
 pytestmark = pytest.mark.proof
 
@@ -27,9 +27,7 @@ def test_playback_and_its_results_need_nothing_of_the_engine(reader):
 def test_a_first_fault_without_a_connection_says_why_it_fails(reader):
     reader.route("**/engine/client.js", lambda route: route.abort())
     reader.goto(f"{RAFT}?t=2")
-    assert_results(reader, "runs/" + Worker().ask("POST", "runs/", {"scenario": "raft-first-election"})["id"])
-    reader.get_by_role("tab", name="Topology").click()
-    reader.get_by_role("application").press("b")
+    choose(reader, "crash server-0")
     expect(reader.get_by_text("The simulator could not be loaded").first).to_be_visible()
     reader.errors.clear()
 

@@ -106,12 +106,15 @@ def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
     expect(reader.get_by_role("alert")).to_contain_text("Reduce the load or the duration")
     expect(reader.get_by_role("group", name="Budget in the browser")).to_contain_text("Exceeded")
     with reader.expect_download() as saved:
-        reader.get_by_role("button", name="Download JSON").click()
+        reader.get_by_role("alert").get_by_role("button", name="Download JSON").click()
     assert json.loads(saved.value.path().read_bytes())["duration_s"] == 2000
     reader.get_by_role("button", name="Share", exact=True).click()
     reader.get_by_role("menuitem", name="Copy a link").click()
     expect(reader.get_by_role("dialog")).to_contain_text("Your last edit is not running")
     reader.keyboard.press("Escape")
+    reader.get_by_role("tab", name="Results").click()
+    expect(reader.get_by_text("These results are from the diagram before it")).to_be_visible()
+    reader.get_by_role("tab", name="Topology").click()
     reader.get_by_role("alert").get_by_role("button", name="Undo").click()
     expect(reader.get_by_role("alert")).to_have_count(0)
 

@@ -37,6 +37,7 @@ export function Results({ desk }) {
   };
   const names = lanesOfReport({ lanes: lanes.map(({ title }) => title) }, colours);
   return html`<section class="results" aria-label=${t("Results")}>
+    ${desk.workbench?.hasErrors && html`<p class="note warning">${t("Your last edit is not running. These results are from the diagram before it.")}</p>`}
     ${[...new Set(lanes.map(({ run }) => stoppedText(run)))].map((text) => text && html`<p key=${text} class="note warning">${text}</p>`)}
     ${lanes.some(({ run }) => isGoing(run) || !(run.summary || stoppedText(run))) && html`<p class="note" role="status">${t("Results appear when the run has finished.")}</p>`}
     <${Missing} ...${state} />

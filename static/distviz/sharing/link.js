@@ -74,7 +74,7 @@ export async function copyLink(desk) {
 /** Resolves to whether the link was copied. If not, it is shown in a toast. */
 async function copy(desk) {
   if (desk.sharing?.isProgram) return void (desk.dialog.value = "share"); // its link is read from storage, too late for the clipboard
-  if (desk.sharing?.lacksEdit()) return void (desk.dialog.value = "share");
+  if (desk.sharing && desk.workbench?.hasErrors) return void (desk.dialog.value = "share"); // it says what the link lacks
   const link = String(desk.sharing?.link() ?? desk.address());
   desk.workbench?.runner.keep();
   const done = await copied(link);

@@ -16,7 +16,7 @@ export function ShareSection({ desk, files }) {
   return html`<section><h3>${t("Link to this moment")}</h3>
       <${LinkField} address=${link.href} label=${t("Link to this moment")} />
       <p class="small quiet-text">${t("The link itself holds the scenario, its options, the seed and the actions. Nothing is uploaded.")} ${audience(link)}</p>
-      ${desk.sharing.lacksEdit() && html`<p class="note warning">${t("Your last edit is not running, so the link and the files hold the run before it. “Download JSON” in the inspector saves the edited diagram.")}</p>`}
+      ${desk.workbench?.hasErrors && html`<p class="note warning">${t("Your last edit is not running, so the link and the files hold the run before it.")}</p>`}
       ${link.href.length > SAFE_LENGTH && html`<p class="note">${t("This link has {count} characters. Some chat and mail programs cut off long links.", { count: link.href.length })}</p>`}
     </section>
     ${files}

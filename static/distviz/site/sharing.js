@@ -14,8 +14,7 @@ const Section = new LazyModule(() => import("./share_section.js")).component("Sh
 export function startSharing(desk, { runs: [first], link_notice }, isRecorded) {
   if (link_notice) showNotice(link_notice);
   const isProgram = Boolean(first?.recorded);
-  const lacksEdit = () => desk.workbench?.form.refused.value.size > 0;
-  desk.sharing = { Section, isProgram, lacksEdit, commands: () => commandsOf(desk), link: () => linkOf(desk), onServer: () => (isProgram ? null : onServer(desk)) };
+  desk.sharing = { Section, isProgram, commands: () => commandsOf(desk), link: () => linkOf(desk), onServer: () => (isProgram ? null : onServer(desk)) };
   if (backend.installation && !isProgram) keepWork(desk, first, isRecorded ? first.id : null);
 }
 

@@ -15,7 +15,7 @@ export function Budget({ desk }) {
   const events = Math.max(expected, run.summary?.events ?? 0); // the limit applies to both, and retries can exceed the estimate
   const most = desk.system.max_events;
   const isExceeded = desk.workbench.form.refused.value.has(OVER_BUDGET);
-  const text = isExceeded ? t("Exceeded. The stage still shows the last run that fitted.") : t("Estimate: {count} of {most} events", { count: events ? number(Number(events.toPrecision(2))) : "…", most: number(most) });
+  const text = isExceeded ? t("Exceeded. The stage and My work keep the last run that fitted, so download this edit to keep it.") : t("Estimate: {count} of {most} events", { count: events ? number(Number(events.toPrecision(2))) : "…", most: number(most) });
   const isTight = isExceeded || events > NEARLY_FULL * most;
   return html`<div class="workbench-budget ${isTight ? "tight" : ""}" role="group" aria-label=${t("Budget in the browser")}>
     <strong>${t("Budget in the browser")}</strong>

@@ -3,6 +3,7 @@
 import { html } from "../../../lib/html.js";
 import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
+import { download } from "../../../controls/file_transfer.js";
 import { VerdictStrip } from "../../../stage/verdict_strip.js";
 import { diagramErrors, errorText } from "../editor/errors.js";
 import { hintOf } from "../editor/hint.js";
@@ -42,6 +43,7 @@ function Refusal({ workbench, error }) {
     <p>${subject ? t("Not running: check {name}.", { name: subject }) : t("Not running.")} <span>${errorText(error)}</span></p>
     ${selection && html`<button type="button" class="button small" onClick=${() => workbench.show(selection)}>${t("Show settings")}</button>`}
     ${path === OVER_BUDGET && workbench.editor.history.past.length > 0 && html`<button type="button" class="button small" onClick=${() => workbench.editor.undo()}>${t("Undo")}</button>`}
+    ${path === OVER_BUDGET && html`<button type="button" class="button small" onClick=${() => download("diagram.json", workbench.wanted.peek())}>${t("Download JSON")}</button>`}
     ${path === "config" && html`<button type="button" class="button small" onClick=${() => workbench.retry()}>${t("Try again")}</button>`}
   </div>`;
 }

@@ -10,6 +10,7 @@ import { sloProblems } from "../../../setup/objective.js";
 import { frameProblems, whole } from "../../../setup/scenario_document.js";
 import { faultTitle } from "../../../stage/first_fault.js";
 import { withExplicitRequests } from "../editor/calls.js";
+import { diagramErrors } from "../editor/errors.js";
 import { editCommands, pressKey, transfer } from "../editor/keys.js";
 import { Editor } from "../editor/model.js";
 import { importedComponents } from "../origins.js";
@@ -52,6 +53,11 @@ export class Workbench {
       renamed: (next) => this.#use(next, this.context), rewind: () => this.#rewind(),
     });
     this.#listen();
+  }
+
+  /** Whether the edited diagram cannot run, so that the stage shows an earlier one. */
+  get hasErrors() {
+    return diagramErrors(this.editor).length > 0;
   }
 
   get edited() {
