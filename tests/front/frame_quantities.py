@@ -57,7 +57,7 @@ SENTENCES = {
     "committed_lag": [rf"[Cc]onsumer lag is ({NUMBER})"],
     "offline": [rf"({NUMBER}) partitions? \w+ offline"],
     "under_min_isr": [rf"({NUMBER}) partitions? \w+ below min"],
-    "under_replicated": [rf"({NUMBER}) \w+ \w+ (?:reported )?under-replicated"],
+    "under_replicated": [rf"({NUMBER}) \w+ \w+ (?:reported )?under-replicated(?! at \d)"],  # a verdict may name an earlier time
     "lost": [rf"({NUMBER}) blocks? \w+ reported to have no live replica"],
     "dead_letters": [rf"({NUMBER}) (?:dead letters?|messages? ha\w+ become)"],
     "divergent": [rf"disagree on ({NUMBER}) key"],
