@@ -123,7 +123,7 @@ def replayed(talk: Conversation, worker: Worker) -> Iterator[tuple[str, object, 
         for native, other in zip(expected, replies, strict=True):
             if native != other:
                 path = f"{name}.{native[0]['is']}{native[0].get('number', '')}"
-                yield from differences(path, decoded(native, talk.system), decoded(other, talk.system))
+                yield from differences(path, _decoded(native, talk.system), _decoded(other, talk.system))
 
 
 def differences(path: str, native: object, other: object) -> Iterator[tuple[str, object, object]]:
@@ -154,7 +154,7 @@ def _late_message(talk: Conversation) -> int:
     return next(int(number) for table in tables for number in table["id"][table["fate"] == DELIVERED][::-1] if number < 100_000)
 
 
-def decoded(reply: Reply, system: str) -> dict:
+def _decoded(reply: Reply, system: str) -> dict:
     """Links are left out, because builds of zlib may compress them differently."""
 
     def parsed(text: str) -> dict:

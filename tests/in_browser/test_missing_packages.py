@@ -10,7 +10,7 @@ from django.utils import translation
 from simulator.reports.language import catalogue
 from simulator.standalone.browser_runtime.contents import NUMPY_SYSTEMS
 from tests.builtin import ROOT, builtin
-from tests.in_browser.parity import SMALL, decoded, differences, visit_builtin
+from tests.in_browser.parity import SMALL, visit_builtin
 
 REPLAY = """
 import json, sys
@@ -27,14 +27,11 @@ for message in json.load(sys.stdin):
 @pytest.mark.quick_rows("multi-paxos-gap")
 @pytest.mark.parametrize("key", [*(key for key in SMALL if builtin()[key].system not in NUMPY_SYSTEMS), "resize-modulo"])
 def test_a_protocol_gives_the_same_replies_without_numpy_and_orjson(key):
-    talk = visit_builtin(key)
-    _names, messages, replies = zip(*talk.exchanges, strict=True)
+    _names, messages, replies = zip(*visit_builtin(key).exchanges, strict=True)
     done = subprocess.run([sys.executable, "-c", REPLAY], input=json.dumps(messages), capture_output=True, text=True, cwd=ROOT, check=False)
     assert (done.returncode, done.stderr) == (0, "")
-    expected = [decoded(reply, talk.system) for some in replies for reply in some]
-    lines = map(json.loads, done.stdout.splitlines())
-    actual = [decoded((head, content and bytes.fromhex(content)), talk.system) for head, content in lines]
-    assert [*differences("replies", expected, actual)][:3] == []
+    expected = [[head, content and content.hex()] for some in replies for head, content in some]
+    assert [*map(json.loads, done.stdout.splitlines())] == expected
 
 
 def test_texts_are_translated_alike_with_and_without_django():
