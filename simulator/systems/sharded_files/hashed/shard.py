@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from simulator.parts.records import replaced
 from simulator.systems.sharded_files.hashed.messages import Record
+from simulator.systems.sharded_files.sums import plain_sum
 
 
 class Shard(NamedTuple):
@@ -24,7 +25,7 @@ class Shard(NamedTuple):
     @property
     def mb(self) -> float:
         """What it takes on the disk."""
-        return sum([record.mb for record in self.files.values()])
+        return plain_sum([record.mb for record in self.files.values()])
 
     def serves(self, node: str) -> bool:
         """Whether `node`, whose shard this is, takes requests for it."""

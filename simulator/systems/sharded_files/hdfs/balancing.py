@@ -7,6 +7,7 @@ from simulator.engine.clock import S
 from simulator.systems.sharded_files.hdfs.block_map import Known
 from simulator.systems.sharded_files.hdfs.messages import Transfer
 from simulator.systems.sharded_files.hdfs.repairing import Repairing
+from simulator.systems.sharded_files.sums import plain_sum
 
 LOOKS = 10
 """Beats of the repair monitor between two looks at nodes that leave; hdfs-default.xml, dfs.namenode.decommission.interval: 30 s."""
@@ -71,8 +72,8 @@ class Balancing(Repairing):
     def _move(self) -> bool:
         """Whether somebody is too full and somebody has room."""
         nodes = [known for known in self.known.values() if known.state == "live" and known.registered and not known.admin]
-        room = sum(known.capacity_mb for known in nodes)
-        mean, most = sum(known.used_mb for known in nodes) / room if room else 0.0, self.options.design.balancer_share
+        room = plain_sum(known.capacity_mb for known in nodes)
+        mean, most = plain_sum(known.used_mb for known in nodes) / room if room else 0.0, self.options.design.balancer_share
         share = {known.id: known.used_mb / known.capacity_mb for known in nodes}
         full = sorted((known for known in nodes if share[known.id] > mean + most), key=lambda known: -share[known.id])
         empty = sorted((known for known in nodes if share[known.id] < mean - most), key=lambda known: share[known.id])

@@ -5,6 +5,7 @@ from simulator.engine.measure import Measure
 from simulator.engine.words import N_
 from simulator.systems.sharded_files.hdfs.health import health
 from simulator.systems.sharded_files.hdfs.history import past
+from simulator.systems.sharded_files.sums import plain_sum
 from simulator.systems.sharded_files.tally import total
 
 CHANGES = ("create", "write", "append", "delete")
@@ -52,7 +53,7 @@ def dead(world) -> int | None:
 
 def moved_mb(world) -> float:
     """What has been copied from data node to data node so far: repairs, decommission, balance."""
-    return sum(node.copied_mb for node in past(world).data_nodes())
+    return plain_sum(node.copied_mb for node in past(world).data_nodes())
 
 
 def spread(world) -> float | None:
