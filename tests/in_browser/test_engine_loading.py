@@ -179,7 +179,8 @@ def test_the_client_queues_stops_and_replaces_an_unusable_snapshot(reader):
         async postMessage(message) {
           await log.push(message.do);
           const started = [{ is: "snapshot", blob: "early" }, { is: "ready" }, { is: "snapshot", blob: "late" }];
-          if (message.do === "start") for (const data of message.snapshot ? [{ is: "failed" }] : started) this.onmessage({ data });
+          if (message.do === "start") this.snapshot = message.snapshot;
+          if (message.do === "import") for (const data of this.snapshot ? [{ is: "failed" }] : started) this.onmessage({ data });
         },
       });
       const engine = new Engine({ files, spawn });
@@ -193,3 +194,14 @@ def test_the_client_queues_stops_and_replaces_an_unusable_snapshot(reader):
     }""")
         == "AbortError, idle, start, install, import, terminate, start, install, import, saved early, receive"
     )
+
+
+@pytest.mark.proof
+def test_python_starts_while_numpy_is_still_downloading(reader):
+    reader.add_init_script(RECORD_STARTS)
+    reader.route("**/engine/numpy.*", lambda _route: None)
+    with reader.expect_request("**/engine/numpy.*"):
+        reader.goto("draw.html")
+    assert reader.evaluate("restored") == [False]
+    reader.evaluate(SNAPSHOT_KEY)
+    expect(reader.locator(".engine-notice")).to_contain_text("Loading the simulator")

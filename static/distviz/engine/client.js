@@ -40,7 +40,8 @@ export class Engine {
 
   #begin() {
     const manifest = Promise.resolve().then(checkBrowser).then(() => this.#options.files.manifest());
-    const attempt = { manifest, ready: deferred(), ended: deferred(), systems: new Map(), packages: new Map(), setup: [], reads: [] };
+    const phases = { spawned: deferred(), ready: deferred(), ended: deferred() };
+    const attempt = { manifest, ...phases, systems: new Map(), packages: new Map(), setup: [], reads: [] };
     this.#attempt = attempt;
     this.#spawn(attempt).catch((error) => this.#fail(attempt, error));
     this.state.value = { ...IDLE, phase: "downloading" };
@@ -69,6 +70,7 @@ export class Engine {
       const start = { do: "start", wasm, archives, entry, optional: Object.keys(manifest.packages) };
       worker.postMessage({ ...start, snapshot: saved, wantsSnapshot: Boolean(snapshot) && !saved });
       for (const message of attempt.setup) worker.postMessage(message);
+      attempt.spawned.resolve();
     } catch (error) {
       throw explained(String(error));
     }
@@ -100,18 +102,21 @@ export class Engine {
     const install = async () => {
       const { packages } = await attempt.manifest;
       if (!Object.hasOwn(packages, name)) throw explained(`Unknown package: ${name}`);
-      this.#setUp(attempt, { do: "install", name, archives: await this.#read(attempt, packages[name]) });
+      // Python's own files get the connection first. It then starts in the worker, while the page downloads and unpacks these.
+      const archives = await this.#read(attempt, packages[name], attempt.spawned.promise);
+      this.#setUp(attempt, { do: "install", name, archives: await Promise.all(archives.map(unpacked)) });
     };
     if (!attempt.packages.has(name)) attempt.packages.set(name, install());
     return attempt.packages.get(name);
   }
 
-  async #read(attempt, names) {
+  async #read(attempt, names, after = null) {
     const { files } = await attempt.manifest;
     if (attempt.reads.every((read) => read.done)) attempt.reads = [];
     const reads = names.map((name) => ({ name, loaded: 0, total: files[name].size, done: false }));
     attempt.reads.push(...reads);
     this.#publish(attempt);
+    await after;
     return Promise.all(reads.map(async (read) => {
       const bytes = await this.#options.files.read(read.name, (loaded) => {
         read.loaded = Math.min(loaded, read.total);
@@ -131,7 +136,7 @@ export class Engine {
     else if (attempt.isReady) return; // by now the worker may have run a reader's code, which must not outlive it in a snapshot
     else if (data?.is === "snapshot") attempt.saveSnapshot?.(data.blob);
     else if (data?.is === "ready") {
-      attempt.isReady = true;
+      Object.assign(attempt, { isReady: true, setup: [] });
       this.#flush();
       this.#publish(attempt);
       attempt.ready.resolve();
