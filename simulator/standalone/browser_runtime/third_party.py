@@ -29,6 +29,7 @@ _is_unused_in_wheel = matcher("""
     pydantic/experimental numpy/fft numpy/polynomial numpy/core numpy/doc numpy/matlib numpy/linalg/lapack_lite.* numpy/_core/_simd.*
     numpy/*_tests.* numpy/_core/include numpy/_core/lib numpy/_pyinstaller numpy/conftest numpy/f2py numpy/testing numpy/random/_examples
 """)
+_only_adds_docstrings = matcher("numpy/_core/_add_newdocs numpy/_core/_add_newdocs_scalars")
 _RECIPE = ("archives.py", "bytecode.py", "compiler.py", "interpreter.py", "patterns.py", "pins.py", "third_party.py")
 
 
@@ -62,6 +63,7 @@ def _standard_modules(is_wanted: Callable[[str], bool]) -> dict[str, bytes]:
 
 def _wheels(*pins: Pin) -> dict[str, bytes]:
     files = {path: content for pin in pins for path, content in downloads.files_of(pin).items()}
+    files |= dict.fromkeys(filter(_only_adds_docstrings, files), b"")  # NumPy imports them
     return {f"{SITE_PACKAGES}/{path}": files[path] for path in files if not _is_unused_in_wheel(path)}
 
 

@@ -5,7 +5,6 @@ from simulator.judges.consistency.history import of_rows
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import Playing
 from simulator.standalone.advice.simulation_advice import advice_for
-from simulator.standalone.histories.program_verdicts import program_flags
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.stage.data import JsonObject
 from simulator.standalone.stage.run_reports import TIMELINE
@@ -26,6 +25,8 @@ def _flagged(document: ScenarioDocument, playing: Playing, summary: JsonObject) 
     if not has_history(document):
         return {}
     if document.facts.replays_program:
+        from simulator.standalone.histories.program_verdicts import program_flags  # its checkers would slow every start in a browser
+
         return {"flags": program_flags(document.config["workload"], summary, lambda: playing.told)}
     history = of_rows(playing.told)
     if not playing.quorums or len(history.operations) > OPERATIONS_AT_MOST:
