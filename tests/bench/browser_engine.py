@@ -10,6 +10,7 @@ import statistics
 import tempfile
 from collections.abc import Callable, Iterator
 from functools import partial
+from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
@@ -21,7 +22,7 @@ from tests.bench._click_sweep import protocol_scenarios, sweep, thread_cpu_s
 from tests.bench._peers import simpy_pattern
 from tests.in_browser.stage import act
 
-SIMPY_PER_S, REQUESTS = 30_000, 15_000
+SIMPY_PER_S, REQUESTS, STARTS = 30_000, 15_000, 5
 PROTOCOL, COMPARED = "raft-first-election", "one-slow-server"
 START = """async (system) => {
     const fetched = (pattern) => performance.getEntriesByType("resource").filter(({ name }) => pattern.test(name));
@@ -78,9 +79,8 @@ def _timed(page: Page, title: str, target: float, click: Callable[[], None], mar
 
 
 def _start(page: Page, system: str, download_mb: float) -> Iterator[Row]:
-    size, ready_ms = page.evaluate(START, system)
+    size, _ready_ms = page.evaluate(START, system)
     yield Row(f"{system}: download", size / 1e6, download_mb, "MB")
-    yield Row(f"{system}: ready after the download", ready_ms / 1000, 5, note=f"worker {_worker_cpu_s(page):.2f} CPU-s")
     yield Row(f"{system}: the tab's memory when ready", _memory_mb(page), 400, "MB")
 
 
@@ -159,6 +159,24 @@ def report(part: Iterator[Row]) -> None:
         print(f"  {title}: {scaled:.2f} {unit} (target {target} {unit}: {'met' if scaled <= target else 'MISSED'}){here}", flush=True)
 
 
+def report_starts(url: str, system: str, shown: str) -> None:
+    """One start says little, because the browser compiles on other threads and the machine's speed drifts."""
+    times, baselines = [], [_simpy_s()]
+    for _ in range(STARTS):
+        with _page(reduced_motion="reduce") as page:
+            page.add_init_script(OBSERVE)
+            page.goto(url)
+            page.locator(shown).first.wait_for()
+            times.append(page.evaluate(START, system)[1] / 1000)
+        baselines.append(_simpy_s())
+    scaled = sorted(time * 2 * REQUESTS / sum(around) / SIMPY_PER_S for time, around in zip(times, pairwise(baselines), strict=True))
+    median = statistics.median(scaled)
+    print(
+        f"{system}: ready after the download, median of {STARTS}: {median:.2f} s (target 5 s: {'met' if median <= 5 else 'MISSED'}), "
+        f"range {scaled[0]:.2f} to {scaled[-1]:.2f} s; on this machine {statistics.median(times):.2f} s"
+    )
+
+
 def main() -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "tests.settings")
     django.setup()
@@ -168,6 +186,9 @@ def main() -> None:
     with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
         Site(Path(folder) / "lab", interactive=True).write([], [PROTOCOL, COMPARED], lambda _done, _total: None)
         with served(Path(folder)) as url:
+            report_starts(f"{url}lab/en/scenario-{PROTOCOL}.html?t=6", "raft", "role=slider")
+            report_starts(f"{url}lab/en/home.html", "load_balancer", "role=button[name='Crash server-4']")
+            report_starts(f"{url}lab/en/draw.html", "architecture", ".workbench-start li")
             for part in (protocol, home, workbench):
                 report(visit(f"{url}lab/en/", part))
     report(all_protocols())
