@@ -29,6 +29,8 @@ MISSING_SUCCESSES = 30
 """A period in which this many successes are expected, and none occurs, is no chance."""
 MIN_LATENCIES = 3
 """The median of fewer successes is the fastest, so it does not show that a fault has delayed the other."""
+ROUND_TRIPS = 3
+"""An undisturbed operation may take this many: the client's, and two phases of a protocol."""
 CRASH_REASONS = {"crashed", "refused", "lost", "no_server", "no_instance"}
 LONG_OPERATIONS = ("federated_learning", "sharded_files", "edge")
 """In these systems an operation may take far longer than the others, so only failures show that there is no progress."""
@@ -97,6 +99,8 @@ def _stalls(result: Result) -> list[Stall]:
             limit_ns = min(limit_ns, S)  # the fault may have raised the median, on which the limit is based
         if length_ns < limit_ns or stall["until_ns"] <= result.start_ns:
             return False
+        if stall["ended"] and not stall["failed"] and length_ns <= ROUND_TRIPS * _round_trip_ns(result):
+            return False
         if result.document.system in LONG_OPERATIONS:
             is_waiting = not stall["ended"] and (
                 result.totals.pending or (stall["failed"] and not has_client_fault(result, stall["until_ns"]))
@@ -108,6 +112,14 @@ def _stalls(result: Result) -> list[Stall]:
 
     stalls = filter(counts, result.timeline["stalls"] if result.timeline else ())
     return sorted(stalls, key=lambda stall: stall["from_ns"] - stall["until_ns"])
+
+
+def _round_trip_ns(result: Result) -> float:
+    """The usual round-trip time of a protocol's network, without faults."""
+    delay: dict[str, float] = {} if result.is_load else result.document.config.get("network", {}).get("delay", {})
+    if "maximum_ms" in delay:
+        return MS * (delay["minimum_ms"] + delay["maximum_ms"])
+    return 2 * MS * next((delay[name] for name in ("delay_ms", "mean_ms", "minimum_ms") if name in delay), 0)
 
 
 def _period(result: Result, from_ns: int, until_ns: int) -> dict[str, str]:
