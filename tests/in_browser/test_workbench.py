@@ -90,6 +90,7 @@ def test_the_address_follows_edits_faults_and_the_layout(reader):
     reader.evaluate("sessionStorage.clear()")
     reader.reload()
     expect(reader.get_by_role("heading", level=1)).to_have_text("商店 <b>")
+    expect(reader.locator("nav > a[aria-current]")).to_have_text("Draw")
     assert linked_id(reader) == renamed and digest(reader) == computed
     edited(reader, reader.get_by_role("button", name="Go to the parent run").click)
     reader.get_by_role("tab", name="Results").click()

@@ -30,10 +30,19 @@ export async function start(root, { systems }) {
     if (error.status === 503) engine.listeners.add(({ is }) => is === "ready" && reload()); // after Retry in the engine's notice
     return showRefusal(root, error, key === "maelstrom");
   }
+  if (key === "maelstrom") markSection("index.html");
+  else if (key === "architecture" && data.editable && !data.scenario.key) markSection("draw.html");
   const { module, styles } = data.editable ? system.workbench : system.stage;
   await Promise.all(styles.map(addStylesheet));
   removeEventListener("hashchange", reload); // the stage follows its own addresses
   await startIn(root, "stage", withEngine({ ...data, ...offerOf(await stories, data.story_of), system_module: module }));
+}
+
+/** One file shows every run, so its navigation cannot know where a program or a diagram belongs. */
+function markSection(file) {
+  const link = document.querySelector(`nav > a[href="${file}"]`);
+  link.parentElement.querySelector("[aria-current]")?.removeAttribute("aria-current");
+  link.setAttribute("aria-current", "true");
 }
 
 /** The story's next step, and the way back to the concept or lesson in the query. See simulator/web/site/stories.py. */
