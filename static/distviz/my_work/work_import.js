@@ -30,7 +30,8 @@ export async function importWork(file, onStatus) {
     notes.push(notImported(title, t("A server does not store or run source code. Download the program from the site's My work, and test it with “distviz maelstrom”.")));
   }
   if (progress.challenges.length) {
-    notes.push(t("This server checks challenges itself. If one of these is not marked as solved, open your attempt: {names}.", { names: progress.challenges.join(", ") }));
+    const names = progress.challenges.map((key) => runs.find(({ challenge }) => challenge === key)?.title ?? key).join(", ");
+    notes.push(t("This server checks challenges itself. If one of these is not marked as solved, open your attempt: {names}.", { names }));
   }
   return [t("Imported runs and comparisons: {count} of {total}. Course answers and stories: {steps}.", { count, total: runs.length, steps }), notes];
 }
