@@ -3,6 +3,7 @@
 from math import comb
 
 from simulator.engine.chance import log
+from simulator.parts.sums import plain_sum
 
 
 def steady(mtbf: float, mttr: float) -> float:
@@ -12,7 +13,7 @@ def steady(mtbf: float, mttr: float) -> float:
 
 def at_least(k: int, n: int, p: float) -> float:
     """The chance that at least `k` of `n` are up, each with probability `p`, independently: k of n are enough."""
-    return sum(comb(n, count) * p**count * (1 - p) ** (n - count) for count in range(max(0, k), n + 1))
+    return plain_sum(comb(n, count) * p**count * (1 - p) ** (n - count) for count in range(max(0, k), n + 1))
 
 
 def nines(availability: float | None) -> float | None:

@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from simulator.engine.clock import MS, ns_from_s
+from simulator.parts.sums import plain_sum
 from simulator.systems.edge.config import Config, LocalLink
 
 PLACES = ("device", "edge", "cloud")
@@ -26,7 +27,7 @@ def expected_ms(config: Config, place: str) -> float:
     """The latency estimated from the options, without contention: CPU time plus transfer time and a round trip per hop."""
     hops = {"device": 0, "edge": 1, "cloud": 3}[place]
     network = config.network
-    return work_ns(config, place) / MS + sum(_hop_ms(config, hop) for hop in (network.local, network.uplink, network.backbone)[:hops])
+    return work_ns(config, place) / MS + plain_sum(_hop_ms(config, hop) for hop in (network.local, network.uplink, network.backbone)[:hops])
 
 
 def choose(config: Config, costs: dict[str, Cost], number: int) -> str:

@@ -6,6 +6,7 @@ from simulator.judges.capacity import overload
 from simulator.judges.recorded_load import NOTHING, RecordedLoad, beyond, recorded_load
 from simulator.judges.stability import Stability
 from simulator.parts.load.workload import KIND_ROW
+from simulator.parts.sums import plain_sum
 from simulator.systems.load_balancer.config.workload import drawn
 from simulator.systems.load_balancer.kernel.proxy_state import selects_per_request
 from simulator.systems.load_balancer.layout import OUTCOMES, TOTAL
@@ -92,7 +93,7 @@ def _of_endpoints(run) -> np.ndarray | float:
 def _scale(config) -> float:
     """How many times the work that the law draws a request is, on average over the classes that are left to chance."""
     classes = drawn(config.classes)
-    return sum(one.share * one.demand for one in classes) / sum(one.share for one in classes) if classes else 1.0
+    return plain_sum(one.share * one.demand for one in classes) / plain_sum(one.share for one in classes) if classes else 1.0
 
 
 def _adapts(config) -> bool:

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, cast
 from simulator.engine.clock import S
 from simulator.engine.cluster import Cluster
 from simulator.engine.heartbeat_elision import is_plain, is_responsive, round_trip
+from simulator.parts.sums import plain_sum
 from simulator.systems.map_reduce import shuffle
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import MapOutput, MapOutputs
@@ -69,7 +70,7 @@ def batch_of(worker: Worker, first: int, until: int) -> Batch:
         mask = 0
         for output in outputs:
             mask |= 1 << output.map
-        cache[key] = Batch(outputs, mask, dict.fromkeys(output.worker for output in outputs), sum(output.mb for output in outputs))
+        cache[key] = Batch(outputs, mask, dict.fromkeys(output.worker for output in outputs), plain_sum(output.mb for output in outputs))
     return cache[key]
 
 

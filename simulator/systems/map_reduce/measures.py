@@ -11,6 +11,7 @@ from simulator.engine.measure import Measure
 from simulator.engine.words import N_
 from simulator.engine.world import World
 from simulator.parts.hashing import hadoop_hash
+from simulator.parts.sums import plain_sum
 from simulator.systems.map_reduce.client import Client
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.file_system import FileSystem
@@ -175,7 +176,7 @@ def metrics(world: World[Config]) -> list[Row]:
         ("copied_mb", N_("Data shuffled"), round(copied_mb(world), 3), "MB"),
         ("largest", N_("Share of records sent to the busiest reducer"), max(records) / sum(records) if any(records) else None, ""),
         ("expected", N_("Expected share of records at the busiest reducer, without a combiner"), max(job_plan.shares), ""),
-        ("top_key", N_("Expected share of records with the most frequent key"), max(weights) / sum(weights) if weights else None, ""),
+        ("top_key", N_("Expected share of records with the most frequent key"), max(weights) / plain_sum(weights) if weights else None, ""),
         *(tracked_key_rows(world) if job_plan.has_records else ()),
     ]
 

@@ -14,6 +14,7 @@ from simulator.engine.chance import Stream, dice, exp, key, log, uniform
 from simulator.engine.world import World
 from simulator.parts.options import drawn
 from simulator.parts.replicas import Topology, choose
+from simulator.parts.sums import plain_sum
 from simulator.systems.map_reduce.config import Config, Drawn, DrawnKeys, OwnText
 from simulator.systems.map_reduce.jobs import (
     FIRST,
@@ -92,7 +93,7 @@ class Plan:
         assert isinstance(self.config.input, Drawn)
         exponent = self.config.input.exponent
         weights = [exp(-exponent * log(rank)) for rank in range(1, len(self._keys) + 1)]
-        total = sum(weights)
+        total = plain_sum(weights)
         return [so_far / total for so_far in accumulate(weights)]
 
     def records(self, split: int) -> list[Record]:
@@ -152,7 +153,7 @@ class Plan:
     @cached_property
     def shares(self) -> list[float]:
         """Each reducer's fraction of all pairs."""
-        loads, total = [0.0] * self.config.reducers, sum(self.weights.values())
+        loads, total = [0.0] * self.config.reducers, plain_sum(self.weights.values())
         if not total:
             return [1 / self.config.reducers] * self.config.reducers
         reducer_of = self._reducer_of

@@ -7,6 +7,7 @@ read(file), delete(file), which calls `over` when the operation has ended.
 from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_ms
 from simulator.engine.words import N_
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.files import drawn_mb, number
 
 KINDS = ("create", "write", "append", "read", "delete")
@@ -97,7 +98,7 @@ class Workload(Node):
 
     def _kind(self) -> str | None:
         shares = [getattr(self.options.mix, kind) for kind in KINDS]
-        at = self.uniform() * sum(shares)
+        at = self.uniform() * plain_sum(shares)
         for kind, share in zip(KINDS, shares, strict=True):
             at -= share
             if at < 0:

@@ -9,6 +9,7 @@ from math import ceil
 from typing import TYPE_CHECKING
 
 from simulator.engine.clock import S
+from simulator.parts.sums import plain_sum
 from simulator.systems.architecture.bottlenecks.usage import busy_ns
 from simulator.systems.architecture.options.policies import Autoscaling, ScalingPolicy, ScalingRules
 
@@ -41,7 +42,7 @@ def recommendation(options: Autoscaling, current: int, usage: Sequence[float], u
 
 def _ratio(options: Autoscaling, usage: Sequence[float]) -> float:
     """Utilisation over its target. Kubernetes truncates utilisation to a whole percentage."""
-    return int(round(100 * sum(usage) / len(usage), 9)) / round(100 * options.target_utilisation, 9)
+    return int(round(100 * plain_sum(usage) / len(usage), 9)) / round(100 * options.target_utilisation, 9)
 
 
 def stabilised(options: Autoscaling, now_ns: int, current: int, recommended: int, earlier: History) -> int:

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple, TypeGuard
 
 from simulator.parts.option_error import OptionPath
+from simulator.parts.sums import plain_sum
 from simulator.systems.architecture.options.diagram import BalancerPart, CachePart, Drawn, GatewayPart, QueuePart
 from simulator.systems.architecture.options.route_options import Route
 from simulator.systems.architecture.options.steps import Call, Step
@@ -120,7 +121,7 @@ class Wiring:
         """Where a proxy sends the calls of one of its endpoints, or a queue the messages for this endpoint of its consumers."""
         routes = [route for route in routes_of(self.components[name]) if route.weight]
         chosen = [route for route in routes if route.path == endpoint] or [route for route in routes if not route.path]
-        total = sum(route.weight for route in chosen)
+        total = plain_sum(route.weight for route in chosen)
         return [Forward(route.target, self.resolve(route.target, route.endpoint or endpoint), route.weight / total) for route in chosen]
 
     def writes(self, name: str, endpoint: str) -> bool:

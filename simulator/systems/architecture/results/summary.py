@@ -8,6 +8,7 @@ from simulator.engine.metrics.percentiles import PERCENTILES
 from simulator.engine.words import N_
 from simulator.parts.jit.tables import Bools, Floats
 from simulator.parts.load.histogram import Histogram
+from simulator.parts.sums import plain_sum
 from simulator.systems.architecture.bottlenecks.usage import (
     billed,
     busy_ns,
@@ -220,7 +221,7 @@ def _metrics(run: Run, components: list[ComponentSummary], queues: list[QueueSum
         metrics += replicas.metrics(mean_instances(run, replicas.service))
     metrics += breaker_metrics(state)
     metrics += threat_metrics(run.config, state, span_s)
-    cost = sum(component["cost"] for component in components)
+    cost = plain_sum(component["cost"] for component in components)
     if cost:
         metrics.append(metric("cost_per_h", N_("Cost per hour"), cost / span_s * 3600 if span_s else 0.0))
     return metrics

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from simulator.engine.clock import S
 from simulator.parts.jit.tables import Table, table_of
+from simulator.parts.sums import plain_sum
 from simulator.systems.architecture.estimates.call_graph import mean_s
 from simulator.systems.architecture.kernel.enums import Opcode, RetryMode
 from simulator.systems.architecture.kernel.records import Endpoint
@@ -24,13 +25,14 @@ def endpoint_table(program: Program, logs_calls: bool) -> Table[Endpoint]:
 def _cpu_s(part: Drawn, endpoint: str) -> float:
     """The configured mean CPU time of a call; 0 if it is not known."""
     if part.kind == "service":
-        return sum(_work_s(own.steps) for own in part.endpoints if own.name == endpoint)
+        return plain_sum(_work_s(own.steps) for own in part.endpoints if own.name == endpoint)
     if part.kind == "store":
         return mean_s(part.read if endpoint == "read" else part.write)
     return 0.0 if part.kind == "clients" or part.kind == "function" else mean_s(part.work)
 
 
 def _work_s(steps: Sequence[Step]) -> float:
-    return sum(
-        mean_s(step.time) if step.do == "work" else sum(map(_work_s, step.branches)) if step.do == "together" else 0.0 for step in steps
+    return plain_sum(
+        mean_s(step.time) if step.do == "work" else plain_sum(map(_work_s, step.branches)) if step.do == "together" else 0.0
+        for step in steps
     )

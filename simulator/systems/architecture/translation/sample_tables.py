@@ -11,6 +11,7 @@ import numpy as np
 from simulator.engine.chance import key
 from simulator.engine.clock import MS
 from simulator.parts.jit.tables import Ints, Table
+from simulator.parts.sums import plain_sum
 from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse
 from simulator.systems.architecture.kernel.records import Op, RequestType
 from simulator.systems.architecture.options.diagram import Ask, Drawn
@@ -27,7 +28,7 @@ BACKGROUND = "(async call)"
 def add_times(program: Program, op: Op, time: Empirical) -> None:
     """Give a WORK or SLEEP its duration in ns for each sample."""
     times = numbers(time.samples)
-    scale = time.mean_ms * MS * len(times) / sum(times)
+    scale = time.mean_ms * MS * len(times) / plain_sum(times)
     _add(program, op, [sample * scale for sample in times], len(times))
 
 

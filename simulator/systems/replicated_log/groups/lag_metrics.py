@@ -9,6 +9,7 @@ from typing import TypeVar
 
 from simulator.engine.clock import S
 from simulator.engine.world import World
+from simulator.parts.sums import plain_sum
 from simulator.systems.replicated_log.broker.local_log import last_stable_offset
 from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.groups.drain_rate import GroupPartition
@@ -88,12 +89,12 @@ def catch_up_s(world: World[Config], tracker: LagTracker) -> float | None:
         return None
     behind = dict.fromkeys([tracker.positions[key].reader for key, at_ns in oldest.items() if second_ns - at_ns >= BEHIND_NS])
     per_s = tracker.drain_rate.per_s(world.now_ns) if behind else {}
-    if sum(per_s.values()) <= 0:
+    if plain_sum(per_s.values()) <= 0:
         return None
     longest = 0.0
     for reader in behind:
         own = [key for key, at in tracker.positions.items() if at.reader == reader]
-        falls_per_s = sum([per_s.get(key, 0.0) for key in own])
+        falls_per_s = plain_sum([per_s.get(key, 0.0) for key in own])
         if falls_per_s <= 0 or (reader not in tracker.drain_rate.polls and _has_stalled(world, tracker, own)):
             return None
         longest = max(longest, sum([tracker.lags[key] for key in own]) / falls_per_s)

@@ -2,6 +2,7 @@
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.files import SEEN_AT_MOST, number, rack_of
 from simulator.systems.sharded_files.gfs.copies import Copies
 from simulator.systems.sharded_files.gfs.first import stock
@@ -63,7 +64,7 @@ class ChunkServer(Primary, Copies, Node):
     def show(self) -> None:
         """Bring the visible fields up to date."""
         held = self.chunks()
-        self.replicas, self.used_mb = len(held), round(sum(chunk.mb for chunk in held.values()), 3)
+        self.replicas, self.used_mb = len(held), round(plain_sum(chunk.mb for chunk in held.values()), 3)
         self.blocks = tuple(sorted(held)) if len(stock(self.cluster).space.versions) * self.options.design.replication <= SEEN_AT_MOST else None
 
     # Heartbeats

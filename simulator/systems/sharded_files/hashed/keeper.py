@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_ms
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.files import SEEN_AT_MOST, number, rack_of
 from simulator.systems.sharded_files.hashed.layouts import first, owners_in, shard_of, table
 from simulator.systems.sharded_files.hashed.messages import FileReply, FileRequest, Record, Store, Stored
@@ -64,7 +65,7 @@ class Keeper(Moves, Node):
         """Count what is here."""
         held = self.held()
         ready = sorted(nth for nth, shard in held.items() if shard.ready)
-        self.replicas, self.used_mb = len(ready), round(sum(held[nth].mb for nth in ready), 6)
+        self.replicas, self.used_mb = len(ready), round(plain_sum(held[nth].mb for nth in ready), 6)
         self.blocks = tuple(ready) if self.options.design.shards * self.options.design.replication <= SEEN_AT_MOST else None
         self._charge = tuple(nth for nth in ready if held[nth].serves(self.id))
 

@@ -3,6 +3,7 @@
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
 from simulator.parts.placement import copied
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.hashed.layouts import first, table
 from simulator.systems.sharded_files.hashed.properties import keepers
 from simulator.systems.sharded_files.tally import total
@@ -21,7 +22,7 @@ def on_their_way(world) -> int:
 def balance(world) -> float | None:
     """What the fullest node has, over the mean of all that are up and hold anything: 1 is even. None where nothing is held."""
     used = [node.used_mb for node in keepers(world) if node.state == "up" and node.replicas]
-    return max(used) * len(used) / sum(used) if used and sum(used) else None
+    return max(used) * len(used) / plain_sum(used) if used and plain_sum(used) else None
 
 
 def layouts(world) -> list:

@@ -3,8 +3,8 @@
 from typing import NamedTuple
 
 from simulator.parts.records import replaced
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.hashed.messages import Record
-from simulator.systems.sharded_files.sums import plain_sum
 
 
 class Shard(NamedTuple):

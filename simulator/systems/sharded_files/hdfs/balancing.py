@@ -4,10 +4,10 @@ In HDFS the balancer is a program of its own, which asks the name node for moves
 """
 
 from simulator.engine.clock import S
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.hdfs.block_map import Known
 from simulator.systems.sharded_files.hdfs.messages import Transfer
 from simulator.systems.sharded_files.hdfs.repairing import Repairing
-from simulator.systems.sharded_files.sums import plain_sum
 
 LOOKS = 10
 """Beats of the repair monitor between two looks at nodes that leave; hdfs-default.xml, dfs.namenode.decommission.interval: 30 s."""

@@ -3,6 +3,7 @@
 This file: reports and commands; storing.py: data that comes and goes.
 """
 
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.files import number, rack_of
 from simulator.systems.sharded_files.hdfs.messages import BlockDeleted, BlockReceived, BlockReport, Commands, Heartbeat, Replica
 from simulator.systems.sharded_files.hdfs.preload import preload
@@ -29,7 +30,7 @@ class DataNode(Storing):
             self.damaged, self.serial = {}, 0
         self.rack, self.capacity_mb = rack_of(nth, self.options), self.options.capacity_gb * 1000
         self.period_ns, self.rests, self.sent_ns, self.told = self.options.design.heartbeat_ns, False, 0, None
-        self.used_mb = round(sum(replica.mb for replica in self.shelf.values()), 3)
+        self.used_mb = round(plain_sum(replica.mb for replica in self.shelf.values()), 3)
         self._epoch, self._order_ns, self._news = 0, 0, (-1, ())
         super().begin()
         self.show()

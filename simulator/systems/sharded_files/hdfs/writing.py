@@ -1,5 +1,6 @@
 """How a client writes: block after block, packet after packet down a pipeline, and what it does when a node of it fails."""
 
+from simulator.parts.sums import plain_sum
 from simulator.systems.sharded_files.files import pieces
 from simulator.systems.sharded_files.hdfs.messages import (
     AbandonBlock, AddBlock, Append, Complete, Create, Done, LocatedBlock, Packet, PacketAck, Stamped, UpdateForPipeline, UpdatePipeline)
@@ -76,7 +77,7 @@ class Writing(Workload):
             self._packet()
         else:
             kind = self.doing.split(" ")[0]
-            self.over("ok", None if kind == "delete" else round(sum(mb for _block, mb, _nodes in self._wrote), 3))
+            self.over("ok", None if kind == "delete" else round(plain_sum(mb for _block, mb, _nodes in self._wrote), 3))
 
     def _next(self) -> None:
         """The next block, or the end."""
