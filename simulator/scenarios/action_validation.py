@@ -127,7 +127,10 @@ def _check_groups(facts: System, options, raw: dict, params: dict, others, field
     if strangers or any(len(set(group)) < len(group) for group in groups):
         first, *_rest, last = _ends(counts)
         sentence = N_("{field} must be groups of nodes that exist at that time, with no node repeated in a group, such as {first}|{last}.")
-        raise Mistake(field, Phrase(sentence, field=field, first=first, last=last))
+        said = Phrase(sentence, field=field, first=first, last=last)
+        if strangers and strangers[0]:
+            said = Phrase(N_("{said} There is no node “{name}”."), said=said, name=strangers[0][:40])
+        raise Mistake(field, said)
 
 
 def _known(counts: Mapping[str, int | None], name: str) -> bool:
