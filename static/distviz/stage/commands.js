@@ -64,8 +64,9 @@ export function commands(desk, acting) {
 export function pagesOf({ system, scenario, configureUrl, lanes, reader, challenge, workbench }) {
   const page = (href, title, hint) => (href && !reader ? { title, hint, href } : null);
   const served = (href, title, hint) => (backend.local ? page(href && backend.installation, title, t("Needs an installed distviz")) : page(href, title, hint));
+  const restart = lanes.value[0].run.journal.length ? t("Change the options and start over, without your faults") : t("Change the scenario's options and run it again");
   return {
-    configure: page(!challenge && !workbench && (scenario?.url ?? configureUrl), t("Configure"), t("Change the scenario's options and run it again")),
+    configure: page(!challenge && !workbench && (scenario?.url ?? configureUrl), t("Configure"), restart),
     experiment: served(system.experiments && `/experiments/new/?run=${lanes.value[0].run.id}`, t("Experiment"), t("Compare configurations over many seeds")),
     hunt: served(scenario?.hunt_url, t("Hunt"), t("Search other seeds for violations")),
   };
