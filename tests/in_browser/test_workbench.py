@@ -106,6 +106,7 @@ def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
     setting(reader, "Duration").fill("2000")
     expect(reader.get_by_role("alert")).to_contain_text("Reduce the load or the duration")
     expect(reader.get_by_role("group", name="Budget in the browser")).to_contain_text("Exceeded")
+    expect(reader.locator(".fault-hint")).to_have_count(0)
     with reader.expect_download() as saved:
         reader.get_by_role("alert").get_by_role("button", name="Download JSON").click()
     assert json.loads(saved.value.path().read_bytes())["duration_s"] == 2000

@@ -30,7 +30,7 @@ function commandsOf(desk) {
   const [showDialog, server] = [() => (desk.dialog.value = "share"), desk.sharing.onServer()];
   const hint = location.protocol === "file:" ? t("Opens only on this computer") : t("The link holds the whole run");
   return [
-    desk.sharing.isProgram ? { title: t("Share the program…"), run: showDialog } : { title: t("Copy a link to this moment"), hint, shortcut: "Y", run: () => copyLink(desk) },
+    desk.sharing.isProgram ? { title: t("Share the program…"), run: showDialog } : { title: t("Copy a link to this moment"), hint: desk.workbench?.hasErrors ? "" : hint, shortcut: "Y", run: () => copyLink(desk) },
     { title: t("Link and files…"), hint: filesFor(desk).some(({ key }) => key === "interactive") ? t("HTML, SVG or GIF") : t("SVG or GIF"), run: showDialog },
     server && { title: t("Open on the server"), href: server },
   ].filter(Boolean);

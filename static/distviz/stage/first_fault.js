@@ -10,7 +10,8 @@ export function FaultHint({ desk }) {
   const { system } = desk;
   const isUntouched = desk.lanes.value.every(({ run }) => run.can_act && !run.journal.length);
   const canCrash = system.actions.some(({ kind }) => kind === "crash") && !system.refuses?.crash && !forbidden(desk, "crash");
-  return isUntouched && canCrash && !desk.reader && !desk.blank ? html`<p class="fault-hint">${hintText(desk)}</p>` : null;
+  const isRunning = !desk.blank && !desk.workbench?.hasErrors;
+  return isUntouched && canCrash && isRunning && !desk.reader ? html`<p class="fault-hint">${hintText(desk)}</p>` : null;
 }
 
 /** [{title, run}]: whichever of Crash and Restart applies at the cursor to the selected node, or to the component selected on a workbench. */
