@@ -10,6 +10,7 @@ from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.conftest import PATIENCE_MS
 from tests.front.canvas import add, connect, drag, middle, part, swipe
 from tests.importers.traces.written import Piece, numbered, otlp
+from tests.in_browser.stage import choose
 
 COMPOSE = """services:
   web: {image: shop, ports: ["80:80"], depends_on: [db]}
@@ -227,3 +228,27 @@ def test_an_edit_late_in_the_run_appears_without_the_earlier_segments(page):
     page.get_by_role("button", name="Increase: Instances").click()
     page.wait_for_url(lambda url: run["id"] not in url)
     expect(status(page)).to_contain_text("Loading the run up to this moment")
+
+
+@pytest.mark.proof
+def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
+    def field(name):
+        return page.get_by_role("complementary", name="Inspector").get_by_label(name).and_(page.locator("input")).first
+
+    web_shop(page)
+    seek(page, 20)
+    edited(page, lambda: choose(page, "crash catalogue-1"))
+    page.keyboard.press("Escape")
+    assert edited(page, lambda: field("Duration").fill("10"))["actions"] == []
+    expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuemax", "10")
+    expect(page.get_by_text("Not in this run: Crash")).to_be_visible()
+    expect(page.get_by_role("group", name="Effect of the edit")).to_have_count(0)
+    [crash] = edited(page, lambda: field("Duration").fill("30"))["actions"]
+
+    undo = page.get_by_role("button", name="Undo").first
+    refusal = {"field": "actions.0.target", "error": "No such node."}
+    page.route("**/api/runs/", lambda route: route.fulfill(status=400, json=refusal), times=1)
+    assert edited(page, lambda: field("Seed").fill("2"))["actions"] == []
+    assert edited(page, undo.click)["actions"] == [crash]
+    assert edited(page, undo.click)["duration_ns"] == 60e9
+    page.troubles[:] = [trouble for trouble in page.troubles if "400" not in trouble]

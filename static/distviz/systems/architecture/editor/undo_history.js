@@ -25,6 +25,12 @@ export class UndoHistory {
     this.future = [];
   }
 
+  /** Applies `values` as a consequence of the last step, with which they are undone. */
+  amend(values) {
+    const [step, before] = [this.past.at(-1), this.#put(values)];
+    if (step) step.values = { ...before, ...step.values };
+  }
+
   /** Undoes the last step and returns the selection at that time. */
   undo(selection) {
     return this.#go(this.past, this.future, selection);

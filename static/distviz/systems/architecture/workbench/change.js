@@ -1,4 +1,4 @@
-// The effect of the last edit on p99, errors and cost, over the whole run. Both runs had the same requests.
+// The effect of the last edit on p99, errors and cost, over the whole run. Both runs had the same seed and duration.
 
 import { percent, span, three } from "../../../lib/format.js";
 import { html } from "../../../lib/html.js";
@@ -24,7 +24,7 @@ export function Change({ workbench }) {
     ["errors", t("failed"), (share) => percent(share, share < 0.1 ? 1 : 0)],
     ["cost", t("cost per hour"), three],
   ];
-  return html`<div class="workbench-note workbench-change" role="group" aria-label=${t("Effect of the edit")} data-own-input title=${t("Over the whole run, with the same requests before and after.")}>
+  return html`<div class="workbench-note workbench-change" role="group" aria-label=${t("Effect of the edit")} data-own-input title=${t("Over the whole run, with the same seed before and after.")}>
     <strong>${t("Whole run")}</strong>
     ${rows.map(([key, title, say]) => html`<${Figure} key=${key} title=${title} before=${before[key]} after=${after[key]} say=${(value) => (value === null ? "–" : say(value))} />`)}
     <button type="button" class="mini" aria-label=${t("Close")} onClick=${() => (baseline.value = null)}>${icon("close")}</button>

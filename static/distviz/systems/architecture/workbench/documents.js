@@ -29,11 +29,13 @@ export function documentOf(run, source) {
   return { ...document, title: run.title, seed: run.seed, actions, positions: run.positions ?? undefined };
 }
 
-/** The document without the components that cannot run yet, or null if nothing can. `diagram`: that of the editor. */
+/** The document without the components that cannot run yet and the faults after its end, or null if nothing can run.
+ *  `diagram`: that of the editor. */
 export function runnableDocument(document, diagram) {
   const rest = runnable(diagram);
   if (!rest) return null;
-  const { parts, links, threats, actions } = rest;
+  const { parts, links, threats } = rest;
+  const actions = rest.actions.filter(({ at_ns }) => at_ns < Math.round(document.duration_s * 1e9)); // typing 120 passes through 1
   return { ...document, actions, positions: positionsOf(diagram), config: { ...document.config, parts, links, ...(threats && { threats }) } };
 }
 

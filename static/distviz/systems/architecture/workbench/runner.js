@@ -140,11 +140,12 @@ export class Runner {
     const { desk } = this;
     const { lane, document, isLate } = this.#coming;
     const needed = Math.min(lane.store.numberAt(desk.cursor.peek()), isGoing(lane.run) ? Infinity : lane.run.segments - 1);
-    if (lane.run.duration_ns !== desk.duration_ns && !backend.local) return location.assign(addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)));
+    const isInLesson = desk.lesson?.state.peek(); // whose clocks have a fixed duration
+    if (lane.run.duration_ns !== desk.duration_ns && isInLesson) return location.assign(addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)));
     const isBehind = needed >= 0 && !lane.store.has(needed);
     if (isBehind && !(isLate && lane.store.has(0))) return;
     const before = this.#run;
-    const replaces = this.#transient.has(before.id) && before.visibility === "private" && !before.kept && !desk.lesson?.state.peek();
+    const replaces = this.#transient.has(before.id) && before.visibility === "private" && !before.kept && !isInLesson;
     this.#coming = null;
     this.#transient.add(lane.run.id);
     batch(() => {

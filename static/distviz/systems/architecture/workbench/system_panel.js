@@ -54,13 +54,14 @@ function Steps() {
 }
 
 /** The faults of the scenario and those injected since. They are replayed after every edit. */
-function Faults({ workbench: { desk, editor } }) {
+function Faults({ workbench: { desk, editor, unusedActions } }) {
   const diagram = editor.diagram.value;
   if (!diagram.actions.length) return null;
   const remove = (action) => editor.apply({ ...diagram, actions: diagram.actions.filter((other) => other !== action) });
   return html`<section><h3>${t("Faults and load changes")}</h3><ul class="plain workbench-faults">${diagram.actions.map((action, index) => {
     const words = actionAt(desk.system, action, desk.duration_ns);
-    return html`<li key=${index}><button type="button" class="link-button" onClick=${() => desk.seek(action.at_ns)}>${words}</button>
+    return html`<li key=${index}>${unusedActions.includes(action) ? html`<span class="quiet-text">${t("Not in this run: {action}", { action: words })}</span>`
+      : html`<button type="button" class="link-button" onClick=${() => desk.seek(action.at_ns)}>${words}</button>`}
       <button type="button" class="mini" aria-label=${t("Remove: {title}", { title: words })} onClick=${() => remove(action)}>${icon("close")}</button></li>`;
   })}</ul></section>`;
 }

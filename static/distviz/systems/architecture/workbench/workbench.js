@@ -60,6 +60,12 @@ export class Workbench {
     return diagramErrors(this.editor).length > 0;
   }
 
+  /** The draft's faults that are after the end, or name an instance that does not run. They apply again after a suitable edit. */
+  get unusedActions() {
+    const used = this.wanted.value?.actions;
+    return used ? this.editor.diagram.value.actions.filter((action) => !used.some((other) => same(other, action))) : [];
+  }
+
   get edited() {
     return this.context.edited;
   }
@@ -104,7 +110,7 @@ export class Workbench {
     const lanes = before.id ? [{ title: t("Before the edit"), config: before.config }, { title: t("After the edit"), config: run.config }] : [];
     const scenario = desk.scenario && !desk.scenario.builtin ? { text: desk.scenario.text } : null;
     this.#use(run, { trial: { scenario: null, document, lanes, suggested: true }, scenario, beats: [], edited: true });
-    if (differOnlyInNames(before, run)) this.baseline.value = null;
+    if (before.duration_ns !== run.duration_ns || before.seed !== run.seed || differOnlyInNames(before, run)) this.baseline.value = null;
     else if (before.state === "done" && before.summary) this.baseline.value = before;
     if (before.id) return;
     desk.setSpeed(1);
@@ -131,10 +137,12 @@ export class Workbench {
   /** A run has come to the stage by another way than an edit: a fault was injected or undone, or the browser went back. */
   #arrived(run) {
     const { editor, form, shown, context } = this;
+    const unused = this.stale.peek() ? [] : this.unusedActions;
     this.runner.keep(shown.id);
     this.#use(run, this.#contexts.get(run.id) ?? this.context);
     this.baseline.value = null;
-    const { actions, config, seed, positions, duration_s, warm_up_s, objective } = this.running.peek();
+    const { config, seed, positions, duration_s, warm_up_s, objective } = this.running.peek();
+    const actions = [...this.running.peek().actions, ...(context === this.context ? unused : [])];
     const values = context === this.context ? { actions, seed } : { actions, seed, config, duration_s, warm_up_s, objective, positions: { ...form.document.peek().positions, ...positions } };
     editor.history.change(values, editor.selection.peek());
     if (backend.local) this.#schedule(this.wanted.peek()); // its link may have an earlier layout
@@ -147,7 +155,7 @@ export class Workbench {
     const [, list, index, rest] = /^(?:document\.)?(actions|config\.parts|config\.links)\.(\d+)(.*)$/.exec(field) ?? [];
     const item = list && (list === "actions" ? document.actions : document.config[list.slice("config.".length)])[index];
     if (list === "actions" && item) {
-      form.set("actions", form.get("actions").filter((action) => action !== item));
+      editor.history.amend({ actions: form.get("actions").filter((action) => action !== item) });
       return editor.say(t("A fault no longer applies and was removed: {reason}", { reason: message.replace(`${field}: `, "") }), true);
     }
     const keyOf = ({ name, source, target }) => name ?? `${source}->${target}`; // the draft may have more items than the document that ran
