@@ -124,13 +124,13 @@ def _check_groups(facts: System, options, raw: dict, params: dict, others, field
     counts = _counts(facts, options, raw, others)
     groups = [[name.strip() for name in group.split(",")] for group in params["groups"].split("|")]
     strangers = [name for group in groups for name in group if not _known(counts, name)]
+    if strangers and strangers[0].rpartition("-")[0] in counts:  # the form is right, so an example would not help
+        sentence = N_("{field} must be groups of nodes that exist at that time, but there is no “{name}”.")
+        raise Mistake(field, Phrase(sentence, field=field, name=strangers[0][:40]))
     if strangers or any(len(set(group)) < len(group) for group in groups):
         first, *_rest, last = _ends(counts)
         sentence = N_("{field} must be groups of nodes that exist at that time, with no node repeated in a group, such as {first}|{last}.")
-        said = Phrase(sentence, field=field, first=first, last=last)
-        if strangers and strangers[0]:
-            said = Phrase(N_("{said} There is no node “{name}”."), said=said, name=strangers[0][:40])
-        raise Mistake(field, said)
+        raise Mistake(field, Phrase(sentence, field=field, first=first, last=last))
 
 
 def _known(counts: Mapping[str, int | None], name: str) -> bool:

@@ -19,7 +19,7 @@ WRONG = [
     ("drop", "x", {}, "target", "a message number"), ("drop", "-1", {}, "target", "number"), ("drop", "01", {}, "target", "number"),
     ("drop", "٣", {}, "target", "number"), ("heal", "acceptor-0", {}, "target", "must be empty"),
     ("partition", "", {"groups": "proposer-0|acceptor-7"}, "params.groups", "groups of nodes that exist"),
-    ("partition", "", {"groups": "proposer-0|acceptor-8"}, "params.groups", "There is no node “acceptor-8”."),
+    ("partition", "", {"groups": "proposer-0|acceptor-8"}, "params.groups", "there is no “acceptor-8”."),
     ("partition", "", {"groups": "proposer-0,proposer-0|acceptor-1"}, "params.groups", "no node repeated"),
     ("partition", "", {"groups": "proposer-0"}, "params.groups", "groups"), ("partition", "", {"groups": 5}, "params.groups", "groups"),
     ("partition", "", {}, "params.groups", "groups"), ("melt", "acceptor-0", {}, "kind", "one of: "),
