@@ -2,8 +2,9 @@
 
 OFFERED = """async (modes) => {
   const { commands } = await import("/static/distviz/stage/commands.js");
+  const value = [{ run: { journal: [] } }];
   const desk = {
-    lanes: { peek: () => [{ run: {} }] }, comparison: { peek: () => null }, story: { beats: [] }, who: { may_create: true },
+    lanes: { value, peek: () => value }, comparison: { peek: () => null }, story: { beats: [] }, who: { may_create: true },
     system: { actions: [] }, kernel: { hands: () => ({}), tabs: () => [], order: [] },
   };
   return modes.map((mode) => commands({ ...desk, ...mode }).map(({ key }) => key));
