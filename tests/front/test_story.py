@@ -129,11 +129,12 @@ def test_other_action_branches_off_the_story(page, stage):
 @pytest.mark.proof
 def test_the_last_beat_may_open_a_comparison(page, site, stage):
     stage(COMPARE, t_ns=2 * S)
-    site.answer("/api/comparisons/", lambda _asked: told({"url": "/tests/front/charts/blank.html"}))
+    site.answer("/api/comparisons/", lambda _asked: told({"id": "new"}))
+    page.route("**/compare/new/", lambda route: route.fulfill(body=""))
     with page.expect_request("**/api/comparisons/") as asked:
         page.get_by_role("button", name="Compare them").click()
     assert asked.value.post_data_json["lanes"] == LANES
-    page.wait_for_url("**/blank.html")
+    page.wait_for_url("**/compare/new/")
 
 
 @pytest.mark.proof
