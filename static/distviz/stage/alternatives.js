@@ -5,22 +5,22 @@ import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { pageOf } from "../sharing/link.js";
 
-/** The alternatives to the run on the stage, best first: [{title, config: the differing options}]; [] in a comparison.
+/** The alternatives to the run on the stage, best first: [{title, config: the differing options, own?: the run's lane}]; [] in a comparison.
  *  `desk.trial`: {scenario, document, lanes, suggested} from the page data (simulator/web/runs/comparison_lanes.py). */
 export function alternatives(desk) {
   if (!desk.trial || desk.lanes.value.length > 1 || !desk.who.may_create) return [];
   const { lanes, suggested } = desk.trial;
   const { config } = desk.lanes.value[0].run;
-  const withoutBug = config.faulty && config.faulty !== "none" ? [{ title: t("Without the bug"), config: { faulty: "none" } }] : [];
+  const withoutBug = config.faulty && config.faulty !== "none" ? [{ title: t("Without the bug"), config: { faulty: "none" }, own: { title: t("With the bug"), config: {} } }] : [];
   if (!suggested && desk.system.kernel === "actors") return withoutBug; // its first option may be irrelevant
   const others = lanes.filter((lane) => !isSubset(lane.config, config));
   return [...withoutBug, ...(suggested && !desk.trial.document.proxy ? others.reverse() : others)]; // a written scenario lists its best lane last
 }
 
 /** Starts the comparison and navigates to it. */
-export async function compareWith(desk, other) {
+export async function compareWith(desk, { own: named, ...other }) {
   const { config } = desk.lanes.peek()[0].run;
-  const own = desk.trial.lanes.find((lane) => isSubset(lane.config, config)) ?? { title: t("Original setup"), config: {} };
+  const own = named ?? desk.trial.lanes.find((lane) => isSubset(lane.config, config)) ?? { title: t("Original setup"), config: {} };
   try {
     const created = await createComparison(desk, [own, other]);
     location.assign(pageOf(null, created.id, `?t=${urlSeconds(desk.cursor.peek())}&play=1`));
@@ -41,5 +41,6 @@ export function createComparison(desk, lanes) {
 /** Whether `part` is a deep subset of `config`. */
 function isSubset(part, config) {
   if (part === null || typeof part !== "object") return part === config;
+  if (Array.isArray(part) && part.length !== config?.length) return false;
   return config !== null && typeof config === "object" && Object.entries(part).every(([name, value]) => isSubset(value, config[name]));
 }
