@@ -252,3 +252,27 @@ def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
     assert edited(page, undo.click)["actions"] == [crash]
     assert edited(page, undo.click)["duration_ns"] == 60e9
     page.troubles[:] = [trouble for trouble in page.troubles if "400" not in trouble]
+
+
+@pytest.mark.proof
+def test_an_edit_is_compared_only_under_the_same_faults(page):
+    def resize(instances):
+        part(page, "catalogue").click()
+        field = page.get_by_role("complementary", name="Inspector").get_by_label("Instances").and_(page.locator("input")).first
+        return edited(page, lambda: field.fill(str(instances)))
+
+    compare = page.get_by_role("button", name="Compare", exact=True)
+    web_shop(page)
+    seek(page, 20)
+    resize(3)
+    expect(compare).to_be_visible()
+    crashed = edited(page, lambda: choose(page, "crash catalogue-2"))
+    expect(compare).to_have_count(0)
+    resize(2)
+    expect(compare).to_have_count(0)
+    before, after = resize(3), resize(4)
+    assert before["actions"] == crashed["journal"]
+    compare.click()
+    page.wait_for_url("**/compare/**")
+    lanes = page.evaluate("fetch(location.pathname.replace('compare', 'api/comparisons')).then((reply) => reply.json())")["runs"]
+    assert [(run["config"], run["actions"]) for run in lanes] == [(run["config"], run["actions"]) for run in (after, before)]

@@ -49,6 +49,17 @@ export function setupOf({ config, actions, seed, duration_s, warm_up_s, objectiv
   return { config: complete(schema, schema, config), actions, seed, duration_s, warm_up_s, objective: objective ?? null };
 }
 
+/** The options before an edit, if it changed them and nothing else. Lanes share the rest, such as the seed and the faults. */
+export function comparableConfig(documents, schema) {
+  const [before, after] = documents.map((document) => setupOf(document, schema));
+  return !same(before, after) && same({ ...before, config: after.config }, after) ? before.config : null;
+}
+
+/** Whether `config` has every instance that `actions` name. */
+export function hasTargets(config, actions) {
+  return runnable({ ...config, actions })?.actions.length === actions.length;
+}
+
 /** Whether two runs have the same setup under other names. Names seed the random streams, so their results still differ a little. */
 export function differOnlyInNames(...runs) {
   return same(...runs.map(({ config, actions, journal, seed }) => {

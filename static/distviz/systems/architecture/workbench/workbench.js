@@ -14,7 +14,7 @@ import { diagramErrors } from "../editor/errors.js";
 import { editCommands, pressKey, transfer } from "../editor/keys.js";
 import { Editor } from "../editor/model.js";
 import { importedComponents } from "../origins.js";
-import { differOnlyInNames, documentOf, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
+import { comparableConfig, differOnlyInNames, documentOf, hasTargets, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
 import { Runner } from "./runner.js";
 
 /** How long an edit of a field waits for the next keystroke, or for the next of a series of clicks. */
@@ -107,7 +107,8 @@ export class Workbench {
   #entering(run, document) {
     const { desk } = this;
     const [{ run: before }] = desk.lanes.peek();
-    const lanes = before.id ? [{ title: t("Before the edit"), config: before.config }, { title: t("After the edit"), config: run.config }] : [];
+    const config = before.id && comparableConfig([this.running.peek(), document], desk.system.schema);
+    const lanes = config ? [{ title: t("Before the edit"), config }, { title: t("After the edit"), config: run.config }] : [];
     const scenario = desk.scenario && !desk.scenario.builtin ? { text: desk.scenario.text } : null;
     this.#use(run, { trial: { scenario: null, document, lanes, suggested: true }, scenario, beats: [], edited: true });
     if (before.duration_ns !== run.duration_ns || before.seed !== run.seed || differOnlyInNames(before, run)) this.baseline.value = null;
@@ -128,7 +129,8 @@ export class Workbench {
   #use(run, context) {
     if (run.duration_ns !== this.desk.duration_ns) this.desk.setDuration(run.duration_ns);
     this.#contexts.set(run.id, (this.context = context));
-    Object.assign(this.desk, { trial: context.trial, scenario: context.scenario });
+    const lanes = context.trial.lanes.filter(({ config }) => !context.edited || hasTargets(config, run.journal));
+    Object.assign(this.desk, { trial: { ...context.trial, lanes }, scenario: context.scenario });
     this.desk.story.beats = context.beats;
     this.shown = run;
     this.running.value = this.#documentOf(run);
