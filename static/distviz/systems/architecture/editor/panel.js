@@ -61,7 +61,7 @@ function ComponentSettings({ editor, name }) {
     ${guessed && html`<p class="note warning">${t("Guessed by the import: {options}. Enter the real values.", { options: guessed })}</p>`}
     <${Measured} component=${component} imported=${editor.imported.get(name)} />
     <${MainSettings} form=${form} node=${node} path=${path} />
-    ${editor.isAutoSized(component) && html`<p class="field-help">${t("Automatic cores: each new connection resizes it for its load, until you set them or add a fault.")}</p>`}
+    ${editor.isAutoSized(component) && html`<p class="field-help">${t("Automatic cores: each new arrow resizes it for its load, until you set them, or add an instance or a fault.")}</p>`}
     ${component.kind !== "store" && html`<${Callees} editor=${editor} component=${component} />`}
     <${More} View=${ComponentOptions} given=${{ editor, form, node, path }} title=${component.kind === "service" ? t("Steps, autoscaling and more") : t("All settings")} />
   </section>`;
