@@ -29,6 +29,8 @@ export class Workbench {
   file = signal(null);
   /** run id -> what the stage knows about that run besides its results: {trial, scenario, beats, edited}. */
   #contexts = new Map();
+  /** The document that Compare uses. Like the baseline, it outlasts edits whose runs did not finish. */
+  #beforeEdit = null;
   #timer = null;
   #editedAt = -Infinity;
 
@@ -107,12 +109,14 @@ export class Workbench {
   #entering(run, document) {
     const { desk } = this;
     const [{ run: before }] = desk.lanes.peek();
-    const config = before.id && comparableConfig([this.running.peek(), document], desk.system.schema);
+    const isDone = before.state === "done" && before.summary;
+    if (isDone || !this.baseline.peek()) this.#beforeEdit = this.running.peek();
+    const config = before.id && comparableConfig([this.#beforeEdit, document], desk.system.schema);
     const lanes = config ? [{ title: t("Before the edit"), config }, { title: t("After the edit"), config: run.config }] : [];
     const scenario = desk.scenario && !desk.scenario.builtin ? { text: desk.scenario.text } : null;
     this.#use(run, { trial: { scenario: null, document, lanes, suggested: true }, scenario, beats: [], edited: true });
     if (before.duration_ns !== run.duration_ns || before.seed !== run.seed || differOnlyInNames(before, run)) this.baseline.value = null;
-    else if (before.state === "done" && before.summary) this.baseline.value = before;
+    else if (isDone) this.baseline.value = before;
     if (before.id) return;
     desk.setSpeed(1);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) desk.play();
