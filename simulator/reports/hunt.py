@@ -8,6 +8,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.reports import assumptions
 from simulator.reports.columns import column
+from simulator.reports.guarantees import unpromised
 from simulator.reports.history import NAMES, labelled
 from simulator.reports.model import Cell, Report, ReportFinding, Row, Severity, Table, Value
 from simulator.reports.result import Result
@@ -96,7 +97,8 @@ class Search:
     def statements(self, always: bool) -> dict[str, str]:
         """The invariants or else the coverage checks that apply, by key."""
         checks = (check for check in self.document.facts.properties if check.applies(self.document.options))
-        return {check.key: Phrase(check.sentence) for check in checks if check.always == always}
+        skipped = unpromised(self.document.system, self.document.config, {})
+        return {check.key: Phrase(check.sentence) for check in checks if check.always == always and check.key not in skipped}
 
 
 def hunt_report(search: Search) -> Report:

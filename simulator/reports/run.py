@@ -9,13 +9,14 @@ from simulator.reports import assumptions, quantities
 from simulator.reports.client_facts import client_facts, has_client_fault, units
 from simulator.reports.columns import P99, VIOLATED, value_at
 from simulator.reports.facts import Fact
+from simulator.reports.guarantees import unpromised
 from simulator.reports.load_facts import failed_during, load_facts
 from simulator.reports.model import Report, Severity
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, joined, quoted, sentence
 from simulator.reports.service_facts import MIN_UNSETTLED, service_facts
 from simulator.reports.system_facts import system_facts
-from simulator.reports.tables import invariants, run_tables, unpromised
+from simulator.reports.tables import invariants, run_tables
 from simulator.reports.units import duration, number, time
 from simulator.scenarios.mistake import Phrase, restored
 
@@ -232,7 +233,7 @@ def _no_violation(result: Result, facts: Sequence[Fact]) -> Iterator[Fact]:
         quantity,
         detail=joined(
             Phrase(N_("Guarantees that this design does not give were not checked."))
-            if unpromised(result.document.system, result.summary)
+            if unpromised(result.document.system, result.document.config, result.summary)
             else "",
             Phrase(template, count=number(missed), all=number(len(reached))) if missed else "",
         ),

@@ -10,19 +10,16 @@ from simulator.engine.words import N_
 from simulator.reports import columns
 from simulator.reports.client_facts import client_facts
 from simulator.reports.columns import FAILURE_ORIGINS, FAILURE_REASONS, LATENCIES, P99, cell, column, value_at
+from simulator.reports.guarantees import unpromised
 from simulator.reports.load_facts import growth
 from simulator.reports.model import Cell, Column, Row, Severity, Table, Value
-from simulator.reports.result import Result, Summary
+from simulator.reports.result import Result
 from simulator.reports.system_facts import COUNTS, metric_column
 from simulator.reports.units import interval, moment, titled
 from simulator.scenarios.mistake import Phrase
 
 MAX_MAIN_METRICS = 5
 OUTCOME = column("outcome", N_("Outcome"), "text")
-COUNTEREXAMPLES = {
-    "replicated_store": {"reads_are_fresh": "stale", "causes_are_seen": "missed", "leaders_have_acknowledged_writes": "lost"}
-}
-"""Invariants that only some designs promise, with the metric that counts where the others deviate."""
 Data = Mapping[str, object]
 
 
@@ -38,17 +35,8 @@ def invariants(result: Result) -> list[Property]:
     facts, applicable = result.document.facts, result.summary.get("promises")
     if applicable is not None:
         return [check for check in facts.properties if check.key in applicable]
-    skipped = unpromised(result.document.system, result.summary)
+    skipped = unpromised(result.document.system, result.document.config, result.summary)
     return [check for check in facts.properties if check.always and check.applies(result.document.options) and check.key not in skipped]
-
-
-def unpromised(system: str, summary: Summary) -> set[str]:
-    """The invariants that the run has counterexamples of without violating them, because its design does not promise them."""
-    if system not in COUNTEREXAMPLES:
-        return set()
-    violated = {row["property"] for row in summary.get("breaches", ())}
-    counted = {row["key"] for row in summary.get("metrics", ()) if row["value"]}
-    return {key for key, metric in COUNTEREXAMPLES[system].items() if metric in counted} - violated
 
 
 def run_tables(result: Result) -> list[Table]:

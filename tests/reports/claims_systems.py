@@ -5,6 +5,7 @@ from math import inf
 import numpy as np
 
 from simulator.engine.clock import S
+from simulator.systems.replicated_store.history import Past
 from tests.reports.claims_text import Shown, claim, require, seconds
 from tests.reports.claims_trace import Reading, Span, Trace
 
@@ -18,13 +19,15 @@ def violated(trace: Trace, sentence: str) -> list[dict]:
 def properties(trace: Trace, always: bool) -> list[str]:
     """The keys of the invariants, or of the coverage checks, that apply to the run."""
     rules = [rule for rule in trace.document.facts.properties if rule.always == always and rule.applies(trace.document.options)]
-    return [rule.key for rule in rules if not _is_disproved_but_not_violated(trace, rule.sentence)]
+    return [rule.key for rule in rules if _is_checked(trace, rule.sentence)]
 
 
-def _is_disproved_but_not_violated(trace: Trace, sentence: str) -> bool:
-    """Then the design does not promise it, and it was not checked."""
-    metric = {"No stale reads": "stale", "Causal consistency": "missed", "Durability": "lost"}.get(sentence.partition(" (checked only")[0])
-    return bool(trace.metrics.get(metric, {}).get("value")) and not violated(trace, sentence.removesuffix("."))
+def _is_checked(trace: Trace, sentence: str) -> bool:
+    """By what the checkers take the design to promise. An unreported stale read shows that a clock was skewed."""
+    flag = {"No stale reads": "fresh", "Causal consistency": "causal", "Durability": "complete"}.get(sentence.partition(" (checked")[0])
+    if flag is None or violated(trace, sentence.removesuffix(".")):
+        return True
+    return getattr(Past(trace.document.options), flag) and not (flag == "fresh" and trace.metrics.get("stale", {}).get("value"))
 
 
 def leaderships(trace: Trace) -> list[Span]:

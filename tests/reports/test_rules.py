@@ -158,3 +158,12 @@ def test_an_invariant_that_the_design_does_not_promise_does_not_hold_beside_its_
     report = distviz.simulate("store-sequential").report
     names = [row.name for row in report.table("invariants").rows]
     assert "stale read" in report.headline and names and not any(name.startswith("No stale reads") for name in names)
+
+
+@pytest.mark.parametrize(("acknowledge", "listed"), [("sync", 3), ("async", 0)])
+def test_a_guarantee_that_was_not_checked_does_not_hold_by_luck(acknowledge, listed):
+    document = library.builtin_scenario("store-failover").document() | {"actions": [], "beats": None, "duration_s": 0.5}
+    document["config"]["replication"]["acknowledge"] = acknowledge
+    for report in (distviz.simulate(document).report, distviz.hunt(document, seeds=1).report):
+        [table] = [table for table in report.tables if table.key == "invariants"]
+        assert sum("only for designs" in row.name for row in table.rows) == listed

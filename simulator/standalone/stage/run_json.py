@@ -6,8 +6,8 @@ from functools import cache
 from simulator.engine.custom.hot_reload import derived
 from simulator.engine.measure import OF_SYSTEM, compared
 from simulator.engine.system import find_system
+from simulator.reports.guarantees import unpromised
 from simulator.reports.language import get_language, gettext
-from simulator.reports.tables import unpromised
 from simulator.standalone.advice.imported import calibration_of, import_rows, import_warnings
 from simulator.standalone.advice.warnings import lane_warnings, reading_warnings
 from simulator.standalone.custom_systems.folder import engine_of
@@ -118,7 +118,7 @@ def summary(run: RunData) -> dict | None:
     reading, calibration = found.get("recording"), calibration_of(run.document)
     of_log = map(said, reading_warnings(reading)) if reading else ()
     warnings = list(dict.fromkeys([*of_log, *import_warnings(run.document), *found.get("warnings", ())]))
-    unchecked = sorted(unpromised(run.document["system"], found))
+    unchecked = sorted(unpromised(run.document["system"], run.document["config"], found))
     added = {name: value for name, value in (("calibration", calibration), ("warnings", warnings), ("unpromised", unchecked)) if value}
     added |= {"limit_note": note} if (note := limit_note(run.document, found)) else {}
     added |= {name: said(text) for name, text in corrections(run).items()}
