@@ -22,7 +22,7 @@ from tests.bench._click_sweep import protocol_scenarios, sweep, thread_cpu_s
 from tests.bench._peers import simpy_pattern
 from tests.in_browser.stage import act
 
-SIMPY_PER_S, REQUESTS, STARTS = 30_000, 15_000, 5
+SIMPY_PER_S, REQUESTS, VISITS = 30_000, 15_000, 5
 PROTOCOL, COMPARED = "raft-first-election", "one-slow-server"
 START = """async (system) => {
     const fetched = (pattern) => performance.getEntriesByType("resource").filter(({ name }) => pattern.test(name));
@@ -79,8 +79,9 @@ def _timed(page: Page, title: str, target: float, click: Callable[[], None], mar
 
 
 def _start(page: Page, system: str, download_mb: float) -> Iterator[Row]:
-    size, _ready_ms = page.evaluate(START, system)
+    size, ready_ms = page.evaluate(START, system)
     yield Row(f"{system}: download", size / 1e6, download_mb, "MB")
+    yield Row(f"{system}: ready after the download", ready_ms / 1000, 5)
     yield Row(f"{system}: the tab's memory when ready", _memory_mb(page), 400, "MB")
 
 
@@ -144,37 +145,35 @@ def visit(url: str, part: Callable[[Page], Iterator[Row]]) -> Iterator[Row]:
         yield from part(page)
 
 
+def playback(url: str) -> Iterator[Row]:
+    def first_picture_ms(site: str) -> float:
+        with _page(reduced_motion="reduce") as page:
+            page.goto(f"{url}{site}/en/scenario-{PROTOCOL}.html")
+            return page.wait_for_function("() => performance.getEntriesByName('first picture')[0]?.startTime", polling=100).json_value()
+
+    interactive, plain = first_picture_ms("lab"), first_picture_ms("plain")
+    yield Row("playback: time to the first picture against a plain site", interactive / plain, 1.1, "times", f"plain {plain:.0f} ms")
+
+
 def _simpy_s() -> float:
     gc.collect()  # otherwise SimPy pays for the garbage of the part before
     return simpy_pattern(16, REQUESTS)[0]
 
 
-def report(part: Iterator[Row]) -> None:
-    before_s, rows = _simpy_s(), list(part)
-    simpy_per_s = 2 * REQUESTS / (before_s + _simpy_s())
-    print(f"SimPy baseline {simpy_per_s:,.0f} requests/CPU-s")
-    for title, value, target, unit, note in rows:
-        scaled = value * simpy_per_s / SIMPY_PER_S if unit == "s" else value
-        here = f"; on this machine {value:.2f} s, {note}" if unit == "s" else ""
-        print(f"  {title}: {scaled:.2f} {unit} (target {target} {unit}: {'met' if scaled <= target else 'MISSED'}){here}", flush=True)
-
-
-def report_starts(url: str, system: str, shown: str) -> None:
-    """One start says little, because the browser compiles on other threads and the machine's speed drifts."""
-    times, baselines = [], [_simpy_s()]
-    for _ in range(STARTS):
-        with _page(reduced_motion="reduce") as page:
-            page.add_init_script(OBSERVE)
-            page.goto(url)
-            page.locator(shown).first.wait_for()
-            times.append(page.evaluate(START, system)[1] / 1000)
+def report(part: Callable[[], Iterator[Row]], repeats: int) -> None:
+    """One visit says little, because the browser compiles on other threads and the machine's speed drifts."""
+    measured, baselines = [], [_simpy_s()]
+    for _ in range(repeats):
+        measured.append(list(part()))
         baselines.append(_simpy_s())
-    scaled = sorted(time * 2 * REQUESTS / sum(around) / SIMPY_PER_S for time, around in zip(times, pairwise(baselines), strict=True))
-    median = statistics.median(scaled)
-    print(
-        f"{system}: ready after the download, median of {STARTS}: {median:.2f} s (target 5 s: {'met' if median <= 5 else 'MISSED'}), "
-        f"range {scaled[0]:.2f} to {scaled[-1]:.2f} s; on this machine {statistics.median(times):.2f} s"
-    )
+    rates = [2 * REQUESTS / sum(around) for around in pairwise(baselines)]
+    print(f"SimPy baseline {min(rates):,.0f} to {max(rates):,.0f} requests/CPU-s; medians of {repeats}")
+    for rows in zip(*measured, strict=True):
+        ordered = sorted((row.value * (rate / SIMPY_PER_S if row.unit == "s" else 1), row) for row, rate in zip(rows, rates, strict=True))
+        median, (title, value, target, unit, note) = ordered[repeats // 2]
+        verdict = f"target {target} {unit}: {'met' if median <= target else 'MISSED'}"
+        details = [f"{ordered[0][0]:.2f} to {ordered[-1][0]:.2f}", f"on this machine {value:.2f} s" if unit == "s" else "", note]
+        print(f"  {title}: {median:.2f} {unit} ({verdict}); {', '.join(filter(None, details))}", flush=True)
 
 
 def main() -> None:
@@ -185,10 +184,9 @@ def main() -> None:
 
     with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
         Site(Path(folder) / "lab", interactive=True).write([], [PROTOCOL, COMPARED], lambda _done, _total: None)
+        Site(Path(folder) / "plain").write([], [PROTOCOL], lambda _done, _total: None)
         with served(Path(folder)) as url:
-            report_starts(f"{url}lab/en/scenario-{PROTOCOL}.html?t=6", "raft", "role=slider")
-            report_starts(f"{url}lab/en/home.html", "load_balancer", "role=button[name='Crash server-4']")
-            report_starts(f"{url}lab/en/draw.html", "architecture", ".workbench-start li")
+            report(partial(playback, url), 3 * VISITS)
             for part in (protocol, home, workbench):
-                report(visit(f"{url}lab/en/", part))
-    report(all_protocols())
+                report(partial(visit, f"{url}lab/en/", part), VISITS)
+    report(all_protocols, 1)
