@@ -181,8 +181,10 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
         costs = listed(clause for price in prices for clause in price.clauses)
         sides = Phrase(N_("{first}, but {second}"), first=affected, second=costs)
         if others := [lane for lane in spared if not any(lane in price.lanes for price in prices)]:
+            subjects = {problem.worst.subject, *(price.subject for price in prices)}
+            others = _clearly_without(lanes, [other for other in decisive if other.worst.subject in subjects], others)
             template = N_("{sides}; {lanes} have none of these") if others[1:] else N_("{sides}; {lanes} has none of these")
-            claim: str = Phrase(template, sides=sides, lanes=lanes.named(others)) if free else sides
+            claim: str = Phrase(template, sides=sides, lanes=lanes.named(others)) if free and others else sides
         else:
             claim = Phrase(N_("there is a trade-off: {sides}"), sides=sides)
         return Conclusion(claim, f"{outcome}; {prices[0].subject} in others")
@@ -192,7 +194,19 @@ def _difference(lanes: Lanes, decisive: Sequence[Problem]) -> Conclusion:
         return Conclusion(Phrase(template, lanes=lanes.named(keeping), others=_do_not(lanes, problem.affected)), outcome)
     if problem.worst.kind == "growing":  # a long queue at the end may also be growing
         free = [lane for lane in free if not any(fact.kind == "backlog" for fact in lanes.facts[lane])]
+    free = _clearly_without(lanes, [problem], free)
     return Conclusion(clauses(affected, _do_not(lanes, free)) if free else _have(lanes, problem, [*problem.facts]), outcome)
+
+
+def _clearly_without(lanes: Lanes, problems: Sequence[Problem], which: Sequence[int]) -> list[int]:
+    """A pause just below the threshold is no finding. But beside an outage of at most twice its length, it is not denied either."""
+    outages = [fact.amount for problem in problems for fact in problem.facts.values() if fact.kind == "outage"]
+
+    def has_paused(result: Result) -> bool:
+        stalls = result.timeline["stalls"] if result.timeline else []
+        return any(2 * stall["pending_ns"] >= length_ns for stall in stalls for length_ns in outages)
+
+    return [lane for lane in which if not has_paused(lanes.results[lane])]
 
 
 def _prices(lanes: Lanes, problem: Problem, spared: Sequence[int], others: Sequence[Problem]) -> Iterator[Price]:

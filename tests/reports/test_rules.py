@@ -167,3 +167,8 @@ def test_a_guarantee_that_was_not_checked_does_not_hold_by_luck(acknowledge, lis
     for report in (distviz.simulate(document).report, distviz.hunt(document, seeds=1).report):
         [table] = [table for table in report.tables if table.key == "invariants"]
         assert sum("only for designs" in row.name for row in table.rows) == listed
+
+
+def test_a_pause_just_below_the_threshold_is_not_denied_beside_an_outage():
+    headline = distviz.compare("store-failover").report.headline  # the semi-synchronous lane pauses for 0.97 s
+    assert "“Synchronous” has an outage of 1.09" in headline and "none of these" not in headline
