@@ -115,3 +115,8 @@ def test_a_scenario_from_a_proxy_configuration_is_refused(worker, path):
     proxy = {"product": "nginx", "upstream": "app", "servers": 2, "strategy": "", "directives": [], "report": [], "options": {}}
     document = builtin_scenario("one-slow-server").document() | {"proxy": proxy}
     assert "proxy configuration needs an installed" in worker.ask("POST", path, {"document": document}, 400)["error"]
+
+
+def test_an_unfinished_run_names_the_guarantees_that_it_does_not_check(worker):
+    run = worker.ask("POST", "runs/", {"scenario": "store-failover"})
+    assert run["summary"] is None and "reads_are_fresh" in run["unpromised"]

@@ -29,6 +29,7 @@ CHANGE = "change"
 def run_json(run: RunData) -> dict:
     """A RUN, as REST, sockets and page data have it."""
     facts, label = find_system(run.document["system"]), lane_title(run.lane_title, run.document["config"])
+    unchecked = None if run.summary else sorted(unpromised(run.document["system"], run.document["config"], {}))  # later in the summary
     return {
         "id": str(run.id), "state": run.state, "compiled": None, "unattended": False,
         "title": in_language(run.document["title"]),
@@ -43,6 +44,7 @@ def run_json(run: RunData) -> dict:
         "lane_title": run.lane_title, **({"lane_label": label} if label != run.lane_title else {}),
         "digest": run.digest or None, "summary": summary(run), "error": told(run.error) or None,
         "engine_version": run.engine_version, "outdated": run.engine_version != engine_of(run.document), "older": older(run), "change": change(run),
+        **({"unpromised": unchecked} if unchecked else {}),
         **NOBODYS, "recorded": facts is not None and facts.replays_program, "created": run.created.isoformat(),
     }
 
