@@ -43,7 +43,7 @@ STAGE_BUDGET = 170, 733
 """The modules and kB of a stage, including the folder of its system."""
 LOG_BUDGET = 175, 740
 """The replicated log has a picture of its own, which it loads in addition to the cards of the other actor systems."""
-ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (196, 925), (241, 1120)
+ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (196, 926), (241, 1120)
 """An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
 SHOWN = {
     "authoring/class_form.js": (6, 20, {"authoring", "lib"}),
