@@ -119,6 +119,13 @@ def test_printed_lines_are_logged_and_bounded(monkeypatch):
     assert len(lines) == 2 * entry.MAX_LINES and len(lines[0]) == 400 and lines[-1].endswith("last")
 
 
+def test_each_node_has_its_own_logging():
+    flags = "-w echo --node-count 3 --time-limit 2 --rate 10"
+    logged = "import logging; logging.basicConfig(format='%(message)s'); logging.warning(node.id)"
+    lines, expected = (in_process(echo_with(statement), flags)[2] for statement in (logged, "node.log(node.id)"))
+    assert lines == expected and len(set(lines)) == 3
+
+
 def test_unseeded_randomness_is_not_repeatable():
     recording, last, _lines = in_process(echo_with("import random; node.send('n0', {'a': random.random()})"))
     assert recording.header.repeatable is False and "received the same input" in last["difference"]

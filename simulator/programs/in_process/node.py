@@ -1,6 +1,6 @@
 """One life of a node, from its start to its crash, without a process.
 
-It has its own main module, adapter, `random`, standard streams and working directory. Other modules are shared with the other nodes.
+It has its own main module, adapter, `random`, `logging`, standard streams and working directory. The nodes share other modules.
 """
 
 import io
@@ -22,6 +22,8 @@ from simulator.programs.directories import VARIABLE
 from simulator.scenarios import exercises
 
 ADAPTER = "distviz_node"
+OWN_MODULES = ("__main__", ADAPTER, "random", "logging", "logging.config", "logging.handlers")
+"""A handler of `logging` keeps the stream of the node that made it, so each node imports that package for itself."""
 NEEDS_ADAPTER = "In the browser, a program must create a distviz_node.Node and end with node.run()."
 
 
@@ -94,14 +96,14 @@ class PythonNode:
             os.chdir(self._directory)
             os.environ[VARIABLE] = self._directory
         system = {name: getattr(sys, name) for name in self._system}
-        modules = {name: sys.modules[name] for name in self._modules if name in sys.modules}
+        modules = _take_modules()
         vars(sys).update(self._system)
         sys.modules.update(self._modules)
         try:
             yield
         finally:
             vars(sys).update(system)
-            sys.modules.pop(ADAPTER, None)
+            self._modules = _take_modules()
             sys.modules.update(modules)
 
     def _print(self, text: str) -> None:
@@ -146,6 +148,10 @@ class _Stream(io.TextIOBase):
         raise OSError(f"Standard input cannot be read. {NEEDS_ADAPTER}")
 
     readline = read
+
+
+def _take_modules() -> dict[str, ModuleType]:
+    return {name: sys.modules.pop(name) for name in OWN_MODULES if name in sys.modules}
 
 
 def _serve(adapter: _Adapter) -> NoReturn:
