@@ -151,6 +151,17 @@ def test_a_flag_leads_to_its_moment_its_node_and_why(stage):
 
 
 @pytest.mark.proof
+def test_an_explanation_scrolls_into_view(stage):
+    page, _ = stage()
+    page.set_viewport_size({"width": 1440, "height": 600})
+    page.get_by_role("link", name=re.compile("^Violated at 2.300 s")).click()
+    page.get_by_role("button", name="Close the explanation").click()
+    page.locator(".inspector").get_by_role("button", name="Why?").last.click()
+    expect(page.get_by_role("region", name="Why?")).to_contain_text("Lamport clock")
+    expect(page.get_by_role("heading", name="Why?")).to_be_in_viewport()
+
+
+@pytest.mark.proof
 def test_the_link_of_a_flag_opens_the_explanation(stage, site):
     fake = FakeCluster("paxos-lost-disk", why=WHY)
     page, _ = stage(fake, path=f"/runs/{fake.first[0]['id']}/?t=2.3&why=46", t_ns=2_300_000_000)

@@ -1,7 +1,7 @@
 // Why something happened: the events that led to it, each a sentence that leads to its moment.
 
 import { moment } from "../lib/format.js";
-import { html, useEffect, useState } from "../lib/html.js";
+import { html, useEffect, useRef, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 
@@ -25,8 +25,13 @@ function Causes({ desk, why }) {
     why.seeks = false; // only once, because the reader may move on
     desk.seek(told.at_ns);
   }, [why, told]);
+  const head = useRef(null);
+  useEffect(() => {
+    // The button may be far below. Without a click, an embed must not scroll the page around it.
+    if (navigator.userActivation?.hasBeenActive) head.current?.scrollIntoView({ block: "nearest" });
+  }, [why, told]);
   return html`<section class="why" aria-labelledby="why-title">
-    <header class="why-head"><h3 id="why-title">${t("Why?")}</h3>
+    <header class="why-head" ref=${head}><h3 id="why-title">${t("Why?")}</h3>
       <button type="button" class="button quiet icon small" aria-label=${t("Close the explanation")} onClick=${() => (desk.why.value = null)}>${icon("close")}</button></header>
     ${!told && html`<p class="quiet-text small" role="status">${t("Tracing the causes…")}</p>`}
     ${told?.error && html`<p class="field-error" role="alert">${told.error}</p>`}
