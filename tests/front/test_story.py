@@ -122,7 +122,7 @@ def test_other_action_branches_off_the_story(page, stage):
     stage(t_ns=2 * S, parent="1", branch_at_ns=S, journal=[crash])
     panel = page.get_by_role("region", name="What is happening")
     expect(panel.get_by_role("listitem")).to_have_count(2)
-    expect(panel).to_contain_text("From here on, this branch no longer follows the story.")
+    expect(panel).to_contain_text("After the action, this branch no longer follows the story.")
     expect(panel.get_by_role("button", name="Back to the original story")).to_be_visible()
 
 

@@ -25,7 +25,7 @@ export function StoryPanel({ desk, acting }) {
       <button type="button" class="story-title" disabled=${beat.at_ns > desk.end_ns} onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
       ${index === current && html`<p>${dated && html`<b>${t("At {time}:", { time: moment(beat.at_ns, desk.duration_ns) })}</b> `}${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
     ${absent && html`<p class="story-own">${t("The run stopped at {time}, before beat {number}.", { time: moment(desk.end_ns, desk.duration_ns), number: absent.number })}</p>`}
-    ${diverged && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
+    ${diverged && html`<p class="story-own">${t("After the action, this branch no longer follows the story.")}</p>`}
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />
     <${NextStep} story=${story} />
   </section>`;
