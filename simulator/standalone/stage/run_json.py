@@ -29,7 +29,7 @@ CHANGE = "change"
 def run_json(run: RunData) -> dict:
     """A RUN, as REST, sockets and page data have it."""
     facts, label = find_system(run.document["system"]), lane_title(run.lane_title, run.document["config"])
-    unchecked = None if run.summary else sorted(unpromised(run.document["system"], run.document["config"], {}))  # later in the summary
+    unchecked = sorted(unpromised(run.document["system"], run.document["config"], run.summary or {}))
     return {
         "id": str(run.id), "state": run.state, "compiled": None, "unattended": False,
         "title": in_language(run.document["title"]),
@@ -120,8 +120,7 @@ def summary(run: RunData) -> dict | None:
     reading, calibration = found.get("recording"), calibration_of(run.document)
     of_log = map(said, reading_warnings(reading)) if reading else ()
     warnings = list(dict.fromkeys([*of_log, *import_warnings(run.document), *found.get("warnings", ())]))
-    unchecked = sorted(unpromised(run.document["system"], run.document["config"], found))
-    added = {name: value for name, value in (("calibration", calibration), ("warnings", warnings), ("unpromised", unchecked)) if value}
+    added = {name: value for name, value in (("calibration", calibration), ("warnings", warnings)) if value}
     added |= {"limit_note": note} if (note := limit_note(run.document, found)) else {}
     added |= {name: said(text) for name, text in corrections(run).items()}
     return {name: value for name, value in found.items() if name not in (CHANGE, TIMELINE)} | added

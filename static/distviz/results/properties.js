@@ -13,7 +13,7 @@ export function standing({ run, store }, system) {
   const received = Object.fromEntries(store.segments().flatMap(({ tables }) => (tables.reached ?? []).map(({ property, at_ns }) => [property, at_ns])));
   const reached = run.summary?.reached ?? received;
   const listed = run.summary?.promises && [...run.summary.promises, ...breaches.map(({ property }) => property)];
-  const promised = system.properties.filter(({ key }) => !(run.summary ?? run).unpromised?.includes(key));
+  const promised = system.properties.filter(({ key }) => !run.unpromised?.includes(key));
   return promised.filter(({ key, when }) => (listed ? listed.includes(key) : applies(when, run.config))).map(({ key, always, sentence }) => {
     const breach = breaches.find(({ property }) => property === key) ?? null;
     const at_ns = always ? breach?.at_ns ?? null : reached[key] ?? null;
