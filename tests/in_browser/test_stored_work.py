@@ -148,6 +148,13 @@ def test_a_link_survives_signing_in_and_opens_at_its_moment(visitor, stack):
 
 
 @pytest.mark.proof
+def test_an_imported_program_keeps_its_date(reader):
+    reader.goto("work.html")
+    upload(reader, work(programs=[DRAFT | {"saved_at": 10**12}]))
+    expect(reader.get_by_role("article").locator("time")).to_have_attribute("datetime", "2001-09-09T01:46:40.000Z")
+
+
+@pytest.mark.proof
 def test_an_import_overwrites_nothing_and_names_what_it_leaves_out(reader):
     reader.goto("work.html")
     expect(upload(reader, work(MARKUP, "Second", programs=[DRAFT]), "utf-16-be")).to_have_text("Imported entries: 3 of 3.")

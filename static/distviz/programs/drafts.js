@@ -13,8 +13,8 @@ export function loadDraft(exercise) {
 }
 
 /** Returns whether the browser stored it. */
-export function saveDraft(exercise, title, program) {
-  const text = JSON.stringify({ ...program, title, saved_at: Date.now() });
+export function saveDraft(exercise, title, program, saved_at = Date.now()) {
+  const text = JSON.stringify({ ...program, title, saved_at });
   return withStorage((storage) => storage.setItem(PREFIX + exercise, text)) !== null;
 }
 

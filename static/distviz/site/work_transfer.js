@@ -4,7 +4,7 @@ import { download } from "../controls/file_transfer.js";
 import { mergeProgress, openProgress } from "../course/progress.js";
 import { Refusal } from "../lib/rest.js";
 import { t } from "../lib/text.js";
-import { FORMAT, asEntry, asProgress, fullName, notImported, readWork } from "../my_work/work_file.js";
+import { FORMAT, asEntry, asProgress, asTime, fullName, notImported, readWork } from "../my_work/work_file.js";
 import { asProgram } from "../programs/code_link.js";
 import { PREFIX as DRAFTS, allDrafts, loadDraft, saveDraft } from "../programs/drafts.js";
 import { allEntries, loadEntry, saveEntry, sitePath } from "./work_store.js";
@@ -55,7 +55,7 @@ function addProgram(draft) {
   const [program, own] = [asProgram(draft), loadDraft(draft.exercise)];
   if (!program) return t("The entry is damaged.");
   if (own) return own.source === program.source ? "" : t("This browser has another program for the exercise. Delete that one first.");
-  return saveDraft(draft.exercise, draft.title, program) ? "" : noRoom();
+  return saveDraft(draft.exercise, draft.title, program, asTime(draft.saved_at) || Date.now()) ? "" : noRoom();
 }
 
 function noRoom() {
