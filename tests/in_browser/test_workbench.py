@@ -98,6 +98,25 @@ def test_the_address_follows_edits_faults_and_the_layout(reader):
 
 
 @pytest.mark.proof
+def test_compare_skips_an_edit_whose_run_did_not_finish(reader):
+    def instances(config):
+        return next(component["instances"] for component in config["parts"] if component["name"] == "catalogue")
+
+    start(reader, 2)
+    edited(reader, reader.get_by_role("button", name="Web shop").click)
+    part(reader, "catalogue").click()
+    edited(reader, lambda: setting(reader, "Instances").fill("5"))
+    reader.get_by_role("tab", name="Results").click()
+    expect(reader.locator("#view-results")).to_contain_text("By component")
+    reader.get_by_role("tab", name="Topology").click()
+    reader.evaluate("void (window.withholds = (message) => message.is === 'run')")
+    edited(reader, lambda: setting(reader, "Instances").fill("6"))
+    edited(reader, lambda: setting(reader, "Instances").fill("7"))
+    comparison = edited(reader, reader.get_by_role("button", name="Compare", exact=True).click)
+    assert [instances(run["config"]) for run in Worker().ask("GET", f"comparisons/{comparison}/")["runs"]] == [7, 5]
+
+
+@pytest.mark.proof
 def test_a_run_that_is_too_large_or_too_slow_says_so(reader):
     start(reader)
     expect(reader.locator(".workbench-start")).to_contain_text(re.compile(r"up to [\d,]+ events"))
