@@ -237,7 +237,7 @@ def test_recording_on_a_server_shows_its_evidence_and_offers_no_faults(page, sit
     RecordedStage(lane).open(page, site, t_ns=written[1]["completed_ns"])
     inspector = page.locator(".inspector")
     expect(inspector).to_contain_text("distviz maelstrom again")
-    expect(page.locator(".verdict-strip")).to_contain_text("The test ends invalid.")
+    expect(page.locator(".verdict-strip")).to_contain_text("The final result is invalid.")
     page.get_by_role("button", name="More", exact=True).click()
     expect(page.get_by_role("menu")).not_to_contain_text("partition")
     page.keyboard.press("Escape")

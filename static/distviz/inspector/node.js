@@ -79,7 +79,7 @@ function Field({ desk, name, node, gone, index, since }) {
   const apart = parts?.length > 0 && !log && (!Array.isArray(value) || fullText(value).length > SHORT);
   return html`<div class=${`${gone && !durable ? "lost" : ""} ${log ? "wide" : ""}`}>
     <dt>${fieldWords(name)}${durable && html`<small class=${`disk ${differs ? "behind" : ""}`}>${differs ? t("not on disk yet") : t("on disk")}</small>`}</dt>
-    <dd>${gone && !durable ? html`<span class="quiet-text">${t("lost")}</span>` : log ? html`<${Records} list=${value} />` : apart ? html`<${Parts} ...${{ desk, parts, of: name, since, index, node }} />` : html`<span class="value">${fieldText(name, value)}</span>`}
+    <dd>${gone && !durable ? html`<span class="quiet-text">${t("not on disk")}</span>` : log ? html`<${Records} list=${value} />` : apart ? html`<${Parts} ...${{ desk, parts, of: name, since, index, node }} />` : html`<span class="value">${fieldText(name, value)}</span>`}
       ${differs && html`<p class="on-disk"><span>${t("disk")}</span> ${log ? tn("{count} entry", "{count} entries", node.durable[name]?.length ?? 0) : html`<${Value} value=${node.durable[name]} name=${name} depth=${2} />`}</p>`}
       ${!gone && since && !apart && html`<${Since} ...${{ desk, since, index, node }} />`}</dd></div>`;
 }

@@ -19,7 +19,7 @@ export function partOf(name, key = "") {
   return isTime(name) && !isTime(key) ? name : key;
 }
 
-/** A number in the field `name`: a time, or a count or a ballot as it is. */
+/** A number in the field `name`: a time (-1 is none), or a count or a ballot as it is. */
 export function fieldNumber(value, name) {
-  return isTime(name) ? fieldTime(value) : number(value, 6);
+  return isTime(name) ? (value === -1 ? "–" : fieldTime(value)) : number(value, 6);
 }

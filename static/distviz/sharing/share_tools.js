@@ -54,7 +54,7 @@ function OpenDialog({ desk }) {
   const close = () => (desk.dialog.value = null);
   const parts = [html`<${LinkSection} key="link" desk=${desk} />`, html`<${EmbedSection} key="frame" desk=${desk} />`, html`<${FileSection} key="file" desk=${desk} />`];
   return html`<dialog class="share-dialog" ref=${dialog} onClose=${close} onClick=${(event) => event.target === dialog.current && close()} aria-labelledby="share-title">
-    <header class="row apart"><h2 id="share-title">${t("Share this")}</h2>
+    <header class="row apart"><h2 id="share-title">${t("Share")}</h2>
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
     ${desk.loopback && html`<p class="note">${t("This server is only reachable from this computer, so a link will not work elsewhere. An exported file works anywhere.")}</p>`}
     ${desk.sharing ? html`<${Guard} View=${desk.sharing.Section} given=${{ desk, files: parts[2] }} title=${t("Share")} />` : desk.loopback ? parts.slice(2) : parts}

@@ -59,7 +59,7 @@ export function showCounterexample(desk, check) {
 }
 
 function outlook(run) {
-  return { yes: t("The test ends valid."), no: t("The test ends invalid.") }[verdictOf(run)] ?? t("The test ends with no verdict.");
+  return { yes: t("The final result is valid."), no: t("The final result is invalid.") }[verdictOf(run)] ?? t("The test ends with no verdict.");
 }
 
 function status(level, label, facts) {
