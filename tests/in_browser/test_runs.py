@@ -120,3 +120,14 @@ def test_a_scenario_from_a_proxy_configuration_is_refused(worker, path):
 def test_an_unfinished_run_names_the_guarantees_that_it_does_not_check(worker):
     run = worker.ask("POST", "runs/", {"scenario": "store-failover"})
     assert run["summary"] is None and "reads_are_fresh" in run["unpromised"]
+
+
+def test_a_changed_scenario_loses_the_built_in_description(worker):
+    def texts(**changes):
+        run = worker.ask("POST", "runs/", {"document": builtin_scenario(RAFT).document() | changes})
+        shown = worker.ask("GET", f"stages/{run['id']}/")["scenario"]
+        return shown["text"], shown["watch_for"]
+
+    assert all(texts())
+    assert texts(duration_s=20) == ("", [])
+    assert texts(duration_s=20, text="Mine") == ("Mine", [])

@@ -4,12 +4,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import cast
 
+from simulator.reports.language import get_language
 from simulator.scenarios.content import ScheduledAction
 from simulator.standalone.browser import site_files
 from simulator.standalone.browser.budget import max_events
 from simulator.standalone.browser.computation import LinkedRun
 from simulator.standalone.browser.laboratory import linked_run
-from simulator.standalone.browser.links import link_to, parsed
+from simulator.standalone.browser.links import builtin, link_to, parsed
 from simulator.standalone.challenges.hidden_bug import HIDDEN_BUG, RunWithHiddenBug
 from simulator.standalone.stage.concept_links import with_concepts
 from simulator.standalone.stage.data import ComparisonData, JsonObject, RunData
@@ -54,7 +55,7 @@ def page_data(lanes: Sequence[LinkedRun], comparison: ComparisonData | None = No
         "system": system,
         "story_of": None if link.changes or link.challenge else link.scenario,
         "editable": is_variable,
-        "scenario": cast(JsonObject, description(first.data, HOLDER)) | _scenario_pages(first),
+        "scenario": _description(first) | _scenario_pages(first),
         "trial": {"scenario": unchanged, "document": first.data.document, **trial_lanes(document, system)} if is_variable else None,
     }
     if link.challenge:
@@ -83,12 +84,22 @@ def _system(key: str) -> JsonObject:
     return cast(JsonObject, system_json(key)) | {"url": site_files.system(key), "max_events": max_events(key)}
 
 
+def _description(run: LinkedRun) -> JsonObject:
+    """A built-in scenario's texts say what happens in it, which need not happen after a change."""
+    texts = cast(JsonObject, description(run.data, HOLDER))
+    if run.link.scenario is None or not run.link.changes:
+        return texts
+    original = builtin(run.link.scenario).told(get_language())
+    return {"text": "", "watch_for": []} | {name: text for name, text in texts.items() if text != original[name]}
+
+
 def _scenario_pages(run: LinkedRun) -> JsonObject:
     key = run.link.scenario
     if key is None:
         return {}
     return {
         "key": key,
+        "builtin": True,
         "url": site_files.setup(key, str(run.data.id) if run.link.changes or run.link.seed != run.inputs.document.seed else ""),
         "compare_url": None if run.link.changes else site_files.comparison(key),
         "hunt_url": site_files.INSTALLATION if run.inputs.document.facts.properties else None,

@@ -18,6 +18,7 @@ export function WatchFor({ desk }) {
   const { watch_for: watch, text } = desk.scenario;
   if (!watch?.length && !text) return null;
   return html`<section class="inspector-text"><h3>${t("What to look for")}</h3>
+    <p class="quiet-text small">${t("With the scenario's original options, seed and faults:")}</p>
     ${watch?.length ? html`<ul>${watch.map((sentence) => html`<li key=${sentence}><${Linked} desk=${desk} text=${sentence} /></li>`)}</ul>` : html`<p><${Linked} desk=${desk} text=${text} /></p>`}</section>`;
 }
 
