@@ -1,7 +1,9 @@
 """A page loads only the modules for what it shows, plus the system-specific module if there is one."""
 
+import gzip
 import json
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -39,67 +41,71 @@ STAGE = {
     "trace",
     "vendor",
 }
-STAGE_BUDGET = 170, 733
-"""The modules and kB of a stage, including the folder of its system."""
-LOG_BUDGET = 175, 740
-"""The replicated log has a picture of its own, which it loads in addition to the cards of the other actor systems."""
-ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (196, 926), (241, 1120)
-"""An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
 SHOWN = {
-    "authoring/class_form.js": (6, 20, {"authoring", "lib"}),
-    "authoring/course_editor.js": (7, 20, {"authoring", "lib"}),
-    "authoring/home_choice.js": (16, 80, {"authoring", "controls", "lib", "setup", "vendor"}),
-    "authoring/scenario.js": (50, 200, FORM | {"authoring", "gallery", "recordings"}),
-    "authoring/versions.js": (30, 130, {"authoring", "controls", "lib", "setup", "stage", "trace", "vendor"}),
-    "challenge/assignment.js": (7, 20, {"challenge", "lib"}),
-    "course/concept.js": (65, 270, {"course", "inspector", "lib", "marks", "results", "sharing", "stage", "trace", "vendor"}),
-    "course/exercise.js": (12, 30, {"course", "lib"}),
-    "course/filter.js": (7, 15, {"course", "lib"}),
-    "course/lesson/page.js": (48, 190, {"course", "lib", "vendor"}),
-    "course/overview.js": (10, 27, {"course", "lib"}),
-    "course/site_stage.js": (20, 85, {"course", "lib", "sharing", "trace", "vendor"}),
-    "gallery/gallery.js": (16, 60, CARDS),
-    "home/choose.js": (6, 20, {"home", "lib"}),
-    "home/home.js": (40, 137, {"home", "lib", "marks", "player", "trace", "vendor"}),
-    "hunt/hunt.js": (5, 12, {"hunt", "lib"}),
-    "my_work/my_work.js": (20, 65, CARDS | {"controls", "my_work"}),
-    "my_work/open_link.js": (14, 60, {"lib", "my_work", "vendor"}),
-    "site/challenge_pages.js": (12, 35, {"course", "lib", "site"}),
-    "site/choice_page.js": (12, 30, {"home", "lib", "site"}),
-    "site/draw_page.js": (35, 130, SITE_STAGE),
-    "site/form_page.js": (16, 70, {"lib", "site", "vendor"}),
-    "site/home_page.js": (40, 155, {"home", "lib", "marks", "player", "sharing", "site", "trace", "vendor"}),
-    "site/recorded_page.js": (35, 130, SITE_STAGE),
-    "site/run_page.js": (35, 130, SITE_STAGE),
-    "site/work_page.js": (25, 95, CARDS | {"controls", "course", "my_work", "programs", "site"}),
-    "results/run_list.js": (10, 30, {"controls", "lib", "results", "vendor"}),
-    "recordings/recordings.js": (23, 150, {"controls", "lib", "recordings", "vendor"}),
-    "recordings/recording.js": (25, 140, CARDS | {"recordings"}),
-    "sharing/pictures.js": (30, 110, {"controls", "lib", "marks", "sharing", "trace", "vendor"}),
-    "setup/scenario.js": (50, 200, FORM | {"gallery", "recordings"}),
-    "setup/new_comparison.js": (38, 175, FORM),
-    "experiment/new_experiment.js": (43, 215, FORM | {"experiment"}),
-    "experiment/experiment.js": (53, 294, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
-    "experiment/question.js": (24, 105, {"controls", "experiment", "lib", "results", "vendor"}),
-    "experiment/repeats.js": (18, 85, {"experiment", "lib", "results", "vendor"}),
-    "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"}),
-    "systems/load_balancer/stage.js": (140, 569, STAGE | {"systems"}),
-    "stage/stage_actors.js": (150, 631, STAGE | {"history", "pictures"}),
+    "authoring/class_form.js": {"authoring", "lib"},
+    "authoring/course_editor.js": {"authoring", "lib"},
+    "authoring/home_choice.js": {"authoring", "controls", "lib", "setup", "vendor"},
+    "authoring/scenario.js": FORM | {"authoring", "gallery", "recordings"},
+    "authoring/versions.js": {"authoring", "controls", "lib", "setup", "stage", "trace", "vendor"},
+    "challenge/assignment.js": {"challenge", "lib"},
+    "course/concept.js": {"course", "inspector", "lib", "marks", "results", "sharing", "stage", "trace", "vendor"},
+    "course/exercise.js": {"course", "lib"},
+    "course/filter.js": {"course", "lib"},
+    "course/lesson/page.js": {"course", "lib", "vendor"},
+    "course/overview.js": {"course", "lib"},
+    "course/site_stage.js": {"course", "lib", "sharing", "trace", "vendor"},
+    "gallery/gallery.js": CARDS,
+    "home/choose.js": {"home", "lib"},
+    "home/home.js": {"home", "lib", "marks", "player", "trace", "vendor"},
+    "hunt/hunt.js": {"hunt", "lib"},
+    "my_work/my_work.js": CARDS | {"controls", "my_work"},
+    "my_work/open_link.js": {"lib", "my_work", "vendor"},
+    "site/challenge_pages.js": {"course", "lib", "site"},
+    "site/choice_page.js": {"home", "lib", "site"},
+    "site/draw_page.js": SITE_STAGE,
+    "site/form_page.js": {"lib", "site", "vendor"},
+    "site/home_page.js": {"home", "lib", "marks", "player", "sharing", "site", "trace", "vendor"},
+    "site/recorded_page.js": SITE_STAGE,
+    "site/run_page.js": SITE_STAGE,
+    "site/work_page.js": CARDS | {"controls", "course", "my_work", "programs", "site"},
+    "results/run_list.js": {"controls", "lib", "results", "vendor"},
+    "recordings/recordings.js": {"controls", "lib", "recordings", "vendor"},
+    "recordings/recording.js": CARDS | {"recordings"},
+    "sharing/pictures.js": {"controls", "lib", "marks", "sharing", "trace", "vendor"},
+    "setup/scenario.js": FORM | {"gallery", "recordings"},
+    "setup/new_comparison.js": FORM,
+    "experiment/new_experiment.js": FORM | {"experiment"},
+    "experiment/experiment.js": {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"},
+    "experiment/question.js": {"controls", "experiment", "lib", "results", "vendor"},
+    "experiment/repeats.js": {"experiment", "lib", "results", "vendor"},
+    "history/judge.js": {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"},
+    "systems/load_balancer/stage.js": STAGE | {"systems"},
+    "stage/stage_actors.js": STAGE | {"history", "pictures"},
 }
-"""Page module -> (maximum module count, maximum kB, allowed folders)."""
+"""Page module -> the folders that it may import from."""
+MAX_TRANSFER_BYTES = 1_000_000
+"""The compressed scripts of any page. Far above the largest page, so that it catches a heavy library but no ordinary change."""
 
 
-def test_every_page_has_a_module_budget():
+@cache
+def compressed_bytes(file: Path) -> int:
+    return len(gzip.compress(file.read_bytes()))
+
+
+def transfer_bytes(files: list[Path]) -> int:
+    return sum(map(compressed_bytes, files))
+
+
+def test_every_page_has_an_import_rule():
     assert {found.path.relative_to(OWN).as_posix() for found in opened(OWN / "main.js")} == set(SHOWN)
 
 
 @pytest.mark.parametrize("page_module", SHOWN)
 def test_a_page_loads_only_what_it_shows(page_module):
-    count, kilobytes, folders = SHOWN[page_module]
+    folders = SHOWN[page_module]
     files = loaded(OWN / "main.js", OWN / page_module)
     assert {file.relative_to(OWN).parts[0] if file.is_relative_to(OWN) else "vendor" for file in files} - {"main.js"} <= folders
-    assert len(files) <= count
-    assert sum(file.stat().st_size for file in files) <= 1000 * kilobytes
+    assert transfer_bytes(files) <= MAX_TRANSFER_BYTES
 
 
 def stage_files(key: str, dynamic: bool, editable: bool = False) -> list[Path]:
@@ -117,11 +123,7 @@ def test_every_system_has_one_folder():
 @pytest.mark.parametrize(("key", "editable"), [*((key, False) for key in SYSTEMS), ("architecture", True)])
 def test_stage_loads_no_other_system_and_stays_in_budget(key, editable):
     assert {system_of(file, OWN) for file in stage_files(key, dynamic=True, editable=editable)} == {None, key}
-    own = {"architecture": ARCHITECTURE_BUDGET, "replicated_log": LOG_BUDGET}
-    count, kilobytes = WORKBENCH_BUDGET if editable else own.get(key, STAGE_BUDGET)
-    files = stage_files(key, dynamic=False, editable=editable)
-    assert len(files) <= count
-    assert sum(file.stat().st_size for file in files) <= 1000 * kilobytes
+    assert transfer_bytes(stage_files(key, dynamic=False, editable=editable)) <= MAX_TRANSFER_BYTES
 
 
 @pytest.mark.parametrize("key", [key for key in SYSTEMS if key != "load_balancer"])

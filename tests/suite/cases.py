@@ -10,7 +10,7 @@ QUICK, PROOF, LINT = "quick", "proof", "lint"
 
 STATIC_CHECKS = (
     "tests/test_lint_js.py",
-    "tests/test_manual_size.py",
+    "tests/test_manual_conventions.py",
     "tests/test_texts.py",
     "tests/test_tidy.py",
     "tests/test_typing.py",
