@@ -1,7 +1,12 @@
 """Custom lessons, and how they replace the built-in ones."""
 
+import errno
+from pathlib import Path
+from unittest.mock import Mock
+
 import pytest
 
+from simulator.scenarios.course.library import chapters
 from simulator.standalone.lessons import library
 from simulator.standalone.lessons.errors import LessonError
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
@@ -56,3 +61,21 @@ def test_misnamed_files_and_a_missing_folder_are_reported(custom_lesson):
         assert "No such file" in library.folder_problems()[0]
         assert CHAPTER in library.lesson_keys()
     assert library.custom_folder() == custom_lesson.parent
+
+
+def test_a_failed_read_is_not_remembered(custom_lesson, monkeypatch):
+    with monkeypatch.context() as patch, pytest.raises(LessonError, match="Too many open files"):
+        patch.setattr(Path, "open", Mock(side_effect=OSError(errno.EMFILE, "Too many open files")))
+        library.read_translations([custom_lesson])
+    assert titles() == ["A small lesson"] * 2
+
+
+def test_a_missing_chapter_is_not_remembered(custom_lesson):
+    try:
+        del chapters()[CHAPTER]
+        assert library.chapter_of(custom_lesson) is None
+        with pytest.raises(LessonError, match="there is no chapter"):
+            library.read_translations([custom_lesson])
+    finally:
+        chapters.cache_clear()
+    assert titles() == ["A small lesson"] * 2

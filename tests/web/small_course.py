@@ -62,9 +62,10 @@ def small_course(tmp_path, monkeypatch):
         (tmp_path / chapter).mkdir()
         for concept, scenarios in pages.items():
             (tmp_path / chapter / f"{concept}.json").write_text(json.dumps(_page(scenarios)))
-    monkeypatch.setattr(library, "FOLDER", tmp_path)
-    _forget()
-    yield
+    with monkeypatch.context() as patch:  # undone first, or a later teardown could cache this course again
+        patch.setattr(library, "FOLDER", tmp_path)
+        _forget()
+        yield
     _forget()
 
 

@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from functools import lru_cache
 from pathlib import Path
 
@@ -11,7 +11,7 @@ from simulator.scenarios.course import library as course
 from simulator.scenarios.mistake import Phrase
 from simulator.standalone.lessons.document import Lesson
 from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.lessons.parser import LANGUAGES, chapter_and_language, read_lesson
+from simulator.standalone.lessons.parser import LANGUAGES, chapter_and_language, parse_content, read_content, split_name
 from simulator.standalone.lessons.translations import check_translation
 
 BUILTIN = course.FOLDER.parent / "lessons"
@@ -111,12 +111,10 @@ def markdown_files(folder: Path) -> list[Path]:
     return [path for path, name in named if name.endswith((".md", ".markdown", ".md.txt")) and not name.startswith((".", "readme."))]
 
 
-@lru_cache(256)
 def chapter_of(path: Path) -> str | None:
     """The chapter in a file's name; None if it is misnamed."""
-    with suppress(LessonError):
-        return chapter_and_language(str(path))[0]
-    return None
+    chapter, language = split_name(str(path))
+    return chapter if chapter in course.chapters() and language in LANGUAGES else None
 
 
 def read_translations(paths: Iterable[Path]) -> dict[str, Lesson]:
@@ -141,20 +139,16 @@ def _usable_custom(chapter: str) -> dict[str, Lesson]:
 
 
 def _read(path: Path) -> Lesson:
-    try:
-        status = path.stat()
-    except OSError:
-        return read_lesson(path)  # reports the error
-    read = _parsed(path, (status.st_ino, status.st_size, status.st_mtime_ns, status.st_ctime_ns))
+    read = _parsed(read_content(path), str(path), *chapter_and_language(str(path)))
     if isinstance(read, LessonError):
         raise LessonError(*read.args)
     return read
 
 
 @lru_cache(64)
-def _parsed(path: Path, _version: tuple[int, ...]) -> Lesson | LessonError:
-    """An error is cached too, because every page of the course reads every lesson."""
+def _parsed(content: bytes, file: str, chapter: str, language: str) -> Lesson | LessonError:
+    """An error in the content is cached too, because every page of the course reads every lesson."""
     try:
-        return read_lesson(path)
+        return parse_content(content, file, chapter, language)
     except LessonError as error:
         return error

@@ -33,6 +33,11 @@ STEP_HEADING = re.compile(rf"(?P<title>.+)\{{#(?P<key>{KEY})\}}")
 
 def read_lesson(path: Path) -> Lesson:
     """The lesson in a file named CHAPTER.LANGUAGE.md. Raises LessonError."""
+    return parse_content(read_content(path), str(path), *chapter_and_language(str(path)))
+
+
+def read_content(path: Path) -> bytes:
+    """The bytes of a lesson file. Raises LessonError."""
     try:
         with path.open("rb") as file:
             content = file.read(MAX_BYTES + 1)
@@ -40,16 +45,26 @@ def read_lesson(path: Path) -> Lesson:
         raise LessonError(str(path), 1, Phrase(N_("Cannot read the file: {reason}."), reason=error.strerror)) from None
     if len(content) > MAX_BYTES:
         raise LessonError(str(path), 1, Phrase(N_("A lesson must be at most {limit} kB."), limit=MAX_BYTES // 1024))
-    text = _decoded(content, chapter_and_language(str(path))[1])
+    return content
+
+
+def parse_content(content: bytes, file: str, chapter: str, language: str) -> Lesson:
+    """The lesson in a file's bytes. Raises LessonError. Both the result and the error depend only on the arguments."""
+    text = _decoded(content, language)
     if text is None or "\ufffd" in text or "\0" in text:
-        raise LessonError(str(path), 1, N_("The file is not text in a known encoding. Save it as UTF-8."))
-    return parse_lesson(text, str(path))
+        raise LessonError(file, 1, N_("The file is not text in a known encoding. Save it as UTF-8."))
+    return _parse(text, file, chapter, language)
+
+
+def split_name(file: str) -> tuple[str, str]:
+    """The chapter and the language in a file's name, whether or not they exist."""
+    chapter, _dot, rest = Path(file).name.lower().replace("_", "-").partition(".")
+    return chapter, rest.removesuffix(".md")
 
 
 def chapter_and_language(file: str) -> tuple[str, str]:
     """What a file's name says, in any letter case. Raises LessonError."""
-    chapter, _dot, rest = Path(file).name.lower().replace("_", "-").partition(".")
-    language = rest.removesuffix(".md")
+    chapter, language = split_name(file)
     if language not in LANGUAGES:
         first, second = (f"CHAPTER.{known}.md" for known in LANGUAGES)
         raise LessonError(file, 1, Phrase(N_("The file's name must be {first} or {second}."), first=first, second=second))
@@ -63,7 +78,10 @@ def chapter_and_language(file: str) -> tuple[str, str]:
 
 def parse_lesson(text: str, file: str) -> Lesson:
     """The lesson in `text`. Raises LessonError."""
-    chapter, language = chapter_and_language(file)
+    return _parse(text, file, *chapter_and_language(file))
+
+
+def _parse(text: str, file: str, chapter: str, language: str) -> Lesson:
     lines = [line.rstrip() for line in re.split(r"\r\n|\r|\n", unicodedata.normalize("NFC", text))]
     header, place, body_at = _header(lines, file)
     blocks = SyntaxTreeNode(BLOCKS.parse("\n" * body_at + "\n".join(lines[body_at:]))).children
