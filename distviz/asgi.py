@@ -17,7 +17,7 @@ from django.conf import settings  # noqa: E402
 
 from simulator.engine import system
 from simulator.engine.runtime import compiled  # noqa: E402
-from simulator.runs.course import lesson_warmup  # noqa: E402
+from simulator.runs.course import lesson_cache  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
 from simulator.web.full_disk import FullDisk  # noqa: E402
@@ -34,7 +34,7 @@ if "daphne.cli" in sys.modules:  # it is Daphne that loads this
 import_module("simulator.systems")
 system.registered()  # import all systems now, so that no request does it in its thread
 compiled.elsewhere[0] = True  # no page waits for a compiler
-lesson_warmup.start()
+lesson_cache.log_folder_problems()
 
 limited = BodyLimit(UploadBudget(FullDisk(Clients(pages))), settings.DISTVIZ_BODY_BYTES)
 application = Operators(ProtocolTypeRouter({

@@ -6,7 +6,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from simulator.runs.course import lesson_cache, lesson_warmup
+from simulator.runs.course import lesson_cache
 from simulator.runs.jobs import web_jobs
 from simulator.standalone.lessons import library
 from simulator.standalone.lessons.errors import LessonError
@@ -77,22 +77,18 @@ def test_a_failed_claim_is_not_simulated_again(builds, custom_lesson):
     assert builds.call_count == 1
 
 
-def test_the_warmup_continues_after_an_error_and_shares_runs_between_languages(builds, custom_lesson, monkeypatch, caplog):
+def test_build_all_continues_after_an_error_and_shares_runs_between_languages(builds, custom_lesson, monkeypatch, caplog):
     write_lesson(custom_lesson.parent, CHINESE, language="zh-hans")
     write_lesson(custom_lesson.parent, "broken", "consensus")
-    monkeypatch.setattr(lesson_warmup, "chapters", lambda: ["consensus", CHAPTER])
-    lesson_warmup.build_all()
+    monkeypatch.setattr(lesson_cache, "chapters", lambda: ["consensus", CHAPTER])
+    assert lesson_cache.build_all() == ["consensus"]
     english, chinese = builds.call_args_list
     assert english.args[1] is chinese.args[1] and english.args[1].cache_info().hits >= 8
     assert (built()["title"], built("zh-hans")["title"], builds.call_count) == ("A small lesson", "一节小课", 2)
     assert "consensus.en.md:1:" in caplog.text
 
 
-@pytest.mark.parametrize("on_demand", [False, True])
-def test_a_server_reports_misnamed_files_and_warms_up_unless_on_demand(custom_lesson, settings, monkeypatch, caplog, on_demand):
-    settings.DISTVIZ_ON_DEMAND = on_demand
+def test_misnamed_files_are_logged(custom_lesson, caplog):
     custom_lesson.with_name("odd\x1b.md").touch()
-    monkeypatch.setattr(lesson_warmup, "Timer", Mock())
-    lesson_warmup.start()
-    assert lesson_warmup.Timer().start.called != on_demand
+    lesson_cache.log_folder_problems()
     assert "odd\\x1b.md:1:" in caplog.text

@@ -28,7 +28,6 @@ SCENARIO = GOOD["scenario"]
 SERVER = """
 import importlib, json, os, pkgutil, sys
 
-os.environ["DISTVIZ_ON_DEMAND"] = "1"  # or the server starts a job to build the lessons
 import django
 django.setup()
 import distviz.asgi, simulator.runs, simulator.web

@@ -24,13 +24,15 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import PROGRAM, program
+from simulator.scenarios.course.library import chapters
 from simulator.standalone.custom_systems import folder
+from simulator.standalone.lessons import library
 from simulator.standalone.lessons.build import Simulate, build_lesson
 from simulator.standalone.lessons.built import BuiltLesson, BuiltStep
 from simulator.standalone.lessons.document import Lesson
 from simulator.standalone.lessons.errors import LessonError
-from simulator.standalone.lessons.library import BUILTIN
 from simulator.standalone.lessons.run_data import RunData
+from simulator.standalone.printable import printable
 from simulator.standalone.single_flight import SingleFlight
 
 log = logging.getLogger(__name__)
@@ -93,6 +95,26 @@ def build_together(translations: Sequence[Lesson]) -> None:
         _entry(lesson)
 
 
+def build_all() -> list[str]:
+    """Build every uncached lesson in this process. Logs the errors, and returns the chapters that have one."""
+    folder.refresh(settings.DISTVIZ_SYSTEMS)
+    log_folder_problems()
+    failed = []
+    for chapter in chapters():
+        try:
+            build_together(library.translations(chapter))
+        except (LessonError, Mistake) as error:
+            log.warning("cannot build the lesson %s: %s", chapter, printable(str(error)))
+            failed.append(chapter)
+    return failed
+
+
+def log_folder_problems() -> None:
+    """Log the custom files that belong to no chapter, or that their folder cannot be read."""
+    for problem in library.folder_problems():
+        log.warning("%s", printable(problem))
+
+
 def _build_in_job(lessons: dict[Path, Lesson]) -> dict[Path, bytes | LessonError]:
     """The job outlives its request, or a reader who reloads would restart it for everyone."""
     with web_jobs.serving(web_jobs.Client("lessons")) if web_jobs.current() else nullcontext():
@@ -146,7 +168,7 @@ def _json(value: object) -> bytes:
 
 
 def _path(lesson: Lesson) -> Path:
-    systems = None if Path(lesson.place.file).parent == BUILTIN else folder.current()  # a custom lesson may use custom systems
+    systems = None if Path(lesson.place.file).parent == library.BUILTIN else folder.current()  # a custom lesson may use custom systems
     key = sha256(f"{lesson.digest}{program()}{_builtin_scenarios()}{systems and systems.stamp}".encode()).hexdigest()[:24]
     return Path(settings.DISTVIZ_LESSON_CACHE, f"{lesson.chapter}.{lesson.language}.{key}.json.gz")
 
