@@ -2,6 +2,7 @@
 #             SYSTEMS=DIR and LESSONS=DIR load your own systems and lessons, also after a change; SHARED=1 gives each browser its own work
 # make test   runs the quick tests (docs/internals/testing.md)
 # make proof  runs the expensive tests of what changed (BASE=COMMIT: since then) and one share of the rest; ONLY=raft a subject, FULL=1 all
+# make system-python runs the readers' quick tests on /usr/bin/python3; ONLY=tests runs all quick tests there
 # make lint   runs the static checks; make format formats; make costs, make transcripts and make witnesses update the tests' recordings
 # make validate compares the simulator with real NGINX, HAProxy, Caddy, Traefik, etcd, Mosquitto and traced services (docs/validation.md)
 # make bench measures; make messages compiles the translations; make docs generates the manual's tables
@@ -57,6 +58,14 @@ $(COMPILED): requirements.txt $(wildcard .venv/pyvenv.cfg) $(shell find $(KERNEL
 
 test: chromium kernels
 	@$(QUICKLY) -m "not proof and not lint"
+
+READERS = $(addprefix tests/importers/,logs/test_applications.py logs/test_haproxy_format.py logs/test_known.py proxies/test_reading.py \
+	proxies/test_go_reading.py compose/test_syntax.py traces/test_reading.py test_encoding.py test_unsupported.py) \
+	tests/web/accounts/test_class_list_formats.py tests/web/test_parsers.py
+
+.PHONY: system-python
+system-python: tools
+	@$(subst -m pytest,-m tests.tools.system_python,$(QUICKLY)) -m "not proof and not lint" $(or $(ONLY),$(READERS))
 
 # FULL=1 can be interrupted, and resumes if the code has not changed.
 proof: chromium firefox browser-runtime kernels

@@ -25,7 +25,7 @@ _SPANS = (
 """Key combinations that occur in OpenTelemetry, Jaeger and Zipkin spans, but not in a log that merely has trace IDs."""
 
 _SERVICES = re.compile(r"^services[ \t]*:[ \t]*(?:\{.*|#.*)?$", re.M)
-_SERVICES_BLOCK = re.compile(r"^services[ \t]*:.*+(?:\n(?![\w\"']).*+)*+", re.M)
+_SERVICES_BLOCK = re.compile(r"^services[ \t]*:.*+(?>\n(?![\w\"']).*+)*+", re.M)
 _CONTAINER = re.compile(r"\b(?:image[ \t]*+:[ \t]*+[^\s{]|(?:build|extends|<<)[ \t]*+:)")
 _LIST = re.compile(r"services[ \t]*:\s*+-")
 _JSON_SERVICES = re.compile(r'\A\s*\{(?:(?!\n\{).)*?"services"\s*:\s*\{\s*"[^"]*"\s*:\s*\{', re.S)

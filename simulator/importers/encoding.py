@@ -28,7 +28,7 @@ _BYTES_SAMPLED = 65_536
 _LINES_SAMPLED = 40_000
 _WORDS_SAMPLED = 2_000
 _CONTROL = re.compile(rb"[\x00-\x08\x0e-\x1f]")
-_ODD_RUN = re.compile(rb"(?<![\x80-\xff])(?:[\x80-\xff]{2})*+[\x80-\xff]")
+_ODD_RUN = re.compile(rb"(?<![\x80-\xff])(?>[\x80-\xff]{2})*+[\x80-\xff]")
 _WORD = re.compile(r"[A-Za-z\x80-\x9f\xa1-\U0010ffff]{1,40}")
 _PUNCTUATION = re.compile("(?<=[A-Za-z])[’´](?=[A-Za-z])|^[„“«‘¿¡]|[“”»’°ºª…]$|^[–—€£§°·×•]$")
 

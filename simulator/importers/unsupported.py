@@ -133,7 +133,7 @@ KINDS = (
     Unsupported(
         N_("a Dockerfile"),
         N_("It describes one image. Import the Compose file or Kubernetes manifests that run it."),
-        _has(r"\A(?:\s*+ARG .*+)*+\s*+FROM[ \t]++\S"),
+        _has(r"\A(?>\s*+ARG .*+)*+\s*+FROM[ \t]++\S"),
     ),
     Unsupported(N_("a GitHub Actions workflow"), _DRAW, _has("^jobs:", r"^[ \t]++(?:runs-on|uses):")),
     Unsupported(

@@ -156,7 +156,8 @@ def compress_segment(content: bytes) -> bytes:
 
 def _extract(archive: Path, folder: Path) -> None:
     with tarfile.open(archive) as packed:
-        packed.extractall(folder, filter="data")
+        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # missing before Python 3.11.4
+        packed.extractall(folder)
 
 
 def _unpack_large(archive: Path, folder: Path) -> dict:

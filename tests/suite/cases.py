@@ -11,6 +11,7 @@ QUICK, PROOF, LINT = "quick", "proof", "lint"
 STATIC_CHECKS = (
     "tests/test_lint_js.py",
     "tests/test_manual_conventions.py",
+    "tests/test_regular_expressions.py",
     "tests/test_texts.py",
     "tests/test_tidy.py",
     "tests/test_typing.py",

@@ -15,7 +15,7 @@ from simulator.systems.architecture.options.diagram import MAX_INSTANCES
 EXTERNAL_PROXY = "traefik (external)"
 _RULE_LABEL = re.compile(r"traefik\.(?:http\.routers\.[^.]+|(?:[^.]+\.)?frontend)\.rule")
 _SERVICE_LABEL = re.compile(r"traefik\.http\.routers\.[^.]+\.service")
-_MATCHER = re.compile(r"(?<![!\w])(Host|Path)[A-Za-z]*+(?:\(((?:\s*+(?:`[^`]*+`|\"[^\"]*+\")\s*+,?)++)\)|:([^;]++))")
+_MATCHER = re.compile(r"(?<![!\w])(Host|Path)[A-Za-z]*+(?:\(((?>\s*+(?:`[^`]*+`|\"[^\"]*+\")\s*+,?)++)\)|:([^;]++))")
 """A matcher as versions 2 and 3 write it, PathPrefix(`/api`), or as version 1 does, PathPrefix:/api."""
 
 _CONDITION = re.compile(r"(?<![\w/.-])(?:Headers?|HeadersRegexp|HeaderRegexp|Method|Query|QueryRegexp|ClientIP)[(:]|![A-Z(]")

@@ -133,11 +133,11 @@ class _CombinedPattern(Pattern):
     def expression(self, wanted: Collection[int], manner: Manner) -> str:
         """As of any Pattern."""
         end = r"\n" if manner.within else ""
-        word, quoted = f"[^ {end}]++", rf'[^"{end}]*+(?:(?<=[^\\]\\)"[^"{end}]*+)*+'
-        values = (word, word, rf"[^ {end}]*+(?: (?!\[)[^ {end}]*+)*+", rf"[^\]{end}]{{1,40}}+", quoted, r"(?:\d{3}|-)", r"(?:\d++|-)",
-                  quoted, quoted, r"(?: [^\n]*+)?+")
+        word, quoted = f"[^ {end}]++", rf'[^"{end}]*+(?>(?<=[^\\]\\)"[^"{end}]*+)*+'
+        values = (word, word, rf"[^ {end}]*+(?> (?!\[)[^ {end}]*+)*+", rf"[^\]{end}]{{1,40}}+", quoted, r"(?:\d{3}|-)", r"(?:\d++|-)",
+                  quoted, quoted, r"(?> [^\n]*+)?+")
         groups = [f"({value})" if at in wanted else value for at, value in enumerate(values)]
-        return r'{} {} {} \[{}\] "{}" {} {}(?: "{}" "{}")?+{}'.format(*groups)
+        return r'{} {} {} \[{}\] "{}" {} {}(?> "{}" "{}")?+{}'.format(*groups)
 
 
 class Table:

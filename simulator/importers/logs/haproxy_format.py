@@ -23,10 +23,10 @@ _ENVIRONMENT = re.compile(r"\$\{?HAPROXY_(HTTP_CLF|HTTPS|HTTP|TCP)_LOG_FMT\b\}?"
 _DIRECTIVE = re.compile(r"log-format\s+")
 _OTHER_DIRECTIVE = re.compile(r"(?:log_format|LogFormat|CustomLog)\s", re.I)
 _ENVOY = re.compile(r"%[A-Z][A-Z_0-9]{3,}(?:\([^)]*\))?(?::\d+)?%")
-_VARIABLE = re.compile(r"%%|\$\{\w+\}|%(?:\{(?P<flags>[^}]*+)\})?(?P<name>\[(?:[^\](]|\([^)]*+\))*+\]|[A-Za-z0-9]++|[<>!(][^\s%\"]*+)")
+_VARIABLE = re.compile(r"%%|\$\{\w+\}|%(?:\{(?P<flags>[^}]*+)\})?(?P<name>\[(?>[^\](]|\([^)]*+\))*+\]|[A-Za-z0-9]++|[<>!(][^\s%\"]*+)")
 _FLAGS = re.compile(r"[-+][QXEM](?:, ?[-+][QXEM])*")
-_WORD_PART = re.compile(r"""'([^']*+)'|"((?:[^"\\]|\\.)*+)"|((?:[^\s'"\\#]|\\.)++)""", re.S)
-_WORD = re.compile(rf"((?:{_WORD_PART.pattern})++)\s*+(?:#.*)?", re.S)
+_WORD_PART = re.compile(r"""'([^']*+)'|"((?>[^"\\]|\\.)*+)"|((?>[^\s'"\\#]|\\.)++)""", re.S)
+_WORD = re.compile(rf"((?>{_WORD_PART.pattern})++)\s*+(?:#.*)?", re.S)
 
 _DAY = r"\d\d/[A-Z][a-z][a-z]/\d{4}:\d\d:\d\d:\d\d"
 _SHAPES = {
@@ -40,7 +40,7 @@ _SHAPES = {
         "cp bp fp sp": r'(?:\d++|-|"")',
         "ts": r"[A-Za-z-]{2}",
         "tsc": r"[A-Za-z-]{4}",
-        "hr hs": r'(?:"?\{[^}\n]*+\}"?)?+',
+        "hr hs": r'(?>"?\{[^}\n]*+\}"?)?+',
     }.items()
     for name in names.split()
 }
@@ -84,8 +84,8 @@ class HaproxyPattern(Pattern):
             value, is_fixed = self._value(at, literal + "".join(ahead))
             parts += [literal, f"({value})" if at in wanted else value]
             following = [value + literal, *following] if is_fixed else []
-        prefix = f"(?:{manner.before})?+" if manner.before else ""
-        return prefix + self._literal(0) + "".join(reversed(parts)) + r"(?:[ \t,][^\n]*+)?+"
+        prefix = f"(?>{manner.before})?+" if manner.before else ""
+        return prefix + self._literal(0) + "".join(reversed(parts)) + r"(?>[ \t,][^\n]*+)?+"
 
     def _literal(self, at: int) -> str:
         """A regular expression for the text before column `at`. HAProxy merges consecutive spaces."""
@@ -104,8 +104,8 @@ class HaproxyPattern(Pattern):
         if not after:
             return r"[^\n]*+", False
         stop = re.escape(after)
-        run = f"(?:(?!{stop}){_WORDS[name]})*+" if name in _WORDS else rf"[^{stop}\n]*+"
-        value = f"{run}(?:(?!{following}){stop}{run}){{0,{_MAX_SEPARATORS}}}+"
+        run = f"(?>(?!{stop}){_WORDS[name]})*+" if name in _WORDS else rf"[^{stop}\n]*+"
+        value = f"{run}(?>(?!{following}){stop}{run}){{0,{_MAX_SEPARATORS}}}+"
         if name == "r":  # two spaces, or none in <BADREQ>
             return (r'[^"\n]*+' if after == '"' else rf"(?><BADREQ>|[^ \n]++ [^ \n]++ HTTP/\d\.\d|{value})"), after == '"'
         return f"(?>(?={following})|{value})" if name in _OPTIONAL else value, False

@@ -14,7 +14,7 @@ from simulator.importers.logs.vocabulary import UNIT_SECONDS, unit_of
 
 _TOKEN = re.compile(
     r"(?:([A-Za-z][\w.-]*+)=)?"
-    r'("(?:[^"\\]|\\.)*+"|\[[^\]]*+\]|\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\S*+|[^\s"]\S*+(?:(?<=,) +[^\s"]\S*+)*+)'
+    r'("(?>[^"\\]|\\.)*+"|\[[^\]]*+\]|\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\S*+|[^\s"]\S*+(?>(?<=,) +[^\s"]\S*+)*+)'
 )
 _REQUEST = re.compile(r"[A-Z]{3,10} \S+( HTTP/[\d.]+)?")
 _METHOD = re.compile(r"GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS|CONNECT|TRACE")

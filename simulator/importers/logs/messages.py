@@ -19,7 +19,7 @@ _TIME = re.compile(
     r"(?<![\w.:/-])(?:(?:\d{4}[-/]\d\d[-/]\d\d|\d\d[-/.](?:[A-Z][a-z][a-z]|\d\d)[-/.]\d{4})[T :])?"
     r"\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?: ?(?:Z|UTC|[AP]M|[+-]\d\d:?\d\d)\b)?"
 )
-_PAIR = re.compile(r"""(?<![^\s,\[{(])([A-Za-z_@][\w.@-]*+)=("(?:[^"\\]|\\.)*+"|'[^']*+'|\S*+)""")
+_PAIR = re.compile(r"""(?<![^\s,\[{(])([A-Za-z_@][\w.@-]*+)=("(?>[^"\\]|\\.)*+"|'[^']*+'|\S*+)""")
 _LABEL = re.compile(r"[\w.-]{1,60}")
 _TAG = re.compile(r"\[([^\[\]]{1,100}+)\]")
 _LEVEL = re.compile(r"\b(?:trace|debug|dbg|info(?:rmation)?|inf|notice|warn(?:ing)?|wrn|error|err|fatal)\b", re.I)

@@ -16,12 +16,12 @@ _APACHE = re.compile(r"%[!\d,]*[<>]?(?:\{([^}]*)\})?([a-zA-Z])|%%")
 _ENVOY = re.compile(r"%([A-Z][A-Z_0-9]+)(?:\(([^)]*)\))?(?::\d+)?%")
 _APACHE_TIME = re.compile(r"%\{[^}]*\}t(?:[ .,:]?%\{[^}]*\}t)*")
 
-FURTHER = r"(?:[ \t,][^\n]*+)?+"
+FURTHER = r"(?>[ \t,][^\n]*+)?+"
 """Matches the fields that follow a pattern's last variable."""
 
 _OWN = {
     "$quoted_texts": '"[^\\n]*"',  # up to the last quote: Traefik occasionally omits one
-    "$traefik_router": r"[^ \n]*+(?: (?![^ \n]++ \d++ms)[^ \n]*+)*+",  # may contain spaces, and quotes may be missing
+    "$traefik_router": r"[^ \n]*+(?> (?![^ \n]++ \d++ms)[^ \n]*+)*+",  # may contain spaces, and quotes may be missing
     "$padded_method": "[A-Z]++ *+",
 }
 _BLANKS = {"time_local": 1, "request": 2, "%r": 2}
@@ -109,7 +109,7 @@ class Pattern:
 
     def expression(self, wanted: Collection[int], manner: Manner) -> str:
         """A regular expression with a group for each wanted column, in line order."""
-        parts = [f"(?:{manner.before})?+" if manner.before else "", _fixed(self.texts[0], manner)]
+        parts = [f"(?>{manner.before})?+" if manner.before else "", _fixed(self.texts[0], manner)]
         for at, column in enumerate(self.columns):
             value = _OWN.get(column.name) or _value(column, self.texts[at + 1], manner, last=at + 1 == len(self.columns))
             parts += [f"({value})" if at in wanted else value, _fixed(self.texts[at + 1], manner)]
@@ -127,11 +127,11 @@ def _value(column: Column, after: str, manner: Manner, last: bool) -> str:
     run = rf"[^{stop}\n]*+" if manner.within or not after else f"[^{stop}]*+"
     if stop == '"':  # skip escaped and stray quotes inside the value
         stray = f'|"(?!{rest})' if rest else r'|"(?![ \n])' if last else ""
-        return rf'{run}(?:(?:(?<=[^\\]\\)"{stray}){run})*+'
+        return rf'{run}(?>(?:(?<=[^\\]\\)"{stray}){run})*+'
     if column.several:
-        return f"{run}(?:(?:(?<=,){stop}|{stop}:{stop}){run})*+"
+        return f"{run}(?>(?:(?<=,){stop}|{stop}:{stop}){run})*+"
     dated = f"(?:{stop}{run}){{{column.blanks}}}" if column.blanks and after[:1] in ("", " ") else ""
-    return run + dated + (f"(?:{stop}(?!{rest}){run})*+" if rest else "")
+    return run + dated + (f"(?>{stop}(?!{rest}){run})*+" if rest else "")
 
 
 def parsed(text: str) -> Pattern:

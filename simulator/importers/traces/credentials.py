@@ -6,11 +6,11 @@ from itertools import pairwise
 MASK = "{id}"
 
 _KNOWN = re.compile(
-    r"(?<![\w-])eyJ[\w-]{8,}+(?:\.[\w=-]*+)*+"  # JSON Web Token
+    r"(?<![\w-])eyJ[\w-]{8,}+(?>\.[\w=-]*+)*+"  # JSON Web Token
     r"|(?<!\d)\d{5,}+(?::|%3[Aa])[\w-]{20,}+"  # Telegram bot token
     r"|(?<![\w-])(?:[spr]k_(?:live|test)_|whsec_|xox[a-z]-|gh[pousr]_|github_pat_|glpat-|AKIA|AIza)[\w-]{8,}+"
     r"|(?<=://)[^/\s]+(?=@)"  # user and password of a URL
-    r"|(?<=(?<!\w)')(?:[^']|'')++(?=')",
+    r"|(?<=(?<!\w)')(?>[^']|'')++(?=')",
     re.A,
 )  # SQL string literal
 _ASSIGNED = re.compile(r"((?:token|key|secret|password|passwd|pwd|signature)=|\bbearer )[^\s/&,]+", re.I)

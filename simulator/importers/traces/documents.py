@@ -12,7 +12,7 @@ from simulator.importers.traces.limits import bounded_json, check_documents
 from simulator.importers.traces.unread import Inventory
 from simulator.scenarios.mistake import Mistake, Phrase
 
-_BETWEEN = re.compile(r"(?:[\s,;]++|(?:```|//|#)[^\n]*+)*+")
+_BETWEEN = re.compile(r"(?>[\s,;]++|(?:```|//|#)[^\n]*+)*+")
 """Separators between documents: white space, commas, and pasted code fences and comments."""
 
 _TYPED = ("vStr", "vBool", "vInt64", "vFloat64")

@@ -12,7 +12,7 @@ HEADER_BYTES, CODE_SECTION = 8, 10
 _NUMBER = rb"[\x80-\xff]*+[\x00-\x7f]"
 _DISPATCH = re.compile(rb"(?:\x23\x00\x21\x01)?(?:\x02\x40)?\x03\x40((?:\x02\x40)+)\x20\x00\x0e")
 _CONTROL = re.compile(
-    rb"""(?: [\x20-\x24\x42\x0c\x0d\x10\x3f\x40] N   # variables, i64.const, br, br_if, call, memory.size, memory.grow
+    rb"""(?> [\x20-\x24\x42\x0c\x0d\x10\x3f\x40] N   # variables, i64.const, br, br_if, call, memory.size, memory.grow
            | [\x45-\xc4\x00\x01\x05\x0f\x1a\x1b]     # no immediate
            | [\x28-\x3e] [\x00-\x03] N               # loads and stores
            | \x41 N (?!\x21\x00\x0c)                 # i32.const, unless it begins a jump

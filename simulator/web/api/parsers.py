@@ -21,7 +21,7 @@ class StrictJSON(BaseParser):
 VALUES_AT_MOST = 500_000
 """Of a text that the web server parses itself: as Python objects, values take up to 25 times their size."""
 
-STRING = re.compile(r'"(?:[^"\\]++|\\.)*+"?', re.DOTALL)
+STRING = re.compile(r'"(?>[^"\\]++|\\.)*+"?', re.DOTALL)
 
 
 def _too_many(body: bytes | str, most: int) -> bool:

@@ -30,7 +30,7 @@ CHUNK_BYTES = 256 * 1024
 
 COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed")
 LONG_PART = re.compile(
-    rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?:\s*+\{[^{}]*+\}\s*+,?)*+\s*+\])'
+    rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?>\s*+\{[^{}]*+\}\s*+,?)*+\s*+\])'
     rb'|data"\s*+:\s*+("%b[A-Za-z0-9+/=]*+"))' % ("|".join(COLUMNS).encode(), b64encode(b"distviz-program/1\n"))
 )
 """A quote inside a JSON string has a backslash before it, so this matches keys only."""

@@ -11,11 +11,11 @@ from simulator.scenarios.mistake import Mistake
 MAX_DEPTH = 50
 
 _TOKEN = re.compile(
-    r"""(?:\s++|\#[^\n]*+)*+
-    (?:(?P<mark>[;{}]) | (?P<word>"(?:[^"\\]|\\.)*+" | '(?:[^'\\]|\\.)*+' | (?!["'])(?:[^\s;{\\$]++|\\.|\$\{?)++) | (?P<rest>.|\Z))""",
+    r"""(?>\s++|\#[^\n]*+)*+
+    (?:(?P<mark>[;{}]) | (?P<word>"(?>[^"\\]|\\.)*+" | '(?>[^'\\]|\\.)*+' | (?!["'])(?>[^\s;{\\$]++|\\.|\$\{?)++) | (?P<rest>.|\Z))""",
     re.S | re.X,
 )
-_LUA = re.compile(r"""--(?!\[=*\[)[^\n]*+ | \[(?P<level>=*+)\[ | "(?:[^"\\\n]|\\.)*+"? | '(?:[^'\\\n]|\\.)*+'? | [{}]""", re.S | re.X)
+_LUA = re.compile(r"""--(?!\[=*\[)[^\n]*+ | \[(?P<level>=*+)\[ | "(?>[^"\\\n]|\\.)*+"? | '(?>[^'\\\n]|\\.)*+'? | [{}]""", re.S | re.X)
 _TEMPLATE = re.compile(r"\{[{%]|<%")
 _LINE_END = re.compile(r"[ \t]*+(?:\n|\Z)")
 _STARTS_DIRECTIVE = re.compile(

@@ -11,7 +11,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_CHARACTERS = 512 << 10
 
-_TOML = re.compile(r"""\A(?:\s+|#[^\n]*)*+(?:\[|[\w."'-]+[ \t]*=)""")
+_TOML = re.compile(r"""\A(?>\s+|#[^\n]*)*+(?:\[|[\w."'-]+[ \t]*=)""")
 _EXPRESSION = re.compile(r"\{\{[^{}\n]{0,500}\}\}")
 _STATEMENT = re.compile(r"^[^#\n]*?(?:\{\{-?[ \t]*(?:range|if|with|define|template|block|\$\w+[ \t]*:=)[ \t(]|\{%)", re.M)
 

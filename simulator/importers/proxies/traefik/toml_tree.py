@@ -11,12 +11,12 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_DEPTH = 40
 
-_PART = r"""[\w-]+|"(?:[^"\\\n]|\\.)*+"|'[^'\n]*'"""
-_KEY = rf"(?:{_PART})(?:[ \t]*\.[ \t]*(?:{_PART}))*+"
+_PART = r"""[\w-]+|"(?>[^"\\\n]|\\.)*+"|'[^'\n]*'"""
+_KEY = rf"(?:{_PART})(?>[ \t]*\.[ \t]*(?:{_PART}))*+"
 _HEADER = re.compile(rf"(\[\[?)[ \t]*({_KEY})[ \t]*\]\]?")
 _ASSIGNMENT = re.compile(rf"({_KEY})[ \t]*=[ \t]*")
-_SCALAR = re.compile(r'''"""(?:[^\\]|\\.)*?"{3,5}|\'\'\'.*?'{3,5}|"(?:[^"\\]|\\.)*+"|'[^']*'|[^\s,\]}#]+(?: [0-9][^\s,\]}#]*)?''', re.S)
-_BLANK = re.compile(r"(?:\s+|#[^\n]*|,)*+")
+_SCALAR = re.compile(r'''"""(?:[^\\]|\\.)*?"{3,5}|\'\'\'.*?'{3,5}|"(?>[^"\\]|\\.)*+"|'[^']*'|[^\s,\]}#]+(?: [0-9][^\s,\]}#]*)?''', re.S)
+_BLANK = re.compile(r"(?>\s+|#[^\n]*|,)*+")
 _LONG_KEY = re.compile(
     rf"^[ \t\[]*+(?:(?:{_PART})[ \t]*\.[ \t]*){{{MAX_DEPTH}}}|[{{,][ \t]*(?:(?:{_PART})[ \t]*\.[ \t]*){{{MAX_DEPTH}}}", re.M
 )

@@ -10,7 +10,7 @@ from simulator.web.accounts.class_list.records import SEPARATORS, Row
 
 NO_COLUMN = N_("The list needs a column called username or email.")
 _MAX_ENTRY_LENGTH = 700
-_ENTRY = re.compile(f'(?:"[^"]*+"|[^{SEPARATORS}])++')
+_ENTRY = re.compile(f'(?>"[^"]*+"|[^{SEPARATORS}])++')
 _BRACKETED = re.compile(r"([^<>]*+)<([^<>\s]++)>")
 
 
