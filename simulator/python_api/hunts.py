@@ -21,7 +21,7 @@ from simulator.reports.model import Severity
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
 from simulator.scenarios.hunts.unchecked import unchecked_seeds
-from simulator.standalone.kernels import compile_at_once
+from simulator.standalone.kernels import compile_on_demand
 
 __all__ = ["Hunt", "hunt", "search_seeds"]
 
@@ -149,7 +149,7 @@ def hunt(
     if server is not None and stop_at_first:
         raise DistvizError("A server always runs all seeds, so stop_at_first cannot be combined with server.", "stop_at_first")
     loaded = load_scenario(scenario, options, actions=actions)
-    with user_errors(), compile_at_once():
+    with user_errors(), compile_on_demand():
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
         document = search.hunted(loaded.document, pairs=as_pairs(options))
         check_model(model or "", document.facts)

@@ -13,11 +13,12 @@ import pytest
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
 from simulator.maelstrom.config import Config
+from simulator.parts.jit.wasm import cache
 from simulator.programs.command import ProgramError
 from simulator.programs.live.branches import plan_branch
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
-from simulator.programs.wasi import cache, direct_jumps, go_build, go_overlay, module
+from simulator.programs.wasi import direct_jumps, go_build, go_overlay, module
 from simulator.programs.wasi.commands import go_command, module_command
 from simulator.scenarios.exercises.starter_kit import write_kit
 from tests.terminal import processes

@@ -15,10 +15,11 @@ from simulator.engine.clock import MS, S
 from simulator.maelstrom.config import MAX_NODES, Config
 from simulator.maelstrom.outputs import Log, Timer
 from simulator.maelstrom.problems import SENTENCES
+from simulator.parts.jit.wasm import cache
 from simulator.programs.command import ProgramError
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
-from simulator.programs.wasi import cache, commands, files, go_build
+from simulator.programs.wasi import commands, files, go_build
 from simulator.programs.wasi import module as loading
 from simulator.programs.wasi.abi import CallError, Errno
 from simulator.programs.wasi.clock import EPOCH_NS

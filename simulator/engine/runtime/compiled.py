@@ -1,12 +1,52 @@
-"""Compiler state of this process: the functions that it had to compile, and whether it may compile at all."""
+"""What the callers of a run know that helps to choose its kernel's backend (parts/backends/choice.py)."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from contextvars import ContextVar
 from importlib.util import find_spec
+from typing import NamedTuple
 
 POSSIBLE = find_spec("numba") is not None
-"""Whether there is a compiler: Numba cannot be installed on every platform."""
+"""Whether Numba is installed: it does not support every platform."""
 
 names: list[str] = []
+"""The functions that Numba had to compile in this process."""
+
+
+class Workload(NamedTuple):
+    """The work that a run is part of."""
+
+    runs: float = 1  # how many similar runs this process will compute
+    on_compile: Callable[[], None] | None = None  # called before Numba compiles a kernel; without it, Numba may not
+
+
+_workload: ContextVar[Workload] = ContextVar("workload")
+
+
+def current_workload() -> Workload:
+    """What the enclosing blocks have declared."""
+    return _workload.get(Workload())
+
+
+def expect_runs(runs: float) -> AbstractContextManager[None]:
+    """Declare that a run in this block is one of so many."""
+    return _declare(current_workload()._replace(runs=max(runs, 1)))
+
+
+def allow_compiling(on_compile: Callable[[], None]) -> AbstractContextManager[None]:
+    """Allow minutes of compilation in this block, which a server's job cannot afford. An outer block keeps its own `on_compile`."""
+    outer = current_workload()
+    return _declare(outer._replace(on_compile=outer.on_compile or on_compile))
+
+
+@contextmanager
+def _declare(workload: Workload) -> Iterator[None]:
+    token = _workload.set(workload)
+    try:
+        yield
+    finally:
+        _workload.reset(token)
+
 
 begun: Callable[[str], None] | None = None
 """Called with the name of each function when its compilation starts."""

@@ -13,6 +13,7 @@ def addresses(state: NamedTuple, functions: tuple[int, ...]) -> Ints:
     entries: list[int] = []
     for array in state:
         assert array.flags.c_contiguous, "compiled code expects C order"
+        assert array.itemsize % 8 == 0, "every number has 64 bits, also in the browser, where NumPy's default integer has 32"
         entries += (array.ctypes.data, *array.shape)
     return np.array([*entries, *functions], np.int64)
 

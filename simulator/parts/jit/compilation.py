@@ -1,29 +1,27 @@
 """Compiles the entry points of kernels once, and caches them on disk for later processes.
 
 Numba invalidates its cache when the file of a compiled function changes, but not when the files of its callees do. Here the code and the
-constants of all those modules are part of the cache key.
+constants of all callees are part of the cache key.
 """
 
 from collections.abc import Callable, Hashable, Iterable
-from contextlib import nullcontext
 from enum import EnumType
 from functools import cache
 from hashlib import sha256
 from pickle import UnpicklingError
-from types import CodeType, FunctionType, ModuleType
+from types import FunctionType, ModuleType
 from typing import Any, NamedTuple, Protocol, cast
 
 import numpy as np
 from numba.core.caching import FunctionCache, IndexDataCacheFile
 from numba.core.codegen import Codegen, JITCodeLibrary
-from numba.core.dispatcher import Dispatcher
-from numba.core.event import Event, Listener, install_listener
 from numba.core.funcdesc import FunctionDescriptor
 from numba.core.registry import cpu_target
 from numba.core.typing import Signature
 
 from simulator.engine.runtime import compiled
-from simulator.parts.jit import enum_folding, inner, marks, random_numbers  # noqa: F401  (two register extensions with Numba)
+from simulator.parts.jit import enum_folding, inner, numba_extensions  # noqa: F401  (enum_folding registers itself with Numba)
+from simulator.parts.jit.fingerprints import describe_code, fingerprint
 
 
 class Unit(NamedTuple):
@@ -31,10 +29,10 @@ class Unit(NamedTuple):
 
     function: Callable[..., object]
     signature: Signature
-    modules: tuple[ModuleType, ...]  # those whose functions and constants it uses
+    modules: tuple[ModuleType, ...]  # further modules that affect the compiled code, such as that of `transform`
     transform: Callable[..., Callable[..., object]] | None = None  # if set, transform(function, variant) is compiled in its place
     variant: Hashable = ()
-    slow: bool = False  # compiling it takes minutes
+    slow: bool = False  # ignored; released callers may pass it
 
 
 class _CompileResult(Protocol):
@@ -56,11 +54,6 @@ def address(unit: Unit) -> int:
     return int(result.library.get_pointer_to_function(result.fndesc.llvm_func_name))
 
 
-def are_available(units: Iterable[Unit]) -> bool:
-    """Whether the units are available without waiting for another process: all are cached, or this process is the one that compiles."""
-    return not compiled.elsewhere[0] or are_cached(units)
-
-
 def are_cached(units: Iterable[Unit]) -> bool:
     """Whether all units are in the disk cache."""
     return all(map(_is_cached, units))
@@ -78,35 +71,30 @@ def _is_cached(unit: Unit) -> bool:
 
 @cache
 def compile_unit(unit: Unit) -> _CompileResult:
-    """Load a unit from the cache, or compile it. Raises NotCompiled for a slow unit while only quick ones may be compiled."""
+    """Load a unit from the cache, or compile it."""
     disk_cache = _Cache(unit)
     result: _CompileResult | None = disk_cache.load_overload(unit.signature, cpu_target.target_context)
-    if result is None and compiled.quickly[0] and unit.slow:
-        raise compiled.NotCompiled
     if result is None:
-        function: object = marks.njit(**inner.OPTIONS)(unit.transform(unit.function, unit.variant) if unit.transform else unit.function)
-        assert isinstance(function, Dispatcher)
-        with install_listener("numba:compile", _ProgressListener()) if compiled.begun else nullcontext():
-            function.compile(unit.signature)
+        numba_extensions.register_jitable_functions()
+        function = numba_extensions.njit(**inner.OPTIONS)(_transform(unit))
+        function.compile(unit.signature)
         result = cast(_CompileResult, function.get_compile_result(unit.signature))
         disk_cache.save_overload(unit.signature, result)
         compiled.names.append(result.fndesc.qualname)
     return result
 
 
-class _ProgressListener(Listener):
-    """Reports the name of each function that Numba starts to compile."""
-
-    def on_start(self, event: Event) -> None:
-        if compiled.begun:
-            compiled.begun(event.data["dispatcher"].py_func.__qualname__)
-
-    def on_end(self, event: Event) -> None:
-        pass
+def _transform(unit: Unit) -> Callable[..., object]:
+    if unit.transform is None:
+        return unit.function
+    function = unit.transform(unit.function, unit.variant)
+    # `address` looks a function up by name. Numba's own suffix is a counter, which repeats in code that other processes have cached.
+    function.__qualname__ += f"_{fingerprint(unit.function)[:12]}"
+    return function
 
 
 class _Cache(FunctionCache):
-    """Numba's disk cache, with the unit's modules and variant added to the key."""
+    """Numba's disk cache, with the unit's callees, modules and variant added to the key."""
 
     def __init__(self, unit: Unit) -> None:
         super().__init__(unit.function)
@@ -119,7 +107,8 @@ class _Cache(FunctionCache):
         return self._index_key(signature, cpu_target.target_context.codegen()) in self._cache_file._load_index()
 
     def _index_key(self, signature: Signature, codegen: Codegen) -> tuple[Hashable, ...]:
-        return *super()._index_key(signature, codegen), _fingerprint(self._unit.modules), repr(self._unit.variant)
+        unit = self._unit
+        return *super()._index_key(signature, codegen), fingerprint(unit.function), _fingerprint(unit.modules), repr(unit.variant)
 
 
 class _CacheFile(IndexDataCacheFile):
@@ -145,10 +134,5 @@ def _contents(module: ModuleType) -> list[tuple[str, object]]:
     return [
         *((name, repr(value)) for name, value in values.items() if isinstance(value, (int, float, str, tuple, np.generic))),
         *((name, repr(value.__members__)) for name, value in values.items() if isinstance(value, EnumType)),
-        *((name, _code(value.__code__)) for name, value in values.items() if isinstance(value, FunctionType)),
+        *((name, describe_code(value.__code__)) for name, value in values.items() if isinstance(value, FunctionType)),
     ]
-
-
-def _code(code: CodeType) -> list[object]:
-    constants = [_code(constant) if isinstance(constant, CodeType) else repr(constant) for constant in code.co_consts]
-    return [code.co_code, code.co_names, code.co_varnames, constants]

@@ -1,54 +1,24 @@
-"""Decorators for inner kernel functions, which only compiled code calls: `@plain`, and `@inline` to force inlining.
-
-By default Numba optimizes each function and generates machine code for it and all its callees, again for every caller. Here an inner
-function stays unoptimized LLVM IR and is optimized once, as part of the entry point that Python calls.
-"""
+"""Decorators for inner kernel functions, which only compiled code calls: `@plain`, and `@inline` to force inlining."""
 
 from collections.abc import Callable
-from functools import cache
-from types import FunctionType, SimpleNamespace
-from typing import TYPE_CHECKING
+from types import FunctionType
 
-from simulator.parts.jit.marks import Compiler, Decorator, JITCodeLibrary, njit, register_jitable
-
-if TYPE_CHECKING:
-    from numba.core.cpu import CPUContext
+from simulator.parts.jit.marks import Decorator, mark
 
 OPTIONS: dict[str, object] = {"_nrt": False, "error_model": "numpy"}
 """No reference counting (kernels allocate nothing) and no checks for division by zero (it does not occur)."""
-
-
-class _UnoptimizedLibrary(JITCodeLibrary):
-    """The IR of a function that will be linked into another one."""
-
-    @property
-    def codegen(self) -> SimpleNamespace:
-        """Numba would store the address of the function's Python objects in its machine code. Inner functions have neither."""
-        return SimpleNamespace(set_env=lambda _name, _environment: None)
-
-    def _optimize_final_module(self) -> None:
-        pass
-
-    def _finalize_final_module(self) -> None:
-        self._finalize_dynamic_globals()
-        self._finalized = True
-
-
-class _InnerPipeline(Compiler):
-    def __init__(self, typingctx: object, targetctx: "CPUContext", _library: object, *others: object) -> None:
-        super().__init__(typingctx, targetctx, _UnoptimizedLibrary(targetctx.codegen(), "part"), *others)
-
-
-INNER = OPTIONS | {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "pipeline_class": _InnerPipeline}
+INNER = OPTIONS | {"no_cpython_wrapper": True, "no_cfunc_wrapper": True}
 """No wrapper for calls from Python: it unboxes every array, and would take longer to compile than the function itself."""
-inline: Decorator = njit(forceinline=True, **INNER)
-plain: Decorator = njit(**INNER)
+inline: Decorator = mark(forceinline=True)
+plain: Decorator = mark(forceinline=False)
+
+JITABLE: dict[Callable[..., object], bool] = {}
+"""The undecorated functions that compiled code may call, and whether to force their inlining."""
 
 
-@cache
 def make_jitable(function: Callable[..., object], forceinline: bool = False) -> None:
     """Let compiled code call an undecorated function."""
-    register_jitable(forceinline=forceinline, **INNER)(function)
+    JITABLE.setdefault(function, forceinline)
 
 
 def python_function(function: object) -> FunctionType:

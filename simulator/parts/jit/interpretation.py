@@ -1,4 +1,4 @@
-"""Runs a kernel in plain Python, from the same source, until its compiled version is available.
+"""Runs a kernel in plain Python, from the same source, for strategies and platforms that no compiler supports.
 
 Each function is translated before its first call. Rules (lean.py), constants and members of enumerations become literals, so Python drops
 dead branches and looks up no names. Casts to 64 bits are removed, because Python's integers are used. REPLACED holds the functions that

@@ -29,6 +29,11 @@ def fold_comparison(node: ast.Compare, right: object) -> ast.expr:
     return node
 
 
+def fold_rules(definition: ast.FunctionDef, namespace: Mapping[str, object], rules: Rules) -> None:
+    """Put the values of the rules into a function's syntax tree. namespace: the function's globals."""
+    _RuleFolder(namespace, rules).visit(definition)
+
+
 class _RuleFolder(ast.NodeTransformer):
     """Replaces constant rules by their values, and evaluates comparisons of them."""
 
@@ -48,7 +53,7 @@ class _RuleFolder(ast.NodeTransformer):
 
 @cache
 def _specialize_inner(function: "Dispatcher[..., object]", rules: Rules) -> "Dispatcher[..., object]":
-    return (inline if function.targetoptions.get("forceinline") else plain)(specialize(function, rules))
+    return (inline if function.forceinline else plain)(specialize(function, rules))
 
 
 def specialize(function: Callable[..., object], rules: Rules) -> FunctionType:
@@ -59,7 +64,8 @@ def specialize(function: Callable[..., object], rules: Rules) -> FunctionType:
     definition = tree.body[0]
     assert isinstance(definition, ast.FunctionDef)
     definition.decorator_list = []
-    module = compile(ast.fix_missing_locations(_RuleFolder(namespace, rules).visit(tree)), original.__code__.co_filename, "exec")
+    fold_rules(definition, namespace, rules)
+    module = compile(ast.fix_missing_locations(tree), original.__code__.co_filename, "exec")
     code = next(constant for constant in module.co_consts if isinstance(constant, CodeType) and constant.co_name == definition.name)
     used = [instruction.argval for instruction in dis.get_instructions(code) if instruction.opname == "LOAD_GLOBAL"]
     callees = {name: _specialize_inner(namespace[name], rules) for name in used if isinstance(namespace.get(name), Dispatcher)}

@@ -1,8 +1,7 @@
 """The compiled twins of engine.chance: same bits, in the integer arithmetic that Numba compiles.
 
-Importing this module tells Numba what `uniform`, `below`, `log` and `exp` of engine.chance are, so
+The compilers use them for `uniform`, `below`, `log` and `exp` of engine.chance, so
 that a strategy or a law written with them runs compiled in the kernel and plain in the oracle.
-It imports Numba, so only what is compiled imports it, and only when a Run is built.
 """
 
 from math import ldexp
@@ -10,8 +9,6 @@ from math import ldexp
 import numpy as np
 
 from simulator.engine import chance
-from simulator.parts.jit.inner import INNER
-from simulator.parts.jit.marks import intrinsic, overload, types
 
 GOLDEN = np.uint64(chance.GOLDEN)
 FIRST, SECOND = np.uint64(0xBF58476D1CE4E5B9), np.uint64(0x94D049BB133111EB)
@@ -19,21 +16,14 @@ ONE, U11, U27, U30, U31, U32 = (np.uint64(n) for n in (1, 11, 27, 30, 31, 32))
 UNIT = chance.UNIT
 
 
-def _bitcast(source, target):
-    @intrinsic
-    def cast(typing, x):
-        def generate(context, builder, signature, args):
-            return builder.bitcast(args[0], context.get_value_type(target))
-
-        return target(source), generate
-
-    return cast
+def int_from_float(x):
+    """The 64 bits of a float as an int."""
+    return int(np.float64(x).view(np.int64))
 
 
-int_from_float = _bitcast(types.float64, types.int64)
-"""The 64 bits of a float as an int."""
-float_from_int = _bitcast(types.int64, types.float64)
-"""The float that has these 64 bits."""
+def float_from_int(pattern):
+    """The float that has these 64 bits."""
+    return float(np.int64(pattern).view(np.float64))
 
 
 def _bits(key, index):
@@ -87,6 +77,3 @@ def _exp(x):
 
 COMPILED_VERSIONS: dict[object, object] = {
     chance.bits: _bits, chance.uniform: _uniform, chance.below: _below, chance.log: _log, chance.exp: _exp}
-
-for _original, _twin in COMPILED_VERSIONS.items():
-    overload(_original, jit_options=INNER | {"forceinline": True}, strict=False)(lambda *args, _twin=_twin: _twin)

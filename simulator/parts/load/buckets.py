@@ -2,15 +2,14 @@
 
 import numpy as np
 
-from simulator.parts.jit.inner import OPTIONS
-from simulator.parts.jit.marks import njit
+from simulator.parts.jit.inner import inline
 from simulator.parts.jit.random_numbers import int_from_float
 from simulator.parts.load.histogram import SUB_BUCKETS
 
 LOWEST = 1023 * SUB_BUCKETS  # the biased exponent of 1.0
 
 
-@njit(forceinline=True, **OPTIONS)
+@inline
 def bucket_of(ns: int) -> np.uint64:
     """The histogram bucket of a latency. There are 512 equal buckets between consecutive powers of two."""
     return np.uint64(max(0, (int_from_float(np.float64(ns)) >> 43) - LOWEST))

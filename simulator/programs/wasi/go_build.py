@@ -11,8 +11,8 @@ from itertools import islice
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from simulator.parts.jit.wasm import cache
 from simulator.programs.command import WASM_MAGIC, ProgramError
-from simulator.programs.wasi import cache
 from simulator.programs.wasi.go_overlay import REJECTED, write_overlay
 
 OLDEST = (1, 21)

@@ -12,8 +12,9 @@ from pathlib import Path
 
 import wasmtime
 
+from simulator.parts.jit.wasm import cache
 from simulator.programs.command import ProgramError
-from simulator.programs.wasi import cache, compiler, direct_jumps
+from simulator.programs.wasi import compiler, direct_jumps
 from simulator.programs.wasi.abi import NAMESPACE, PARAMETERS
 from simulator.programs.wasi.compiler import CRANELIFT, WINCH
 

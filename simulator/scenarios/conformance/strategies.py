@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 
 import numpy as np
@@ -9,6 +10,7 @@ import numpy as np
 from simulator.engine import chance
 from simulator.engine.clock import MS
 from simulator.engine.runtime import compiled
+from simulator.parts.backends.definition import StrategyError
 from simulator.parts.balancing.outcomes import OK, TIMED_OUT
 from simulator.parts.balancing.strategies import LOAD, MEMORY_COLUMNS, SHARED_CELLS, SLOTS, TRUTH_COLUMNS, Strategy
 from simulator.parts.jit.object_view import only_indexes
@@ -42,7 +44,7 @@ def strategy_results(strategy: Strategy, progress: Callable[[int, int], None] | 
     report(1, 3)
     reason = "Numba is not installed" if not compiled.POSSIBLE else "" if picks.status == "passed" else "fix the failures first"
     findings = () if reason else tuple(check_compilation(strategy, source))
-    yield CheckResult("compilation", "Numba compiles it", findings, reason, bool(reason))
+    yield CheckResult("compilation", "The strategy compiles", findings, reason, bool(reason))
     report(2, 3)
     yield CheckResult("documentation", "The strategy and its options are described", tuple(check_texts(strategy, source)))
     report(3, 3)
@@ -86,16 +88,17 @@ def check_picks(strategy: Strategy, source: Source) -> Iterator[Finding]:
 
 
 def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
-    """Compile the strategy's own functions. A small run does not, so it would hide an error until a large one."""
-    from simulator.systems.load_balancer.config import Config
-    from simulator.systems.load_balancer.kernel.compilation import compiled_strategy
-    from simulator.systems.load_balancer.kernel.initial_state import new_state
-    from simulator.systems.load_balancer.simulation import NOBODY, NOTHING_RECORDED
+    """Compile the strategy's own functions. A run hides an error, because it falls back to the much slower interpreter."""
+    from simulator.parts.backends import numba_kernel, wasm_kernel
+    from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
 
-    state = new_state(Config(), SEED, NOTHING_RECORDED, NOBODY, 0, keep=True)
+    with suppress(StrategyError):
+        wasm_kernel.compile_strategy(KERNEL, strategy)
+        return
     try:
-        compiled_strategy(strategy, state)
-    except Exception as error:  # Numba's errors have no common base class
+        numba_kernel.compile_strategy(KERNEL, strategy)
+    except StrategyError as rejection:
+        error = rejection.__cause__
         text = re.sub(r"\x1b\[\d*m", "", str(error))
         places = [
             source.at(own.path, int(line))

@@ -16,19 +16,29 @@ _is_included = matcher("""
 """)
 _is_excluded = matcher("""
     *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs scenarios/conformance
-    parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view systems/*/kernel/compilation
+    parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view parts/jit/numba_*
+    parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
     standalone/advice/experiment_changes standalone/browser_runtime standalone/custom_systems/checking standalone/experiment_report
     standalone/experiments standalone/inputs/architectures standalone/inputs/import_inputs standalone/inputs/proxy_terms standalone/lessons
 """)
 
-WITH_NUMPY = ("parts/balancing", "parts/jit", "parts/load", "scenarios/experiments", "scenarios/questions", "scenarios/recordings")
+WITH_NUMPY = (
+    "parts/backends",
+    "parts/balancing",
+    "parts/jit",
+    "parts/load",
+    "scenarios/experiments",
+    "scenarios/questions",
+    "scenarios/recordings",
+)
 """Packages that no protocol uses. They are downloaded together with NumPy."""
 
 _stays_source = matcher("importers standalone/custom_systems scenarios/exercises/kit scenarios/experiments scenarios/questions")
-keeps_source = matcher(
-    "parts/balancing parts/jit parts/load systems/architecture systems/load_balancer systems/*/__init__ scenarios/*/__init__"
-)
+keeps_source = matcher("""
+    parts/balancing parts/jit parts/load systems/architecture systems/load_balancer
+    parts/*/__init__ systems/*/__init__ scenarios/*/__init__
+""")
 """The interpreted kernels read their own source, and an `__init__.py` has to replace its placeholder."""
 
 

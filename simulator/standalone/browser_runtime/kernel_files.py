@@ -1,22 +1,32 @@
-"""The generated modules that hold the kernels as WebAssembly. parts/jit/wasm/loading.py imports them."""
+"""The generated modules that hold the kernels as WebAssembly. parts/backends/browser_kernel.py imports them."""
 
 from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
 
+from simulator.parts.jit.wasm.encoding import PYODIDE
 from simulator.standalone.browser_runtime import cache
+from simulator.standalone.kernels import list_kernels
 
 
 def kernel_files(sources: Mapping[str, bytes]) -> dict[str, bytes]:
     """The modules by path. sources: distviz's files by path, for the cache key."""
-    builders, files = [Path(__file__).read_bytes(), Path(__file__).with_name("kernels.py").read_bytes()], {}
+    files = {}
     for system in ("architecture", "load_balancer"):
         used = [source for path, source in sources.items() if path.startswith(("engine/", "parts/", "judges/", f"systems/{system}/"))]
-        files[f"systems/{system}/kernel/wasm_binary.py"] = cache.cached(cache.key_of(system, *builders, *used), partial(_module, system))
+        key = cache.key_of(system, Path(__file__).read_bytes(), *used)
+        files[f"systems/{system}/kernel/wasm_binary.py"] = cache.cached(key, partial(_module, system))
     return files
 
 
 def _module(system: str) -> bytes:
-    from simulator.standalone.browser_runtime import kernels  # loads Numba
+    from simulator.parts.backends.wasm_modules import generate_kernel, generate_strategy  # these import NumPy
+    from simulator.parts.balancing import strategies
 
-    return f"FIELDS = {tuple(getattr(kernels, system)())!r}\n".encode()
+    kernel = next(kernel for kernel in list_kernels() if kernel.system == system)
+    built_in = {
+        strategy.pick.__module__: generate_strategy(PYODIDE, kernel, strategy)
+        for strategy in strategies.strategies().values()
+        if strategy.pick.__module__ == f"{strategies.__name__}.{strategy.name}"
+    }
+    return f"KERNEL = {generate_kernel(PYODIDE, kernel)!r}\nSTRATEGIES = {built_in!r}\n".encode()

@@ -10,7 +10,6 @@ import numpy as np
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
-from simulator.engine.runtime import compiled
 from simulator.engine.simulation import Plan
 from simulator.systems.architecture.bottlenecks.diagnosis import describe, diagnose
 from simulator.systems.architecture.bottlenecks.pool_usage import PoolUsage, pool_usage
@@ -77,8 +76,6 @@ class Probe:
     def __init__(self, config: Config, seed: int, order: Order) -> None:
         cut = Plan(order.duration_ns, order.duration_ns, order.duration_ns)
         self._run = Architecture(ARCHITECTURE, config, seed, cut, order.inputs, {"warm_up_ns": order.warm_ns}, keep=False)
-        if self._run.interpreted and compiled.POSSIBLE and not self._run.budget:
-            raise compiled.NotCompiled  # many runs follow
         self._run.objective = order.objective
         self._order, self._actions = order, deque(order.actions)
 

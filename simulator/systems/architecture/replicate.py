@@ -9,7 +9,6 @@ import numpy as np
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order, Replication
-from simulator.engine.runtime import compiled
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.judges.load import account
@@ -49,8 +48,6 @@ def replicate(facts: System, config: Config, seed: int, order: Order) -> Replica
     stops = sorted({*range(step, order.duration_ns, step), order.warm_ns or order.duration_ns, order.duration_ns})
     cut = Plan(order.duration_ns, order.duration_ns, order.duration_ns)
     run = Architecture(facts, config, seed, cut, order.inputs, {"warm_up_ns": order.warm_ns}, keep=False)
-    if run.interpreted and compiled.POSSIBLE and not run.budget:
-        raise compiled.NotCompiled  # thousands of replications follow
     run.objective = order.objective
     in_system, before, actions = [], _counts(run.state), deque(order.actions)
     for stop in stops:

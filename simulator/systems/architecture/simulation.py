@@ -10,23 +10,21 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, NEVER, S
 from simulator.engine.fault_search.guided_nemesis import nemesis_for
 from simulator.engine.faults import perform
-from simulator.engine.runtime import compiled
-from simulator.engine.runtime.deferred_compilation import current_budget
 from simulator.engine.runtime.standstill import StandstillDetector
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
+from simulator.parts.backends.definition import Backend
 from simulator.parts.jit.tables import Ints
 from simulator.parts.load import laws
 from simulator.systems.architecture import invariants
 from simulator.systems.architecture.bottlenecks.link_use import optional_components
 from simulator.systems.architecture.bottlenecks.usage import billed, lifetime_ns
+from simulator.systems.architecture.compiled_kernel import connect_kernel
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.control.replicas import ReplicaSet
 from simulator.systems.architecture.kernel.enums import Command, Outcome, Status
-from simulator.systems.architecture.kernel.interpretation import interpreted
-from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.results import span
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
@@ -43,13 +41,6 @@ from simulator.systems.architecture.translation.recorded import recorded
 from simulator.systems.architecture.translation.state import new_state, with_eligible
 from simulator.systems.architecture.world import Instance, World
 
-if compiled.POSSIBLE:
-    from simulator.systems.architecture.kernel.compilation import compiled_run, has_event_loop
-else:
-    from simulator.systems.architecture.kernel.webassembly import compiled_run
-
-MAX_INTERPRETED_EVENTS = 1_000_000
-"""About as many events as plain Python processes while the kernel compiles. A larger run waits for the compiler."""
 SAMPLES_PER_OBSERVATION = 4
 """The verdicts need far fewer samples than a viewer. Without a viewer, computing the backlog is most of the work."""
 
@@ -72,20 +63,11 @@ class Architecture:
         self.warm_ns, self.now_ns = int(header.get("warm_up_ns", 0)), 0
         self.program = Program(config, seed)
         self.optional = optional_components(self.program)
-        self.state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
+        state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
+        expected_events = facts.estimate(config, cut.duration_ns, inputs)
+        self.backend, self.state, self._kernel = connect_kernel(state, self.program.strategies, expected_events)
         self._standstill = StandstillDetector(int(self.state.clients["closed_users"].sum()))
-        self.interpreted = True
-        self.budget = current_budget() if compiled.POSSIBLE else None  # for interpreting instead of compiling
-        self._deferred = bool(
-            self.budget
-            and not has_event_loop(self.state)
-            and self.budget.spend(facts.estimate(config, cut.duration_ns, inputs) / MAX_INTERPRETED_EVENTS)
-        )
-        self._switch_to_compiled_kernel()
-        if self.interpreted:
-            if compiled.POSSIBLE and facts.estimate(config, cut.duration_ns, inputs) > MAX_INTERPRETED_EVENTS:
-                raise compiled.NotCompiled
-            self.state, self._kernel = interpreted(self.state, self.program.strategies)
+        self.interpreted = self.backend == Backend.PYTHON
         self.cluster: World = World(self)
         self._specs = {spec.kind: spec for spec in facts.actions}
         self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, [kind for kind in self._specs if kind not in facts.refuses])
@@ -107,13 +89,6 @@ class Architecture:
     def _end_warm_up(self) -> None:
         self.evidence.billed_in_warm_up = billed(self.state)
         self.evidence.lifetime_in_warm_up = lifetime_ns(self.state)
-
-    def _switch_to_compiled_kernel(self) -> None:
-        """Leave plain Python if the compiled kernel has become available."""
-        if self.interpreted and (compiled.POSSIBLE or not self.now_ns) and not self._deferred:
-            state = State(*self.state)
-            if kernel := compiled_run(state, self.program.strategies):
-                self.state, self._kernel, self.interpreted = state, kernel, False
 
     @property
     def cells(self) -> Cells:
@@ -274,7 +249,6 @@ class Architecture:
 
     def tables(self, wanted: bool = True) -> dict[str, object]:
         """The events since the last call, by table and column. "meta" says how many messages were kept."""
-        self._switch_to_compiled_kernel()
         if not self.keep:
             return {}
         return self.recording.tables(self.trace.take(), wanted)

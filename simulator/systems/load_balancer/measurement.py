@@ -1,7 +1,6 @@
 """Reads a replication's counters from the State in one compiled function.
 
-A hundred small NumPy operations would cost as much as simulating its requests. kernel/compilation.py compiles and caches this function
-like the kernel.
+A hundred small NumPy operations would cost as much as simulating its requests. It is an entry point of the kernel.
 """
 
 from collections.abc import Sequence

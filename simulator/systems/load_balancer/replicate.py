@@ -6,7 +6,6 @@ from functools import lru_cache
 
 import numpy as np
 
-from simulator.engine.runtime import compiled
 from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
 from simulator.judges.tail import NOTHING
@@ -30,12 +29,10 @@ def replicate(config, seed: int, order: Order) -> Replication:
     step = max(1, order.duration_ns // order.samples)
     run = LoadBalancer(config, seed, Plan(order.duration_ns, order.duration_ns, step), order.inputs, {"warm_up_ns": order.warm_ns},
                        keep=False)
-    if run.interpreted and compiled.POSSIBLE and not run.budget:
-        raise compiled.NotCompiled  # thousands follow
     run.objective = order.objective
     stops = _stops(order.duration_ns, order.warm_ns, step)
     grace_ns, run.grace_ns = run.grace_ns, 0  # _measured() does the graceful stop
-    if run.undisturbed and not order.actions and compiled.POSSIBLE and not run.interpreted and not grace_ns:
+    if run.undisturbed and not order.actions and not run.interpreted and not grace_ns:
         return series.run_replication(series.new_series(run, stops, order), order)
     levels, before = _disturbed(run, stops, order)
     if order.levels_only:

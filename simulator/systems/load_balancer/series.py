@@ -17,7 +17,6 @@ from simulator.parts.load.histogram import BUCKETS
 from simulator.systems.load_balancer import measurement as index
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.judgement import account, departure_ns, verdict
-from simulator.systems.load_balancer.kernel.compiled_kernel import compiled_measure
 from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.layout import OK, State
 from simulator.systems.load_balancer.offered import impossible
@@ -40,7 +39,7 @@ class Series:
     stops: NDArray[np.int64]
     warm: int
     before: NDArray[np.int64]
-    measure: Callable[[int | State, int, int, NDArray[np.float64], NDArray[np.int64], NDArray[np.int64]], None]
+    measure: Callable[[int | State, int, int, NDArray[np.float64], NDArray[np.int64], NDArray[np.int64]], object]
     thresholds: NDArray[np.float64]
 
 
@@ -61,7 +60,7 @@ def new_series(run: LoadBalancer, stops: NDArray[np.int64], order: Order) -> Ser
         stops,
         warm,
         np.append(stops[:warm], order.warm_ns - 1),
-        compiled_measure(run.state),
+        run.measure,
         stability.harmless(sampled, departure_ns(run), len(run.state.nodes)),
     )
 

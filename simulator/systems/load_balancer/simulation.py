@@ -5,24 +5,25 @@ from heapq import heappop, heappush
 
 import numpy as np
 
-from simulator.engine.runtime import compiled
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, NEVER, S
-from simulator.engine.runtime.deferred_compilation import current_budget
 from simulator.engine.runtime.standstill import StandstillDetector
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
-from simulator.parts.balancing.strategies import Strategy, named
+from simulator.parts.backends.choice import load_kernel
+from simulator.parts.backends.definition import Backend
+from simulator.parts.balancing.strategies import named
 from simulator.parts.load import laws
-from simulator.systems.load_balancer import deferral, export, graceful_stop, queues, server_states, span
+from simulator.systems.load_balancer import export, graceful_stop, queues, server_states, span
 from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RATE, STATES, effects
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
 from simulator.systems.load_balancer.judgement import take_account
-from simulator.systems.load_balancer.kernel import balancer_arrays, compiled_kernel, initial_state as states, interpretation
+from simulator.systems.load_balancer.kernel import balancer_arrays, initial_state as states, interpretation, lean
+from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
 from simulator.systems.load_balancer.kernel.event_loop import EVENTS_AT_ONCE
 from simulator.systems.load_balancer.kernel.proxy_state import recorded_sources
-from simulator.systems.load_balancer.kernel.workspace import addresses, load_kernel
+from simulator.systems.load_balancer.kernel.workspace import addresses
 from simulator.systems.load_balancer.layout import (
     CHANGED, FINISHED, HEAP_FULL, OK, POOL_FULL, ROWS_AT_ONCE, TABLE_STALE, TOTAL, State,
 )
@@ -36,10 +37,6 @@ EXACT = 2**53
 
 NOBODY = np.zeros(0, np.int64)
 NO_LEVELS = np.zeros((0, 0), np.int64)
-INTERPRETED_AT_MOST = 400_000
-"""Requests that plain Python has done before the machine code for them is there, about: who asks for more is told to wait."""
-WORTH_A_LOOK = 20_000
-"""With fewer requests to come it takes longer to read machine code than to do without."""
 
 
 class LoadBalancer:
@@ -64,12 +61,9 @@ class LoadBalancer:
             self.state = self.state._replace(sources=recorded_sources(config, inputs))
         self.recorder = Recorder(cut, keep)
         self.strategy = named(config.strategy.name)
-        self.interpreted = False  # whether the kernel runs in plain Python, for there is no machine code yet
         self.expected = expected_requests(config, cut.duration_ns, inputs)
-        self.budget = current_budget() if compiled.POSSIBLE else None  # for interpreting instead of compiling
-        self._seen = None
         self._standstill = StandstillDetector(int(self.state.rules["closed"][0]))
-        self.choose_kernel(load_kernel)
+        self.choose_kernel()
         self.build_table()
         self.shown: dict[int, tuple[str, float, bool]] = {}  # of each server, as the Trace says it stands
         self.told: dict[int, str] = {}  # the state of each balancer, as the Trace says
@@ -253,8 +247,6 @@ class LoadBalancer:
     def tables(self, wanted: bool = True) -> dict:
         """What happened since the last call, by table and column; "meta" says how much of it was kept."""
         self.drain_rows()
-        if compiled.POSSIBLE and self.interpreted and self._left > WORTH_A_LOOK:
-            self.choose_kernel()
         rows = self.trace.take()
         if not self.keep:
             return {}
@@ -337,19 +329,20 @@ class LoadBalancer:
                 self._standstill.check(int(self.cells["now"]), int(self.cells["next_k"]))
                 self.drain_rows()
 
-    def choose_kernel(self, find: Callable[[Strategy, State], compiled_kernel.CompiledKernel | None] = compiled_kernel.load_kernel) -> None:
-        """What is asked of the kernel has changed, or there may be machine code by now, which `find` knows."""
-        code = None if deferral.defers_compiling(self, self._left) else find(self.strategy, self.state)
+    def choose_kernel(self, find: Callable = load_kernel) -> None:
+        """At first, and when what is asked of the kernel has changed."""
+        code = find(KERNEL, lean.settled(self.state), [self.strategy], self._left)
+        self.backend = code.backend if code else Backend.PYTHON
         self.interpreted = code is None
+        self._seen = None  # the address table holds the functions of one kernel
         if code is None:
-            if compiled.POSSIBLE and self._left > INTERPRETED_AT_MOST:
-                raise compiled.NotCompiled
             self.state = interpretation.mirrored(self.state, self.strategy)
             self._run, note_condition = interpretation.functions(self.state)
-            self._note_condition = note_condition if self.strategy.truthful else None
         else:
             self.state = interpretation.whole(self.state)
-            self._run, self._functions, self._note_condition = code
+            self._run, note_condition = code.entry_points["run"], code.entry_points["note_condition"]
+            self.measure, self._functions = code.entry_points["measure"], code.methods[self.strategy]
+        self._note_condition = note_condition if self.strategy.truthful else None
 
     @property
     def _left(self) -> float:

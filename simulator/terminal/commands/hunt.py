@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, cast
 
 from simulator.judges.consistency.verdict import MODELS
 from simulator.standalone.inputs.scenario_files import check_name, document_in
-from simulator.standalone.kernels import compile_at_once
+from simulator.standalone.kernels import compile_on_demand
 from simulator.terminal.arguments import add_output, add_systems, add_workers, output_path, texts, use_systems, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import CommandError, TerminalCommand
@@ -79,7 +79,7 @@ class Command(TerminalCommand):
             raise CommandError("A server always runs all seeds, so --stop-at-first cannot be combined with --server.")
         if systems is None:
             check_name(str(options["scenario"]))
-        with compile_at_once(), self.start(), self.forking(), ExitStack() as self._cleanup, reported_errors(self):
+        with compile_on_demand(), self.start(), self.forking(), ExitStack() as self._cleanup, reported_errors(self):
             use_systems(systems, self.stderr)
             document, found = self._hunt(cast(int, options["first_seed"]), cast(int, options["seeds"]), str(options["model"]))
         self.stdout.write(self._output(found, document))

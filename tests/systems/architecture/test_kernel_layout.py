@@ -2,8 +2,9 @@
 
 from pkgutil import iter_modules
 
-from simulator.systems.architecture import kernel
 from simulator.systems.architecture.kernel.compilation import KERNEL
+
+from simulator.systems.architecture import kernel
 from simulator.systems.architecture.kernel.layout import LogColumn
 from simulator.systems.architecture.kernel.records import Task
 

@@ -1,68 +1,96 @@
-"""Compiles the entry points of a kernel, and all that they call, into one WebAssembly module."""
+"""Compiles functions, and all that they call, into one WebAssembly module."""
 
-import ast
 from collections.abc import Mapping, Sequence
-from functools import cache
-from inspect import getsource
-from textwrap import dedent
-from types import CodeType, FunctionType
+from dataclasses import dataclass
+from types import FunctionType
 from typing import NamedTuple
 
+import numpy as np
+
+from simulator.parts.jit.inner import JITABLE
+from simulator.parts.jit.interface import EntryPoint, Method, Parameter
+from simulator.parts.jit.lean import Rules, fold_rules
+from simulator.parts.jit.marks import Dispatcher
 from simulator.parts.jit.random_numbers import COMPILED_VERSIONS
 from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import memory
 from simulator.parts.jit.wasm.expressions import Expressions
-from simulator.parts.jit.wasm.loading import Binary, layout_of
+from simulator.parts.jit.wasm.inlining import Template
+from simulator.parts.jit.wasm.sources import Sources
 from simulator.parts.jit.wasm.statements import RESULT, Statements, WidenedError
-from simulator.parts.jit.wasm.values import INT, Body, Callee, Type, UnsupportedError, Value, cast, kinds, packed, unpacked
+from simulator.parts.jit.wasm.values import FLOAT, INT, Array, Body, Type, UnsupportedError, Value, cast, kinds, packed, unpacked
+
+MAX_INLINED_BYTES = 200
+MAX_FORCED_BYTES = 1000
+"""The limit for functions that are marked for inlining. Compilation time grows faster than the size of a function."""
+
+
+@dataclass
+class _Callee:
+    """A compiled function. It is added to the module when the first call of it is not inlined."""
+
+    function: op.Function
+    returns: Type
+    number: int | None = None
+    template: Template | None = None
 
 
 class Compiler:
-    """A module for States like `state`. Add the methods first, and then the entry points.
+    """A module for States like `state`. methods: what its code may call as `s.name(...)`. rules: see lean.py."""
 
-    owner: if the address table has several sets of methods, the position of the argument that selects one.
-    """
-
-    def __init__(self, state: NamedTuple, owner: int | None = None) -> None:
-        self._state, self._layout, self._owner = memory.state_type(state), layout_of(state), owner
+    def __init__(self, target: op.Target, state: NamedTuple, methods: Mapping[str, Method], rules: Rules = ()) -> None:
+        self._target, self._methods, self._rules = target, methods, rules
+        self._state = memory.state_type(state)
+        self._sources = Sources()
         self._functions: list[op.Function] = []
-        self._compiled: dict[tuple[FunctionType, tuple[Type, ...]], Callee] = {}
-        self._prototypes: dict[str, Callee] = {}  # one implementation of each method, for its type
-        self._methods: dict[str, tuple[int, ...]] = {}
+        self._compiled: dict[tuple[FunctionType, tuple[Type, ...]], _Callee] = {}
         self._exports: dict[str, int] = {}
 
-    def add_methods(self, key: str, methods: Mapping[str, FunctionType]) -> None:
-        """Add one set of the functions that the kernel calls as `s.name(...)`, such as a strategy's. They take the State and integers."""
-        callees = {name: self._specialize(body, (self._state, *[INT] * (body.__code__.co_argcount - 1))) for name, body in methods.items()}
-        for name, callee in callees.items():
-            if kinds(callee.returns) != kinds(self._prototypes.setdefault(name, callee).returns):
-                raise UnsupportedError(f"{key}: {name} returns {callee.returns}")
-        self._methods[key] = tuple(callees[name].number for name in self._prototypes)
+    def add_method(self, name: str, function: FunctionType) -> None:
+        """Export an implementation of a method, which the host puts into the table of a kernel's module."""
+        parameters, returns = self._describe_method(name)
+        body = Body(self._target, self._call)
+        result = body.call(function, *unpacked(body.variable(parameters)))
+        if returns:
+            body.emit(cast(result, returns).code)
+        self._exports[name] = self._add(body.finish(len(parameters), kinds(returns)))
 
-    def add_entry_point(self, name: str, function: object, *parameters: Type) -> None:
-        """Export a function of the State and `parameters` that returns a status or nothing.
+    def add_entry_point(self, name: str, entry_point: EntryPoint) -> None:
+        """Export an entry point. It takes the address of its arguments, because JavaScript's numbers do not hold 64 bits."""
+        body = Body(self._target, self._call)
+        address = cast(body.variable(FLOAT), INT)
+        arguments = memory.words(body, address.code, 0, (self._state, *map(_convert_parameter, entry_point.parameters)))
+        status = body.call(entry_point.function, *unpacked(arguments))
+        body.emit(cast(status, INT).code + op.I32_WRAP if entry_point.has_result else op.i32(0))
+        self._exports[name] = self._add(body.finish(1, bytes([op.I32])))
 
-        The export takes the address of its arguments, because JavaScript's numbers do not hold 64 bits.
-        """
-        body = Body(self._specialize)
-        body.locals.append(op.I32)
-        arguments = memory.words(op.LOCAL_GET + op.unsigned(0) + op.I64_EXTEND_U, 0, (self._state, *parameters))
-        status = body.call(function, *unpacked(arguments))
-        body.emit(cast(status, INT).code + op.I32_WRAP if status.parts else op.i32(0))
-        self._exports[name] = self._add(body, 1, bytes([op.I32]))
-
-    def binary(self) -> Binary:
+    def binary(self) -> bytes:
         """The finished module."""
-        return Binary(op.module(self._functions, self._exports), self._layout, self._methods)
+        signatures = [(kinds(parameters), kinds(returns)) for parameters, returns in map(self._describe_method, self._methods)]
+        return op.module(self._target, signatures, self._functions, self._exports)
 
-    def _add(self, body: Body, parameters: int, results: bytes) -> int:
-        self._functions.append(op.Function(bytes(body.locals[:parameters]), results, bytes(body.locals[parameters:]), bytes(body.code)))
+    def _describe_method(self, name: str) -> tuple[tuple[Type, ...], Type]:
+        method = self._methods[name]
+        return (self._state, *[INT] * method.takes), INT if method.has_result else ()
+
+    def _add(self, function: op.Function) -> int:
+        self._functions.append(function)
         return len(self._functions) - 1
 
-    def _specialize(self, called: object, parameters: tuple[Type, ...]) -> Callee:
-        function = COMPILED_VERSIONS.get(called) or getattr(called, "py_func", called)
-        if not isinstance(function, FunctionType) or function.__code__.co_argcount != len(parameters):
-            raise UnsupportedError(f"calling {called!r} with {len(parameters)} arguments")
+    def _call(self, body: Body, called: object, arguments: Sequence[Value]) -> Value:
+        function = called.py_func if isinstance(called, Dispatcher) else COMPILED_VERSIONS.get(called, called)
+        if not isinstance(function, FunctionType) or function.__code__.co_argcount != len(arguments):
+            raise UnsupportedError(f"calling {called!r} with {len(arguments)} arguments")
+        callee = self._specialize(function, tuple(argument.type for argument in arguments))
+        is_forced = called.forceinline if isinstance(called, Dispatcher) else JITABLE.get(function, False)
+        if len(callee.function.code) <= (MAX_FORCED_BYTES if is_forced else MAX_INLINED_BYTES):
+            callee.template = callee.template or Template(callee.function)
+            return callee.template.expand(body, packed(arguments), callee.returns)
+        if callee.number is None:
+            callee.number = self._add(callee.function)
+        return body.evaluate(callee.returns, packed(arguments).code, op.CALL, op.unsigned(callee.number))
+
+    def _specialize(self, function: FunctionType, parameters: tuple[Type, ...]) -> _Callee:
         types: dict[str, Type] = {}
         while (function, parameters) not in self._compiled:
             try:
@@ -71,32 +99,39 @@ class Compiler:
                 continue
         return self._compiled[function, parameters]
 
-    def _compile(self, function: FunctionType, parameters: tuple[Type, ...], types: dict[str, Type]) -> Callee:
-        body, code = Body(self._specialize), function.__code__
-        statements = Statements(body, Expressions(function, body, self._call_method), types)
-        for name, argument in zip(code.co_varnames, unpacked(body.variable(parameters)), strict=False):
-            statements.assign(ast.Name(name), argument)
+    def _compile(self, function: FunctionType, parameters: tuple[Type, ...], types: dict[str, Type]) -> _Callee:
+        definition = self._sources.find_definition(function)
+        if self._rules:
+            fold_rules(definition, function.__globals__, self._rules)
+        body = Body(self._target, self._call)
+        # Numba gives each assignment a type, and this compiler each variable. Only for our own code do tests show that both agree.
+        may_convert = function.__module__.startswith("simulator.")
+        statements = Statements(body, Expressions(function, body, self._call_method), types, may_convert)
+        for name, argument in zip(function.__code__.co_varnames, unpacked(body.variable(parameters)), strict=False):
+            statements.declare_parameter(name, argument)
         try:
-            statements.block(_statements(code))
+            statements.block(definition.body)
         except UnsupportedError as error:
-            error.add_note(f"in {function.__module__}.{function.__name__}, line {code.co_firstlineno + statements.line - 1}")
+            error.add_note(f"in {function.__module__}.{function.__name__}, line {statements.line}")
             raise
         returns = types.get(RESULT, ())
         if kinds(returns):
             body.emit(op.UNREACHABLE)
-        return Callee(self._add(body, len(kinds(parameters)), kinds(returns)), returns)
+        return _Callee(body.finish(len(kinds(parameters)), kinds(returns)), returns)
 
     def _call_method(self, body: Body, state: Value, name: str, arguments: Sequence[Value]) -> Value:
-        integers, prototype, table = [cast(argument, INT) for argument in arguments], self._prototypes[name], state.code
-        if self._owner is not None:
-            table += integers[self._owner].code + op.i64(memory.WORD * len(self._prototypes)) + op.I64_MUL + op.I64_ADD
-        number = memory.words(table, self._state.size + list(self._prototypes).index(name), INT)
-        call = op.CALL_INDIRECT + op.unsigned(prototype.number) + op.unsigned(0)
-        return body.evaluate(prototype.returns, state.code, packed(integers).code, number.code, op.I32_WRAP, call)
+        integers = [cast(argument, INT) for argument in arguments]
+        position, owner = list(self._methods).index(name), self._methods[name].owner
+        table = state.code
+        if owner is not None:
+            table += integers[owner].code + op.i64(memory.WORD * len(self._methods)) + op.I64_MUL + op.I64_ADD
+        number = memory.words(body, table, self._state.size + position, INT)
+        call = op.CALL_INDIRECT + op.unsigned(position) + op.unsigned(0)
+        _parameters, returns = self._describe_method(name)
+        return body.evaluate(returns, state.code, packed(integers).code, number.code, op.I32_WRAP, call)
 
 
-@cache
-def _statements(code: CodeType) -> list[ast.stmt]:
-    definition = ast.parse(dedent(getsource(code))).body[0]
-    assert isinstance(definition, ast.FunctionDef)
-    return definition.body
+def _convert_parameter(parameter: Parameter) -> Type:
+    if parameter.ndim:
+        return Array(np.dtype(parameter.dtype), parameter.ndim)
+    return FLOAT if parameter.dtype is np.float64 else INT

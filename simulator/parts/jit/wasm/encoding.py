@@ -1,6 +1,7 @@
 """The parts of WebAssembly's binary format that kernels need: https://webassembly.github.io/spec/core/binary/."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
 from struct import pack
 from typing import NamedTuple
 
@@ -10,6 +11,7 @@ BR, BR_IF, RETURN, CALL, CALL_INDIRECT = b"\x0c", b"\x0d", b"\x0f", b"\x10", b"\
 LOCAL_GET, LOCAL_SET = b"\x20", b"\x21"
 I32_EQZ, I64_NE, F64_NE = b"\x45", b"\x52", b"\x62"
 I64_ADD, I64_SUB, I64_MUL, I64_DIV_S = b"\x7c", b"\x7d", b"\x7e", b"\x7f"
+I64_AND, I64_SHR_S, I64_GE_U = b"\x83", b"\x87", b"\x5a"
 F64_NEG, F64_FLOOR, F64_SQRT = b"\x9a", b"\x9c", b"\x9f"
 I32_WRAP, I64_EXTEND_U, I64_EXTEND32_S, I64_TRUNC_S, I64_TRUNC_U = b"\xa7", b"\xad", b"\xc4", b"\xfc\x06", b"\xfc\x07"
 F64_CONVERT_I32, F64_CONVERT_S, F64_CONVERT_U = b"\xb8", b"\xb9", b"\xba"
@@ -28,9 +30,15 @@ class Function(NamedTuple):
     code: bytes
 
 
+@cache
 def unsigned(number: int) -> bytes:
     """Unsigned LEB128."""
     return bytes([number]) if number < 0x80 else bytes([number & 0x7F | 0x80]) + unsigned(number >> 7)
+
+
+def read_unsigned(encoded: bytes) -> int:
+    """The inverse of `unsigned`."""
+    return encoded[0] if len(encoded) == 1 else encoded[0] & 0x7F | read_unsigned(encoded[1:]) << 7
 
 
 def signed(number: int) -> bytes:
@@ -53,16 +61,30 @@ def f64(number: float) -> bytes:
     return b"\x44" + pack("<d", number)
 
 
-def module(functions: Sequence[Function], exports: Mapping[str, int]) -> bytes:
-    """A module that imports `env.memory`. A function's index is also that of its type, and its position in the table for indirect calls."""
-    indexes = [unsigned(index) for index in range(len(functions))]
-    types = [b"\x60" + _sized(function.parameters) + _sized(function.results) for function in functions]
-    imports = [_sized(b"env") + _sized(b"memory") + b"\x02\x00\x00"]
-    tables = [b"\x70\x00" + unsigned(len(functions))]
+class Target(NamedTuple):
+    """How a host's memory is addressed."""
+
+    limits: bytes  # of the imported memory
+    to_index: bytes  # converts the 64-bit address of an array to an index into the memory
+    to_size: bytes  # converts a 64-bit number of bytes to the type of an index
+
+
+ORIGIN = 4096
+"""The address at which the memory begins under wasmtime, which does not accept 0. No process has data below it."""
+PYODIDE = Target(b"\x00\x00", I32_WRAP, I32_WRAP)
+WASMTIME = Target(b"\x04\x00", i64(-ORIGIN) + I64_ADD, b"")
+
+
+def module(target: Target, indirect: Sequence[tuple[bytes, bytes]], functions: Sequence[Function], exports: Mapping[str, int]) -> bytes:
+    """A module that imports `env.memory` and `env.table`. indirect: the parameters and results of its first types, for indirect calls."""
+    signatures = [*indirect, *((function.parameters, function.results) for function in functions)]
+    types = [b"\x60" + _sized(parameters) + _sized(results) for parameters, results in signatures]
+    memory = _sized(b"env") + _sized(b"memory") + b"\x02" + target.limits
+    table = _sized(b"env") + _sized(b"table") + b"\x01\x70\x00\x00"
+    indexes = [unsigned(index) for index in range(len(indirect), len(types))]
     names = [_sized(name.encode()) + b"\x00" + unsigned(index) for name, index in exports.items()]
-    elements = [b"\x00" + i32(0) + END + _vector(indexes)]
     bodies = [_sized(_vector(bytes([1, kind]) for kind in function.locals) + function.code + END) for function in functions]
-    sections = {1: types, 2: imports, 3: indexes, 4: tables, 7: names, 9: elements, 10: bodies}
+    sections = {1: types, 2: [memory, table], 3: indexes, 7: names, 10: bodies}
     return b"\0asm\x01\0\0\0" + b"".join(bytes([number]) + _sized(_vector(items)) for number, items in sections.items())
 
 

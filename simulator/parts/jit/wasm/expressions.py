@@ -52,11 +52,11 @@ class Expressions:
         """Compile an attribute or a subscript without reading the number that it may name."""
         owner = self.value(node.value)
         if isinstance(node, ast.Attribute):
-            return memory.attribute(owner, node.attr)
+            return memory.attribute(self._body, owner, node.attr)
         if isinstance(owner.type, tuple):
             if isinstance(node.slice, ast.Constant) and isinstance(node.slice.value, int):
                 return unpacked(owner)[node.slice.value]
-            position = self._body.call(support.element, constant(0), constant(len(owner.type)), constant(1), self.value(node.slice))
+            position = memory.check_index(self._body, self.value(node.slice), constant(len(owner.type)))
             return self._item(unpacked(owner), position)
         indexes = node.slice.elts if isinstance(node.slice, ast.Tuple) else [node.slice]
         return memory.subscript(self._body, owner, [self._index(index) for index in indexes])

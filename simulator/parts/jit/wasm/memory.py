@@ -29,20 +29,20 @@ def state_type(state: NamedTuple) -> StateType:
     return StateType(arrays, size)
 
 
-def words(address: bytes, first: int, of: Type) -> Value:
+def words(body: Body, address: bytes, first: int, of: Type) -> Value:
     """The value in the 64-bit words from number `first` on. They are read where it is used, so they must not change until then."""
     offsets = enumerate(kinds(of), first)
-    return Value(of, tuple(address + op.I32_WRAP + op.LOAD[kind] + op.unsigned(WORD * number) for number, kind in offsets))
+    return Value(of, tuple(address + body.target.to_index + op.LOAD[kind] + op.unsigned(WORD * number) for number, kind in offsets))
 
 
-def attribute(owner: Value, name: str) -> Value:
+def attribute(body: Body, owner: Value, name: str) -> Value:
     """An array of the State, the shape of an array, or a reference to a record's field."""
     match owner.type:
         case StateType(arrays) if name in arrays:
-            return words(owner.code, arrays[name][1], arrays[name][0])
+            return words(body, owner.code, arrays[name][1], arrays[name][0])
         case Array(dtype, 0) if dtype.fields and name in dtype.fields:
             field = dtype.fields[name]
-            return Value(Array(field[0], 0), (owner.code + op.i64(field[1]) + op.I64_ADD,))
+            return Value(Array(field[0], 0), owner.parts, owner.offset + field[1])
         case Array(_, ndim) if name == "shape":
             return Value((INT,) * ndim, owner.parts[1:])
     raise UnsupportedError(f"the attribute {name}")
@@ -63,18 +63,29 @@ def subscript(body: Body, array: Value, indexes: Sequence[Value | Slice]) -> Val
             start, stop = (body.call(support.bound, cast(end, INT), length) for end in index)
             address = body.evaluate(INT, address.code, start.code, stride.code, op.I64_MUL, op.I64_ADD)
             sliced.append(body.call(support.larger, binary(body, ast.Sub(), stop, start), constant(0)))
-        elif index.type is FLOAT:
-            raise UnsupportedError("a float as an index")
-        else:
-            address = body.call(support.element, address, length, stride, cast(index, INT))
+        elif index != constant(0) or not array.type.dtype.names:  # `s.cells[0]` is everywhere, and strategies get no records
+            position = check_index(body, index, length)
+            address = body.evaluate(INT, address.code, position.code, stride.code, op.I64_MUL, op.I64_ADD)
     return Value(Array(array.type.dtype, len(sliced) + len(shape)), tuple(part.code for part in (address, *sliced, *shape)))
+
+
+def check_index(body: Body, index: Value, length: Value) -> Value:
+    """The index counted from the start. One that is out of range traps, because Python's own objects are in the same memory."""
+    if index.type is FLOAT:
+        raise UnsupportedError("a float as an index")
+    position = body.evaluate(INT, cast(index, INT).code)
+    if index.type is INT:
+        all_ones_if_negative = position.code + op.i64(63) + op.I64_SHR_S
+        body.assign(position, position.code, length.code, all_ones_if_negative, op.I64_AND, op.I64_ADD)
+    body.trap_if(position.code, length.code, op.I64_GE_U)
+    return position
 
 
 def load(body: Body, value: Value) -> Value:
     """The number that a reference points to. Any other value is returned as it is."""
     if isinstance(value.type, Array) and not value.type.ndim and not value.type.dtype.names:
         scalar = _scalar(value.type)
-        return body.evaluate(scalar, words(value.code, 0, scalar).code)
+        return body.evaluate(scalar, words(body, value.code, value.offset // WORD, scalar).code)
     return value
 
 
@@ -82,12 +93,13 @@ def store(body: Body, reference: Value, value: Value) -> None:
     """Write a number, or copy a record."""
     if not isinstance(reference.type, Array) or reference.type.ndim:
         raise UnsupportedError(f"assigning to {reference.type}")
-    body.emit(reference.code, op.I32_WRAP)
+    body.emit(reference.code, body.target.to_index)
     if reference.type.dtype.names:
-        body.emit(cast(value, reference.type).code, op.I32_WRAP, op.i32(reference.type.dtype.itemsize), op.MEMORY_COPY)
+        size = op.i64(reference.type.dtype.itemsize) + body.target.to_size
+        body.emit(cast(value, reference.type).code, body.target.to_index, size, op.MEMORY_COPY)
     else:
         scalar = _scalar(reference.type)
-        body.emit(cast(value, scalar).code, op.STORE[kinds(scalar)[0]], op.unsigned(0))
+        body.emit(cast(value, scalar).code, op.STORE[kinds(scalar)[0]], op.unsigned(reference.offset))
 
 
 def _scalar(reference: Array) -> Type:

@@ -10,7 +10,21 @@ import numpy as np
 from simulator.parts.jit import random_numbers
 from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import support
-from simulator.parts.jit.wasm.values import BOOL, FLOAT, INT, UINT, Array, Body, Type, UnsupportedError, Value, cast, common, constant
+from simulator.parts.jit.wasm.values import (
+    BOOL,
+    FLOAT,
+    INT,
+    UINT,
+    Array,
+    Body,
+    Type,
+    UnsupportedError,
+    Value,
+    cast,
+    common,
+    constant,
+    known_truth,
+)
 
 _OPCODES: dict[type[ast.AST], dict[Type, int]] = {
     ast.Add: {INT: 0x7C, UINT: 0x7C, FLOAT: 0xA0},
@@ -59,7 +73,8 @@ def binary(body: Body, operator: ast.operator | ast.cmpop, left: Value, right: V
 def unary(body: Body, operator: ast.unaryop, value: Value) -> Value:
     """The operators `not` and minus."""
     if isinstance(operator, ast.Not):
-        return _instruction(BOOL, op.I32_EQZ, BOOL, body, value)
+        truth = known_truth(value)
+        return _instruction(BOOL, op.I32_EQZ, BOOL, body, value) if truth is None else constant(not truth)
     if not isinstance(operator, ast.USub):
         raise UnsupportedError(type(operator).__name__)
     return _instruction(FLOAT, op.F64_NEG, FLOAT, body, value) if value.type is FLOAT else binary(body, ast.Sub(), constant(0), value)

@@ -7,7 +7,7 @@ from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import memory
 from simulator.parts.jit.wasm.expressions import Expressions
 from simulator.parts.jit.wasm.operators import binary
-from simulator.parts.jit.wasm.values import INT, NOTHING, Body, Type, UnsupportedError, Value, cast, common, unpacked
+from simulator.parts.jit.wasm.values import BOOL, INT, NOTHING, Body, Type, UnsupportedError, Value, cast, common, known_truth, unpacked
 
 RESULT = "return"
 """The name of the result among the types of the variables. No variable can have it."""
@@ -18,18 +18,34 @@ class WidenedError(Exception):
 
 
 class Statements:
-    """One attempt to compile a function. types: one for each variable; they are kept from attempt to attempt."""
+    """One attempt to compile a function. types: one for each variable; they are kept from attempt to attempt.
 
-    def __init__(self, body: Body, expressions: Expressions, types: dict[str, Type]) -> None:
+    may_convert: whether a variable may be assigned values of different types. It then holds all of them in the widest type.
+    """
+
+    def __init__(self, body: Body, expressions: Expressions, types: dict[str, Type], may_convert: bool) -> None:
+        self._may_convert = may_convert
         self._body, self._expressions, self._types = body, expressions, types
         self._depth = 0  # of `if` blocks within the innermost loop
         self.line = 0  # of the current statement
 
+    def declare_parameter(self, name: str, argument: Value) -> None:
+        """Make an argument a variable. It is copied only if the variable has a wider type."""
+        value = self._widened(name, argument)
+        self._expressions.variables[name] = argument if value == argument else self._body.evaluate(value.type, value.code)
+
     def block(self, nodes: Sequence[ast.stmt]) -> None:
-        """Compile consecutive statements."""
-        for node in nodes:
+        """Compile consecutive statements, as far as they can be reached."""
+        pending = list(reversed(nodes))
+        while pending:
+            node = pending.pop()
             self.line = node.lineno
-            self._statement(node)
+            if isinstance(node, ast.If):
+                pending += reversed(self._branch(node))
+            else:
+                self._statement(node)
+            if isinstance(node, (ast.Return, ast.Break, ast.Continue)):
+                return
 
     def assign(self, target: ast.expr, value: Value) -> None:
         """Compile an assignment."""
@@ -47,6 +63,8 @@ class Statements:
 
     def _widened(self, name: str, value: Value) -> Value:
         assumed = self._types.setdefault(name, value.type)
+        if value.type != assumed and not self._may_convert:
+            raise UnsupportedError(f"{name} as both {assumed} and {value.type}")
         self._types[name] = common(assumed, value.type)
         if self._types[name] != assumed:
             raise WidenedError
@@ -83,15 +101,7 @@ class Statements:
             case ast.Return(source):
                 emit(self._widened(RESULT, self._expressions.value(source) if source else NOTHING).code, op.RETURN)
             case ast.Assert(test):
-                emit(condition(test), op.I32_EQZ, op.IF, op.UNREACHABLE, op.END)
-            case ast.If(test, then, otherwise):
-                emit(condition(test), op.IF)
-                self._depth += 1
-                self.block(then)
-                emit(op.ELSE)
-                self.block(otherwise)
-                self._depth -= 1
-                emit(op.END)
+                self._body.trap_if(condition(test), op.I32_EQZ)
             case ast.While(test, statements, []):
                 self._loop(lambda: condition(test), lambda: None, statements)
             case ast.For(target, ast.Call(ast.Name("range"), arguments), statements, []):
@@ -100,6 +110,21 @@ class Statements:
                 emit(op.BR, op.unsigned(self._depth + isinstance(node, ast.Break)))
             case _:
                 raise UnsupportedError(f"the statement {ast.unparse(node).splitlines()[0]}")
+
+    def _branch(self, node: ast.If) -> Sequence[ast.stmt]:
+        """Compile an `if`. With a constant condition, return the statements that replace it instead."""
+        test = self._expressions.value(node.test)
+        if (truth := known_truth(test)) is not None:
+            return node.body if truth else node.orelse
+        self._body.emit(cast(test, BOOL).code, op.IF)
+        self._depth += 1
+        self.block(node.body)
+        if node.orelse:
+            self._body.emit(op.ELSE)
+            self.block(node.orelse)
+        self._depth -= 1
+        self._body.emit(op.END)
+        return ()
 
     def _range_loop(self, target: ast.expr, arguments: Sequence[ast.expr], statements: Sequence[ast.stmt]) -> None:
         body, bounds = self._body, arguments[:2] if arguments[1:] else [ast.Constant(0), *arguments]

@@ -91,14 +91,6 @@ def total(numbers: Sequence[int]) -> int:
     return result
 
 
-def element(address: int, length: int, stride: int, index: int) -> int:
-    """The address of an array's element. An index out of range traps, because Python's own objects are in the same memory."""
-    if index < 0:
-        index += length
-    assert (index >= 0) & (index < length)
-    return address + index * stride
-
-
 def bound(index: int, length: int) -> int:
     """The start or end of a slice."""
     return max(index + length, 0) if index < 0 else min(index, length)

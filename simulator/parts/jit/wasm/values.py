@@ -48,6 +48,7 @@ class Value(NamedTuple):
 
     type: Type
     parts: tuple[bytes, ...]
+    offset: int = 0  # of a reference to a field: its position in the record that `parts` points to
 
     @property
     def code(self) -> bytes:
@@ -56,6 +57,7 @@ class Value(NamedTuple):
 
 
 NOTHING = Value((), ())
+_TRUTH = {op.i32(0): False, op.i64(0): False, op.i32(1): True, op.i64(1): True}
 _CASTS = {
     BOOL: {UINT: op.I64_EXTEND_U, INT: op.I64_EXTEND_U, FLOAT: op.F64_CONVERT_I32},
     UINT: {BOOL: op.i64(0) + op.I64_NE, INT: b"", FLOAT: op.F64_CONVERT_U},
@@ -84,6 +86,11 @@ def constant(value: object) -> Value:
     if isinstance(value, tuple) or value is None:
         return packed([constant(item) for item in value or ()])
     raise UnsupportedError(f"the constant {value!r}")
+
+
+def known_truth(value: Value) -> bool | None:
+    """The truth of a constant flag, such as a rule of lean.py. None for other values."""
+    return _TRUTH.get(value.code) if isinstance(value.type, Scalar) else None
 
 
 def packed(items: Sequence[Value]) -> Value:
@@ -121,18 +128,11 @@ def cast(value: Value, to: Type) -> Value:
     return Value(to, (value.code + _CASTS[value.type][to],))
 
 
-class Callee(NamedTuple):
-    """A compiled function."""
-
-    number: int
-    returns: Type
-
-
 class Body:
-    """The locals and the code of one function. specialize(function, types of its arguments) compiles a function that it calls."""
+    """The locals and the code of one function. compile_call(body, function, arguments) appends a call."""
 
-    def __init__(self, specialize: Callable[[object, tuple[Type, ...]], Callee]) -> None:
-        self._specialize = specialize
+    def __init__(self, target: op.Target, compile_call: Callable[["Body", object, Sequence[Value]], Value]) -> None:
+        self.target, self._compile_call = target, compile_call
         self.locals, self.code = bytearray(), bytearray()  # the parameters are the first locals
 
     def variable(self, of: Type) -> Value:
@@ -156,11 +156,20 @@ class Body:
 
     def call(self, function: object, *arguments: Value) -> Value:
         """Call a function that is written in Python."""
-        callee = self._specialize(function, tuple(argument.type for argument in arguments))
-        return self.evaluate(callee.returns, packed(arguments).code, op.CALL, op.unsigned(callee.number))
+        return self._compile_call(self, function, arguments)
+
+    def trap_if(self, *condition: bytes) -> None:
+        """Stop the kernel if the code pushes true."""
+        self.emit(*condition, op.IF, op.UNREACHABLE, op.END)
+
+    def finish(self, parameters: int, results: bytes) -> op.Function:
+        """The function whose parameters are the first so many locals."""
+        return op.Function(bytes(self.locals[:parameters]), results, bytes(self.locals[parameters:]), bytes(self.code))
 
     def choose(self, condition: Value, then: Callable[[], Value], otherwise: Callable[[], Value]) -> Value:
         """A conditional expression. Only the code of the chosen side runs."""
+        if (truth := known_truth(condition)) is not None:
+            return then() if truth else otherwise()
         with self._aside() as first_code:
             first = then()
         with self._aside() as second_code:

@@ -1,4 +1,4 @@
-"""Runs the kernel in plain Python until the compiled one is available. parts/jit/interpretation.py translates its functions."""
+"""Runs the kernel in plain Python. parts/jit/interpretation.py translates its functions."""
 
 from collections.abc import Sequence
 from functools import cache

@@ -1,4 +1,4 @@
-"""The traffic kernel: request processing as functions over arrays, compiled by Numba.
+"""The traffic kernel: request processing as functions over arrays, compiled to WebAssembly or by Numba.
 
 All state is in the arrays of a State (initial_state.py). event_loop.py takes the earliest event from four sources, each in the structure
 that is cheapest for it, and can stop between any two events without changing the result. A request passes through these modules:
@@ -16,5 +16,5 @@ Timers are cancelled by forgetting their event number, so they still fire and co
 of rows, which is why a server sheds one request per event.
 
 The same source runs in three forms with the same trace: compiled in full, compiled without the features that a config does not use
-(lean.py), and interpreted until the compiler is done. Tests compare it request by request with the reference implementation in ../oracle.
+(lean.py), and interpreted. Tests compare it request by request with the reference implementation in ../oracle.
 """

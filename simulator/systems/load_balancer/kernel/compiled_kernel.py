@@ -1,19 +1,35 @@
-"""Entry points of the compiled kernel. Without Numba the kernel runs as WebAssembly in the browser, and elsewhere in plain Python."""
+"""Declares the kernel to the backends (parts/backends)."""
 
-from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from functools import cache
 
-from simulator.engine.runtime import compiled
-from simulator.parts.jit.address_table import addresses
+from simulator.parts.backends.definition import KernelDefinition, NumbaCost
+from simulator.parts.jit.interface import FLOAT_VECTOR, INT, INT_MATRIX, INT_VECTOR, EntryPoint, Method
+from simulator.systems.load_balancer import measurement
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.expected import NOTHING_RECORDED, recorded_keys
+from simulator.systems.load_balancer.kernel import event_loop, initial_state, lean, server_truth, strategy_calls
+from simulator.systems.load_balancer.layout import State
 
-CompiledKernel = tuple[Callable[..., Any], tuple[int, ...], Callable[..., Any] | None]
-"""The event loop, the addresses of the strategy's functions, and `compiled_note_condition` if the strategy needs it."""
 
-if compiled.POSSIBLE or TYPE_CHECKING:
-    from simulator.systems.load_balancer.kernel.compilation import compiled_measure, has_event_loop, load_kernel
-else:
-    from simulator.systems.load_balancer.kernel.webassembly import load_kernel
+@cache
+def _create_example_state() -> State:
+    config = Config.model_validate({})
+    return initial_state.new_state(config, 1, NOTHING_RECORDED, recorded_keys(config, {}), 0, keep=True)
 
-    compiled_measure = has_event_loop = None  # unused without Numba
 
-__all__ = ["CompiledKernel", "addresses", "compiled_measure", "has_event_loop", "load_kernel"]
+KERNEL = KernelDefinition(
+    system="load_balancer",
+    example_state=_create_example_state,
+    entry_points={
+        "run": EntryPoint(event_loop.run, (INT_VECTOR, INT_MATRIX, INT_VECTOR, INT), has_result=True),
+        "note_condition": EntryPoint(server_truth.note_condition, (INT, INT, INT)),
+        "measure": EntryPoint(measurement.measure, (INT, INT, FLOAT_VECTOR, INT_MATRIX, INT_VECTOR)),
+    },
+    methods={"pick": Method(5, has_result=True), "observe": Method(5), "served": Method(5)},
+    adapt=strategy_calls.called,
+    variants={  # the unit of work is a request
+        tuple((lean.PLAIN | lean.SINGLE_CLASS).items()): NumbaCost(compile_s=15, saved_s=0.2e-6),
+        tuple(lean.PLAIN.items()): NumbaCost(compile_s=15, saved_s=0.2e-6),
+        (): NumbaCost(compile_s=90, saved_s=0.4e-6),
+    },
+)

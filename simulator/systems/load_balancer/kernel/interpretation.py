@@ -1,4 +1,4 @@
-"""Runs the kernel in plain Python until the compiled kernel is ready, using parts/jit/interpretation.py."""
+"""Runs the kernel in plain Python, using parts/jit/interpretation.py."""
 
 from collections.abc import Callable
 from functools import lru_cache

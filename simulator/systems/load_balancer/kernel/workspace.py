@@ -8,9 +8,8 @@ from collections.abc import Callable
 import numpy as np
 from numpy.typing import NDArray
 
-from simulator.parts.balancing.strategies import Strategy
+from simulator.parts.jit import address_table
 from simulator.parts.load.histogram import bucket_of
-from simulator.systems.load_balancer.kernel import compiled_kernel
 from simulator.systems.load_balancer.layout import State
 
 ALIGNMENT = 64
@@ -32,7 +31,6 @@ class Workspace:
                 placed.append(array)
         self.state = State(*placed)
         self._initial = self._memory.copy()
-        self.code: compiled_kernel.CompiledKernel | None = None
         self._addresses: tuple[tuple[int, ...], NDArray[np.int64]] | None = None
 
     def reset(self) -> State:
@@ -44,9 +42,9 @@ class Workspace:
         return self.state
 
     def addresses(self, functions: tuple[int, ...]) -> NDArray[np.int64]:
-        """state_view.addresses, cached because the arrays never move."""
+        """address_table.addresses, cached because the arrays never move."""
         if self._addresses is None or self._addresses[0] != functions:
-            self._addresses = functions, compiled_kernel.addresses(self.state, functions)
+            self._addresses = functions, address_table.addresses(self.state, functions)
         return self._addresses[1]
 
 
@@ -69,16 +67,8 @@ def release(state: State) -> None:
         _latest[0].free = True
 
 
-def load_kernel(strategy: Strategy, state: State) -> compiled_kernel.CompiledKernel | None:
-    """Load the compiled kernel for a State before its first event, and cache it with the workspace."""
-    if not _latest or _latest[0].state is not state:
-        return compiled_kernel.load_kernel(strategy, state)
-    _latest[0].code = _latest[0].code or compiled_kernel.load_kernel(strategy, state)
-    return _latest[0].code
-
-
 def addresses(state: State, functions: tuple[int, ...]) -> NDArray[np.int64]:
-    """state_view.addresses for any State."""
+    """address_table.addresses for any State."""
     if _latest and _latest[0].state is state:
         return _latest[0].addresses(functions)
-    return compiled_kernel.addresses(state, functions)
+    return address_table.addresses(state, functions)

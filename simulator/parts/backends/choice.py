@@ -1,0 +1,89 @@
+"""Decides which backend runs a kernel.
+
+WebAssembly is the default, because it compiles in a second or two. Numba's code is faster, so it is used where the time that it saves
+exceeds the time to get it: a second if it is in the cache, and up to minutes if it is not. The interpreter is the last resort.
+"""
+
+import os
+import sys
+from collections import defaultdict
+from collections.abc import Iterable
+from contextlib import suppress
+from functools import lru_cache
+from importlib.util import find_spec
+
+from simulator.engine.runtime import compiled
+from simulator.parts.backends.definition import Backend, CompiledKernel, KernelDefinition, StrategyError
+from simulator.parts.balancing.strategies import Strategy
+from simulator.parts.jit.lean import Rules
+
+VARIABLE = "DISTVIZ_BACKEND"
+NUMBA_LOAD_S = 1.5
+"""The time to import Numba and read a cached kernel."""
+CACHED_KERNELS = 256
+HAS_WASMTIME = find_spec("wasmtime") is not None
+
+_saving_s: dict[KernelDefinition, float] = defaultdict(float)
+"""The time that Numba saves, or would have saved, in all runs of this process. Many small runs repay loading it like one large run."""
+
+
+def load_kernel(kernel: KernelDefinition, rules: Rules, strategies: Iterable[Strategy], work: float) -> CompiledKernel | None:
+    """The compiled kernel for a run of so much `work`. None if the run has to be interpreted."""
+    distinct = tuple(dict.fromkeys(strategies))
+    return _load(choose_backend(kernel, rules, distinct, work), kernel, rules, distinct)
+
+
+def choose_backend(kernel: KernelDefinition, rules: Rules, strategies: tuple[Strategy, ...], work: float) -> Backend:
+    """The backend that the user has named, or else the one that finishes first."""
+    if named := read_setting():
+        return named
+    if not compiled.POSSIBLE:
+        return Backend.WASM
+    cost, workload = kernel.variants[rules], compiled.current_workload()
+    _saving_s[kernel] += work * cost.saved_s
+    ahead_s = workload.runs * work * cost.saved_s
+    if max(ahead_s, _saving_s[kernel]) > NUMBA_LOAD_S and _is_prepared(kernel, rules, strategies):
+        return Backend.NUMBA
+    if workload.on_compile and ahead_s > cost.compile_s:
+        workload.on_compile()
+        return Backend.NUMBA
+    return Backend.WASM
+
+
+def read_setting() -> Backend | None:
+    """The backend that the environment names, if any."""
+    name = os.environ.get(VARIABLE, "").strip().lower()
+    if name in ("", "auto"):
+        return None
+    if name not in list(Backend):
+        raise ValueError(f"{VARIABLE} must be auto, wasm, numba or python, not {name}.")
+    return Backend(name)
+
+
+@lru_cache(CACHED_KERNELS)
+def _is_prepared(kernel: KernelDefinition, rules: Rules, strategies: tuple[Strategy, ...]) -> bool:
+    from simulator.parts.backends import numba_kernel
+
+    return numba_kernel.is_cached(kernel, rules, strategies)
+
+
+@lru_cache(CACHED_KERNELS)
+def _load(backend: Backend, kernel: KernelDefinition, rules: Rules, strategies: tuple[Strategy, ...]) -> CompiledKernel | None:
+    """A backend that is not installed, or cannot compile a strategy, passes the run on to the next slower one."""
+    if backend == Backend.PYTHON:
+        return None
+    if sys.platform == "emscripten":
+        from simulator.parts.backends import browser_kernel
+
+        return browser_kernel.load(kernel, strategies)
+    if backend == Backend.NUMBA and compiled.POSSIBLE:
+        from simulator.parts.backends import numba_kernel
+
+        with suppress(StrategyError):
+            return numba_kernel.load(kernel, rules, strategies)
+    if HAS_WASMTIME:
+        from simulator.parts.backends import wasm_kernel
+
+        with suppress(StrategyError):
+            return wasm_kernel.load(kernel, rules, strategies)
+    return None
