@@ -18,7 +18,7 @@ DEFAULT_PORT = 8080
 
 
 def run_serve(command: TerminalCommand) -> None:
-    """With a PATH, return once its page is open. Otherwise serve until Ctrl-C."""
+    """With a PATH, or with neither a terminal nor an address, return once a page is open. Otherwise serve until Ctrl-C."""
     options = command.options
     is_plain = options["port"] is None and options["host"] is None
     if not options["run"]:
@@ -46,6 +46,10 @@ def _serve_store(command: TerminalCommand, folder: Path, port: int, is_plain: bo
     shows_latest = is_plain and file_within(folder, f"{store.LATEST}/{store.RUN}")
     if not (shows_latest or saved_folders(folder.resolve())):
         raise ProgramError(f"There are no saved tests in {folder}. Run distviz maelstrom test first, or name another folder with --store.")
+    if shows_latest and not command.stdout.stream.isatty():  # a script would wait forever
+        command.say("There is no terminal, so only the latest test is opened. To list the tests, pass --port.")
+        _open_as_file(command, folder / store.LATEST)
+        return
     try:
         server = StoreServer(folder, port)
     except OSError as error:

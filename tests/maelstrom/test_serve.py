@@ -3,6 +3,7 @@
 import re
 from contextlib import closing
 from http.client import HTTPConnection
+from io import StringIO
 from threading import Thread
 
 import pytest
@@ -11,6 +12,7 @@ from simulator.programs.store_browser import page
 from simulator.programs.store_browser.http_server import StoreServer
 from simulator.terminal import maelstrom_serve
 from simulator.terminal.command import CommandError
+from simulator.terminal.commands.maelstrom import Command
 from tests.maelstrom.hosting import program, replayed
 from tests.maelstrom.test_jepsen_files import maelstrom, saved
 
@@ -71,6 +73,21 @@ def test_errors_say_what_to_do(server):
     for flags, message in (((), "already in use"), (("-p", -1), "--port must"), (("-b", "any"), "ssh -L"), (("path",), "uses no port")):
         with pytest.raises(CommandError, match=message):
             maelstrom("serve", "--store", server.store, "-p", server.server_port, *flags)
+
+
+@pytest.mark.parametrize(("is_terminal", "flags", "serves"), [(False, [], False), (False, ["--port", "0"], True), (True, [], True)])
+def test_plain_serve_keeps_running_only_in_a_terminal(server, monkeypatch, is_terminal, flags, serves):
+    write(server, "echo/1/run.json")
+    (server.store / "latest").symlink_to("echo/1")
+    calls, stream = [], StringIO()
+    stream.isatty = lambda: is_terminal
+    monkeypatch.setattr(maelstrom_serve, "DEFAULT_PORT", 0)
+    monkeypatch.setattr(maelstrom_serve, "_open_as_file", lambda _command, path: calls.append(path))
+    monkeypatch.setattr(StoreServer, "serve_forever", lambda _server: calls.append("served"))
+    monkeypatch.setattr("webbrowser.open", lambda _url: None)
+    command = Command(stream, stream)
+    command.execute(**vars(command.create_parser("distviz", "maelstrom").parse_args(["serve", "--store", str(server.store), *flags])))
+    assert calls == ["served" if serves else server.store / "latest"]
 
 
 @pytest.mark.proof
