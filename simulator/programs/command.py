@@ -6,6 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from simulator.programs.local_files import LocalFile
+
 DEFAULT_MEMORY_MB = 2048
 MAX_NAME = 100
 WASM_MAGIC = b"\0asm"
@@ -28,6 +30,8 @@ class Command:
     shares_directory: bool | None = None
     module: str = ""
     """The SHA-256 of a WebAssembly module, which runs instead of a process; see wasi/."""
+    local_files: tuple[LocalFile, ...] | None = None
+    """What the nodes see of the user's directory in their own. None: a test finds out; see directory_choice.py."""
 
 
 def is_module(program: str) -> bool:

@@ -1,17 +1,20 @@
-"""Gives each node a working directory that is empty at the start of a run and survives the node's kills."""
+"""Gives each node a working directory that is new in each run and survives the node's kills."""
 
 import os
 import re
 import shutil
 import tempfile
 from contextlib import suppress
+from itertools import takewhile
 from pathlib import Path
 from typing import NamedTuple
 
 from simulator.programs.command import Command
+from simulator.programs.local_files import FileUse, LocalCopies
 from simulator.programs.process_groups import scratch_directory
 
 VARIABLE = "DISTVIZ_NODE_DIR"
+KEPT = "node-files"
 SEARCH_PATHS = ("PATH", "PYTHONPATH", "CLASSPATH", "NODE_PATH", "RUBYLIB", "PERL5LIB", "LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH")
 MAX_SCRIPT = 8000
 _SEPARATORS = re.compile(r"([=:,]|^@)")
@@ -27,11 +30,13 @@ class Launch(NamedTuple):
 
 
 class NodeDirectories:
-    """The directories of one run."""
+    """The directories of one run. `use` is known once they are removed."""
 
     def __init__(self, command: Command) -> None:
         self._command = command
         self._root: Path | None = None
+        self._copies: dict[str, LocalCopies] = {}
+        self.use = FileUse()
 
     def path(self, node: str) -> Path:
         """The node's directory, which is created on first use."""
@@ -43,17 +48,45 @@ class NodeDirectories:
         """The command, in a form whose relative paths still lead to the user's files."""
         directory, (program, *arguments) = self.path(node), self._command.argv
         if self._command.shares_directory:
+            self._add_local_files(node)
             return Launch(self._command.argv, None, {VARIABLE: str(directory)})
         for name in _named_by_script(program):
             _link(name, directory)
         argv = (os.path.abspath(program) if os.sep in program else program, *(_argument(word, directory) for word in arguments))
+        self._add_local_files(node)
         return Launch(argv, str(directory), _search_paths(argv) | dict.fromkeys((VARIABLE, "PWD"), str(directory)))
 
-    def remove(self) -> None:
-        """Delete them all."""
-        if self._root:
-            shutil.rmtree(self._root, ignore_errors=True)
+    def remove(self, kept: Path | None = None) -> None:
+        """Delete them all. What the nodes wrote is saved in `kept`, where it replaces the files of an earlier attempt."""
+        if self._root is None:
+            return
+        if kept:
+            shutil.rmtree(kept, ignore_errors=True)
+        while self._copies:
+            node, copies = self._copies.popitem()
+            directory = self.path(node)
+            with suppress(PermissionError):  # the node has made its directory read-only
+                copies.withdraw(self.use)
+            if kept and os.listdir(directory):
+                kept.mkdir(exist_ok=True)
+                shutil.move(directory, kept / node, copy_function=_copy_regular_file)
+        shutil.rmtree(self._root, ignore_errors=True)
         self._root = None
+
+    def _add_local_files(self, node: str) -> None:
+        if node not in self._copies:
+            directory = self.path(node)
+            self._copies[node] = LocalCopies(self._command.local_files or (), directory, directory.parent / ".copies" / node)
+
+
+def names_in(argument: str) -> list[str]:
+    """The entries of the working directory that an argument may name."""
+    return [_first_name(part) for part in (argument, *_SEPARATORS.split(argument))]
+
+
+def is_output_link(name: str) -> bool:
+    """Whether `name` leads to what the nodes of an earlier test wrote; see output_files.py."""
+    return os.path.islink(name) and Path(os.readlink(name)).parent.parent.name == KEPT
 
 
 def misses_a_local_file(stderr: str) -> bool:
@@ -63,14 +96,24 @@ def misses_a_local_file(stderr: str) -> bool:
     return any(os.path.exists(path) or os.path.exists(f"{path}.py") or os.path.isdir(os.path.dirname(path)) for path in paths)
 
 
+def _copy_regular_file(source: str, target: str) -> None:
+    """A socket or a pipe has no content, and cannot be copied to another file system."""
+    if os.path.isfile(source):
+        shutil.copy2(source, target)
+
+
+def _first_name(path: str) -> str:
+    return path.removeprefix("./").partition("/")[0] or path
+
+
 def _argument(word: str, directory: Path) -> str:
     """An argument may also hold paths, as in --config=a.json or the class path build:lib/*."""
     return "".join(_relocated(part, directory) for part in ([word] if os.path.exists(word) else _SEPARATORS.split(word)))
 
 
 def _relocated(word: str, directory: Path) -> str:
-    first = word.removeprefix("./").partition("/")[0] or word
-    if os.path.isabs(word) or not os.path.exists(first):
+    first = _first_name(word)
+    if os.path.isabs(word) or not os.path.exists(first) or is_output_link(first):
         return word
     if "/" in word or "." in word:
         return os.path.join(os.getcwd(), word)
@@ -83,7 +126,7 @@ def _named_by_script(program: str) -> list[str]:
     with suppress(OSError), open(program, encoding="utf-8", errors="replace") as file:
         first, _newline, rest = file.read(MAX_SCRIPT).strip().partition("\n")
         words = re.findall(r"(?<![^\s\"'=:])(?:\./)?(\w[\w.-]*)", rest.rpartition("\n")[2]) if re.match(r"#!.*sh\b", first) else []
-        return [*filter(os.path.exists, words)]
+        return [word for word in words if os.path.exists(word) and not is_output_link(word)]
     return []
 
 
@@ -96,6 +139,10 @@ def _search_paths(argv: tuple[str, ...]) -> dict[str, str]:
     """With absolute entries. Java, and Python with -m or -c, search the working directory without being told to."""
     paths = {name: os.environ[name].split(os.pathsep) for name in SEARCH_PATHS if os.environ.get(name)}
     paths.setdefault("CLASSPATH", ["."])
-    if os.path.basename(argv[0]).startswith(("python", "pypy")) and {"-m", "-c"} & set(argv):
+    is_python = os.path.basename(argv[0]).startswith(("python", "pypy"))
+    if is_python and {"-m", "-c"} & set(argv):
         paths.setdefault("PYTHONPATH", []).insert(0, ".")
-    return {name: os.pathsep.join(map(os.path.abspath, entries)) for name, entries in paths.items()}
+    variables = {name: os.pathsep.join(map(os.path.abspath, entries)) for name, entries in paths.items()}
+    if is_python and {"-m", "-c"} & set(takewhile(lambda word: word.startswith("-"), argv[1:])):
+        variables["PYTHONSAFEPATH"] = "1"  # or its imports would count as the node listing its directory
+    return variables

@@ -16,15 +16,24 @@ from simulator.programs.recorder import Recorder
 from simulator.programs.stderr_lines import StderrLines
 
 
+def _ignore(text: str) -> None:
+    """Not a lambda, because a hunt pickles its trials."""
+
+
 @dataclass(frozen=True)
 class Logging:
-    """`folder` gets a file for each node's standard error. `write` gets the lines of whatever else is switched on."""
+    """`folder` gets a file for each node's standard error. `write` gets the lines of whatever else is switched on.
+
+    `files` gets what the nodes wrote in their directories, and `note` the reason why a test starts over.
+    """
 
     folder: Path | None = None
     write: Callable[[str], None] = print
     stderr: bool = False
     sends: bool = False
     receives: bool = False
+    files: Path | None = None
+    note: Callable[[str], None] = _ignore
 
 
 class Host:
@@ -65,7 +74,7 @@ class Host:
                 self.kill(node)
             for log in self.logs:
                 log.close()
-            self.directories.remove()
+            self.directories.remove(self._logging.files)
         finally:
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
 

@@ -2,7 +2,8 @@
 
 This file runs as a script without site packages. It reads lines until "end" or the end of its input: "+GROUP" and "-GROUP" for process
 groups, and "|INODE" for a node's output pipes. On Linux it also finds processes that have left their group, by those pipes or by a random
-value in the environment that they inherited. Last, it deletes the nodes' directories.
+value in the environment that they inherited. Last, it deletes the nodes' directories, unless the command was killed before it
+could save their files.
 """
 
 import os
@@ -10,15 +11,17 @@ import shutil
 import signal
 import sys
 from contextlib import suppress
+from pathlib import Path
 
 MAX_SWEEPS = 20
 
 
-def main(marker: bytes) -> None:
-    """Wait for the end of the input, then kill."""
+def main(marker: bytes) -> bool:
+    """Wait for the end of the input, then kill. Returns whether the command ended in an orderly way."""
     groups: set[int] = set()
     pipes: set[str] = set()
     parent = str(os.getppid())
+    line = ""
     for line in sys.stdin:
         if line == "end\n":
             break
@@ -36,6 +39,15 @@ def main(marker: bytes) -> None:
         for pid in found:
             with suppress(OSError):
                 os.kill(int(pid), signal.SIGKILL)
+    return line == "end\n"
+
+
+def _clean_up(scratch: Path, is_orderly: bool) -> None:
+    """A node's directory is RUN/NODE, and all that distviz puts there is links."""
+    if is_orderly or all(path.is_symlink() for path in scratch.glob("*/[!.]*/*")):
+        shutil.rmtree(scratch, ignore_errors=True)
+    else:
+        print(f"The files that the nodes wrote are in {scratch}.", file=sys.stderr)
 
 
 def _descends_from_node(pid: str, marker: bytes, pipes: set[str]) -> bool:
@@ -50,5 +62,4 @@ def _descends_from_node(pid: str, marker: bytes, pipes: set[str]) -> bool:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1].encode())
-    shutil.rmtree(sys.argv[2], ignore_errors=True)
+    _clean_up(Path(sys.argv[2]), is_orderly=main(sys.argv[1].encode()))

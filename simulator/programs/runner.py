@@ -5,6 +5,7 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Protocol, cast
 
 from simulator.engine.action import Action, ActionRefused
@@ -19,8 +20,10 @@ from simulator.maelstrom.recording import Header, ProgramRecording
 from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
 from simulator.programs.command import Command
-from simulator.programs.directories import misses_a_local_file
+from simulator.programs.directories import is_output_link
+from simulator.programs.directory_choice import Attempt, drop_unused_files, may_need_local_files, revise_command
 from simulator.programs.host import Host, Logging
+from simulator.programs.local_files import find_local_files
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
 from simulator.programs.recorder import Recorder
@@ -30,8 +33,7 @@ from simulator.python_api.forked_workers import ForkedWorkers
 from simulator.standalone.inputs.recorded_run import RecordedRun
 
 REPORT_NS = 50 * MS
-STARTUP_FAILURES = ("exited", "signalled", "closed_stdout", "not_started", "not_json", "bad_setup_reply")
-"""How a program ends that misses a file. Some build tools print their errors on standard output."""
+SHORT_CONTROL_S = 1.0
 NewHost = Callable[[Command, Config, Recorder, Logging], LockStepHost]
 
 
@@ -62,19 +64,22 @@ class Observer(Protocol):
 
 def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
     """Run the test. A deterministic one runs twice, to find out whether it is repeatable; `observer` follows the first run."""
+    return run_and_choose_files(trial, observer)[0]
+
+
+def run_and_choose_files(trial: Trial, observer: Observer | None = None) -> tuple[RecordedRun, Command]:
+    """`run_test`, and the command that gives other seeds the same directories and files."""
     # Two runs of a module can share nothing, so the second may use another core.
     with closing(ForkedWorkers(int(bool(trial.command.module) and usable_cores() > 1))) as workers:
         if workers.has_room():
             workers.start("second", _run_again, (replace(trial, logging=Logging()),))
-        first, host = _run_once(trial, observer)
-        if trial.command.shares_directory is None and _may_need_local_files(first):
-            shared = run_test(_in_directory(trial, shared=True), observer)
-            return shared.with_header(shared_directory=shared.recording.header.start_ns is not None)
+        first, host = _run_with_local_files(trial, observer)
+        chosen = drop_unused_files(host.command, host.directories.use)
         if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
-            return first
+            return first, chosen
         forked = cast(tuple[RecordedRun, Steps] | None, workers.finished()[1].result if workers.running else None)
-    second, other = forked or _run_again(same_faults(first, trial.command))
-    return _compared(first, host, second, other)
+    second, other = forked or _run_again(same_faults(first, host.command))
+    return _compared(first, host, second, other), chosen
 
 
 def run_hosted(trial: Trial, new_host: NewHost, observers: tuple[Observer | None, Observer | None] = (None, None)) -> RecordedRun:
@@ -93,14 +98,13 @@ def same_faults(recorded: RecordedRun, command: Command) -> Trial:
     return Trial(command, header.config, header.seed, recorded.document.deeds(), header.start_ns)
 
 
-def with_directory_chosen(trial: Trial, probe: RecordedRun | None = None) -> Trial:
-    """`trial` in the directories in which `probe` ran, so that it never has to start over. By default, a test without load finds out."""
+def with_directory_chosen(trial: Trial) -> Trial:
+    """`trial` for an observer that can follow only one attempt. A test without load finds out whether the nodes share a directory."""
     if trial.command.shares_directory is not None:
         return trial
-    if probe is not None:
-        return _in_directory(trial, probe.recording.header.shared_directory)
     idle = trial.config.model_copy(update={"workload": "echo", "rate_per_s": 0.0, "time_limit_s": 0.001})
-    return _in_directory(trial, _may_need_local_files(_run_once(Trial(trial.command, idle, trial.seed), None)[0]))
+    probe, _host = _run_once(Trial(trial.command, idle, trial.seed), None)
+    return replace(trial, command=replace(trial.command, shares_directory=may_need_local_files(probe)))
 
 
 def drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, observer: Observer | None) -> list[Action]:
@@ -137,15 +141,31 @@ def _compared(first: RecordedRun, host: LockStepHost, second: RecordedRun, other
     return replace(first.with_header(repeatable=not difference), difference=difference)
 
 
-def _in_directory(trial: Trial, shared: bool) -> Trial:
-    return replace(trial, command=replace(trial.command, shares_directory=shared))
+def _run_with_local_files(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:
+    """Start over until the nodes have seen the right files. That ends, because each revision settles at least one file."""
+    given = command = trial.command
+    if given.local_files is None and not (given.shares_directory or given.module):
+        command = replace(given, local_files=tuple(file for file in find_local_files() if not is_output_link(file.name)))
+    while True:
+        recorded, host = _run_once(replace(trial, command=command), observer)
+        if recorded.recording.header.actions and not trial.actions:  # the observer injected them
+            trial = replace(trial, actions=recorded.document.deeds(), actions_start_ns=recorded.recording.header.start_ns)
+        command = revise_command(command, Attempt(recorded, host.directories.use), partial(_run_control, trial), trial.logging.note)
+        if command == host.command:
+            break
+        if given.shares_directory is not None:  # see with_directory_chosen
+            observer = None
+    if command.shares_directory and not given.shares_directory:
+        recorded = recorded.with_header(shared_directory=recorded.recording.header.start_ns is not None)
+    return recorded, host
 
 
-def _may_need_local_files(recorded: RecordedRun) -> bool:
-    """A wrapper script or a build tool looks in the working directory for files that its command line does not name."""
-    if recorded.problem not in STARTUP_FAILURES:
-        return False
-    return recorded.recording.header.start_ns is None or any(map(misses_a_local_file, recorded.tails.values()))
+def _run_control(trial: Trial, is_full_length: bool) -> Attempt:
+    config = trial.config
+    if not is_full_length:
+        config = config.model_copy(update={"time_limit_s": min(config.time_limit_s, SHORT_CONTROL_S), "recovery_s": 0.0})
+    recorded, host = _run_once(replace(trial, command=replace(trial.command, local_files=()), config=config, logging=Logging()), None)
+    return Attempt(recorded, host.directories.use)
 
 
 def _run_again(trial: Trial) -> tuple[RecordedRun, Steps]:

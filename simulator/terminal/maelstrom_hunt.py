@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, cast
 from simulator.maelstrom.phases import longest_ns
 from simulator.maelstrom.results import SHARED_DIRECTORY
 from simulator.programs.command import ProgramError
+from simulator.programs.host import Logging
 from simulator.programs.hunt import Found, hunt
-from simulator.programs.runner import Trial, run_test, with_directory_chosen
+from simulator.programs.runner import Trial, run_and_choose_files, run_test
 from simulator.programs.search.space import Space, has_targets, with_faults
 from simulator.python_api.pool import MAX_JOBS
 from simulator.reports.hunt import Tally
@@ -48,7 +49,10 @@ def run_hunt(command: "Command") -> int:
     space = Space(flags.varied_options(options))
     with command.start() as progress, command.forking():
         progress.step(f"Running seed {PROBE_SEED} twice")
-        probe = run_test(replace(trial, seed=PROBE_SEED, config=space.plain(trial.config)))
+        with command.keep_files(Logging(), None) as logging:
+            probe, program = run_and_choose_files(replace(trial, seed=PROBE_SEED, config=space.plain(trial.config), logging=logging))
+        if logging.files and logging.files.exists():
+            command.note(f"They are those of seed {PROBE_SEED}. Of the other seeds, only a reported test keeps its files.")
         remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory
         if probe.difference:
             why = " ".join([*remarks, probe.difference])
@@ -58,7 +62,7 @@ def run_hunt(command: "Command") -> int:
             progress.close()
             command.report(replayed, results, None)
             return EXIT_CODES[cast(bool | str, results["valid"])]
-        found = _search(command, with_directory_chosen(trial, probe), range(first, first + count), space, probe)
+        found = _search(command, replace(trial, command=program), range(first, first + count), space, probe)
     if found.warned and (folder := _saved(command, found.warned)):
         remarks.append(f"To see the wrong reply of seed {found.warned.seed}: {command_line(['maelstrom', 'serve', str(folder)])}")
     if count == 1 and options["strategy"] == "guided" and has_targets(trial.config) and space.variant(trial.config, first):
@@ -98,8 +102,8 @@ def _search(command: "Command", trial: Trial, seeds: range, space: Space, probe:
 def _saved(command: "Command", trial: Trial) -> Path | None:
     """Run and store `trial` without printing its report. None with --no-store."""
     if folder := command.new_folder(trial):
-        with command.start(), command.forking():
-            replayed, _results = command.check_and_save(run_test(replace(trial, logging=command.logging(folder))), folder)
+        with command.keep_files(command.logging(folder), folder) as logging, command.start(), command.forking():
+            replayed, _results = command.check_and_save(run_test(replace(trial, logging=logging)), folder)
         command.save_page(replayed, folder)
     return folder
 

@@ -50,7 +50,9 @@ def add_program(parser: ArgumentParser) -> None:
         metavar="MB",
         help="for each node, on Linux (default: %(default)s)",
     )
-    parser.add_argument("--shared-dir", action="store_true", help="run all nodes in the current directory, not each in an empty one")
+    directory = parser.add_mutually_exclusive_group()
+    directory.add_argument("--shared-dir", action="store_true", help="run all nodes in the current directory, not each in its own")
+    directory.add_argument("--empty-dir", action="store_true", help="give the nodes no copies of the current directory's files")
     parser.add_argument("arguments", nargs="*", metavar="ARGUMENT", help="for the program; put -- before any that begins with a dash")
 
 
@@ -60,6 +62,8 @@ def command_of(options: Mapping[str, object]) -> Command:
     arguments, memory_mb = cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"]))
     if not names_module(options):
         command = find_command(program, arguments, memory_mb)
+        if options.get("empty_dir"):
+            return replace(command, shares_directory=False, local_files=())
         return replace(command, shares_directory=True) if options.get("shared_dir") else command
     if options.get("shared_dir"):
         raise ProgramError("--shared-dir: a WebAssembly module has only its node's files.")

@@ -1,4 +1,4 @@
-"""A node's directory is empty in each run and survives kills, while the user's relative paths keep working."""
+"""A node's directory is new in each run and survives kills, while the user's relative paths keep working."""
 
 import os
 import sys

@@ -6,7 +6,7 @@ import json
 import shlex
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -125,10 +125,10 @@ class Command(TerminalCommand):
         from simulator.terminal.maelstrom_report import EXIT_CODES
 
         folder = self.new_folder(trial)
-        trial = replace(trial, logging=self.logging(folder))
         if self.options["open"]:
             self.live.begin(trial)
-        with self.start() as progress, self.forking():
+        with self.keep_files(self.logging(folder), folder) as logging, self.start() as progress, self.forking():
+            trial = replace(trial, logging=logging)
             recorded = (self.live.run if self.options["open"] else run_test)(trial, _Bar(progress, trial))
             replayed, results = self.check_and_save(recorded, folder)
         self.report(replayed, results, folder)
@@ -149,6 +149,19 @@ class Command(TerminalCommand):
 
         switches = (bool(self.options[name]) for name in ("log_stderr", "log_net_send", "log_net_recv"))
         return Logging(folder and folder / store.LOGS, self.say, *switches)
+
+    @contextmanager
+    def keep_files(self, logging: Logging, folder: Path | None) -> Iterator[Logging]:
+        """`logging` for a test whose nodes' files are kept."""
+        from simulator.programs.output_files import keep_outputs
+
+        with keep_outputs(folder, cast(list[str], self.options["arguments"]), self.note) as files:
+            yield replace(logging, files=files, note=self.note)
+
+    def note(self, line: str) -> None:
+        """`say`, after which the progress bar goes on."""
+        with self.progress.paused():
+            self.say(line)
 
     def check_and_save(self, recorded: RecordedRun, folder: Path | None) -> tuple[Replayed, dict[str, object]]:
         """The replay and its results, which are also written into `folder`."""
@@ -208,6 +221,7 @@ class Command(TerminalCommand):
         again = ["maelstrom", "again", "--run", str(folder), *flags.program_flag(self.options)]
         if (memory_mb := self.options["memory_limit"]) != flags.DEFAULT_MEMORY_MB:
             again += ["--memory-limit", f"{memory_mb:g}"]
+        again += ["--empty-dir"] * bool(self.options.get("empty_dir"))
         again += ["--shared-dir"] * bool(self.options.get("shared_dir")) + (["--", *arguments] if arguments else [])
         exact = "Repeat it exactly, for example after a fix:"
         yield exact if header.repeatable else "Run again with the same faults; the timing will differ:", command_line(again)
