@@ -39,8 +39,8 @@ LOOK_S = 2.0
 """An unfinished Run that nothing is announced of is looked up in the database this often. A Segment is sent only if the
 viewer's permission was checked within this time."""
 
-STUCK, FLOOD, BROKEN = 4408, 4429, 1011
-"""Close codes: acknowledged nothing for 30 s; spoke too often; our own mistake."""
+STUCK, FLOOD, BROKEN = 4408, 4429, 4500
+"""Close codes: acknowledged nothing for 30 s; spoke too often; our own mistake. Daphne can send only 1000 and 3000 to 4999."""
 
 SIGNED_OUT = 4401
 """Close code: the account was deactivated or deleted. The browser reconnects as a visitor."""

@@ -5,6 +5,7 @@ const FIRST_WAIT_MS = 250;
 const LONGEST_WAIT_MS = 8000;
 const PING_MS = 20000;
 const SILENCE_MS = 50000;
+const SERVER_ERROR = 4500; // BROKEN in simulator/web/socket/consumer.py
 
 let early = null;
 
@@ -64,7 +65,12 @@ export class Socket {
     socket.binaryType = "arraybuffer";
     socket.onopen = () => this.#opened();
     socket.onmessage = ({ data }) => this.#heard(data);
-    socket.onclose = () => socket === this.socket && this.#lost();
+    const earlierFailures = this.failures;
+    socket.onclose = ({ code }) => {
+      if (socket !== this.socket) return;
+      if (code === SERVER_ERROR) this.failures = earlierFailures; // the error may repeat, so messages before it do not end the backoff
+      this.#lost();
+    };
     this.socket = socket;
     if (socket.readyState === WebSocket.OPEN) queueMicrotask(() => this.#opened());
   }
