@@ -51,7 +51,9 @@ def openapi() -> dict:
 @pytest.mark.proof_rows("shared-6212eb7e")
 @copies()
 def test_rest_routes_and_fields_still_exist(release, openapi):
-    assert lost(release.document("openapi"), openapi) == []
+    released = release.document("openapi")
+    assert lost(released, openapi) == []
+    assert released["components"]["schemas"].keys() - openapi["components"]["schemas"].keys() == set()
 
 
 def test_breaking_api_changes_are_found(openapi):
