@@ -12,6 +12,9 @@ on:
 permissions:
   contents: read
 
+env:
+  MOUNT_WITH_SUDO: "1" # the test of a full disk mounts a tmpfs, and the runners are not root
+
 concurrency:
   group: ${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true

@@ -1,6 +1,7 @@
 """The whole product on a file system of 14 MB, which runs and other programs fill."""
 
 import json
+import os
 import shutil
 import sqlite3
 import subprocess
@@ -14,6 +15,7 @@ from tests.stack import Stack, Visitor, wait_until
 
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
+SUDO = ["sudo", "--non-interactive"] if os.environ.get("MOUNT_WITH_SUDO") == "1" else []
 SMALL = {"scenario": "raft-first-election"}
 ENDLESS = {
     "document": {"format": "distviz-scenario/1", "system": "raft", "title": "Too long for this disk", "duration_s": 600, "config": {}}
@@ -24,11 +26,11 @@ ENDLESS = {
 def small_disk(tmp_path):
     """A mounted tmpfs."""
     try:
-        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=14m", "tmpfs", tmp_path], check=True, capture_output=True)
+        subprocess.run([*SUDO, "mount", "-t", "tmpfs", "-o", "size=14m", "tmpfs", tmp_path], check=True, capture_output=True)
     except (OSError, subprocess.CalledProcessError):
-        pytest.skip("a tmpfs cannot be mounted: that needs Linux and root")
+        pytest.skip("a tmpfs cannot be mounted: that needs Linux, and root or MOUNT_WITH_SUDO=1")
     yield tmp_path
-    subprocess.run(["umount", "--lazy", tmp_path], check=True)
+    subprocess.run([*SUDO, "umount", "--lazy", tmp_path], check=True)
 
 
 @pytest.fixture

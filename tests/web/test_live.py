@@ -6,14 +6,13 @@ import io
 import json
 import os
 import socket
-from pathlib import Path
 from urllib.error import HTTPError
 
 import pytest
 
 from tests.bench.sockets import Client
 from tests.runs.conftest import PROTOCOL
-from tests.stack import Visitor, resident_mb, uvicorn, wait_until
+from tests.stack import Visitor, procfs, resident_mb, uvicorn, wait_until
 
 pytestmark = pytest.mark.stack
 DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Over the wire", "duration_s": 20, "seed": 3,
@@ -133,7 +132,7 @@ def test_uvicorn_serves_the_same(stack, run):
 def test_no_answer_leaves_a_connection_to_the_database_behind(stack, run):
     """Each connection of SQLite is an open file; one of PostgreSQL would fail after a restart of the database."""
     def connections():
-        files = Path(f"/proc/{stack.pids()['web']}/fd")
+        files = procfs() / f"{stack.pids()['web']}/fd"
         return [file for file in files.iterdir() if file.is_symlink() and "db.sqlite3" in os.readlink(file)]
 
     administrator = Visitor(stack).become_administrator()
