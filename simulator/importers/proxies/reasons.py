@@ -23,6 +23,11 @@ REASONS = {
     "other_hash": Reason(
         "approximated", N_("The same key is hashed if the log has it, but with another function, so keys map to other servers."), True
     ),
+    "caddy_sampling": Reason(
+        "approximated",
+        N_("Simulated as in Caddy 2.11.2. Caddy corrected this policy's sampling after 2.11.4, so a newer version may balance better."),
+        True,
+    ),
     "weight_count": Reason("approximated", N_("The numbers of weights and servers differ. A server without a weight is disabled."), True),
     "own_queue": Reason(
         "approximated", N_("Sets {option}. A simulated request waits for any server, but in Caddy for the one that was chosen."), True

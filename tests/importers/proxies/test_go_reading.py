@@ -276,3 +276,8 @@ def test_a_traefik_router_that_bypasses_the_weights_warns():
         return "".join(read(yaml.safe_dump({"http": {"routers": routers, "services": services}})).report(str)["warnings"])
 
     assert "directly" in warnings("all", "a") and "directly" not in warnings("all")
+
+
+@pytest.mark.parametrize("policy", ["random_choose 2", "random_choose 99", "least_conn"])
+def test_random_choose_is_reported_as_depending_on_the_caddy_version(policy):
+    assert ("caddy_sampling" in reasons(site(f"lb_policy {policy}"))) == policy.startswith("random_choose")

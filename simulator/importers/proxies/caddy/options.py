@@ -76,8 +76,10 @@ def _strategy(reader: Reader) -> Directive | None:
         reader.note(policy, "other_hash" if reader.derived.hash else "hash_of_sources")
         for fallback in reader.all("fallback") if not cookie else ():
             reader.note(fallback, "not_modelled")
-    elif words[0] == "random_choose" and words[1:] != [str(strategy["choices"])]:
-        reader.note(policy, "clamped" if words[-1].isdecimal() else "unreadable", value=str(strategy["choices"]))
+    elif words[0] == "random_choose":
+        reader.note(policy, "caddy_sampling")
+        if words[1:] != [str(strategy["choices"])]:
+            reader.note(policy, "clamped" if words[-1].isdecimal() else "unreadable", value=str(strategy["choices"]))
     else:
         reader.note(policy, "sets", option="strategy")
     if cookie:
