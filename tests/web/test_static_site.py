@@ -37,6 +37,7 @@ def test_every_link_is_relative_and_leads_to_a_file_of_the_full_export(tmp_path)
     for page in pages:
         text = page.read_text(encoding="utf-8")
         assert "<form" not in text.replace("<form data-question>", ""), page
+        assert ("storage-note" in text) == any(name in text for name in ("course-overview", "concept-turn")), page
         links = re.findall(r'(?:href|src)="([^"#]+)"|"(\.\./[^"]+)"', text)
         for address in (urlsplit(unescape(attribute or in_data)) for attribute, in_data in links):
             if not address.scheme:

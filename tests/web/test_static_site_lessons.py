@@ -20,6 +20,7 @@ def test_a_lesson_has_its_runs_and_stages_in_both_languages(custom_lesson, tmp_p
         folder = tmp_path / language
         text = (folder / f"lesson-{CHAPTER}.html").read_text(encoding="utf-8")
         assert title in text and not re.search(r'"/\w', text)
+        assert "Safari" in text
         runs, stages = (sorted(set(re.findall(pattern, text))) for pattern in (r'\.\./traces/[^"]+', r"playground-[\w-]+\.html"))
         assert [len(json.loads((folder / name).read_bytes())) for name in runs] == [2, 2, 4]
         for name, run in zip(stages, lesson_cache.built(library.lesson(CHAPTER, language))["playground"]["runs"], strict=True):

@@ -1,5 +1,6 @@
 // A learner's progress in the course. The server keeps it; on the static site, and for visitors who may store nothing, the browser does.
 
+import { requestPersistence } from "../lib/persistent_storage.js";
 import { Refusal, ask } from "../lib/rest.js";
 
 const KEY = "distviz.course";
@@ -98,6 +99,7 @@ function stored() {
 async function store(progress) {
   try {
     localStorage.setItem(KEY, JSON.stringify(progress));
+    if (progress.answers) requestPersistence(); // not after a reset or a move to the server
     return true;
   } catch {
     return false;

@@ -1,5 +1,6 @@
 // The reader's program for each exercise, in localStorage: a PROGRAM (code_link.js) with the exercise's `title` and `saved_at`.
 
+import { requestPersistence } from "../lib/persistent_storage.js";
 import { asProgram } from "./code_link.js";
 
 export const PREFIX = "distviz.draft.";
@@ -15,7 +16,9 @@ export function loadDraft(exercise) {
 /** Returns whether the browser stored it. */
 export function saveDraft(exercise, title, program, saved_at = Date.now()) {
   const text = JSON.stringify({ ...program, title, saved_at });
-  return withStorage((storage) => storage.setItem(PREFIX + exercise, text)) !== null;
+  const isSaved = withStorage((storage) => storage.setItem(PREFIX + exercise, text)) !== null;
+  if (isSaved) requestPersistence();
+  return isSaved;
 }
 
 export function removeDraft(exercise) {

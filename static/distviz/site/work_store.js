@@ -2,6 +2,7 @@
 // each other's work and damage stays in one entry. Nothing is evicted. Like drafts and course progress, entries are shared by all sites of
 // an origin, and so survive a site's move to another folder. Every function throws DOMException if storage is blocked or full.
 
+import { requestPersistence } from "../lib/persistent_storage.js";
 import { FORMAT, asEntry } from "../my_work/work_file.js";
 
 const PREFIX = "distviz.work.";
@@ -25,6 +26,7 @@ export function loadEntry(link) {
 
 export function saveEntry({ link, ...entry }) {
   localStorage.setItem(PREFIX + link, JSON.stringify({ format: FORMAT, ...entry }));
+  requestPersistence();
 }
 
 /** Does nothing if another tab has deleted the entry. */
