@@ -41,6 +41,11 @@ services:
     depends_on:
       database: {condition: service_healthy}
 
+  prebuild:  # exits when the caches are full; nothing waits for it
+    <<: *distviz
+    restart: "no"
+    command: distviz prebuild
+
   web:
     <<: *distviz
     command: daphne --bind 0.0.0.0 --port 8000 distviz.asgi:application

@@ -24,6 +24,7 @@ COMMANDS = {
     "check-system": "run the conformance checks on a custom protocol",
     "new-strategy": "generate a skeleton of a custom load-balancing strategy",
     "prepare": "create or migrate the database of a deployment",
+    "prebuild": "compile the kernels and build the lessons before their first use",
     "reconcile": "requeue unfinished work and delete expired work",
     "transfer-work": "transfer a visitor's work to an account or another browser",
     "backup": "back up the database to one file",

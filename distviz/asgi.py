@@ -16,7 +16,6 @@ pages = get_asgi_application()  # before anything that needs models
 from django.conf import settings  # noqa: E402
 
 from simulator.engine import system
-from simulator.engine.runtime import compiled  # noqa: E402
 from simulator.runs.course import lesson_cache  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
@@ -33,7 +32,6 @@ if "daphne.cli" in sys.modules:  # it is Daphne that loads this
 
 import_module("simulator.systems")
 system.registered()  # import all systems now, so that no request does it in its thread
-compiled.elsewhere[0] = True  # no page waits for a compiler
 lesson_cache.log_folder_problems()
 
 limited = BodyLimit(UploadBudget(FullDisk(Clients(pages))), settings.DISTVIZ_BODY_BYTES)

@@ -8,10 +8,9 @@ import time
 from billiard import current_process
 from celery import Celery, bootsteps
 from celery.concurrency import get_implementation
-from celery.signals import task_postrun, task_prerun, worker_init, worker_process_init, worker_ready
+from celery.signals import task_postrun, task_prerun, worker_init, worker_process_init
 from kombu.transport import TRANSPORT_ALIASES
 
-from distviz import compiler
 from distviz.parent import terminate_with_parent
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
@@ -52,13 +51,10 @@ def _warm(**_):
     import django
 
     django.setup()
-    from simulator.engine.runtime import compiled
-    from simulator.runs import warm
+    from simulator.engine import system
     from simulator.scenarios.play import GARBAGE_AFTER
 
-    log.info("ready in %.1f s", warm.ready())
-    if not compiled.POSSIBLE:
-        log.warning("Numba is not available on this platform: traffic simulations run in plain Python, which is much slower")
+    system.registered()
     gc.set_threshold(GARBAGE_AFTER, *gc.get_threshold()[1:])  # as in `simulate`: the search takes a sixth of a large run
     gc.freeze()  # what is there now stays: no pool child looks through it for garbage, nor gets a copy of its own by doing so
 
@@ -72,12 +68,6 @@ def _add_a_process_for_short_jobs(sender, **_):
         sender._resolve_auto_concurrency()
     slots.provide(sender.concurrency)
     sender.concurrency += 1
-
-
-@worker_ready.connect
-def _compile(**_):
-    # After the fork, so that no child has a copy of its thread.
-    compiler.supervise()
 
 
 @task_prerun.connect

@@ -20,7 +20,7 @@ from distviz.house import free_port
 
 ROOT = Path(__file__).resolve().parent.parent
 START_S = 90
-"""Until the first page. The product does not wait for its kernel to be compiled."""
+"""Until the first page."""
 STOP_S = 30
 """Longer than the supervisor waits for its children before it kills them."""
 WAIT_S = 90
@@ -28,7 +28,7 @@ WAIT_S = 90
 UPLOAD_S = 900
 """For a streamed upload: the server reads two large logs at a time, and a test queues ten of the largest."""
 COMPILE_S = 300
-"""For work that may need the traffic kernel to be compiled first: 74 CPU-seconds, on a core that may be shared."""
+"""For long work, which may need a kernel to be compiled first, on a core that may be shared."""
 
 
 def wait_until(true: Callable, seconds: float = WAIT_S, what: str = "", every_s: float = 0.02):
@@ -184,7 +184,7 @@ class Stack:
     def pool(self) -> list[int]:
         """The worker's pool children."""
         worker = self.pids()["worker"]
-        return sorted(pid for pid in children(worker) if "distviz.compiler" not in command_of(pid)) if worker else []
+        return sorted(children(worker)) if worker else []
 
     def jobs(self) -> list[int]:
         """The job processes of the pool children."""

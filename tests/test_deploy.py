@@ -32,7 +32,7 @@ def units():
 
 def test_units_and_containers_run_documented_commands():
     services = yaml.safe_load((FOLDER / "compose.yaml").read_text(encoding="utf-8"))["services"]
-    for process in ("web", "worker", "reconciler"):
+    for process in ("prebuild", "web", "worker", "reconciler"):
         unit = units()[f"distviz-{process}"]["ExecStart"].removeprefix("/opt/distviz/bin/")
         assert unit.replace("127.0.0.1", "0.0.0.0") == services[process]["command"]
         assert unit in MANUAL
@@ -40,8 +40,8 @@ def test_units_and_containers_run_documented_commands():
 
 def test_services_restart_on_exit():
     services = yaml.safe_load((FOLDER / "compose.yaml").read_text(encoding="utf-8"))["services"]
-    assert {unit["Restart"] for unit in units().values()} == {"always"}
-    assert {name for name, service in services.items() if service["restart"] != "unless-stopped"} == {"prepare"}
+    assert {name for name, unit in units().items() if unit["Restart"] != "always"} == {"distviz-prebuild"}
+    assert {name for name, service in services.items() if service["restart"] != "unless-stopped"} == {"prepare", "prebuild"}
 
 
 def test_deployment_settings_are_documented():

@@ -23,7 +23,6 @@ from simulator.standalone.experiments.tables import CELL_FIELDS
 FIRST_POLL_S, LAST_POLL_S = 0.1, 1.0
 UNATTENDED_POLLS = 15
 """A server may start its workers on demand, so a job is not reported at once if it has none."""
-COMPILING_POLLS = 5
 
 Json = dict[str, object]
 
@@ -39,7 +38,6 @@ class Job(TypedDict):
     seeds: int
     total: NotRequired[int]
     stamp: NotRequired[int]
-    compiled: NotRequired[float | None]
     unattended: bool
     error: str | None
     raw: NotRequired[dict[str, Json]]
@@ -117,7 +115,7 @@ def _create(client: Client, noun: str, body: bytes) -> Job:
 
 
 def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progress: Progress | None) -> Job:
-    pause_s, unattended, compiling, version = FIRST_POLL_S, 0, 0, engine_version(document.document())
+    pause_s, unattended, version = FIRST_POLL_S, 0, engine_version(document.document())
     while True:
         _check_version(client, job, document, version)  # every time: after an upgrade, the server restarts the job with its new engine
         if progress:
@@ -127,14 +125,6 @@ def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progr
         unattended = unattended + 1 if job["unattended"] else 0
         if unattended == UNATTENDED_POLLS:
             warnings.warn(f"The {noun} is queued, but no worker of {client.url} is responding.", RuntimeWarning, stacklevel=2)
-        compiling += job.get("compiled") is not None
-        if compiling == COMPILING_POLLS and job.get("compiled") is not None:
-            warnings.warn(
-                f"The {noun} is waiting for {client.url} to compile its kernel. That happens once after an installation or "
-                "upgrade, and can take a few minutes.",
-                RuntimeWarning,
-                stacklevel=2,
-            )
         time.sleep(pause_s)
         pause_s = min(1.5 * pause_s, LAST_POLL_S)
         found = client.get_with_retries(f"/api/{noun}s/{job['id']}/" + (f"?since={job['stamp']}" if "stamp" in job else ""))

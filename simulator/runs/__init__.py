@@ -11,7 +11,6 @@ The database is the source of truth. Announcements carry no payload and may be l
 requeues unfinished work that has no worker.
 """
 
-from simulator.engine.runtime.compiled import NotCompiled
 from simulator.scenarios.mistake import Mistake, Phrase
 
 
@@ -23,4 +22,4 @@ class Forbidden(Exception):
         self.sentence = sentence if isinstance(sentence, Phrase) else Phrase(sentence)
 
 
-__all__ = ["Forbidden", "Mistake", "NotCompiled", "Phrase"]
+__all__ = ["Forbidden", "Mistake", "Phrase"]

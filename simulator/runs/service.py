@@ -34,8 +34,7 @@ from simulator.runs.runs.exports import (
     document_parts, engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text,
     import_document,
 )
-from simulator.runs.runs.await_compiler import status_key
-from simulator.runs.runs.presentation import run_json, segment_payload
+from simulator.runs.runs.presentation import run_json, segment_payload, status_key
 from simulator.standalone.stage.run_json import summary
 from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, parsed_scenario, save_scenario, set_visibility
 from simulator.standalone.systems import system, systems

@@ -5,12 +5,12 @@ from uuid import UUID
 
 from celery import shared_task
 
+from simulator.runs.experiments import speed
 from simulator.runs.experiments.worker import conduct
 from simulator.runs.hunts.worker import pursue
 from simulator.runs.jobs.supervisor import supervised
-from simulator.runs.runs.preparation import prepare
 from simulator.runs.runs.worker import execute
-from simulator.runs.scheduling.task_queue import EXPERIMENT, HUNT, PREPARATION, RUN, queue_again, queue_preparation
+from simulator.runs.scheduling.task_queue import EXPERIMENT, HUNT, PACE, PREPARATION, RUN
 
 
 @shared_task(bind=True, name=RUN)
@@ -31,15 +31,12 @@ def experiment(experiment_id: str, generation: int) -> None:
     supervised(conduct, UUID(experiment_id), generation)
 
 
-@shared_task(bind=True, name=PREPARATION)
-def prepare_scenarios(self, place: int) -> None:
-    """Compute one built-in Scenario, and leave the next one to a later task; to one after a while where this one has to wait."""
-    supervised(_prepare, place, self.request.id)
+@shared_task(name=PACE)
+def pace() -> None:
+    """Measure how fast this worker computes experiments."""
+    supervised(speed.measure)
 
 
-def _prepare(place: int, runner: str) -> None:
-    following = prepare(place, runner)
-    if following == place:
-        queue_again(PREPARATION, place)
-    elif following is not None:
-        queue_preparation(following)
+@shared_task(name=PREPARATION)
+def prepare_scenarios(place: int) -> None:
+    """Discard a request to precompute scenarios, which an earlier release may have left in the broker."""

@@ -10,7 +10,7 @@ import django
 from playwright.sync_api import Page, expect, sync_playwright
 
 from tests.front.site import Site, serving
-from tests.stack import COMPILE_S, Stack, children, command_of, wait_until
+from tests.stack import COMPILE_S, Stack
 from tests.tools import chromium
 
 FRAMES = 120
@@ -51,18 +51,12 @@ def _page(**options) -> Iterator[Page]:
     assert errors == [], errors
 
 
-def _is_compiling(stack: Stack) -> bool:
-    return any("distviz.compiler" in command_of(pid) for pid in children(stack.pids()["worker"]))
-
-
 @contextmanager
 def product_page() -> Iterator[Page]:
-    """A page whose base URL is a new instance of the product, once that no longer compiles in the background."""
+    """A page whose base URL is a new instance of the product."""
     with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
         stack = Stack(Path(folder) / "var").start()
         try:
-            for is_compiling in (True, False):
-                wait_until(lambda wanted=is_compiling: _is_compiling(stack) == wanted, 10 * COMPILE_S, "the compiler", 0.2)
             with _page(base_url=stack.url) as page:
                 yield page
         finally:

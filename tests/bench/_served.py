@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterable
 from pathlib import Path
 
-from simulator.runs.warm import warm
+from simulator.standalone.kernels import compile_kernels
 from tests.runs.jobs.watching import FINAL, Peaks, response, small_run_finishes
 from tests.stack import Stack, Visitor, forget_peak, wait_until
 
@@ -15,7 +15,7 @@ OTHER_USER_AFTER_S = 5
 
 def report(cases: Iterable[tuple[str, Iterable[dict]]]) -> None:
     """For each (label, documents), run the first document that is admitted for a visitor and print a line. Runs execute one at a time."""
-    warm()
+    compile_kernels(numba=True)
     with tempfile.TemporaryDirectory() as folder:
         stack = Stack(Path(folder) / "var", DISTVIZ_WORKERS="1").start()
         try:

@@ -15,7 +15,7 @@ from tests.browser.test_rate_curve import draw_a_hill, drawn_points
 from tests.web.parquet import columns_of
 
 APACHE = TRACES / "apache_logs_semicomplete_2015.log.gz"
-PATIENCE_MS = 240_000  # the first one waits for the compiler
+PATIENCE_MS = 240_000
 
 needs_apache = pytest.mark.skipif(not APACHE.exists(), reason=f"the real access log {APACHE.name} is not here")
 

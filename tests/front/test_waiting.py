@@ -11,7 +11,6 @@ from tests.front.test_stage_branches import PLAIN
 @pytest.mark.parametrize(
     ("waits", "words", "value"),
     [
-        ({"compiled": 0.4}, "Compiling (one-off)", "0.4"),
         ({}, "Waiting for a free worker", None),
         ({"unattended": True}, "No worker is responding", None),
     ],

@@ -129,14 +129,6 @@ def test_a_job_without_workers_causes_one_warning(scripted):
     assert len(caught) == 1
 
 
-def test_waiting_for_the_compiler_causes_one_warning(scripted):
-    waiting = [(200, JOB | {"compiled": 0.5})] * (remote.COMPILING_POLLS + 2)
-    server = scripted(SYSTEM, *waiting, (200, JOB | {"state": "cancelled"}))
-    with pytest.warns(RuntimeWarning, match="to compile its kernel") as caught:
-        assert "was cancelled" in error_of(server.url)
-    assert len(caught) == 1
-
-
 def test_invalid_arguments_are_rejected_without_quoting_them(scripted):
     server = scripted()
     address = server.url.removeprefix("http://")

@@ -28,6 +28,17 @@ REMOVED = {
         "web.socket.frames": "Frames",
         "web.socket.shared_state": "Live Snapshot SNAPSHOTS_AT_MOST",
     },
+    "Kernels compile on first use, so nothing waits for a compiler process, and no scenario is precomputed": {
+        "python_api.remote": "COMPILING_POLLS",
+        "runs.compiler": "done",
+        "runs.runs.await_compiler": "MARK requeue_while_compiling status_key compiled_share",
+        "runs.runs.patience": "MARK compiled_share",
+        "runs.runs.preparation": "NOBODY prepare",
+        "runs.scheduling.compiler": "WAITING exclusive announce withdraw busy report_progress done",
+        "runs.scheduling.task_queue": "queue_preparation",
+        "runs.task_queue": "queue_preparation",
+        "runs.warm": "log FUNCTIONS ready compile_all before_task begin warm replay replicate",
+    },
     "Sentence templates, and constants of layouts and limits, that nothing uses": {
         "runs.management.commands.hunt": "CHUNK",
         "runs.management.commands.judge": "ENDINGS",

@@ -1,7 +1,7 @@
 """Experiments in the database and in workers: the same bytes as the serial answer, whatever happens to the worker."""
 
 import random
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from django.utils import timezone
@@ -102,6 +102,14 @@ def test_the_answer_is_the_serial_one_byte_for_byte(start, work, serial):
     assert experiment.state == "done" and stored(experiment) == serial
     assert (experiment.done, experiment.total) == (6 * 5, 6 * 5)
     assert experiment.requests == sum(cell["facts"]["requests"] for cell in serial)
+
+
+def test_chunk_that_an_earlier_release_left_waiting_for_its_compiler_completes(start, work, serial, who):
+    experiment = start()
+    experiment_worker.claim(experiment)
+    experiment.chunks.update(lease_until=datetime(1970, 1, 1, tzinfo=UTC), attempts=0)
+    assert service.experiment_json(experiment, who)["compiled"] is None
+    assert stored(finished(experiment, work)) == serial
 
 
 @pytest.mark.proof

@@ -19,8 +19,8 @@ from simulator.runs.disk.reserve import MB
 from simulator.runs.experiments.worker import conduct
 from simulator.runs.hunts.worker import pursue
 from simulator.runs.models import Run, Segment, State
-from simulator.runs.runs import preparation, worker
-from simulator.runs.scheduling import compiler, leased_work
+from simulator.runs.runs import worker
+from simulator.runs.scheduling import leased_work
 from simulator.scenarios.document import parse
 from simulator.standalone.told import told
 from tests.runs.conftest import DOCUMENT, PROTOCOL
@@ -58,7 +58,7 @@ def test_reserve_of_zero_turns_the_checks_off(small_disk, settings, monkeypatch)
     upkeep.restore_reserve()
     assert (small_disk.folder / "db-reserve").stat().st_size == 0
     small_disk.fill()
-    assert space.has_space(preparation.SPARE_BYTES)
+    assert space.has_space(256 * MB)
     space.check_running_work(pytest.fail)
     insert(MB)
 
@@ -89,18 +89,6 @@ def test_release_does_not_extend_a_file_that_another_process_has_shrunk(tmp_path
     monkeypatch.setattr(reserve, "flock", wait_for_the_other_process)
     disk.release(10)
     assert reserve.size_of(disk.file) == 90
-
-
-def test_compiler_progress_that_does_not_fit_is_skipped(tmp_path, settings, monkeypatch):
-    def full(path, _text):
-        path.touch()
-        raise OSError(errno.ENOSPC, "no room")
-
-    settings.VAR = tmp_path
-    compiler.report_progress(0.5)
-    monkeypatch.setattr(Path, "write_text", full)
-    compiler.report_progress(1.0)
-    assert compiler.done() == 0.5 and os.listdir(tmp_path) == ["compiler.json"]
 
 
 def test_check_needs_no_connection_while_there_is_space(small_disk):  # noqa: F811
@@ -257,9 +245,3 @@ def test_hunt_and_experiment_end_and_new_ones_are_refused(db, who, leave):  # no
         assert (row.state, told(row.error)) == (State.FAILED, space.STOPPED)
         with pytest.raises(Mistake, match="out of disk space"):
             create()
-
-
-def test_precomputation_leaves_a_small_disk_to_users(db, leave, monkeypatch):  # noqa: F811
-    monkeypatch.setattr(preparation, "_documents", lambda: [parse(PROTOCOL)] * 2)
-    leave(10)
-    assert preparation.prepare(1, "task") is None and not Run.objects.exists()

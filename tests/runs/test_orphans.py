@@ -76,7 +76,6 @@ def test_sigkill_during_preparation(own):
 
 def test_sigkill_under_load_then_immediate_restart_then_hangup(own):
     own.start()
-    os.kill(running(own.process.pid, "distviz.compiler")[0], signal.SIGSTOP)
     web = own.pids()["web"]
     os.kill(web, signal.SIGKILL)
     wait_until(lambda: own.pids()["web"] not in (None, web), what="another web server")
@@ -118,7 +117,6 @@ def test_sigkill_of_a_deployed_worker(own, modules):
     environment = own.environment | as_macos(modules) | {"REDIS_URL": own.redis_url(), "DEPLOYED": str(own.var)}
     with subprocess.Popen(command, cwd=ROOT, env=environment) as worker:
         try:
-            os.kill(running(worker.pid, "distviz.compiler")[0], signal.SIGSTOP)
             start_long_run(own)
             (job,) = (pid for parent in children(worker.pid) for pid in children(parent))
             stop_outside_a_write(own, job)  # like compiled code, it now runs no Python signal handler

@@ -9,7 +9,7 @@ import sys
 
 import pytest
 
-from distviz import compiler, preparing
+from distviz import preparing
 from tests.stack import ROOT, STOP_S
 
 PARENT = """
@@ -27,16 +27,12 @@ parent.terminate_with_parent(os.getppid())
 print("ready", flush=True)
 time.sleep(600)
 """
-COMPILER = """
-import os, sys, time, types
-from distviz import compiler
-
-def setup():
-    print("ready" if os.getsid(0) == os.getpid() else "no session", flush=True)
-    time.sleep(600)
-
-sys.modules["django"] = types.SimpleNamespace(setup=setup)
-compiler.main(os.getppid())
+RUNNING_CHILD = """
+import os, time
+from distviz.parent import die_with_parent
+die_with_parent(parent=os.getppid())
+print("ready", flush=True)
+time.sleep(600)
 """
 
 
@@ -78,16 +74,15 @@ def test_child_without_a_pipe_notices_that_its_parent_died():
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux has the parent-death signal")
 def test_die_with_parent_needs_no_session_and_works_in_a_running_process():
     assert last_words(["sh", "-c", "echo ready; exec sleep 600"], "die_with_parent", session=False) == b""
-    assert last_words([sys.executable, "-S", "-c", COMPILER], "None", session=False) == b""
+    assert last_words([sys.executable, "-S", "-c", RUNNING_CHILD], "None", session=False) == b""
 
 
-@pytest.mark.parametrize("step", ["prepare", "compile"])
-def test_no_watchdog_is_left_after_a_step(step, tmp_path, monkeypatch):
+def test_no_watchdog_is_left_after_prepare(tmp_path, monkeypatch):
     reading, writing = os.pipe()
     monkeypatch.setattr("distviz.parent._LIFELINE", reading)
     monkeypatch.setattr(sys, "executable", shutil.which("true"))
     try:
-        assert (preparing.prepare(tmp_path, tmp_path, {}) == "") if step == "prepare" else (compiler.run() == 0)
+        assert preparing.prepare(tmp_path, tmp_path, {}) == ""
         os.close(reading)
         poll = select.poll()
         poll.register(writing, select.POLLHUP)

@@ -116,7 +116,7 @@ def test_followers_of_a_run_that_becomes_a_follower_do_not_wait_for_their_lease(
     monkeypatch.setattr(task_queue, "queue_again", lambda *_task: None)
     deferred = worker.take(branch(parent, 0).pk, "task", alone=False)
     follower = branch(parent, 1)
-    requeue.requeue(deferred, "compiler 0")
+    requeue.requeue(deferred, "long")
     assert now(follower).state == "queued"
     overtaking = branch(parent, 2)
     broker.tasks.clear()

@@ -77,8 +77,8 @@ def test_steps_of_hunts_that_wait_are_not_queued_once_more(db, who, steps, waiti
 def test_tasks_of_each_priority_are_seen_where_celery_puts_them(publishing, run):
     assert (task_queue.waiting(0), task_queue.waiting(task_queue.LOW_PRIORITY)) == (0, 0)
     task_queue.queue(run.pk)
-    task_queue.queue_preparation()
-    task_queue.queue_preparation()
+    task_queue.queue_pace()
+    task_queue.queue_pace()
     assert (task_queue.waiting(0), task_queue.waiting(task_queue.LOW_PRIORITY)) == (1, 2)
 
 

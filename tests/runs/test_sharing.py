@@ -233,15 +233,13 @@ def test_sharing_leaks_no_user_data(run, who, other, queued):
     assert again.created >= run.finished and again.started >= run.finished
 
 
-def test_with_private_traces_only_own_public_and_precomputed_runs_are_reused(run, who, other, member, staff, queued, settings):
+def test_with_private_traces_only_own_and_public_runs_are_reused(run, who, other, member, queued, settings):
     settings.DISTVIZ_PRIVATE_TRACES = True
     work(queued)
     assert service.create_run(DOCUMENT, who).state == "done"
     assert service.create_run(DOCUMENT, other).state == "queued"
     Run.objects.filter(pk=run.pk).update(visibility="public")
     assert service.create_run(DOCUMENT, member).state == "done"
-    Run.objects.filter(pk=run.pk).update(visibility="private", session_key="")
-    assert service.create_run(DOCUMENT, staff).state == "done"
 
 
 def test_with_private_traces_a_stranger_does_not_follow_a_run_that_is_being_computed(run, other, queued, monkeypatch, settings):

@@ -7,6 +7,7 @@ import redis
 from django.utils import timezone
 
 from simulator.engine import ENGINE_VERSION
+from simulator.runs import tasks
 from simulator.runs.experiments import speed
 from simulator.runs.models import Experiment, State
 
@@ -16,7 +17,19 @@ pytestmark = pytest.mark.django_db
 class Kept(dict):
     """An in-memory fake of Redis."""
 
-    set = dict.__setitem__
+    def set(self, key, value, nx=False, ex=None):
+        if nx and key in self:
+            return None
+        self[key] = value
+        return True
+
+
+@pytest.fixture(autouse=True)
+def sent(monkeypatch):
+    """The names of the queued tasks."""
+    names = []
+    monkeypatch.setattr(speed.task_queue, "_send", lambda name, _arguments, **_options: names.append(name))
+    return names
 
 
 @pytest.fixture
@@ -46,6 +59,14 @@ def took(seconds: float, replications: int, requests: int) -> None:
 def test_worker_measures_replication_and_request_cost(kept):
     pace = speed.measure()
     assert 0 < pace.request_s < 1e-3 and pace.replication_s >= 0 and speed.expected() == pace
+
+
+def test_pace_is_measured_once_when_it_is_first_wanted(kept, sent):
+    assert (speed.expected(), speed.expected()) == (None, None)
+    tasks.pace()
+    del kept[speed.REQUESTED_KEY]  # it expires
+    assert speed.expected() is not None
+    assert sent == [tasks.pace.name]
 
 
 def test_recent_experiments_scale_the_estimate(kept):

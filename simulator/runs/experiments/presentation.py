@@ -5,7 +5,6 @@ from uuid import UUID
 
 from django.utils import timezone
 
-from simulator.runs.scheduling import compiler
 from simulator.runs.access import Who, can_change
 from simulator.standalone.advice.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
@@ -41,18 +40,12 @@ def experiment_entry(row: Experiment, who: Who) -> dict:
     document, tasks = parse(row.document), task_kind(row)
     return redact({
         "id": str(row.pk), "state": row.state, "phase": phase(row), **settings_json(row, document),
-        "cells_total": row.cells.count(), "done": row.done, "total": row.total, "compiled": _compiled(row),
+        "cells_total": row.cells.count(), "done": row.done, "total": row.total, "compiled": None,
         "unattended": unattended(row),
         "engine_version": row.engine_version, "events": row.events, "requests": row.requests, "seconds": _seconds(row), "stamp": row.stamp,
         "error": told(row.error) or None, "visibility": row.visibility, "mine": can_change(who, row), "created": row.created.isoformat(),
         **({"heading": said(tasks.heading(row))} if tasks else {}),
     }, row, who)
-
-
-def _compiled(row: Experiment) -> float | None:
-    """How much is compiled of what `row` waits for, from 0 to 1; None where it waits for nothing of that kind."""
-    waits = row.unfinished and row.chunks.filter(done=False, lease_until=compiler.WAITING).exists()
-    return compiler.done() if waits else None
 
 
 def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
@@ -87,7 +80,7 @@ def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
 def _remaining(row: Experiment) -> float | None:
     """How long it may still take if it goes on as it went so far; None where nothing says so."""
     seconds = _seconds(row)
-    if not row.unfinished or not row.done or not seconds or _compiled(row) is not None:
+    if not row.unfinished or not row.done or not seconds:
         return None
     left = row.total - row.done
     if row.plan["kind"] == "sizing":

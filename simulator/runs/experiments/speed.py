@@ -1,7 +1,7 @@
 """Estimates how fast this installation computes experiments, to predict the duration of a new one.
 
-At startup a worker measures the cost of a replication and of a request. The durations of recent experiments then correct this for other
-users' work, database overhead and the number of workers.
+When an estimate is first wanted, a worker measures the cost of a replication and of a request. The durations of recent experiments then
+correct this for other users' work, database overhead and the number of workers.
 """
 
 import json
@@ -13,11 +13,17 @@ import redis
 
 from simulator.runs.announce import connection
 from simulator.runs.models import Experiment, State
+from simulator.runs.scheduling import task_queue
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.experiments.replication import record
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin_scenario
 
 KEY = "distviz:pace"
+REQUESTED_KEY = "distviz:pace-requested"
+REQUEST_AGAIN_S = 60
+"""A measurement that has not arrived after this long is requested again."""
+
+SCENARIO = "calm"
 START_S = 3.0
 """Approximate fixed overhead of an experiment: its tasks are queued, and each process loads the kernels that it needs."""
 
@@ -42,11 +48,8 @@ class Pace:
 
 
 def measure() -> Pace | None:
-    """Benchmark this process and publish the result for `expected`. None if no built-in scenario supports replications."""
-    document = next(
-        (scenario for scenario in builtin().values() if scenario.facts.replicate and not scenario.recordings() and not scenario.actions),
-        None,
-    )
+    """Benchmark this process and publish the result for `expected`. None if the benchmark's scenario has been removed."""
+    document = builtin_scenario(SCENARIO)
     if document is None:
         return None
     few, short = _timed(document, SHORT_S)
@@ -59,12 +62,13 @@ def measure() -> Pace | None:
 
 
 def expected() -> Pace | None:
-    """The pace to expect for a new experiment, or None if no worker has published one."""
+    """The pace to expect for a new experiment. If no worker has published one, it is requested, and the result is None."""
     try:
         stored = connection().get(KEY)
+        if not stored:
+            _request_measurement()
+            return None
     except redis.RedisError:
-        return None
-    if not stored:
         return None
     pace = Pace(**json.loads(stored))
     under_load = Experiment.objects.filter(requests__gt=0)  # metric experiments count no requests and do not reflect this pace
@@ -73,6 +77,12 @@ def expected() -> Pace | None:
     predicted_s = sum(pace.seconds(row.done, row.requests) for row in rows)
     factor = actual_s / predicted_s if actual_s and predicted_s else 1.0
     return replace(pace, replication_s=factor * pace.replication_s, request_s=factor * pace.request_s)
+
+
+def _request_measurement() -> None:
+    """Queue one measurement, however many pages want it."""
+    if connection().set(REQUESTED_KEY, 1, nx=True, ex=REQUEST_AGAIN_S):
+        task_queue.queue_pace()
 
 
 def _timed(document: ScenarioDocument, duration_s: float) -> tuple[float, float]:

@@ -15,11 +15,10 @@ from django.conf import settings
 from django.db import transaction
 from django.utils import timezone
 
-from simulator.engine.runtime.compiled import NotCompiled
 from simulator.engine.words import N_
 from simulator.judges.tail import NOTHING, Tail
 from simulator.runs import Phrase
-from simulator.runs.scheduling import compiler, leased_work, long_steps, task_queue
+from simulator.runs.scheduling import leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
 from simulator.runs.experiments.task_kinds import task_kind
@@ -27,7 +26,7 @@ from simulator.standalone.experiments.slots import SlotResults
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of
-from simulator.runs.scheduling.task_queue import CHAINS, EXPERIMENT
+from simulator.runs.scheduling.task_queue import CHAINS
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.plan import cell_document
 
@@ -54,14 +53,8 @@ def _step(experiment: Experiment) -> int:
     if chunk is None:
         return 0  # others are at work on the last chunks of this stage; whoever ends it queues new chains
     began = time.thread_time()
-    try:
-        with chunk_beat(experiment, chunk).supervised() as beat:
-            played = play(experiment, chunk, beat)
-    except NotCompiled:
-        experiment.chunks.filter(pk=chunk.pk, attempts=chunk.attempts).update(lease_until=compiler.WAITING, attempts=chunk.attempts - 1)
-        still_active(experiment).update(lease_until=lease())
-        task_queue.queue_again(EXPERIMENT, str(experiment.pk), experiment.generation)
-        return 0
+    with chunk_beat(experiment, chunk).supervised() as beat:
+        played = play(experiment, chunk, beat)
     return add(experiment, chunk, played, time.thread_time() - began)
 
 

@@ -16,12 +16,10 @@ def main() -> NoReturn:
     django.setup()
     import simulator.runs.service  # noqa: F401
     from simulator.engine import system
-    from simulator.engine.runtime import compiled
     from simulator.runs.jobs import child
     from simulator.scenarios.play import GARBAGE_AFTER
 
     system.registered()
-    compiled.elsewhere[0] = True  # no request waits for a compiler; a task decides for itself
     gc.set_threshold(GARBAGE_AFTER)
     gc.freeze()
     gc.enable()

@@ -17,7 +17,6 @@ from django.conf import settings
 from django.db import Error as DatabaseError
 from django.db import connections
 
-from simulator.runs import warm
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
 from simulator.runs.jobs.notes import Lease, OnLimit, SlotWanted, Unsaved
@@ -49,7 +48,7 @@ def grace_s() -> float:
     return float(min(2 + settings.DISTVIZ_TASK_S / 20, 15))
 
 
-def supervised(function: Callable[..., None], *arguments: object) -> None:
+def supervised(function: Callable[..., object], *arguments: object) -> None:
     """Run the body of a task as a job."""
     if not _enabled[0]:
         _task(function, *arguments)
@@ -60,8 +59,7 @@ def supervised(function: Callable[..., None], *arguments: object) -> None:
     Supervisor(_process[0]).run(Job(_task, (function, *arguments), replace(allowed, seconds=allowed.seconds + grace_s())))
 
 
-def _task(function: Callable[..., None], *arguments: object) -> None:
-    warm.before_task()
+def _task(function: Callable[..., object], *arguments: object) -> None:
     folder.refresh(settings.DISTVIZ_SYSTEMS)
     function(*arguments)
 

@@ -12,6 +12,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from simulator.runs.access import Who, needs_change
+from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import UNFINISHED, Comparison, Run
 from simulator.runs.owners.owned import Visibility
 
@@ -47,12 +48,22 @@ def delete_expired() -> int:
     return deleted
 
 
+def delete_precomputed() -> None:
+    """Delete the ownerless runs that earlier releases computed in advance. No new run can share them, because the code has changed.
+
+    The runs that already share their segments inherit them.
+    """
+    ownerless = Run.objects.filter(owner=None, session_key="", visibility=Visibility.PRIVATE)
+    for key in ownerless.filter(trace_key__isnull=False, kept=None, branches=None).values_list("pk", flat=True):
+        with_reserve(Run.objects.filter(pk=key).delete)
+
+
 def _retention_period() -> timedelta:
     return timedelta(days=settings.DISTVIZ_KEEP_DAYS)
 
 
 def _eligible(kind: type[Run | Comparison]) -> QuerySet[Run | Comparison]:
-    """The objects subject to retention. Precomputed runs have no owner and are exempt."""
+    """The objects subject to retention. Those without an owner are exempt."""
     items: QuerySet[Run | Comparison] = kind.objects.filter(visibility=Visibility.PRIVATE, kept=None)
     items = items.exclude(owner=None, session_key="").exclude(branches__isnull=False)
     if kind is Comparison:

@@ -2,8 +2,8 @@
 
 creation.py checks a scenario or an action against the owner's limits, stores a frozen copy, and queues a task. worker.py takes a lease
 and computes from the first missing segment. It stores segments and progress in one transaction, which fails if the lease is lost. A run
-may go back to the queue (requeue.py): to give way to more urgent ones (preemption.py), or to wait for a slot or the compiler
-(long_runs.py, await_compiler.py). presentation.py, explanation.py and exports.py read the result.
+may go back to the queue (requeue.py): to give way to more urgent ones (preemption.py), or to wait for a slot (long_runs.py).
+presentation.py, explanation.py and exports.py read the result.
 
 Segments are stored once, however many runs show them:
 
@@ -11,6 +11,5 @@ Segments are stored once, however many runs show them:
 - The trace key (identity.py) hashes everything that affects a trace, including the code, but no titles or texts. A new run with a known
   key is done immediately, or follows the computation in progress (sharing.py). No user gets more than their own limits would have
   allowed, and nothing reveals who ran it first.
-- Idle workers precompute the built-in scenarios as ownerless runs (preparation.py), and yield as soon as a user's task is waiting.
 - Deleting a run hands its segments to another run that uses them (segment_handover.py).
 """

@@ -3,7 +3,6 @@
 from contextlib import suppress
 from uuid import UUID
 
-from simulator.engine.runtime.compiled import NotCompiled
 from simulator.engine.simulation import plan
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
@@ -25,7 +24,7 @@ def segment_ahead(run: Run, number: int) -> bytes | None:
     is_current = run.engine_version == engine_of(run.document) and run.document["system"] == "architecture"
     if not (is_current and run.unfinished and run.segment_count <= number < plan(run.duration_ns).count):
         return None
-    with suppress(Mistake, NotCompiled):  # the worker reports what is wrong with a run
+    with suppress(Mistake):  # the worker reports what is wrong with a run
         return web_jobs.call(_computed, run.pk, number)
     return None
 

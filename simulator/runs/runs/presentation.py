@@ -6,7 +6,6 @@ from simulator.moved import forward
 from simulator.runs.access import Who, can_change, can_see, may_create
 from simulator.runs.models import Comparison, Run, Segment
 from simulator.runs.privacy.redaction import redact
-from simulator.runs.runs.await_compiler import compiled_share
 from simulator.runs.scheduling.workers import unattended
 from simulator.standalone import codec
 from simulator.standalone.stage import run_json as plain
@@ -17,8 +16,13 @@ forward(__name__, plain.__name__)
 
 def run_json(run: Run, who: Who) -> JsonObject:
     """The run as REST and sockets send it. Only redaction queries the database, and only once."""
-    waiting = {"compiled": compiled_share(run), "unattended": unattended(run)}
+    waiting = {"unattended": unattended(run)}
     return redact(plain.run_json(run) | waiting | ownership(run, who), run, who)
+
+
+def status_key(run: Run) -> str:
+    """The state of `run` with the reason it is waiting. Subscribers are notified when this string changes."""
+    return f"{run.state} unattended" if unattended(run) else str(run.state)
 
 
 def ownership(item: Run | Comparison, who: Who) -> JsonObject:

@@ -28,7 +28,7 @@ from simulator.runs.scheduling.leased_work import FinalState, lease
 
 LEADER = """follows_id IS NULL AND (state = 'running' OR state = 'queued' AND runner = '')
 AND lease_until > %s AND budget_events <= %s AND budget_bytes <= %s"""
-"""A queued run with a `runner` waits for a slot or the compiler, in an order of its own."""
+"""A queued run with a `runner` waits for a slot, in an order of its own."""
 
 
 def share(run: Run) -> bool:
@@ -63,8 +63,7 @@ def share(run: Run) -> bool:
 def _identical(run: Run, key: str, condition: str, *parameters: object) -> Run | None:
     """Another run with the trace `key` that meets the SQL `condition` and that `run` may share. It cannot change during the transaction."""
     if settings.DISTVIZ_PRIVATE_TRACES:
-        precomputed = Q(owner=None, session_key="")
-        allowed = Run.objects.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC) | precomputed, trace_key=key)
+        allowed = Run.objects.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC), trace_key=key)
         subquery, values = allowed.order_by().values("pk").query.sql_with_params()
         condition, parameters = f"id IN ({subquery}) AND {condition}", (*values, *parameters)
     lock = " FOR SHARE" if connection.features.has_select_for_update else ""

@@ -4,7 +4,6 @@ from contextlib import suppress
 from uuid import UUID
 
 from simulator.engine.metrics.timeline import Timeline
-from simulator.engine.runtime.compiled import NotCompiled
 from simulator.engine.system import find_system
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
@@ -27,7 +26,7 @@ def complete(run: Run) -> None:
     if run.state != State.DONE or "events" not in (run.summary or {}) or TIMELINE in run.summary or facts is None or facts.replays_program:
         return
     if int(run.engine_version.partition("+")[0]) >= FIRST_ENGINE and run.summary["events"] <= worker.MEASURED_AT_MOST[facts.kernel]:
-        with suppress(Mistake, NotCompiled):
+        with suppress(Mistake):
             run.summary[TIMELINE] = web_jobs.shared(_timelines, run.pk, _simulated, run.pk)
             Run.objects.filter(pk=run.pk, state=State.DONE, digest=run.digest).update(summary=run.summary)
             item_of(run).update(stamp="")  # My work has the verdict from its totals

@@ -34,7 +34,6 @@ from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
-from simulator.runs.runs.await_compiler import requeue_while_compiling
 from simulator.runs.runs.preemption import Turn
 from simulator.runs.runs.recompute import renew
 from simulator.runs.runs.requeue import preempt
@@ -77,7 +76,7 @@ def execute(run_id: UUID, runner: str, alone: bool = True, between: Callable[[],
     compute = partial(_compute, between=between) if between else _compute
     run = None if long_runs.must_wait(run_id) else take(run_id, runner, alone)
     if run is not None:
-        with ending_on_error(run, partial(_stop, run), _time_is_up()), requeue_while_compiling(run):
+        with ending_on_error(run, partial(_stop, run), _time_is_up()):
             compute(run)
 
 

@@ -1,1 +1,1 @@
-"""Scheduling of work: admission, the task queue, leases, and the state of workers and of the compiler."""
+"""Scheduling of work: admission, the task queue, leases, and the state of workers."""

@@ -15,6 +15,7 @@ from simulator.runs.announce import connection, failed
 from simulator.runs.models import Experiment, Hunt, Run, State
 
 RUN, HUNT, EXPERIMENT = "simulator.runs.simulate", "simulator.runs.hunt", "simulator.runs.experiment"
+PACE = "simulator.runs.pace"
 PREPARATION = "simulator.runs.prepare"
 """Task names. They must stay stable, because messages may remain in the broker during an upgrade."""
 
@@ -65,12 +66,10 @@ def queue_experiment(experiment_id: UUID, generation: int, chains: int = CHAINS)
     _queue_steps(Experiment, EXPERIMENT, experiment_id, generation, chains)
 
 
-def queue_preparation(place: int = 0) -> None:
-    """Queue the precomputation of built-in scenarios from index `place`, at low priority and on a best-effort basis."""
-    try:
-        _send(PREPARATION, [place], priority=LOW_PRIORITY)
-    except OperationalError as error:
-        log.warning("built-in scenarios will be computed on demand instead of in advance: %s", error)
+def queue_pace() -> None:
+    """Queue the measurement of the experiments' pace. It is dropped if the broker is down."""
+    with suppress(OperationalError):
+        _send(PACE, [], priority=LOW_PRIORITY)
 
 
 def waiting(priority: int) -> int:

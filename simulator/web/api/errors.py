@@ -9,7 +9,7 @@ from rest_framework import exceptions
 from rest_framework.response import Response
 from rest_framework.views import set_rollback
 
-from simulator.runs import Forbidden, Mistake, NotCompiled
+from simulator.runs import Forbidden, Mistake
 from simulator.web.errors import SENTENCES, outage_status
 
 logger = logging.getLogger(__name__)
@@ -31,9 +31,6 @@ def answer(exception: Exception, context: dict) -> Response | None:
         return said(404, SENTENCES[404])
     if status := outage_status(exception, logger):
         return said(status, SENTENCES[status])
-    if isinstance(exception, NotCompiled):
-        return said(503, _("A simulation of this size needs the compiled kernel, which is not ready yet. Compilation happens only once. "
-                           "Try again in a few minutes."))
     if isinstance(exception, RequestDataTooBig):
         return said(413, SENTENCES[413])
     if isinstance(exception, SuspiciousOperation):

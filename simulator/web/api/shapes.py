@@ -221,7 +221,7 @@ class RunShape(s.Serializer):
     sample_ns = s.IntegerField()
     segments = s.IntegerField(help_text=N_("Segments stored so far, including those shared with the parent run."))
     progress_ns = s.IntegerField()
-    compiled = s.FloatField(allow_null=True, help_text=N_("Compilation progress from 0 to 1, while the run is waiting for the simulation kernel."))
+    compiled = s.FloatField(allow_null=True, help_text=N_("Always null. Kept for compatibility."))
     unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
     parent = s.UUIDField(allow_null=True)
     branch_at_ns = s.IntegerField(allow_null=True)

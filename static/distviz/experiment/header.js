@@ -24,13 +24,11 @@ export function Head({ experiment, url, put }) {
   });
   const [tone, title] = STATES[experiment.state];
   const calibration = experiment.recording?.calibration; // a negative verdict is among the warnings
-  const awaits = typeof experiment.compiled === "number";
-  const [done, total] = awaits ? [experiment.compiled, 1] : [experiment.done, Math.max(1, experiment.total)];
   return html`<div role="status"><${VerdictCard} report=${experiment.report} /></div><section class=${`panel experiment-answer ${experiment.state}`} aria-labelledby="answer">
     <h2 id="answer" class="visually-hidden">${t("Progress")}</h2>
     <div class="hunt-progress">
-      <span class=${`tag ${tone}`}>${awaits ? t("Compiling (one-off)") : experiment.state === "running" && experiment.phase ? PHASES[experiment.phase]() : title()}</span>
-      ${going && html`<progress class="progress" max=${total} value=${done} aria-label=${awaits ? t("Compiling (one-off)") : t("Replications completed")}></progress>`}
+      <span class=${`tag ${tone}`}>${experiment.state === "running" && experiment.phase ? PHASES[experiment.phase]() : title()}</span>
+      ${going && html`<progress class="progress" max=${Math.max(1, experiment.total)} value=${experiment.done} aria-label=${t("Replications completed")}></progress>`}
       <span class="number small">${progress(experiment)}</span>
       ${going && experiment.mine && html`<button type="button" class="button small" onClick=${cancel}>${t("Cancel")}</button>`}
     </div>

@@ -42,8 +42,7 @@ export function Progress({ question }) {
     return question.state === "done" ? null : html`<p class="note warning">${question.error ?? t("The experiment was cancelled.")}</p>`;
   }
   if (question?.unattended) return html`<p class="note warning">${unattended()}</p>`;
-  const compiling = typeof question?.compiled === "number";
-  const label = compiling ? t("Compiling (one-off)") : t("Simulating…");
-  const share = compiling ? question.compiled : question?.done ? question.done / question.total : null;
+  const label = t("Simulating…");
+  const share = question?.done ? question.done / question.total : null;
   return html`<p class="question-progress">${label}<progress class="progress" aria-label=${label} ...${share === null ? {} : { max: 1, value: share }}></progress></p>`;
 }

@@ -41,8 +41,6 @@ function standing(going) {
     return { label: t("Simulated {done} of {whole}", { done: span(done), whole: span(whole) }), share: done / whole };
   }
   if (going.some((run) => run.unattended)) return { label: t("No worker is responding"), share: null };
-  const awaiting = going.find((run) => typeof run.compiled === "number");
-  if (awaiting) return { label: t("Compiling (one-off)"), share: awaiting.compiled };
   return { label: t("Waiting for a free worker"), share: done ? done / whole : null };
 }
 

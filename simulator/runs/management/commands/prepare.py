@@ -9,6 +9,7 @@ from django.core.management.base import BaseCommand
 
 from simulator.runs.disk.upkeep import restore_reserve
 from simulator.runs.management.full_disk import reporting_full_disk
+from simulator.runs.owners.retention import delete_precomputed
 
 NAME = "admin"
 
@@ -25,6 +26,7 @@ class Command(BaseCommand):
         from simulator.runs.shelf import load_builtin
 
         call_command("migrate", interactive=False, verbosity=0)
+        delete_precomputed()
         load_builtin()
         load_challenges()
         if not settings.DISTVIZ_OPEN:

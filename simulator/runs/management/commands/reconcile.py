@@ -4,7 +4,6 @@ import logging
 import time
 
 import redis
-from django.conf import settings
 from django.core.management.base import BaseCommand
 from django.db import Error as DatabaseTrouble
 from django.db import close_old_connections
@@ -12,7 +11,6 @@ from django.db import close_old_connections
 from simulator.runs.disk import failures, upkeep
 from simulator.runs.management.full_disk import reporting_full_disk
 from simulator.runs.models import Run
-from simulator.runs.scheduling import task_queue
 from simulator.runs.reconcile import reconcile
 from simulator.runs.owners.retention import delete_expired
 
@@ -39,8 +37,6 @@ class Command(BaseCommand):
             delete_expired()
             self._disk.check()
             return
-        if not settings.DISTVIZ_ON_DEMAND:
-            task_queue.queue_preparation()
         troubled, tidied = False, None
         while True:
             due = tidied is None or time.monotonic() - tidied > TIDY_EVERY_S

@@ -1,0 +1,69 @@
+"""Earlier releases precomputed scenarios and made work wait for a compiler. What they left behind is completed or deleted."""
+
+import pytest
+from celery import current_app
+
+from simulator.runs import service, tasks
+from simulator.runs.models import Run, Segment
+from simulator.runs.owners.retention import delete_precomputed
+from simulator.runs.runs import worker
+from tests.runs.test_execute import Killed, kill
+from tests.runs.test_sharing import DOCUMENT, WHOLE, assert_whole, at_once, quick, work  # noqa: F401
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def precomputed(other):
+    """precomputed(seed) queues a run without an owner."""
+
+    def create(seed=DOCUMENT["seed"]):
+        run = service.create_run(DOCUMENT | {"seed": seed}, other)
+        Run.objects.filter(pk=run.pk).update(session_key="")
+        return run
+
+    return create
+
+
+def test_precomputed_runs_are_deleted_and_users_keep_their_traces(precomputed, who, queued):
+    precomputed()
+    precomputed(seed=99)
+    work(queued)
+    sharing = service.create_run(DOCUMENT, who)
+    delete_precomputed()
+    assert Run.objects.get() == sharing and Segment.objects.count() == WHOLE
+    assert_whole(sharing)
+
+
+def test_precomputed_run_that_staff_have_published_stays(precomputed, queued):
+    run = precomputed()
+    work(queued)
+    Run.objects.update(visibility="public")
+    delete_precomputed()
+    assert_whole(run)
+
+
+def test_follower_of_an_unfinished_precomputed_run_completes(precomputed, who, queued):
+    leader = precomputed()
+    with pytest.raises(Killed):
+        worker.execute(queued.pop(), "task", alone=False, between=kill)
+    follower = service.create_run(DOCUMENT, who)
+    assert follower.follows == leader
+    delete_precomputed()
+    work(queued)
+    assert Run.objects.get() == follower
+    assert_whole(follower)
+
+
+def test_run_that_waited_for_the_compiler_completes(who, queued):
+    run = service.create_run(DOCUMENT, who)
+    Run.objects.update(runner="compiler 40")
+    assert service.run_json(Run.objects.get(), who)["compiled"] is None
+    work(queued)
+    assert_whole(run)
+
+
+def test_queued_precomputation_is_discarded():
+    assert tasks.prepare_scenarios.name == "simulator.runs.prepare"
+    assert current_app.tasks["simulator.runs.prepare"].apply([17]).successful()
+    assert not Run.objects.exists()
