@@ -32,6 +32,7 @@ if "daphne.cli" in sys.modules:  # it is Daphne that loads this
 
 import_module("simulator.systems")
 system.registered()  # import all systems now, so that no request does it in its thread
+import_module(settings.ROOT_URLCONF)  # and all pages, while the garbage collector is off
 lesson_cache.log_folder_problems()
 
 limited = BodyLimit(UploadBudget(FullDisk(Clients(pages))), settings.DISTVIZ_BODY_BYTES)

@@ -1,7 +1,6 @@
 """The Celery application: worker processes that simulate. Settings are Django's, with the prefix CELERY_."""
 
 import gc
-import logging
 import os
 import time
 
@@ -15,8 +14,8 @@ from distviz.parent import terminate_with_parent
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # a buffer for each core would count against a job's memory limit
+os.environ.setdefault("CELERY_SKIP_CHECKS", "1")  # Django's system checks import every page
 
-log = logging.getLogger("distviz.worker")
 _began = [0.0]  # the task of this pool child
 
 # The worker's way to Redis, for whoever names it by the address alone: broker.py says why.

@@ -41,6 +41,8 @@ def execute(argv: list[str]) -> None:
         finally:
             gc.freeze()  # the interpreter then exits without collecting every module
         return
+    if argv[1:2] == ["prepare"]:  # the first page waits for it
+        _tune_garbage_collection()
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     from django.core.management import execute_from_command_line
 

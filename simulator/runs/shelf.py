@@ -16,7 +16,7 @@ from simulator.runs.my_work.grouping import retitled
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin, builtin_index
 from simulator.scenarios.program_replay import refuse_program
 
 KEY_LENGTH = 60
@@ -48,7 +48,7 @@ def load_builtin() -> int:
 def load_own(documents: dict[str, ScenarioDocument], systems: list[str]) -> None:
     """Offer the Scenarios of a folder of one's own as if they were built in; those of `systems` stay while their file is broken."""
     with transaction.atomic():
-        gone = Scenario.objects.filter(builtin=True).exclude(key__in=[*builtin(), *documents])
+        gone = Scenario.objects.filter(builtin=True).exclude(key__in=[*builtin_index(), *documents])
         gone.exclude(document__system__in=systems).delete()
         saved = Scenario.objects.filter(builtin=False, key__in=documents).values_list("key", flat=True)
         for key in documents.keys() - set(saved):

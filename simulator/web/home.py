@@ -8,12 +8,13 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from pydantic import BaseModel
 
-from simulator.runs import Mistake, service
+from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index
 from simulator.runs.gallery.catalogue import Line
 from simulator.runs.gallery.demonstration import home
 from simulator.runs.gallery.home_choice import Choice
+from simulator.standalone.systems import system_headings
 from simulator.standalone.words import in_language
 from simulator.web.catalogue import System, by_system, listed, own
 from simulator.web.custom_systems import page_data as own_folder
@@ -25,7 +26,7 @@ S = 1_000_000_000
 
 def page_data(who: Who) -> dict[str, object]:
     """The template context of the home page for `who`."""
-    systems = service.systems()
+    systems = system_headings()
     chosen = home_choice.choice()
     return listing(listed(who, systems, chosen), systems, chosen) | {"folder": own_folder()}
 

@@ -4,7 +4,6 @@ import errno
 import os
 import pickle
 import sqlite3
-from pathlib import Path
 
 import psycopg
 import pytest
@@ -21,7 +20,6 @@ from simulator.runs.hunts.worker import pursue
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import worker
 from simulator.runs.scheduling import leased_work
-from simulator.scenarios.document import parse
 from simulator.standalone.told import told
 from tests.runs.conftest import DOCUMENT, PROTOCOL
 from tests.runs.simulated_disk import RESERVE, leave, small_disk  # noqa: F401

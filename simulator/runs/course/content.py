@@ -10,7 +10,7 @@ from simulator.scenarios.content import in_language, localized_lanes
 from simulator.scenarios.course import library
 from simulator.scenarios.course.document import Paper
 from simulator.scenarios.exercises.library import exercises
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin_index, builtin_named
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,8 +60,8 @@ def exercise_keys() -> list[str]:
 def scenario_keys() -> dict[str, list[str]]:
     """The keys of the built-in scenarios by system, in the order of the gallery."""
     found: dict[str, list[str]] = {}
-    for key, document in builtin().items():
-        found.setdefault(document.system, []).append(key)
+    for key, system in builtin_index().items():
+        found.setdefault(system, []).append(key)
     return found
 
 
@@ -95,7 +95,7 @@ def chapter(key: str) -> Entry:
 
 def scenario(key: str) -> Entry:
     """A built-in scenario's title and summary."""
-    found = builtin()[key]
+    found = builtin_named(key)
     return Entry(key, in_language(found.title, _language()), in_language(found.summary, _language()) or "")
 
 
@@ -129,7 +129,7 @@ def page(key: str) -> Page:
 def question_lanes(key: str) -> list[dict[str, object]]:
     """The lanes of a concept's question as {"title", "config"}; empty if it shows the scenario as it is."""
     question = library.page(key).question
-    return localized_lanes(question.resolved_lanes(builtin()[question.scenario].compare), _language())
+    return localized_lanes(question.resolved_lanes(builtin_named(question.scenario).compare), _language())
 
 
 def _language() -> str:

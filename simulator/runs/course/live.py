@@ -14,7 +14,7 @@ from simulator.runs.runs.identity import program
 from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
 from simulator.scenarios.document import ScenarioDocument, parse, with_config
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin_named
 from simulator.standalone import codec
 from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.single_flight import SingleFlight
@@ -45,7 +45,7 @@ class Recorded:
 def question_runs(concept: str, language: str) -> list[RunData]:
     """The lanes of a concept's question, up to its end. They have no summary, which would give the answer away."""
     question = library.page(concept).question
-    document = builtin()[question.scenario]
+    document = builtin_named(question.scenario)
     lanes = question.resolved_lanes(document.compare)
     runs = [_identified(RunData.of(setup)) for setup in [with_config(document, lane.config) for lane in lanes] or [document]]
     for lane, run in enumerate(runs):
@@ -72,7 +72,7 @@ def question_trace(run: RunData) -> bytes:
 
 def recorded(scenario: str) -> Recorded:
     """Simulate a built-in scenario to its end."""
-    return _record(builtin()[scenario])
+    return _record(builtin_named(scenario))
 
 
 def recorded_json(scenario: str) -> Recorded:

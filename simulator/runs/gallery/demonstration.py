@@ -17,7 +17,7 @@ from simulator.runs.models import Comparison, Scenario
 from simulator.runs.runs.playback import Playback, PlaybackLane
 from simulator.scenarios.document import Lane, ScenarioDocument, parse, with_config
 from simulator.scenarios.home import home
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin_named
 from simulator.scenarios.play import prepare
 from simulator.standalone import codec
 from simulator.standalone.browser.links import link_to
@@ -38,7 +38,7 @@ SUMMARY_FIELDS = ("sent", "stable", "latency_ms")
 def recorded() -> Playback:
     """The playback (playback.py) of the demonstration, computed by the current engine."""
     chosen = home().demonstration
-    document = builtin()[chosen.scenario]
+    document = builtin_named(chosen.scenario)
     return {
         "engine_version": ENGINE_VERSION,
         "scenario": chosen.scenario,
@@ -60,7 +60,7 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
 def link() -> str:
     """The demonstration's id on an interactive site."""
     key = home().demonstration.scenario
-    document = builtin()[key]
+    document = builtin_named(key)
     lanes = [(title, with_config(document, config)) for title, config in _lanes_of(document)]
     return link_to(document, scenario=key).with_lanes(lanes).encoded()
 

@@ -26,7 +26,7 @@ from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Line, Lines, Part, Prose, Proses, ScheduledAction, Sentence, Sentences, in_language
 from simulator.scenarios.document import ScenarioDocument, bare, configured
 from simulator.scenarios.document import parse as parse_scenario
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.wants import one_of
@@ -141,9 +141,10 @@ def _scenario(document: ChallengeDocument) -> ScenarioDocument:
     """The challenge's scenario without its text and story, which would give away the solution."""
     raw = document.scenario
     if isinstance(raw, str):
-        if raw not in builtin():
+        named = builtin_scenario(raw)
+        if named is None:
             raise Mistake("scenario", Phrase(N_("scenario: there is no built-in scenario {key}."), key=raw))
-        raw = builtin()[raw].document()
+        raw = named.document()
     title = document.title if isinstance(document.title, str) else document.title.model_dump(by_alias=True)
     texts = {"title": title, "text": "", "watch_for": ""}
     try:

@@ -6,7 +6,7 @@ from typing import cast
 from simulator.engine.words import N_
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, merged
-from simulator.scenarios.library import builtin, builtin_scenario
+from simulator.scenarios.library import builtin_index, builtin_scenario
 from simulator.standalone.lessons.document import Template
 from simulator.standalone.lessons.errors import Place
 from simulator.standalone.lessons.expressions import unknown
@@ -46,7 +46,7 @@ def _resolved(template: Template, scope: Scope, place: Place, visited: tuple[str
         return merged(base, own), inheriting(place, base_place)
     document = builtin_scenario(name)
     if document is None:
-        raise (place / "from").error(unknown(N_("Unknown scenario {name}."), name, [*shared, *builtin()]).sentence)
+        raise (place / "from").error(unknown(N_("Unknown scenario {name}."), name, [*shared, *builtin_index()]).sentence)
     return merged({field: value for field, value in document.document().items() if field in INHERITED}, own), place
 
 

@@ -15,4 +15,4 @@ class AccountsConfig(AppConfig):
 
     def ready(self) -> None:
         """Registers the system checks."""
-        checks.register(admission)
+        checks.register(admission, checks.Tags.security)

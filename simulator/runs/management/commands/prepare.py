@@ -4,6 +4,7 @@ import secrets
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
+from django.core.checks import Tags
 from django.core.management import call_command
 from django.core.management.base import BaseCommand
 
@@ -18,6 +19,7 @@ class Command(BaseCommand):
     """Safe to run again: it does what is missing."""
 
     help = "Migrate the database, load the built-in scenarios, collect static files (deployed mode) and create the first administrator."
+    requires_system_checks = (Tags.security,)  # the others import every page
 
     @reporting_full_disk("the database and the static files")
     def handle(self, *args, **options):

@@ -23,6 +23,7 @@ class Command(BaseCommand):
     """One pass, or one every few seconds."""
 
     help = "Requeue unfinished work that no worker is processing, and delete expired work (DISTVIZ_KEEP_DAYS)."
+    requires_system_checks = ()  # they import every page, which would more than double its memory
 
     def add_arguments(self, parser):
         """--every SECONDS."""

@@ -10,7 +10,7 @@ from django.core.management.base import CommandError
 import simulator
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin_index
 
 TEMPLATES = Path(__file__).parent
 ROOT = Path(simulator.__file__).parent
@@ -25,7 +25,7 @@ def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
     key = module_name(name)
     scenario = f"{key.replace('_', '-')}-first"
     folder, module = own or ROOT / "scenarios" / "builtin" / key, (own or ROOT / "systems") / f"{key}.py"
-    if key in registered() or (folder.exists() and not own) or module.exists() or scenario in builtin():
+    if key in registered() or (folder.exists() and not own) or module.exists() or scenario in builtin_index():
         raise CommandError(f"A system or scenario named {key} already exists: choose another name.")
     facts = {"key": key, "title": title_of(key)}
     return scenario, [
