@@ -25,6 +25,9 @@ from simulator.runs.jobs.limits import Limits, limit_memory, usage
 OUT_OF_MEMORY = 86
 """Exit code."""
 
+IDLE_S = 240.0
+"""The process exits after this long without a job, which returns its memory."""
+
 STARTED = "started"
 RESULT = "result"
 ERROR = "error"
@@ -66,7 +69,7 @@ def request(message: object) -> object:
 
 
 def serve(channel: int, lifeline: int) -> NoReturn:
-    """Run the jobs that arrive on the socket `channel`, for as long as the other end of the pipe `lifeline` is open."""
+    """Run the jobs that arrive on the socket `channel`, until it has been idle for IDLE_S or the pipe `lifeline` is closed."""
     code = 1
     try:
         _reset_signals()
@@ -75,11 +78,12 @@ def serve(channel: int, lifeline: int) -> NoReturn:
         _parent[:] = [Connection(channel)]
         start = usage(os.getpid())
         _parent[0].send((STARTED, start))
-        while True:
+        while _parent[0].poll(IDLE_S):
             job = _parent[0].recv()
             limit_memory(job.limits.memory_mb, start)
             _run(job)
             del job
+        code = 0
     except (EOFError, ConnectionError):
         code = 0
     except MemoryError:

@@ -25,6 +25,9 @@ TICK_S = 0.1
 MAX_GROWTH_BYTES = 250 * MB
 """A process that has grown by more is not used again, which returns its memory. Loaded kernels and a few cached runs fit in this."""
 
+REUSE_S = child.IDLE_S - 10
+"""A process whose last job began longer ago gets no other, because it might exit just as that arrives."""
+
 START_S = 30
 """Slack in the parent's deadline. The child sets its own alarm only after it has started."""
 
@@ -45,7 +48,7 @@ class Died(Exception):
 
 
 class JobProcess:
-    """Runs one job at a time. It is kept between jobs, since loading the compiled kernels takes longer than most runs."""
+    """Runs one job at a time. It is kept between jobs for a few minutes, since starting one can take longer than most runs."""
 
     def __init__(self, fork: bool = False, niceness: int = 0) -> None:
         """fork: copy this process, which must have one thread, instead of starting a new interpreter."""
@@ -56,6 +59,7 @@ class JobProcess:
         self._code: int | None = None
         self._start: Usage | None = None
         self._latest = Usage(0, 0, 0)
+        self._used_at = time.monotonic()
         try:
             self.pid = self._fork(theirs.fileno(), watched) if fork else self._spawn(theirs.fileno(), watched, niceness)
         except OSError:
@@ -83,7 +87,8 @@ class JobProcess:
     @property
     def ready(self) -> bool:
         """Whether it can take a job. An idle process sends nothing, so a readable channel means that it has ended."""
-        if self._code is None and self._channel.poll():
+        is_expiring = time.monotonic() - self._used_at > REUSE_S
+        if self._code is None and (is_expiring or self._channel.poll()):
             self.stop()
         return self._code is None
 
@@ -93,6 +98,7 @@ class JobProcess:
         Raises the job's own exception, OutOfMemory, OutOfTime or Died. If the job does not return, the process is stopped.
         """
         returned = False
+        self._used_at = time.monotonic()
         try:
             with suppress(ConnectionError):  # the receive below determines the cause
                 self._channel.send(job)

@@ -56,6 +56,17 @@ def test_request_jobs_share_process_until_memory_limit(client, settings):
     assert refusal.value.status == 413 and not alive(first)
 
 
+@pytest.mark.proof
+def test_idle_process_exits_and_is_replaced(client, monkeypatch):
+    first = web_jobs.call(work.expire_at_once)
+    wait_until(lambda: not alive(first), what="the end of the idle process")
+    second = web_jobs.call(os.getpid)
+    assert web_jobs.call(os.getpid) == second != first
+    monkeypatch.setattr(process, "REUSE_S", 0)
+    assert web_jobs.call(os.getpid) != second, "a process that is about to exit gets no job"
+    assert not alive(second)
+
+
 def test_outside_a_request_the_function_is_called_directly():
     assert web_jobs.call(os.getpid) == os.getpid()
     assert next(web_jobs.stream(work.numbers)) == 0

@@ -57,3 +57,9 @@ def unpicklable_error():
         pass
 
     raise Local("cannot be pickled")
+
+
+def expire_at_once():
+    """Make this job process exit as soon as it is idle."""
+    child.IDLE_S = 0
+    return os.getpid()
