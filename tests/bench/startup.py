@@ -73,6 +73,7 @@ def timed(folder: Path, scenario: str, scratch: Path, terminal: bool = False) ->
     """One `distviz simulate` with the code in `folder` and an empty kernel cache."""
     shutil.rmtree(scratch / "kernels", ignore_errors=True)
     variables = {"DISTVIZ_VAR": str(scratch / "var"), "NUMBA_CACHE_DIR": str(scratch / "kernels"), "TERM": "xterm-256color"}
+    variables["XDG_CACHE_HOME"] = str(scratch / "kernels")
     reader, writer = pty.openpty() if terminal else os.pipe()
     began = Timing(time.perf_counter(), children_cpu_s())
     process = subprocess.Popen(
