@@ -54,14 +54,14 @@ class Child:
         """It need not be there for so long: others need the processor first."""
         self._not_before = time.monotonic() + seconds
 
-    def start(self) -> None:
-        """Start it now."""
+    def start(self, command: list[str] | None = None) -> None:
+        """Start it now. A `command` replaces its own for this start only."""
         parent = os.getpid()
         # Valkey wants to close its files; for the others a stop without farewell is part of the plan.
         last = signal.SIGTERM if self.stdin else signal.SIGKILL
         self._started = time.monotonic()
         self.process = subprocess.Popen(
-            self.command, env=self.environment, stdin=subprocess.PIPE if self.stdin else subprocess.DEVNULL,
+            command or self.command, env=self.environment, stdin=subprocess.PIPE if self.stdin else subprocess.DEVNULL,
             stdout=subprocess.DEVNULL if self.stdin else None,
             start_new_session=True, preexec_fn=lambda: start_watchdog(last, parent))
         if self.stdin:

@@ -3,6 +3,7 @@
 import os
 import subprocess
 import sys
+from collections.abc import Callable
 from hashlib import sha256
 from pathlib import Path
 
@@ -10,14 +11,21 @@ from distviz.environment import database
 from distviz.house import Refused
 from distviz.parent import kill_group, start_watchdog
 
+STAMP = "prepared"
 PATTERNS = ("requirements.txt", "distviz/settings.py", "simulator/*/migrations/*.py", "simulator/scenarios/**/*.json")
 
 
-def prepare(root: Path, var: Path, environment: dict) -> str:
-    """Run `manage.py prepare` where it has something to do; what it says to the person, "" for nothing."""
-    stamp, now = var / "prepared", fingerprint(root, environment)
+def prepare(root: Path, var: Path, environment: dict, on_start: Callable[[], None] | None = None) -> str:
+    """Run `manage.py prepare` where it has something to do; what it says to the person, "" for nothing.
+
+    `on_start` is called first in that case. From then until it has succeeded, the file STAMP does not exist.
+    """
+    stamp, now = var / STAMP, fingerprint(root, environment)
     if stamp.exists() and stamp.read_text() == now and _has_database(root, var, environment.get("DATABASE_URL", "")):
         return ""
+    stamp.unlink(missing_ok=True)
+    if on_start:
+        on_start()
     parent = os.getpid()
     with subprocess.Popen(
         [sys.executable, "-m", "distviz", "prepare"], cwd=root, env=environment, stdout=subprocess.PIPE, text=True,

@@ -10,10 +10,12 @@ import secrets
 import signal
 import sys
 import time
+from functools import partial
 from pathlib import Path
 
 from distviz import places, preparing, redis_server
 from distviz.children import Child, stop_all
+from distviz.environment import flag
 from distviz.first_page import FirstPage
 from distviz.house import Refused, alone, free_port, needs_folder, needs_free, wait_for_port, write_pids
 from distviz.parent import terminate_with_parent
@@ -59,9 +61,10 @@ def supervise(var: Path, port: int) -> int:
             children.append(valkey(var, environment))
             children[0].start()
             wait_for_port(children[0].about["port"])
-        welcome = preparing.prepare(ROOT, var, environment)
-        children += [Child(name, command, environment, stop) for name, command, stop in _commands(port)]
-        children[-1].rest(RECONCILER_RESTS_S)
+        web, worker, reconciler = (Child(name, command, environment, stop) for name, command, stop in _commands(port))
+        children += [web, worker, reconciler]
+        welcome = preparing.prepare(ROOT, var, environment, partial(_start_early, web, port))
+        reconciler.rest(RECONCILER_RESTS_S)
         _look_after(children, FirstPage(port), var, welcome)
     except Stopped:
         say("stopping")
@@ -69,6 +72,12 @@ def supervise(var: Path, port: int) -> int:
     finally:
         _deaf()
         stop_all(children)
+
+
+def _start_early(web: Child, port: int) -> None:
+    """Let the web server load its code while the database is being prepared."""
+    if flag("DISTVIZ_OPEN"):  # otherwise it needs the collected static files to load
+        web.start([sys.executable, "-m", "distviz.early_web", *_web_arguments(port)])
 
 
 def _look_after(children: list[Child], page: FirstPage, var: Path, welcome: str) -> None:
@@ -93,14 +102,18 @@ def _look_after(children: list[Child], page: FirstPage, var: Path, welcome: str)
 def _commands(port: int) -> list[tuple[str, list[str], int]]:
     """(name, command, signal that stops it) of every child beside Valkey; the web server first, somebody waits for it."""
     workers = os.environ.get("DISTVIZ_WORKERS") or "2"
-    web = ["-m", "simulator.web.daphne_guard", "--bind", "127.0.0.1", "--port", str(port), "--verbosity", "0",
-           "--no-server-name", "--application-close-timeout", "2", "distviz.asgi:application"]
+    web = ["-m", "simulator.web.daphne_guard", *_web_arguments(port)]
     worker = ["-W", "ignore:You're running the worker with superuser", "-m", "celery", "--quiet", "--app", "distviz", "worker",
               "--pool", "prefork", "--concurrency", workers, "-O", "fair", "--loglevel", "WARNING",
               "--without-gossip", "--without-mingle", "--without-heartbeat"]
     look = ["-m", "distviz", "reconcile", "--every", "2"]
     return [("web", [sys.executable, *web], signal.SIGTERM), ("worker", [sys.executable, *worker], signal.SIGQUIT),
             ("reconciler", [sys.executable, *look], signal.SIGTERM)]
+
+
+def _web_arguments(port: int) -> list[str]:
+    return ["--bind", "127.0.0.1", "--port", str(port), "--verbosity", "0",
+            "--no-server-name", "--application-close-timeout", "2", "distviz.asgi:application"]
 
 
 def valkey(var: Path, environment: dict) -> Child:

@@ -1,8 +1,12 @@
 """The server's processes load and validate only what they need."""
 
+import shutil
+import sys
+
 import pytest
 
-from distviz.house import free_port
+from distviz import preparing
+from distviz.house import Refused, free_port
 from simulator.scenarios import library
 from tests.test_startup import command, python
 
@@ -38,6 +42,17 @@ for path in ("/search-index/", "/scenarios/calm/", "/learn/", "/learn/glossary/"
     assert library.builtin.cache_info().misses == 0, path
 print(*sys.modules)
 """
+EARLY_WEB = """
+import sys, types
+from distviz import early_web, places
+stamp = places.data() / "prepared"
+def prepare(_seconds):
+    print("loaded" if "distviz.asgi" in sys.modules else "not loaded")
+    stamp.touch()
+early_web.time = types.SimpleNamespace(sleep=prepare)
+early_web.daphne_guard.main = lambda: print("listening")
+early_web.main()
+"""
 
 
 @pytest.fixture(scope="module")
@@ -68,3 +83,18 @@ def test_process_loads_only_what_it_needs(prepared, program, unneeded):
 def test_index_matches_the_validated_scenarios():
     assert list(library.builtin_index().items()) == [(key, document.system) for key, document in library.builtin().items()]
     assert library.builtin_named("calm").document() == library.builtin()["calm"].document()
+
+
+@pytest.mark.proof
+def test_early_web_server_loads_without_a_database_and_listens_when_it_is_prepared(tmp_path):
+    assert python(EARLY_WEB, DISTVIZ_VAR=str(tmp_path), DISTVIZ_OPEN="1", DATABASE_URL="").splitlines() == ["loaded", "listening"]
+    assert not (tmp_path / "db.sqlite3").exists()
+
+
+def test_stamp_is_missing_during_an_upgrade_and_after_its_failure(tmp_path, monkeypatch):
+    stamp, seen = tmp_path / preparing.STAMP, []
+    stamp.write_text("of an earlier release")
+    monkeypatch.setattr(sys, "executable", shutil.which("false"))
+    with pytest.raises(Refused):
+        preparing.prepare(tmp_path, tmp_path, {}, lambda: seen.append(stamp.exists()))
+    assert seen == [False] and not stamp.exists()
