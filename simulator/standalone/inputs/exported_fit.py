@@ -17,7 +17,7 @@ from simulator.systems.load_balancer.config import SERVERS_AT_MOST
 
 MAX_COUNT, MAX_FACTOR, MAX_EXPLANATIONS = 1_000_000, 1_000_000, 50
 
-_Name = Annotated[str, Field(pattern=r"^[\w.-]{1,100}$")]
+_Name = Annotated[str, Field(pattern=r"^[\w.-]+$", max_length=100)]  # a counted Unicode class takes 0.1 s to compile
 _Count = Annotated[int, Field(ge=1, le=MAX_COUNT)]
 _Factor = Annotated[float, Field(ge=0, le=MAX_FACTOR)]
 _Share = Annotated[float, Field(ge=0, le=1)]
