@@ -19,6 +19,7 @@ PAGES = {
     "challenges": "/challenges/{}/",
     "assignments": "/assignments/{}/",
     "questions": "/experiments/{}/",
+    "repeats": "/experiments/{}/",
     "classes": "/classes/{}/",
 }
 LINK = re.compile(r'href="(/[^"#]*)"')
@@ -63,6 +64,8 @@ def operations(openapi: dict, known: dict[str, list[str]]) -> Iterator[tuple[str
                 if parameter["in"] == "query" and parameter.get("required")
             ]
             query = {name: asked[name] for name in needed} | ({"confirm": "true"} if path.endswith(("file.html", "report.html")) else {})
+            if path == "/api/repeats/" and known.get("runs"):  # it needs one of two optional parameters
+                query["run"] = known["runs"][0]
             for identifier in known.get(path.split("/")[2], ()) if "{" in path else [""]:
                 yield path, re.sub(r"\{\w+\}", identifier, path.replace("{number}", "0")) + ("?" + urlencode(query) if query else "")
 

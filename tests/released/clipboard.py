@@ -1,15 +1,8 @@
-"""Calls the workbench's copy and paste functions. They need no page, so Deno, which the linter installs, runs them."""
+"""Calls the workbench's copy and paste functions."""
 
 import json
-import os
-import subprocess
-from tempfile import TemporaryDirectory
 
-from deno import find_deno_bin
-
-from tests.released.release import HERE
-
-MODULE = HERE.parents[1] / "static" / "distviz" / "systems" / "architecture" / "editor" / "clipboard.js"
+from tests.released.browser_modules import evaluate
 
 
 def copied(scenario: dict) -> str:
@@ -25,7 +18,4 @@ def pasted(text: str) -> dict | None:
 
 
 def _evaluate(call: str):
-    script = f"import * as clipboard from {json.dumps(MODULE.as_uri())}; console.log(JSON.stringify(clipboard.{call}));"
-    with TemporaryDirectory() as cache:
-        environment = os.environ | {"DENO_DIR": cache, "DENO_NO_UPDATE_CHECK": "1"}
-        return json.loads(subprocess.check_output([find_deno_bin(), "eval", "--no-remote", script], cwd=cache, env=environment))
+    return evaluate(["systems/architecture/editor/clipboard"], f"return clipboard.{call};")

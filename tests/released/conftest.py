@@ -15,9 +15,11 @@ __all__ = ["copies", "tasks_at_once"]
 _unpacked: dict[Path, Release] = {}
 
 
-def copies(since: str = RELEASES[0], quick: Sequence[str] = RELEASES, large: bool = True) -> pytest.MarkDecorator:
-    """Run a test on each copy of the releases from `since` on. All but the small copies of the releases in `quick` are proofs."""
-    names, proof = RELEASES[RELEASES.index(since) :], [pytest.mark.proof]
+def copies(
+    since: str = RELEASES[0], quick: Sequence[str] = RELEASES, large: bool = True, until: str = RELEASES[-1]
+) -> pytest.MarkDecorator:
+    """Run a test on each copy of the releases from `since` to `until`. All but the small copies of those in `quick` are proofs."""
+    names, proof = RELEASES[RELEASES.index(since) : RELEASES.index(until) + 1], [pytest.mark.proof]
     small = [pytest.param(HERE / name, id=name, marks=[] if name in quick else proof) for name in names]
     shared = [pytest.param(SHARED / f"{name}.tar.xz", id=f"shared-{name}", marks=proof) for name in names if large]
     return pytest.mark.parametrize("release", small + shared, indirect=True)

@@ -41,7 +41,7 @@ def arguments(text: str) -> dict[str, Argument]:
     """By flag. Positional arguments are numbered, because their names are not typed."""
     _usage, _program, _command, *words = text.partition("\n\n")[0].split()
     found, positionals = {}, 0
-    for token in ARGUMENT.findall(" ".join(words)):
+    for token in ARGUMENT.findall(" ".join(words).replace(" | ", "] [")):  # options that exclude each other
         name, *values = token.strip("[]").split()
         if not name.startswith("-"):
             positionals += 1

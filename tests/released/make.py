@@ -9,6 +9,9 @@ The result is `kept.json`, with ids, accounts and the secret key, and `files.tar
     runs.json           id, digest and system of the local user's runs
     NAME.KIND.json      runs, scenarios, experiments and a challenge as documents
     openapi.json, help/, inputs/, exports/, extensions/
+    lessons/, reports/, my_work.json
+    browser/            the links, storage and exported work of an interactive site
+    manual/, kit/       the manual without Internals, and what `maelstrom new` writes (small copies only)
     programs/           the files of the folder `programs` beside this one, and their output in programs/expected/
     site/               the marker and the first page of a static site (small copies only)
     components.json     components as the workbench copies them to the clipboard (small copies only)
@@ -47,8 +50,10 @@ def main(target: Path) -> None:
         django.setup()
         from django.test import override_settings
 
+        from tests.lessons.fixture import write_lesson
         from tests.released import make_data, make_files, make_programs, server
 
+        os.environ["DISTVIZ_LESSONS"] = str(write_lesson(folder / "lessons").parent)
         with server.tasks_at_once(), override_settings(**server.SETTINGS, **server.SINGLE_USER, SECRET_KEY=SECRET_KEY):
             sources = make_data.write_extensions(folder / "extensions")
             recorded = make_programs.recorded_runs(Path(scratch, "recorded"))

@@ -11,8 +11,8 @@ CHAPTERS = {"failures": ["timeout", "crash-failure"], "basics": ["distributed-sy
 
 ANSWERS = {
     LOCAL: {"distributed-system": "all"},
-    VISITOR: {"middleware": "same"},
-    "student": {"distributed-system": "all", "message-passing": "reply", "fan-out": "longer"},
+    VISITOR: {"middleware": "same", "basics/timeout": "booked", "basics/two-computers": "_done"},
+    "student": {"distributed-system": "all", "message-passing": "reply", "fan-out": "longer", "load-balancing/overload": "grows"},
 }
 
 

@@ -22,6 +22,7 @@ from tests.own_folder import example
 from tests.released import make_course
 from tests.released import make_inputs as inputs
 from tests.released.asking import post, upload
+from tests.released.my_work import read_rows
 from tests.released.release import LOCAL, VISITOR
 from tests.released.server import browser
 
@@ -108,11 +109,14 @@ def _local_work(local: Client) -> dict:
 
 
 def _add_workbench(local: Client, kept: dict) -> None:
-    """A diagram with positions, its run, and a question about it."""
+    """A diagram with positions, its run, a question about it, a repeat, and another title in My work."""
     key = kept["scenarios"]["workbench"] = post(local, "/api/scenarios/", {"document": inputs.DIAGRAM})["key"]
     kept["positions"] = inputs.DIAGRAM["positions"]
     kept["runs"]["workbench"] = _described(local, post(local, "/api/runs/", {"scenario": key}))
     kept["questions"] = {"size": post(local, "/api/questions/", {"scenario": key, "question": "size", "component": "web"})["id"]}
+    kept["repeats"] = {"workbench": post(local, "/api/repeats/", {"run": kept["runs"]["workbench"]["id"]})["id"]}
+    renamed = local.patch(f"/runs/rows/{read_rows(local)[0].key}/", {"title": "Renamed 图"}, "application/json")
+    assert renamed.status_code == 200
 
 
 def _classroom(teacher: Client, student: Client) -> dict:

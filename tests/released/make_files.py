@@ -11,12 +11,13 @@ from django.test import Client
 
 from simulator.runs.runs import playback
 from simulator.web.course.site import MARKER, Site
-from tests.released import clipboard
+from tests.released import clipboard, make_browser
 from tests.released import make_inputs as inputs
 from tests.released.asking import download, upload
 from tests.released.exports import address_of
 from tests.released.help_texts import help_text, listed_commands, listed_subcommands
-from tests.released.release import LOCAL, VISITOR
+from tests.released.my_work import read_rows, report_addresses
+from tests.released.release import HERE, LOCAL, VISITOR
 
 RUN_EXPORTS = {
     "recording": "requests.csv requests.json series.csv series.json summary.json",
@@ -39,7 +40,8 @@ def write(folder: Path, kept: dict, clients: dict[str, Client]) -> None:
         "home.playback": _playback(),
         "components.json": clipboard.copied(json.loads(files["workbench.scenario.json"])["document"]).encode(),
     }
-    files |= _site()
+    files |= _site() | _manual()
+    files |= {f"{name}.json": download(local, address) for name, address in report_addresses(kept, kept["runs"]).items()}
     files |= {f"inputs/{name}": content for name, content in inputs.FILES.items()}
     files |= {
         f"help/{command}.txt": help_text(command).encode()
@@ -50,6 +52,8 @@ def write(folder: Path, kept: dict, clients: dict[str, Client]) -> None:
         owner, address = address_of(name, kept, kept["runs"])
         files[f"exports/{name}"] = download(clients[owner], address)
     documents = {
+        **make_browser.make_documents(),
+        "my_work": {owner: [row.lead.title for row in read_rows(clients[owner])] for owner in (LOCAL, VISITOR, "student")},
         "runs": kept["runs"],
         "responses": _responses(kept, clients),
         "segments": {run["id"]: _segment_hash(local, run["id"]) for run in kept["runs"].values()},
@@ -57,7 +61,7 @@ def write(folder: Path, kept: dict, clients: dict[str, Client]) -> None:
     }
     files |= {f"{name}.json": json.dumps(document).encode() for name, document in documents.items()}
     for name, content in files.items():
-        (folder / name).parent.mkdir(exist_ok=True)
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_bytes(content)
 
 
@@ -90,6 +94,11 @@ def _responses(kept: dict, clients: dict[str, Client]) -> dict:
 def _segment_hash(client: Client, id: str) -> str:
     listed = client.get(f"/api/runs/{id}/segments/").json()
     return sha256(b"".join(zlib.decompress(download(client, segment["url"])) for segment in listed)).hexdigest()
+
+
+def _manual() -> dict[str, bytes]:
+    docs = HERE.parents[1] / "docs"
+    return {f"manual/{file.relative_to(docs)}": file.read_bytes() for file in docs.rglob("*.md") if file.parent.name != "internals"}
 
 
 def _site() -> dict[str, bytes]:

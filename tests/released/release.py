@@ -14,7 +14,7 @@ from uuid import UUID
 
 HERE = Path(__file__).resolve().parent
 SHARED = HERE.parents[2] / "shared" / "released"
-RELEASES = ["dea996b", "fccde2f", "6212eb7e"]
+RELEASES = ["dea996b", "fccde2f", "6212eb7e", "5c6fa7dc"]
 """Oldest first. Each has a small copy in a folder of this name, and may have a large archive in SHARED."""
 
 VISITOR, LOCAL = "visitor", "local"
@@ -33,7 +33,7 @@ TABLES = {
 """By the name of their collection in the REST API."""
 
 UNFINISHED_DIGESTS = {"fccde2f": ["c8ff2fc1", "1d0cff70", "5e59b0cd"], "6212eb7e": ["31a8b70e", "d5767614", "a02a4c9f", "c5e8c757"]}
-"""Digest prefixes with which the unfinished runs of a large archive end under its own engine. The archives do not hold them."""
+"""Digest prefixes with which the unfinished runs of a large archive end under its own engine. Later archives hold them."""
 
 
 @dataclass(frozen=True)
@@ -97,8 +97,10 @@ class Release:
         return {row.get("key") or str(UUID(row["id"])): row for row in self.rows_of(owner, TABLES[collection])}
 
     def experiments(self, owner: str, questions: bool = False) -> list[str]:
-        """The ids of the grids and sizings, or else of the questions, which are stored in the same table."""
-        return [id for id, row in self.owned(owner, "experiments").items() if ("question" in json.loads(row["plan"])) == questions]
+        """The ids of the grids and sizings, or else of the questions, which are stored in the same table, like repeats."""
+        repeats = self.kept.get("repeats", {}).values()
+        plans = {id: json.loads(row["plan"]) for id, row in self.owned(owner, "experiments").items() if id not in repeats}
+        return [id for id, plan in plans.items() if ("question" in plan) == questions]
 
     def finished_runs(self, owner: str, extensions: bool = False) -> dict[str, dict]:
         """The finished runs of built-in systems and strategies, or else those of extensions."""
@@ -163,7 +165,7 @@ def _extract(archive: Path, folder: Path) -> None:
 def _unpack_large(archive: Path, folder: Path) -> dict:
     _extract(archive, folder)
     if (folder / "kept.json").exists():
-        return json.loads((folder / "kept.json").read_bytes()) | {"unfinished_digests": UNFINISHED_DIGESTS[archive.name.split(".")[0]]}
+        return {"unfinished_digests": UNFINISHED_DIGESTS.get(archive.name.split(".")[0])} | json.loads((folder / "kept.json").read_bytes())
     return {"session": rows(folder / "var" / "db.sqlite3", "SELECT session_key FROM runs_hunt")[0]["session_key"]}
 
 

@@ -1,5 +1,6 @@
 """Runs the current code on the database of a release, in this process and without a worker or Redis."""
 
+import os
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -74,10 +75,11 @@ class Server:
 
 @contextmanager
 def serving(release: Release, database: Path) -> Iterator[Server]:
-    """Serve `database` with the secret key and in the mode of the release."""
+    """Serve `database` with the secret key and the lessons, and in the mode of the release."""
     key = {"SECRET_KEY": release.kept["secret_key"]} if "secret_key" in release.kept else {}
     mode = SINGLE_USER if release.author == LOCAL else {}
-    with data_of(database), tasks_at_once(), override_settings(**SETTINGS, **key, **mode):
+    lessons = {"DISTVIZ_LESSONS": str(release.folder / "lessons")} if (release.folder / "lessons").exists() else {}
+    with data_of(database), tasks_at_once(), override_settings(**SETTINGS, **key, **mode), patch.dict(os.environ, lessons):
         try:
             yield Server(release)
         finally:

@@ -1,58 +1,46 @@
-"""Records the public functions, classes and constants of a release, and finds those that a caller can no longer use as before.
+"""Records the functions, classes and constants that a release offers, and finds those that a caller can no longer use as before.
 
-    .venv/bin/python -m tests.released.signatures CHECKOUT tests/released/NAME
+    .venv/bin/python -m tests.released.signatures tests/released/NAME
 
-Only what the current code still offers is recorded, which is everything if it is run at the release.
+Run it at the release. It records the `distviz` package, and the names in the copy's manual and generated skeletons. The records
+of 0.1.0 to 0.3.0 have internal names too.
 """
 
-import ast
 import inspect
 import json
 import lzma
 import os
+import re
 import sys
 from collections.abc import Iterator
 from functools import reduce
 from importlib import import_module
 from inspect import Parameter
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import django
 
 import distviz
+from tests.released.release import unpack
 
 FILE = "signatures.json.xz"
-INTERNAL = {"kernel", "oracle", "migrations", "layout"}
-"""Migrations and the internals of the compiled kernels, which no program calls."""
 
 Parameters = list[str] | None
 """As in a `def`, such as ["a", "b=", "*", "c="]; a dataclass has its fields. None for a name that is not called."""
 
 
-def offered(checkout: Path) -> dict[str, Parameters]:
-    """The public names of the source in `checkout`, as "module:name" or "module:Class.method"."""
-    found = {}
-    for file in sorted((checkout / "simulator").rglob("*.py")):
-        parts = file.relative_to(checkout).with_suffix("").parts
-        if INTERNAL.isdisjoint(parts) or parts[1] in ("importers", "scenarios"):
-            module = ".".join(parts).removesuffix(".__init__")
-            found |= {
-                f"{module}:{name}": parameters
-                for name, parameters in _defined(ast.parse(file.read_bytes()).body)
-                if not (file.stem == "__init__" and file.with_name(f"{name}.py").exists())
-            }  # importing that module rebinds the name
+def offered(text: str) -> dict[str, Parameters]:
+    """The names that `text` imports or lists, and the members that it mentions, as "module:name" or "module:Class.method"."""
+    found, words = {}, set(re.findall(r"\w+", text))
+    for module, name in sorted(set(_documented(text))):
+        found |= {path: parameters for path, parameters in _described(module, name) if re.split("[:.]", path)[-1] in words}
     return found
 
 
 def python_api() -> dict[str, Parameters]:
     """The names of `import distviz` and the public members of its classes, inherited ones included."""
-    found = {}
-    for name in distviz.__all__:
-        value = getattr(distviz, name)
-        members = {f"{name}.{member}": inner for member, inner in inspect.getmembers(value) if member[0] != "_"}
-        for path, inner in ({name: value} | (members if inspect.isclass(value) else {})).items():
-            found[f"distviz:{path}"] = _words(inspect.signature(inner)) if inspect.isfunction(inner) or inspect.ismethod(inner) else None
-    return found
+    return {path: parameters for name in distviz.__all__ for path, parameters in _described("distviz", name)}
 
 
 def incompatibility(name: str, before: Parameters) -> str | None:
@@ -92,25 +80,21 @@ def recorded(folder: Path) -> dict[str, Parameters]:
     return json.loads(lzma.decompress((folder / FILE).read_bytes()))
 
 
-def _defined(body: list[ast.stmt], prefix: str = "") -> Iterator[tuple[str, Parameters]]:
-    for node in body:
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef) and (node.name[0] != "_" or node.name == "__init__"):
-            is_plain = not any(word in ast.unparse(line) for line in node.decorator_list for word in ("property", "setter", "classmethod"))
-            yield prefix + node.name, _parameters(node.args) if is_plain else None
-        elif isinstance(node, ast.ClassDef) and node.name[0] != "_" and not prefix:
-            yield node.name, _fields(node)
-            yield from _defined(node.body, f"{node.name}.")
-        elif isinstance(node, ast.Assign | ast.AnnAssign) and not prefix:
-            targets = node.targets if isinstance(node, ast.Assign) else [node.target]
-            names = [name.id for target in targets for name in ast.walk(target) if isinstance(name, ast.Name)]
-            yield from ((name, None) for name in names if name[0] != "_")
+def _documented(text: str) -> Iterator[tuple[str, str]]:
+    """(module, name) in import statements, in the table of names to import, and in prose."""
+    for module, names in re.findall(r"^from (simulator\.[\w.]+) import ([\w, ]+)", text, re.MULTILINE):
+        yield from ((module, name.strip()) for name in names.split(","))
+    for line in text.splitlines():
+        for module in re.findall(r"`(simulator\.[\w.]+|distviz\.asgi|distviz\.celery)`", line):
+            yield from ((module, name) for name in re.findall(r"`(\w+)`", line) if hasattr(import_module(module), name))
 
 
-def _parameters(arguments: ast.arguments) -> list[str]:
-    positional = [*arguments.posonlyargs, *arguments.args]
-    required = len(positional) - len(arguments.defaults)
-    keywords = [one.arg + "=" * (default is not None) for one, default in zip(arguments.kwonlyargs, arguments.kw_defaults, strict=True)]
-    return [one.arg + "=" * (index >= required) for index, one in enumerate(positional)] + ["*"] * bool(keywords) + keywords
+def _described(module: str, name: str) -> Iterator[tuple[str, Parameters]]:
+    value = getattr(import_module(module), name)
+    members = inspect.getmembers(value) if inspect.isclass(value) else []
+    for path, inner in [(name, value), *((f"{name}.{member}", inner) for member, inner in members if member[0] != "_")]:
+        is_called = inspect.isfunction(inner) or inspect.ismethod(inner)
+        yield f"{module}:{path}", _words(inspect.signature(inner)) if is_called else None
 
 
 def _words(signature: inspect.Signature) -> list[str]:
@@ -121,24 +105,16 @@ def _words(signature: inspect.Signature) -> list[str]:
     return of_kind(Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD) + ["*"] * bool(keywords) + keywords
 
 
-def _fields(node: ast.ClassDef) -> Parameters:
-    bases = list(map(ast.unparse, node.bases))
-    if bases != ["NamedTuple"] and (bases or not any(ast.unparse(line).startswith("dataclass") for line in node.decorator_list)):
-        return None
-    return [
-        ast.unparse(field.target) + "=" * (field.value is not None)
-        for field in node.body
-        if isinstance(field, ast.AnnAssign) and "init=False" not in ast.unparse(field) and "ClassVar" not in ast.unparse(field)
-    ]
-
-
-def main(checkout: Path, folder: Path) -> None:
-    """Write the signatures of the release in `checkout` into its small copy."""
+def main(folder: Path) -> None:
+    """Write the signatures of the current code into its small copy."""
     os.environ["DJANGO_SETTINGS_MODULE"] = "tests.settings"
     django.setup()
-    kept = {name: parameters for name, parameters in (offered(checkout) | python_api()).items() if not incompatibility(name, parameters)}
+    with TemporaryDirectory() as scratch:
+        copy = unpack(folder, Path(scratch)).folder
+        text = "\n".join(file.read_text(encoding="utf-8") for file in [*copy.glob("manual/**/*.md"), *copy.glob("extensions/*.py")])
+    kept = {name: parameters for name, parameters in (offered(text) | python_api()).items() if not incompatibility(name, parameters)}
     (folder / FILE).write_bytes(lzma.compress(json.dumps(kept, separators=(",", ":")).encode()))
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]), Path(sys.argv[2]))
+    main(Path(sys.argv[1]))

@@ -35,6 +35,7 @@ def objects(release, owner: str) -> dict[str, list[str]]:
         "runs": list(release.finished_runs(owner)),
         "experiments": release.experiments(owner),
         "questions": release.experiments(owner, questions=True),
+        "repeats": list(release.kept.get("repeats", {}).values()) if owner == release.author else [],
         "classes": [str(UUID(row["id"])) for row in release.rows_of(owner, "runs_courseclass")],
         "systems": ["load_balancer", "paxos"] if owner == release.author else [],
     }
@@ -104,7 +105,7 @@ def test_every_run_keeps_its_digest(server):
 
 
 @pytest.mark.parametrize("system", ["load_balancer", "architecture"])
-@copies(since="6212eb7e", large=False)
+@copies(since="6212eb7e", until="6212eb7e", large=False)
 def test_a_run_without_a_timeline_gets_one_for_its_report(server, system):
     """Today's engine has another version, but computes the same trace."""
     id = next(run["id"] for run in server.release.runs.values() if run["system"] == system)
@@ -166,7 +167,9 @@ def check_operations(server, known: dict[str, dict], wanted=lambda address: True
     for owner, ids in known.items():
         for path, address in operations(openapi, ids):
             if wanted(address) and (owner == server.release.author or "{" in path):
-                statuses.setdefault(path, set()).add(answer(server.client(owner), address).split()[0])
+                status = answer(server.client(owner), address).split()[0]
+                is_declared_empty = status == "204" and status in openapi["paths"][path]["get"]["responses"]
+                statuses.setdefault(path, set()).add("200" if is_declared_empty else status)
     assert {path: found for path, found in statuses.items() if found - {"200", "409"}} == {}
     may_refuse = [] if server.same_engine else ["/api/runs/{id}/why/"]  # a different engine explains only traces that it reproduces
     assert [path for path, found in statuses.items() if "200" not in found and path not in may_refuse] == []

@@ -9,11 +9,12 @@ from tests.released.removed import NAMES, is_removed
 from tests.released.signatures import changed_call, incompatibility, recorded
 
 
-@pytest.mark.quick_rows(RELEASES[-1])
+@pytest.mark.quick_rows("6212eb7e", RELEASES[-1])
 @pytest.mark.parametrize("name", RELEASES)
 def test_released_calls_still_work(name):
     signatures = {path: parameters for path, parameters in recorded(HERE / name).items() if not is_removed(path)}
-    assert len(signatures) > 500
+    has_internal_names = name in RELEASES[:3]
+    assert len(signatures) > 500 if has_internal_names else "simulator.engine.actor:Node.send" in signatures
     assert {path: reason for path, parameters in signatures.items() if (reason := incompatibility(path, parameters))} == {}
 
 

@@ -24,5 +24,8 @@ record judge.json judge inputs/history.edn --model linearizable --json
 record program.json maelstrom test -w broadcast --bin programs/raw_node.py --node-count 3 --time-limit 2 --rate 10 \
     --nemesis partition --nemesis-interval 1 --deterministic --seed 2 --no-store --json
 record program-again.json maelstrom again --run program-deterministic.run.json --bin programs/raw_node.py --no-store --json
+record program-files.json maelstrom test -w unique-ids --bin programs/file_node.py --node-count 2 --time-limit 2 --rate 10 \
+    --nemesis kill --nemesis-interval 0.5 --deterministic --seed 2 --no-store --json
+record starter.json maelstrom test -w echo --bin kit/starter.py --node-count 1 --time-limit 1 --deterministic --seed 2 --no-store --json
 record invalid-option.txt simulate calm --set arrivals.rate_per_s=-1
 record missing-file.txt judge inputs/no-such-file.edn
