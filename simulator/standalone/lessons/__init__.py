@@ -3,6 +3,6 @@
 parser        reads a file into a `Lesson` (document, yaml_block), and simulates nothing
 build         simulates every control value (setups, run_data), checks the claims and renders the prose; `built` is its result
 scenes        turns a run into the data of a picture (picture_options)
-scope         fills in templates and placeholders from a run (expressions)
+scope         fills in templates and placeholders from a run (expressions, work)
 library       finds the built-in and the custom files
 """

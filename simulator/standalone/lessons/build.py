@@ -69,7 +69,7 @@ def scopes_of(lesson: Lesson, step: Step, simulate: Simulate = RunData) -> list[
         scopes[",".join(map(value_text, values))] = scope
     for name, template in step.figure.facts.items():  # fact by fact, so that `at` can read the earlier ones of every run
         for scope in scopes.values():
-            scope.facts[name] = scope.expand(template, step.place / "facts" / name, {})
+            scope.define(name, template, step.place / "facts" / name)
     return list(scopes.values())
 
 

@@ -36,7 +36,7 @@ class Place:
     path: tuple[str, ...] = ()
 
     def __truediv__(self, name: str | int) -> "Place":
-        return replace(self, path=(*self.path, str(name)))
+        return Place(self.file, self.lines, (*self.path, str(name)))
 
     def error(self, message: str, /, *further: str, **values: object) -> LessonError:
         """An error at this field or, if the file leaves it out, at the nearest one that contains it.

@@ -4,7 +4,7 @@ import ast
 import math
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from functools import lru_cache
+from functools import lru_cache, partial
 from statistics import fmean
 
 from simpleeval import EvalWithCompoundTypes, InvalidExpression, safe_mult
@@ -14,10 +14,14 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.spelling import similar
 from simulator.standalone.lessons.errors import joined
+from simulator.standalone.lessons.work import Charges, Work, find_charges
 
 MAX_STEPS = 1_000_000
 MAX_ITEMS = 100_000
 MAX_LISTED = 40
+MAX_BITS = 1024
+"""Of an integer, as of the largest float. Division takes quadratic time."""
+
 Functions = Mapping[str, Callable[..., object]]
 
 
@@ -85,7 +89,11 @@ def _reason(error: Exception) -> str:
     """Python's own reasons stay in English."""
     if isinstance(error, KeyError):
         return Phrase(N_("there is no item {key}"), key=str(error))
-    return error.args[0] if error.args and isinstance(error.args[0], Phrase) else str(error).rstrip(".")
+    if isinstance(error, MemoryError):
+        return Phrase(N_("it needs too much memory"))
+    if error.args and isinstance(error.args[0], Phrase):
+        return error.args[0]
+    return str(error).rstrip(".") or type(error).__name__
 
 
 def unknown(template: str, name: str, known: Iterable[str]) -> Mistake:
@@ -110,12 +118,20 @@ class Evaluator(EvalWithCompoundTypes):
         del self.operators[ast.LShift]
         self._lookup: Callable[[str], object] = str
         self._steps = 0
+        self._work = Work()
+        self._charges: Charges = {}
+        for comparison in (ast.Eq, ast.NotEq, ast.Lt, ast.LtE, ast.Gt, ast.GtE):
+            self.operators[comparison] = partial(self._compare, self.operators[comparison])
+        self.operators[ast.In] = self._work.contains
+        self.operators[ast.NotIn] = lambda item, items: not self._work.contains(item, items)
 
     def evaluate(self, expression: str, lookup: Callable[[str], object]) -> object:
         """The value of `expression`, whose names `lookup` resolves. Raises Mistake."""
         self._lookup, self._steps = lookup, 0
+        self._work.spent = 0
         try:
-            return self.eval(expression, _parsed(expression))
+            tree, self._charges = _parsed(expression)
+            return self.eval(expression, tree)
         except Mistake:
             raise
         except SyntaxError as error:
@@ -138,16 +154,25 @@ class Evaluator(EvalWithCompoundTypes):
         """Counts steps in place of the base class's checks, which search every result, such as a whole trace, for modules."""
         self._steps += 1
         self._max_count = 0
-        if type(node) not in self.nodes:
-            raise ValueError(Phrase(N_("{syntax} is not supported"), syntax=type(node).__name__))
+        kind = type(node)
+        if kind not in self.nodes:
+            raise ValueError(Phrase(N_("{syntax} is not supported"), syntax=kind.__name__))
         if isinstance(node, ast.Call) and getattr(node.func, "id", "") not in self.functions:
             raise unknown(N_("Unknown function {name}."), ast.unparse(node.func), self.functions)
-        value = self.nodes[type(node)](node)
-        if isinstance(node, ast.BinOp | ast.Call | ast.List) and isinstance(value, list | str):
+        value = self.nodes[kind](node)
+        if kind in (ast.BinOp, ast.Call, ast.List) and isinstance(value, list | str):
             self._steps += len(value) // 10
         if self._steps > MAX_STEPS:
             raise ValueError(Phrase(N_("it takes more than {limit} steps"), limit=f"{MAX_STEPS:,}"))
+        if type(value) is int and value.bit_length() > MAX_BITS:
+            raise ValueError(Phrase(N_("a number is too large")))
+        for charge in self._charges.get(node, ()):
+            charge(self._work, value)
         return value
+
+    def _compare(self, operator: Callable[[object, object], bool], left: object, right: object) -> bool:
+        self._work.compare(left, right)
+        return operator(left, right)
 
     def _name(self, node: ast.Name) -> object:
         return self._lookup(node.id)
@@ -171,5 +196,6 @@ class Evaluator(EvalWithCompoundTypes):
 
 
 @lru_cache(maxsize=4096)
-def _parsed(expression: str) -> ast.expr:
-    return ast.parse(f"({expression}\n)", mode="eval").body
+def _parsed(expression: str) -> tuple[ast.expr, Charges]:
+    tree = ast.parse(f"({expression}\n)", mode="eval").body
+    return tree, find_charges(tree)

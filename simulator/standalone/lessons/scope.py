@@ -14,6 +14,7 @@ from simulator.standalone.lessons.document import Lesson, Scalar, number_text
 from simulator.standalone.lessons.errors import Place
 from simulator.standalone.lessons.expressions import MAX_ITEMS, Evaluator, unknown
 from simulator.standalone.lessons.run_data import TABLES, RunData
+from simulator.standalone.lessons.work import Work
 
 PLACEHOLDER = re.compile(r"\{(?P<name>[^{}@]+)(?:@(?P<value>[^{}]+))?\}")
 DOTTED_NAME = re.compile(r" *[A-Za-z_][\w.]* *", re.ASCII)
@@ -40,6 +41,7 @@ class Scope:
         self._run: RunData | None = None
         self._evaluator = Evaluator({"name": self.name, "at": lambda *values: dict(self._other(*values).facts)})
         self._repeated = 0
+        self._output = Work()
 
     @property
     def run(self) -> RunData:
@@ -67,12 +69,39 @@ class Scope:
             raise place.error(N_("A condition must be true or false, but this one is {value}."), self.context, value=str(value)[:60])
         return value
 
+    def define(self, name: str, template: object, place: Place) -> None:
+        """Add a fact. It may have any size, because only its uses are charged."""
+        self.facts[name] = self._expand(template, place, {})
+
     def expand(self, template: object, place: Place, names: Names) -> object:
         """The value of a template, with `names` in addition to the scope's."""
+        value = self._expand(template, place, names)
+        with place.reporting(self.context):
+            self._charge(value)
+        return value
+
+    def items(self, item: object, place: Place, names: Names) -> Iterator[object]:
+        """The values that an item of a list stands for."""
+        for value in self._items(item, place, names):
+            with place.reporting(self.context):
+                self._charge(value)
+            yield value
+
+    def placeholder(self, found: re.Match[str], names: Names) -> str:
+        """The text for a match of PLACEHOLDER. Raises Mistake."""
+        if not DOTTED_NAME.fullmatch(found["name"]):
+            raise Mistake("", Phrase(N_("{text} is no placeholder: define a fact, and put its name in the braces."), text=found[0][:60]))
+        value = (self._other(found["value"].strip()) if found["value"] else self)._evaluate(found["name"], names)
+        self._charge(value)
+        *others, last = [_text(item, found[0]) for item in (value if isinstance(value, list) and value else [value])]
+        comma, conjunction = SEPARATORS[self.lesson.language]
+        return f"{comma.join(others)}{conjunction}{last}" if others else last
+
+    def _expand(self, template: object, place: Place, names: Names) -> object:
         if isinstance(template, dict):
-            return {field: self.expand(value, place / field, names) for field, value in template.items()}
+            return {field: self._expand(value, place / field, names) for field, value in template.items()}
         if isinstance(template, list):
-            return [value for index, item in enumerate(template) for value in self.items(item, place / index, names)]
+            return [value for index, item in enumerate(template) for value in self._items(item, place / index, names)]
         if not isinstance(template, str):
             return template
         with place.reporting(self.context):
@@ -80,16 +109,16 @@ class Scope:
                 return self._evaluate(template[1:], names)
             if LIKE_EXPRESSION.match(template):
                 raise Mistake("", N_("This text looks like an expression, which must start with =."))
+            self._charge(template)
             return PLACEHOLDER.sub(lambda found: self.placeholder(found, names), template)
 
-    def items(self, item: object, place: Place, names: Names) -> Iterator[object]:
-        """The values that an item of a list stands for."""
+    def _items(self, item: object, place: Place, names: Names) -> Iterator[object]:
         if not isinstance(item, dict):
-            yield self.expand(item, place, names)
+            yield self._expand(item, place, names)
             return
         repetitions = [names]
         if "each" in item:
-            values = self.expand(item["each"], place / "each", names)
+            values = self._expand(item["each"], place / "each", names)
             if not isinstance(values, list):
                 raise (place / "each").error(N_("each must be a list, or an expression that gives one."), self.context)
             self._repeated += len(values)
@@ -100,16 +129,14 @@ class Scope:
         fields = {field: value for field, value in item.items() if field not in ("each", "as", "when")}
         for inner in repetitions:
             if "when" not in item or self.holds(item["when"], place / "when", inner):
-                yield self.expand(fields, place, inner)
+                yield self._expand(fields, place, inner)
 
-    def placeholder(self, found: re.Match[str], names: Names) -> str:
-        """The text for a match of PLACEHOLDER. Raises Mistake."""
-        if not DOTTED_NAME.fullmatch(found["name"]):
-            raise Mistake("", Phrase(N_("{text} is no placeholder: define a fact, and put its name in the braces."), text=found[0][:60]))
-        value = (self._other(found["value"].strip()) if found["value"] else self)._evaluate(found["name"], names)
-        *others, last = [_text(item, found[0]) for item in (value if isinstance(value, list) and value else [value])]
-        comma, conjunction = SEPARATORS[self.lesson.language]
-        return f"{comma.join(others)}{conjunction}{last}" if others else last
+    def _charge(self, value: object) -> None:
+        """Values that leave the scope are validated and written as text, so they share one budget. Raises Mistake."""
+        try:
+            self._output.format(value)
+        except (ValueError, RecursionError):
+            raise Mistake("", N_("The templates of this run produce too much data.")) from None
 
     def _other(self, *values: object) -> "Scope":
         key = ",".join(map(value_text, values))
