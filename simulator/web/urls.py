@@ -35,6 +35,7 @@ urlpatterns = [
     path("learn/", course_pages.overview, name="learn"),
     path("learn/glossary/", course_pages.glossary, name="learn-glossary"),
     path("learn/lessons/<slug:chapter>/", course_lessons.lesson, name="learn-lesson"),
+    path("learn/lessons/<slug:chapter>/<slug:language>/steps/<slug:step>/", course_lessons.late_step, name="learn-lesson-step"),
     path("learn/lessons/<slug:chapter>/<slug:language>/runs/<slug:step>/", course_lessons.runs, name="learn-lesson-runs"),
     path("learn/lessons/<slug:chapter>/<slug:language>/start/<int:index>/", course_lessons.start, name="learn-lesson-start"),
     path("learn/<slug:key>/", course_pages.concept, name="learn-concept"),

@@ -226,7 +226,8 @@ def test_the_playground_takes_its_settings_to_the_stage(page):
     playground.get_by_role("combobox", name="Rule").select_option(index=1)
     expect(playground.locator(".figure-outcome p:visible")).to_contain_text("1 at 20 a second.")
     link = playground.get_by_role("link", name="Open on the full stage")
-    expect(link).to_have_attribute("href", json.loads(page.locator("#page-data").text_content())["stage_urls"][0b1011])
+    playground = json.loads(page.locator("#page-data").text_content())["steps"][-1]
+    expect(link).to_have_attribute("href", playground["stage_urls"][0b1011])
     link.click()
     expect(page.locator("#stage canvas").first).to_be_visible()
 

@@ -21,3 +21,21 @@ def test_the_server_keeps_an_answer_and_opens_the_playground(page):
     page.go_back()
     expect(choice).to_have_attribute("aria-pressed", "true")
     assert page.evaluate("localStorage.getItem('distviz.course')") is None
+
+
+@pytest.mark.proof
+def test_the_first_step_works_while_the_others_are_missing(page):
+    """No other test opens this lesson, so the server has not built it."""
+    second = "**/steps/backup/*"
+    page.route(second, lambda route: route.fulfill(body="not JSON"))
+    page.goto(ServerLinks().lesson("replication"))
+    expect(page.locator("#backup [role=alert]")).to_be_visible()
+    expect(page.locator("figure")).to_have_count(1)
+    with page.expect_response("**/answers/"):
+        page.locator("#one-disk").locator(".figure-choice, .figure-control input:enabled:not(:checked)").first.dispatch_event("click")
+    page.unroute(second)
+    page.locator("#backup").get_by_role("button", name="Try again").click()
+    expect(page.locator(".figure-pending")).to_have_count(0)
+    prose = page.locator(".lesson-prose").all_text_contents()
+    page.reload()
+    assert page.locator(".lesson-prose").all_text_contents()[3:] == prose[3:]  # after the step whose control was changed

@@ -13,14 +13,16 @@ from simulator.standalone.lessons.errors import LessonError
 from simulator.standalone.single_flight import SingleFlight
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
 
+STEPS = 3
+
 
 @pytest.fixture
 def builds(custom_lesson, tmp_path, settings, monkeypatch):
-    """Counts the builds. The cache is empty, and its folder is `tmp_path`."""
+    """Counts the steps that are built. The cache is empty, and its folder is `tmp_path`."""
     settings.DISTVIZ_LESSON_CACHE = tmp_path
     monkeypatch.setattr(lesson_cache, "_entries", SingleFlight(8))
-    monkeypatch.setattr(lesson_cache, "build_lesson", Mock(wraps=lesson_cache.build_lesson))
-    return lesson_cache.build_lesson
+    monkeypatch.setattr(lesson_cache, "build_step", Mock(wraps=lesson_cache.build_step))
+    return lesson_cache.build_step
 
 
 def built(language="en"):
@@ -35,7 +37,7 @@ def built_after_restart():
 def test_a_class_shares_one_build_which_survives_a_restart(builds):
     with ThreadPoolExecutor(30) as pool:
         assert list(pool.map(built, ["en"] * 30)) == [built_after_restart()] * 30
-    assert builds.call_count == 1
+    assert builds.call_count == STEPS
 
 
 @pytest.mark.proof
@@ -46,27 +48,27 @@ def test_a_job_finishes_although_its_reader_has_left(builds):
 
 
 def test_new_text_or_code_replaces_the_entry(builds, custom_lesson, tmp_path, monkeypatch):
-    first = built()["version"]
+    first = built()["playground"]["version"]
     monkeypatch.setattr(lesson_cache, "program", lambda: "other code")
-    assert built()["version"] == first  # the same content, so open pages keep working
+    assert built()["playground"]["version"] == first  # the same content, so open pages keep working
     custom_lesson.write_text(TEXT.replace("Try it", "Try it now"))
-    assert built()["version"] != first
-    assert (builds.call_count, len(list(tmp_path.iterdir()))) == (3, 1)
+    assert built()["playground"]["version"] != first
+    assert (builds.call_count, len(list(tmp_path.iterdir()))) == (3 * STEPS, STEPS)
 
 
 @pytest.mark.parametrize("damage", [lambda data: b"", lambda data: data[:-9], lambda data: data[:99] + bytes(9) + data[108:]])
 def test_a_corrupt_entry_is_rebuilt(builds, tmp_path, damage):
     first = built()
-    [path] = tmp_path.iterdir()
+    path = min(tmp_path.iterdir())
     path.write_bytes(damage(path.read_bytes()))
     assert built_after_restart() == built_after_restart() == first
-    assert builds.call_count == 2
+    assert builds.call_count == STEPS + 1
 
 
 def test_without_a_writable_folder_the_memory_serves(builds, custom_lesson, settings):
     settings.DISTVIZ_LESSON_CACHE = custom_lesson / "cache"
     assert built() == built()
-    assert builds.call_count == 1
+    assert builds.call_count == STEPS
 
 
 def test_a_failed_claim_is_not_simulated_again(builds, custom_lesson):
@@ -82,9 +84,9 @@ def test_build_all_continues_after_an_error_and_shares_runs_between_languages(bu
     write_lesson(custom_lesson.parent, "broken", "consensus")
     monkeypatch.setattr(lesson_cache, "chapters", lambda: ["consensus", CHAPTER])
     assert lesson_cache.build_all() == ["consensus"]
-    english, chinese = builds.call_args_list
-    assert english.args[1] is chinese.args[1] and english.args[1].cache_info().hits >= 8
-    assert (built()["title"], built("zh-hans")["title"], builds.call_count) == ("A small lesson", "一节小课", 2)
+    english, *_others, chinese = builds.call_args_list
+    assert english.args[2] is chinese.args[2] and english.args[2].cache_info().hits >= 8
+    assert (built()["title"], built("zh-hans")["title"], builds.call_count) == ("A small lesson", "一节小课", 2 * STEPS)
     assert "consensus.en.md:1:" in caplog.text
 
 

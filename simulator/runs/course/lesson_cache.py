@@ -1,6 +1,6 @@
-"""Built lessons, cached in memory and in the folder DISTVIZ_LESSON_CACHE. They need no database, worker or compiled kernel.
+"""Built lessons, cached step by step in memory and in the folder DISTVIZ_LESSON_CACHE. They need no database or worker.
 
-An entry is a BuiltLesson as gzipped JSON, keyed by the lesson's text and the code. The folder has one for each chapter and language.
+An entry is a BuiltStep as gzipped JSON, keyed by the lesson's text and the code. The folder has one for each step and language.
 """
 
 import gzip
@@ -9,7 +9,7 @@ import logging
 import zlib
 from collections.abc import Sequence
 from contextlib import nullcontext, suppress
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from hashlib import sha256
 from math import inf
 from pathlib import Path
@@ -18,18 +18,15 @@ from uuid import uuid4
 
 from django.conf import settings
 
-from simulator.engine.runtime.compiled import NotCompiled
 from simulator.engine.runtime.deferred_compilation import deferring
-from simulator.engine.words import N_
-from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import PROGRAM, program
 from simulator.scenarios.course.library import chapters
 from simulator.standalone.custom_systems import folder
 from simulator.standalone.lessons import library
-from simulator.standalone.lessons.build import Simulate, build_lesson
+from simulator.standalone.lessons.build import Simulate, build_introduction, build_step
 from simulator.standalone.lessons.built import BuiltLesson, BuiltStep
-from simulator.standalone.lessons.document import Lesson
+from simulator.standalone.lessons.document import Lesson, Step
 from simulator.standalone.lessons.errors import LessonError
 from simulator.standalone.lessons.run_data import RunData
 from simulator.standalone.printable import printable
@@ -38,27 +35,34 @@ from simulator.standalone.single_flight import SingleFlight
 log = logging.getLogger(__name__)
 
 
-class VersionedLesson(BuiltLesson):
-    """`version` is a hash of the other fields."""
+class VersionedStep(BuiltStep):
+    """`version` is a hash of the other fields and the lesson's text."""
 
     version: str
 
 
-_entries: SingleFlight[str, bytes | LessonError] = SingleFlight(64)
+_entries: SingleFlight[str, bytes | LessonError] = SingleFlight(640)
 """Large enough for the whole course. Errors are kept too, or every visit to an invalid lesson would simulate it."""
 
-_decoded: SingleFlight[bytes, VersionedLesson] = SingleFlight(4)
-"""Few, because a decoded lesson takes megabytes."""
+_decoded: SingleFlight[bytes, VersionedStep] = SingleFlight(40)
+"""Those of a few lessons, because a decoded lesson takes megabytes."""
 
 
-def built(lesson: Lesson) -> VersionedLesson:
-    """The built lesson, which callers share and must not change. A miss runs one job. Raises LessonError, or Mistake at a job's limit."""
-    return _decode(_entry(lesson))
+def built(lesson: Lesson) -> BuiltLesson:
+    """The whole lesson. Raises like `built_step`."""
+    introduction = build_introduction(lesson)
+    steps: list[BuiltStep] = [built_step(lesson, step) for step in lesson.steps]
+    return {**introduction, "steps": steps, "playground": built_step(lesson, lesson.playground)}
 
 
-def step_runs(lesson: Lesson, step_key: str) -> tuple[str, bytes]:
-    """The lesson's version, and `runs_json` of one of its steps, gzipped. Raises like `built`."""
-    return _step_runs(_entry(lesson), step_key)
+def built_step(lesson: Lesson, step: Step) -> VersionedStep:
+    """A step, which callers share and must not change. A miss runs one job. Raises LessonError, or Mistake at a job's limit."""
+    return _decode(_entry(lesson, step))
+
+
+def step_runs(lesson: Lesson, step: Step) -> tuple[str, bytes]:
+    """A step's version, and its `runs_json`, gzipped. Raises like `built_step`."""
+    return _step_runs(_entry(lesson, step))
 
 
 def runs_json(step: BuiltStep) -> bytes:
@@ -66,33 +70,34 @@ def runs_json(step: BuiltStep) -> bytes:
     return _json([{name: value for name, value in run.items() if name != "scenario"} for run in step["runs"]])
 
 
-def is_cached(lesson: Lesson) -> bool:
-    """Whether the lesson is built, or this process is building it."""
-    path = _path(lesson)
+def is_cached(lesson: Lesson, step: Step) -> bool:
+    """Whether the step is built, or this process is building it for a reader."""
+    path = _path(lesson, step)
     return path.name in _entries or _read(path) is not None
 
 
 def is_ready(lesson: Lesson) -> bool:
     """Whether `built` returns without waiting for a job."""
-    path = _path(lesson)
-    return _entries.is_done(path.name) or _read(path) is not None
+    paths = (_path(lesson, step) for step in lesson.sections)
+    return all(_entries.is_done(path.name) or _read(path) for path in paths)
+
+
+def prefetch_step(lesson: Lesson, step: Step) -> None:
+    """Build an uncached step in a job of the current client. A reader who arrives meanwhile does not wait for that job."""
+    if not is_cached(lesson, step):
+        path = _path(lesson, step)
+        entry = web_jobs.call(_load_or_build, lesson, step, path)
+        _entries.do(path.name, lambda: entry)
 
 
 def build_together(translations: Sequence[Lesson]) -> None:
-    """Build the uncached ones in one job, so that they share their runs. Raises like `built`."""
-    missing = {_path(lesson): lesson for lesson in translations if not is_cached(lesson)}
-
-    def claim(paths: list[Path]) -> bytes | LessonError:
-        """Nested, so that a reader of any translation waits for this job."""
-        if paths[1:]:
-            _entries.do(paths[1].name, lambda: claim(paths[1:]))
-        return job()[paths[0]]
-
-    job = cache(lambda: _build_in_job(missing))
-    if paths := list(missing):
-        _entries.do(paths[0].name, lambda: claim(paths))
+    """Build the uncached steps in this process, so that they share their runs. Raises LessonError."""
+    simulate = cache(RunData)
     for lesson in translations:
-        _entry(lesson)
+        build_introduction(lesson)
+        for step in lesson.sections:
+            path = _path(lesson, step)
+            _checked(lesson, _entries.do(path.name, partial(_load_or_build, lesson, step, path, simulate)))
 
 
 def build_all() -> list[str]:
@@ -103,7 +108,7 @@ def build_all() -> list[str]:
     for chapter in chapters():
         try:
             build_together(library.translations(chapter))
-        except (LessonError, Mistake) as error:
+        except LessonError as error:
             log.warning("cannot build the lesson %s: %s", chapter, printable(str(error)))
             failed.append(chapter)
     return failed
@@ -115,62 +120,55 @@ def log_folder_problems() -> None:
         log.warning("%s", printable(problem))
 
 
-def _build_in_job(lessons: dict[Path, Lesson]) -> dict[Path, bytes | LessonError]:
-    """The job outlives its request, or a reader who reloads would restart it for everyone."""
-    with web_jobs.serving(web_jobs.Client("lessons")) if web_jobs.current() else nullcontext():
-        return web_jobs.call(_build_all, lessons)
+def _entry(lesson: Lesson, step: Step) -> bytes:
+    path = _path(lesson, step)
+    return _checked(lesson, _entries.do(path.name, lambda: _read(path) or _build_in_job(lesson, step, path)))
 
 
-def _build_all(lessons: dict[Path, Lesson]) -> dict[Path, bytes | LessonError]:
-    simulate = cache(RunData)
-    return {path: _load_or_build(lesson, path, simulate) for path, lesson in lessons.items()}
-
-
-def _entry(lesson: Lesson) -> bytes:
-    path = _path(lesson)
-    entry = _entries.do(path.name, lambda: _read(path) or _build_in_job({path: lesson})[path])
+def _checked(lesson: Lesson, entry: bytes | LessonError) -> bytes:
     if isinstance(entry, LessonError):
         raise LessonError(lesson.place.file, entry.line, entry.message)
     return entry
 
 
-def _load_or_build(lesson: Lesson, path: Path, simulate: Simulate) -> bytes | LessonError:
+def _build_in_job(lesson: Lesson, step: Step, path: Path) -> bytes | LessonError:
+    """The job outlives its request, or a reader who reloads would restart it for everyone."""
+    with web_jobs.serving(web_jobs.Client("lessons")) if web_jobs.current() else nullcontext():
+        return web_jobs.call(_load_or_build, lesson, step, path)
+
+
+def _load_or_build(lesson: Lesson, step: Step, path: Path, simulate: Simulate | None = None) -> bytes | LessonError:
     if entry := _read(path):
         return entry
     try:
-        with deferring(lambda: None, work=inf):  # a lesson's runs are small, so they never wait for the compiler
-            entry = gzip.compress(_json(build_lesson(lesson, simulate)), 6, mtime=0)
+        with deferring(lambda: None, work=inf):
+            result = build_step(lesson, step, simulate or cache(RunData))
     except LessonError as error:
         return LessonError(*error.args)  # without the traceback, which holds the runs
-    except NotCompiled:
-        raise Mistake("", N_("The simulator is still being compiled. Try again in a minute."), status=503) from None
-    _write(path, entry, f"{lesson.chapter}.{lesson.language}.*")
+    version = sha256(_json([lesson.digest, result])).hexdigest()[:16]
+    entry = gzip.compress(_json({**result, "version": version}), 6, mtime=0)
+    _write(path, entry)
     return entry
 
 
-def _decode(entry: bytes) -> VersionedLesson:
-    def decode() -> VersionedLesson:
-        text = gzip.decompress(entry)
-        return cast(VersionedLesson, json.loads(text) | {"version": sha256(text).hexdigest()[:16]})
-
-    return _decoded.do(entry, decode)
+def _decode(entry: bytes) -> VersionedStep:
+    return _decoded.do(entry, lambda: cast(VersionedStep, json.loads(gzip.decompress(entry))))
 
 
 @lru_cache(320)
-def _step_runs(entry: bytes, step_key: str) -> tuple[str, bytes]:
-    lesson = _decode(entry)
-    [step] = (step for step in (*lesson["steps"], lesson["playground"]) if step["key"] == step_key)
-    return lesson["version"], gzip.compress(runs_json(step), 6, mtime=0)
+def _step_runs(entry: bytes) -> tuple[str, bytes]:
+    step = _decode(entry)
+    return step["version"], gzip.compress(runs_json(step), 6, mtime=0)
 
 
 def _json(value: object) -> bytes:
     return json.dumps(value, separators=(",", ":")).encode()
 
 
-def _path(lesson: Lesson) -> Path:
-    systems = None if Path(lesson.place.file).parent == library.BUILTIN else folder.current()  # a custom lesson may use custom systems
+def _path(lesson: Lesson, step: Step) -> Path:
+    systems = None if library.is_builtin(lesson) else folder.current()  # a custom lesson may use custom systems
     key = sha256(f"{lesson.digest}{program()}{_builtin_scenarios()}{systems and systems.stamp}".encode()).hexdigest()[:24]
-    return Path(settings.DISTVIZ_LESSON_CACHE, f"{lesson.chapter}.{lesson.language}.{key}.json.gz")
+    return Path(settings.DISTVIZ_LESSON_CACHE, f"{lesson.chapter}.{lesson.language}.{key}.{step.key}.json.gz")
 
 
 @cache
@@ -188,16 +186,18 @@ def _read(path: Path) -> bytes | None:
         return None
 
 
-def _write(path: Path, entry: bytes, replaced: str) -> None:
-    """Write atomically, and delete the other files that match the pattern `replaced`."""
+def _write(path: Path, entry: bytes) -> None:
+    """Write atomically, and delete the entries of other versions of the lesson."""
+    chapter, language, key, *_step = path.name.split(".")
     draft = path.with_suffix(f".{uuid4().hex}")
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
         draft.write_bytes(entry)
-        with suppress(FileNotFoundError):  # another process was first, and deleted the draft
+        with suppress(FileNotFoundError):  # a process with another version deleted the draft
             draft.replace(path)
-        for stale in set(path.parent.glob(replaced)) - {path}:
-            stale.unlink(missing_ok=True)
+        for other in path.parent.glob(f"{chapter}.{language}.*"):
+            if key not in other.name:
+                other.unlink(missing_ok=True)
     except OSError as error:
         log.warning("cannot cache a lesson in %s: %s", path.parent, error.strerror)
         with suppress(OSError):

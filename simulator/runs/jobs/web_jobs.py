@@ -39,11 +39,12 @@ class ClientGone(Mistake):
 
 @dataclass(slots=True)
 class Client:
-    """The sender of the current request; `name` is an account or an address."""
+    """The sender of the current request; `name` is an account or an address. Its jobs run in `pool`, or else in the shared one."""
 
     name: str
     gone: bool = False
     streams: ExitStack = field(default_factory=ExitStack)
+    pool: ProcessPool | None = None
     _processes: list[JobProcess] = field(default_factory=list)
     _lock: Lock = field(default_factory=Lock)
 
@@ -136,7 +137,7 @@ def _values(
     job = Job(_with_custom_systems, (pickle.dumps((function, arguments)),), allowed, translation.get_language(), streamed)
     try:
         with (
-            places.process(Claim(client.name, streamed), client.check, WAIT_S) as process,
+            (client.pool or places).process(Claim(client.name, streamed), client.check, WAIT_S) as process,
             client.using(process),
             closing(process.messages(job, client.check)) as messages,
         ):

@@ -7,7 +7,7 @@ from itertools import product
 from typing import cast
 
 from simulator.engine.words import N_
-from simulator.standalone.lessons.built import BuiltChoice, BuiltControl, BuiltLesson, BuiltQuestion, BuiltRun, BuiltStep
+from simulator.standalone.lessons.built import BuiltChoice, BuiltControl, BuiltLesson, BuiltQuestion, BuiltRun, BuiltStep, Introduction
 from simulator.standalone.lessons.claims import check_claims
 from simulator.standalone.lessons.document import Control, Lesson, Question, Step, Template, number_text
 from simulator.standalone.lessons.errors import Place
@@ -25,14 +25,19 @@ Simulate = Callable[[str], RunData]
 
 def build_lesson(lesson: Lesson, simulate: Simulate = RunData) -> BuiltLesson:
     """Raises LessonError."""
-    return BuiltLesson(
+    introduction = build_introduction(lesson)
+    *steps, playground = (build_step(lesson, step, simulate) for step in lesson.sections)
+    return {**introduction, "steps": steps, "playground": playground}
+
+
+def build_introduction(lesson: Lesson) -> Introduction:
+    """Simulates nothing. Raises LessonError."""
+    return Introduction(
         chapter=lesson.chapter,
         language=lesson.language,
         title=lesson.title,
         lead_html=ProseRenderer([Scope(lesson, {}, {})], 0).render(lesson.lead),
         minutes=lesson.header.minutes,
-        steps=[build_step(lesson, step, simulate) for step in lesson.steps],
-        playground=build_step(lesson, lesson.playground, simulate),
         papers=[paper.model_dump() for paper in lesson.header.papers],
     )
 

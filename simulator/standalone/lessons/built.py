@@ -57,14 +57,19 @@ class BuiltStep(TypedDict):
     runs: list[BuiltRun]
 
 
-class BuiltLesson(TypedDict):
-    """All that a lesson's page shows."""
+class Introduction(TypedDict):
+    """The fields of a lesson that need no run."""
 
     chapter: str
     language: str
     title: str
     lead_html: str
     minutes: int
+    papers: list[dict[str, object]]
+
+
+class BuiltLesson(Introduction):
+    """All that a lesson's page shows."""
+
     steps: list[BuiltStep]
     playground: BuiltStep
-    papers: list[dict[str, object]]

@@ -151,3 +151,8 @@ class Lesson:
     place: Place
     steps: tuple[Step, ...]
     playground: Step
+
+    @property
+    def sections(self) -> tuple[Step, ...]:
+        """The steps, and then the playground."""
+        return (*self.steps, self.playground)

@@ -28,6 +28,11 @@ def builtin_file(chapter: str, language: str) -> Path:
     return BUILTIN / f"{chapter}.{language}.md"
 
 
+def is_builtin(lesson: Lesson) -> bool:
+    """False for a custom lesson."""
+    return Path(lesson.place.file).parent == BUILTIN
+
+
 def lesson(chapter: str, language: str) -> Lesson:
     """The lesson of one of `lesson_keys`, in the other language if it has no translation.
 

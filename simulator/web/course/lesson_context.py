@@ -3,12 +3,15 @@
 from dataclasses import dataclass
 from typing import cast
 
+from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
 from simulator.runs.course import content
 from simulator.runs.course.lesson_steps import anchor_of
 from simulator.runs.course.service import Outline, builtin_outline
-from simulator.standalone.lessons.built import BuiltLesson, BuiltStep
+from simulator.standalone.lessons.build import build_introduction
+from simulator.standalone.lessons.built import BuiltLesson, BuiltStep, Introduction
+from simulator.standalone.lessons.document import PLAYGROUND, Lesson
 from simulator.standalone.lessons.prose import with_links
 from simulator.web.course import contexts
 from simulator.web.course.contexts import ChapterView, Context, Link
@@ -22,22 +25,35 @@ class StepView:
     anchor: str
     progress_key: str
     title: str
-    before: SafeString
-    after: SafeString
-    has_question: bool
-    description: str
+    before: str = ""
+    after: str = ""
+    has_question: bool = False
+    description: str = ""
 
 
 def lesson(built: BuiltLesson, outline: Outline, links: ServerLinks) -> Context:
     """A lesson's page. A chapter outside the learner's course has no number and no neighbours."""
-    common = contexts.overview(outline, links)
     steps = [*built["steps"], built["playground"]]
-    views = [_view(built, step, links) for step in steps]
-    data = {
-        "steps": [_step_data(step, view, links.lesson_runs(built, step["key"])) for step, view in zip(steps, views, strict=True)],
-        "stage_urls": [links.lesson_stage(built, index) for index in range(len(built["playground"]["runs"]))],
-        "static": links.static,
-    }
+    data = {"steps": [_step_data(built, step, links) for step in steps], "static": links.static}
+    return _frame(built, outline, links) | {"sections": [_view(built, step, links) for step in steps], "page_data": data}
+
+
+def pending_lesson(parsed: Lesson, outline: Outline, links: ServerLinks) -> Context:
+    """The page of a lesson that is not built yet. Its sections have only headings, and the browser loads each `late_step`."""
+    views = [StepView(anchor_of(step.key), _progress_key(parsed.chapter, step.key), step.title) for step in parsed.sections]
+    steps = [{"anchor": anchor_of(step.key), "url": links.lesson_step(parsed, step.key)} for step in parsed.sections]
+    return _frame(build_introduction(parsed), outline, links) | {"sections": views, "page_data": {"steps": steps, "pending": True}}
+
+
+def late_step(parsed: Lesson, step: BuiltStep, links: ServerLinks) -> Context:
+    """The HTML below a step's heading and the step's data, as `lesson` would have them."""
+    introduction = build_introduction(parsed)
+    html = render_to_string("course/_lesson_step.html", {"lesson": introduction, "step": _view(introduction, step, links)})
+    return {"html": html, "step": _step_data(introduction, step, links)}
+
+
+def _frame(built: Introduction, outline: Outline, links: ServerLinks) -> Context:
+    common = contexts.overview(outline, links)
     challenge = next((chapter.challenge for chapter in builtin_outline().chapters if chapter.key == built["chapter"]), None)
     terms = [term for term in map(content.term, content.concept_keys()) if term.chapter == built["chapter"]]
     return (
@@ -46,10 +62,8 @@ def lesson(built: BuiltLesson, outline: Outline, links: ServerLinks) -> Context:
         | {
             "lesson": built,
             "lead": _prose(built["lead_html"], links),
-            "sections": views,
             "challenge": Link(content.challenge(challenge), links.challenge(challenge)) if challenge else None,
             "terms": [Link(term, links.concept(term.key)) for term in terms],
-            "page_data": data,
         }
     )
 
@@ -65,11 +79,15 @@ def _position(key: str, chapters: list[ChapterView]) -> Context:
     }
 
 
-def _view(built: BuiltLesson, step: BuiltStep, links: ServerLinks) -> StepView:
+def _progress_key(chapter: str, step_key: str) -> str:
+    return "" if step_key == PLAYGROUND else f"{chapter}/{step_key}"
+
+
+def _view(built: Introduction, step: BuiltStep, links: ServerLinks) -> StepView:
     key = step["key"]
     return StepView(
         anchor=anchor_of(key),
-        progress_key="" if step is built["playground"] else f"{built['chapter']}/{key}",
+        progress_key=_progress_key(built["chapter"], key),
         title=step["title"],
         before=_prose(step["before_html"], links),
         after=_prose(step["after_html"], links),
@@ -78,14 +96,16 @@ def _view(built: BuiltLesson, step: BuiltStep, links: ServerLinks) -> StepView:
     )
 
 
-def _step_data(step: BuiltStep, view: StepView, runs_url: str) -> Context:
+def _step_data(built: Introduction, step: BuiltStep, links: ServerLinks) -> Context:
+    stages = len(step["runs"]) if step["key"] == PLAYGROUND else 0
     return {
-        "anchor": view.anchor,
-        "progress_key": view.progress_key,
+        "anchor": anchor_of(step["key"]),
+        "progress_key": _progress_key(built["chapter"], step["key"]),
         "controls": step["controls"],
         "question": step["question"],
         "start": step["start"],
-        "runs_url": runs_url,
+        "runs_url": links.lesson_runs(built, step),
+        "stage_urls": [links.lesson_stage(built, step, index) for index in range(stages)],
     }
 
 

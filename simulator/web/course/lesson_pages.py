@@ -1,25 +1,25 @@
-"""A lesson's page, the runs of its steps, and the way from its playground to the stage."""
+"""A lesson's page, its steps and their runs, and the way from its playground to the stage."""
 
 import gzip
 from collections.abc import Iterator
 from contextlib import contextmanager
+from itertools import pairwise
 from pathlib import Path
 from urllib.parse import urlencode
 
-from django.conf import settings
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.middleware.gzip import re_accepts_gzip
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.cache import patch_cache_control
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase, service
 from simulator.runs.access import Who
-from simulator.runs.course import lesson_cache
+from simulator.runs.course import lesson_cache, lesson_prefetch
 from simulator.runs.course import service as course
 from simulator.standalone.lessons import library
-from simulator.standalone.lessons.document import Lesson
+from simulator.standalone.lessons.document import Lesson, Step
 from simulator.standalone.lessons.errors import LessonError
 from simulator.standalone.lessons.parser import LANGUAGES
 from simulator.standalone.lessons.playground import playground_scenario
@@ -29,20 +29,33 @@ from simulator.web.course.pages import LINKS, YEAR_S, render_with_progress
 from simulator.web.page import page
 from simulator.web.page_limits import limits_itself
 from simulator.web.throttling import sender
-from simulator.web.who import remembered
+from simulator.web.who import remembered, who_of
 
 
 @page("GET")
 def lesson(request: HttpRequest, chapter: str) -> HttpResponse:
     """The lesson of a chapter."""
     who = remembered(request)
-    with _opened(request, who, chapter, shown.language()) as found:
-        if _is_warming_up(found) and "wait" not in request.GET and request.headers.get("Sec-Fetch-Mode") == "navigate":
-            response = render(request, "course/lesson_pending.html", {"title": found.title})
-            response["Refresh"] = "0; url=?wait"  # the browser keeps showing this page while that request waits
-            return response
-        built = lesson_cache.built(found)
-    return render_with_progress(request, who, "course/lesson.html", lesson_context.lesson(built, course.outline(who), LINKS))
+    with _opened(chapter, shown.language()) as found:
+        _throttle_build(request, who, found, found.steps[0])
+        outline = course.outline(who)
+        is_pending = _may_load_steps_later(request, found) and not lesson_cache.is_ready(found)
+        lesson_prefetch.start(found, _following(chapter, outline), shown.language())
+        if is_pending:
+            context = lesson_context.pending_lesson(found, outline, LINKS)
+        else:
+            context = lesson_context.lesson(lesson_cache.built(found), outline, LINKS)
+    return render_with_progress(request, who, "course/lesson.html", context)
+
+
+@page("GET")
+def late_step(request: HttpRequest, chapter: str, language: str, step: str) -> HttpResponse:
+    """A step that was not built when its page was rendered. The response waits for it."""
+    with _opened(chapter, language) as found:
+        _require_version(request, found.digest)
+        wanted = _step(found, step)
+        _throttle_build(request, who_of(request), found, wanted)
+        return JsonResponse(lesson_context.late_step(found, lesson_cache.built_step(found, wanted), LINKS))
 
 
 @limits_itself
@@ -50,10 +63,10 @@ def lesson(request: HttpRequest, chapter: str) -> HttpResponse:
 def runs(request: HttpRequest, chapter: str, language: str, step: str) -> HttpResponse:
     """The runs of a step. They are the same for everyone, so everyone is counted as a visitor."""
     sender(request, Who()).throttle("read")
-    with _opened(request, Who(), chapter, language) as found:
-        if all(known.key != step for known in (*found.steps, found.playground)):
-            raise Http404
-        version, body = lesson_cache.step_runs(found, step)
+    with _opened(chapter, language) as found:
+        wanted = _step(found, step)
+        _throttle_build(request, Who(), found, wanted)
+        version, body = lesson_cache.step_runs(found, wanted)
     _require_version(request, version)
     response = HttpResponse(body, content_type="application/json", headers={"Vary": "Accept-Encoding"})
     if re_accepts_gzip.search(request.headers.get("Accept-Encoding", "")):
@@ -71,32 +84,47 @@ def start(request: HttpRequest, chapter: str, language: str, index: int) -> Http
     who = remembered(request)
     if not who.may_create:
         return redirect(f"{reverse('login')}?{urlencode({'next': f'{LINKS.lesson(chapter)}#playground'})}")
-    with _opened(request, who, chapter, language) as found:
+    with _opened(chapter, language) as found:
+        _throttle_build(request, who, found, found.playground)
         built = lesson_cache.built(found)
-    _require_version(request, built["version"])
+        _require_version(request, lesson_cache.built_step(found, found.playground)["version"])
     if index >= len(built["playground"]["runs"]):
         raise Http404
     return redirect("run", service.create_run(playground_scenario(built, index), who).pk)
 
 
 @contextmanager
-def _opened(request: HttpRequest, who: Who, chapter: str, language: str) -> Iterator[Lesson]:
+def _opened(chapter: str, language: str) -> Iterator[Lesson]:
     """The parsed lesson. An error in its file, also in the block, becomes an error page that names the file without its folder."""
     try:
         found = library.shown_lesson(chapter, language) if language in LANGUAGES else None
         if found is None:
             raise Http404
-        if not lesson_cache.is_cached(found):
-            sender(request, who).throttle("heavy")
         yield found
     except LessonError as error:
         sentence = N_("This lesson has an error in {file}, line {line}: {message}")
         raise Mistake("", Phrase(sentence, file=Path(error.file).name, line=error.line, message=error.message), status=409) from None
 
 
-def _is_warming_up(found: Lesson) -> bool:
-    """Not for a custom lesson, whose author reloads it after each edit and would lose their place."""
-    return not (settings.DISTVIZ_ON_DEMAND or library.custom_files(found.chapter) or lesson_cache.is_ready(found))
+def _step(found: Lesson, key: str) -> Step:
+    for step in found.sections:
+        if step.key == key:
+            return step
+    raise Http404
+
+
+def _throttle_build(request: HttpRequest, who: Who, found: Lesson, step: Step) -> None:
+    if not lesson_cache.is_cached(found, step):
+        sender(request, who).throttle("heavy")
+
+
+def _may_load_steps_later(request: HttpRequest, found: Lesson) -> bool:
+    """Only a browser does. The author of a custom lesson reloads it after each edit, to see any error and to keep their place."""
+    return library.is_builtin(found) and "text/html" in request.headers.get("Accept", "") and "wait" not in request.GET
+
+
+def _following(chapter: str, outline: course.Outline) -> str | None:
+    return dict(pairwise(known.key for known in outline.chapters)).get(chapter)
 
 
 def _require_version(request: HttpRequest, version: str) -> None:

@@ -3,7 +3,8 @@
 from django.urls import reverse
 
 from simulator.standalone.browser import site_files
-from simulator.standalone.lessons.built import BuiltLesson
+from simulator.standalone.lessons.built import BuiltStep, Introduction
+from simulator.standalone.lessons.document import Lesson
 
 
 class ServerLinks:
@@ -46,13 +47,17 @@ class ServerLinks:
         """The lesson of a chapter."""
         return reverse("learn-lesson", args=[chapter])
 
-    def lesson_runs(self, built: BuiltLesson, step_key: str) -> str:
-        """The runs of a step as JSON, without their scenarios."""
-        return f"{reverse('learn-lesson-runs', args=[built['chapter'], built['language'], step_key])}?v={_version(built)}"
+    def lesson_step(self, lesson: Lesson, step_key: str) -> str:
+        """The prose and the controls of a step as JSON, for a page that was rendered before the step was built."""
+        return f"{reverse('learn-lesson-step', args=[lesson.chapter, lesson.language, step_key])}?v={lesson.digest}"
 
-    def lesson_stage(self, built: BuiltLesson, run_index: int) -> str:
+    def lesson_runs(self, lesson: Introduction, step: BuiltStep) -> str:
+        """The runs of a step as JSON, without their scenarios."""
+        return f"{reverse('learn-lesson-runs', args=[lesson['chapter'], lesson['language'], step['key']])}?v={_version(step)}"
+
+    def lesson_stage(self, lesson: Introduction, playground: BuiltStep, run_index: int) -> str:
         """Opens a run of the playground on the stage. On a server, this is the target of a form."""
-        return f"{reverse('learn-lesson-start', args=[built['chapter'], built['language'], run_index])}?v={_version(built)}"
+        return f"{reverse('learn-lesson-start', args=[lesson['chapter'], lesson['language'], run_index])}?v={_version(playground)}"
 
 
 class SiteLinks(ServerLinks):
@@ -94,13 +99,13 @@ class SiteLinks(ServerLinks):
         """The lesson of a chapter."""
         return f"lesson-{chapter}.html"
 
-    def lesson_runs(self, built: BuiltLesson, step_key: str) -> str:
+    def lesson_runs(self, lesson: Introduction, step: BuiltStep) -> str:
         """The file of a step's runs."""
-        return f"../traces/{built['chapter']}-{step_key}-{_version(built)}.json"
+        return f"../traces/{lesson['chapter']}-{step['key']}-{_version(step)}.json"
 
-    def lesson_stage(self, built: BuiltLesson, run_index: int) -> str:
+    def lesson_stage(self, lesson: Introduction, playground: BuiltStep, run_index: int) -> str:
         """The stage of a run of the playground."""
-        return f"playground-{built['chapter']}-{run_index}.html"
+        return f"playground-{lesson['chapter']}-{run_index}.html"
 
 
 class InteractiveLinks(SiteLinks):
@@ -118,6 +123,6 @@ class InteractiveLinks(SiteLinks):
         return "draw.html"
 
 
-def _version(built: BuiltLesson) -> str:
-    """Empty unless the lesson comes from lesson_cache.py."""
-    return str(built.get("version", ""))
+def _version(step: BuiltStep) -> str:
+    """Empty unless the step comes from lesson_cache.py."""
+    return str(step.get("version", ""))

@@ -32,10 +32,10 @@ class SiteLesson:
         """The file, template and context of the lesson and of each stage of its playground. `language` must be active."""
         built = lesson_cache.built(library.lesson(self._chapter, language))
         for step in (*built["steps"], built["playground"]):
-            self.files[self._links.lesson_runs(built, step["key"]).removeprefix("../")] = lesson_cache.runs_json(step)
+            self.files[self._links.lesson_runs(built, step).removeprefix("../")] = lesson_cache.runs_json(step)
         yield self._links.lesson(self._chapter), "lesson", lesson_context.lesson(built, builtin_outline(), self._links)
         for index in range(len(built["playground"]["runs"])):
-            yield self._links.lesson_stage(built, index), "site_stage", self._stage(built, index)
+            yield self._links.lesson_stage(built, built["playground"], index), "site_stage", self._stage(built, index)
 
     def _stage(self, built: BuiltLesson, index: int) -> Context:
         scenario = json.dumps(built["playground"]["runs"][index]["scenario"])

@@ -15,7 +15,7 @@ const MAX_SEGMENTS_PX = 420;
 
 /** `page`: the page's data. `retry()` loads the runs again. */
 export function Figure({ step, page, retry }) {
-  if (!step.runs.value) return html`<${Pending} error=${step.error.value} retry=${retry} />`;
+  if (!step.runs.value) return html`<${Pending} status=${t("Loading the picture…")} error=${step.error.value} retry=${retry} />`;
   return html`<${Card} step=${step} page=${page} />
     ${step.question && html`<${Feedback} step=${step} />`}
     ${step.unsaved.value && html`<p class="field-error" role="alert">${t("Your progress could not be saved.")}${" "}
@@ -23,8 +23,9 @@ export function Figure({ step, page, retry }) {
     <p class="visually-hidden" role="status">${step.announcement}</p>`;
 }
 
-function Pending({ error, retry }) {
-  if (!error) return html`<p class="figure-card figure-pending">${t("Loading the picture…")}</p>`;
+/** Stands in for a figure, with `status` or else the error. */
+export function Pending({ status, error, retry }) {
+  if (!error) return html`<p class="figure-card figure-pending">${status}</p>`;
   const [text, label, act] = error === "outdated" ? [t("This lesson has changed since you opened it."), t("Reload the page"), () => location.reload()]
     : [t("The picture could not be loaded."), t("Try again"), retry];
   return html`<div class="figure-card figure-pending"><p role="alert">${text}</p><button type="button" class="button" onClick=${act}>${label}</button></div>`;
@@ -70,7 +71,7 @@ function Outcome({ step, skip }) {
 }
 
 function OpenStage({ step, page }) {
-  const url = page.stage_urls[step.index.value];
+  const url = step.stage_urls[step.index.value];
   const label = html`${t("Open on the full stage")}<span aria-hidden="true">↗</span>`;
   if (page.static) return html`<a class="button primary" href=${url}>${label}</a>`;
   return html`<button type="submit" class="button primary" form="stage_form" formaction=${url} onClick=${ignoreSecondClick}>${label}</button>`;

@@ -5,6 +5,7 @@ import { markProgress, refreshOnReturn, showCurrentChapter } from "../marks.js";
 import { openProgress, recordAnswer } from "../progress.js";
 import { countSteps, startContents } from "./contents.js";
 import { Figure } from "./figure.js";
+import { loadLateSteps } from "./late_steps.js";
 import { Step } from "./step.js";
 
 export function start(root, data) {
@@ -21,15 +22,23 @@ export function start(root, data) {
     if (stored) show({ ...progress, answers: { [key]: choice, ...progress.answers } });
     return stored;
   });
-  const steps = data.steps.map((step) => new Step(step, record));
+  const steps = [];
   const retry = () => loadInOrder(steps.filter((step) => step.error.peek()));
+  const add = (stepData) => {
+    const step = new Step(stepData, record);
+    steps.push(step);
+    step.restore(progress.answers[step.progress_key]);
+    mount(step, data, retry);
+    return step;
+  };
   show(openProgress(data.progress));
   refreshOnReturn(show);
-  const sections = steps.map((step) => mount(step, data, retry));
+  if (data.pending) loadLateSteps(data.steps, (stepData) => add(stepData).load());
+  else loadInOrder(data.steps.map(add));
+  const sections = data.steps.map((step) => document.getElementById(step.anchor));
   startContents(nav, sections);
   showCurrentChapter();
   holdDeepLink(root, sections);
-  loadInOrder(steps);
 }
 
 /** A figure that appeared late would move the buttons below it away from a click. */
@@ -54,7 +63,6 @@ function mount(step, data, retry) {
     const run = step.run.value;
     if (run) for (const fact of section.querySelectorAll("[data-fact]")) fact.textContent = run.facts[fact.dataset.fact];
   });
-  return section;
 }
 
 /** Keeps the linked step in place while the figures above it get their heights, until the learner does anything. */

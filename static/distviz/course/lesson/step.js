@@ -30,11 +30,10 @@ export class Step {
   /** Fetches the runs at once, and shows them when the promise `turn` has resolved. */
   async load(turn) {
     this.error.value = null;
-    const response = await fetch(this.runs_url).catch(() => null);
-    const runs = response?.ok ? await response.json().catch(() => null) : null;
+    const { value: runs, error } = await fetchJson(this.runs_url);
     await turn;
     if (runs) this.playback.load(runs[this.start], this.concealed.peek() ? this.question.pause_ms : undefined);
-    else this.error.value = [404, 409].includes(response?.status) ? "outdated" : "failed";
+    else this.error.value = error;
     this.runs.value = runs;
   }
 
@@ -84,4 +83,12 @@ export class Step {
     const { title, text } = this.run.peek().outcome;
     this.announcement.value = `${verdict} ${text ? `${title}: ${text}` : title}`.trim();
   }
+}
+
+/** Resolves to a `value`, or to null and one of a step's errors. */
+export async function fetchJson(url) {
+  const response = await fetch(url).catch(() => null);
+  const value = response?.ok ? await response.json().catch(() => null) : null;
+  if (value) return { value, error: null };
+  return { value: null, error: [404, 409].includes(response?.status) ? "outdated" : "failed" };
 }
