@@ -47,9 +47,8 @@ def open_lesson(following=NEXT):
 
 
 def finish():
-    for thread in threading.enumerate():
-        if thread.name.startswith("lesson "):
-            thread.join(WAIT_S)
+    while threads := [thread for thread in threading.enumerate() if thread.name.startswith("lesson ")]:
+        threads[0].join()
 
 
 def test_a_class_builds_its_lesson_and_then_the_next_one_once(jobs, next_lesson):
@@ -58,6 +57,14 @@ def test_a_class_builds_its_lesson_and_then_the_next_one_once(jobs, next_lesson)
     finish()
     assert [call.args for call in jobs.call_args_list] == [(CHAPTER, False)] * STEPS + [(NEXT, True)] * STEPS
     assert lesson_cache.is_ready(next_lesson)
+
+
+def test_the_first_step_of_a_builtin_lesson_waits_for_no_job(jobs, builds, monkeypatch):
+    monkeypatch.setattr(library, "is_builtin", lambda _lesson: True)
+    jobs.side_effect = Mistake("", "Busy.")
+    open_lesson(following=None)
+    finish()
+    assert [call.args[1].key for call in builds.call_args_list] == ["one-server"]
 
 
 def test_a_reader_overtakes_the_prefetch(jobs, next_lesson):

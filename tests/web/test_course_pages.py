@@ -7,7 +7,7 @@ from html import unescape
 
 import pytest
 
-from simulator.engine.runtime.compiled import NotCompiled
+from simulator.runs import Mistake
 from simulator.runs.course import live
 from simulator.runs.models import Comparison, Run
 from simulator.scenarios.concepts import concepts
@@ -83,13 +83,13 @@ def test_the_live_picture_is_the_scenarios_own_run_and_stores_nothing(client, se
 
 @pytest.mark.proof
 def test_a_live_picture_that_fails_is_not_cached(client, monkeypatch):
-    def not_compiled(_run):
-        raise NotCompiled
+    def fail(_run):
+        raise Mistake("", "The server is busy.", status=503)
 
     monkeypatch.setattr(live, "_traces", SingleFlight(1))
     url = data_of(client.get("/learn/leader-election/"))["traces"][0]
     with monkeypatch.context() as broken:
-        broken.setattr(live, "prepare", not_compiled)
+        broken.setattr(live, "prepare", fail)
         response = client.get(url)
     assert (response.status_code, response.get("Cache-Control")) == (503, None)
     assert client.get(url).status_code == 200

@@ -11,14 +11,13 @@ from collections.abc import Sequence
 from contextlib import nullcontext, suppress
 from functools import cache, lru_cache, partial
 from hashlib import sha256
-from math import inf
 from pathlib import Path
+from threading import Lock
 from typing import cast
 from uuid import uuid4
 
 from django.conf import settings
 
-from simulator.engine.runtime.deferred_compilation import deferring
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import PROGRAM, program
 from simulator.scenarios.course.library import chapters
@@ -47,6 +46,9 @@ _entries: SingleFlight[str, bytes | LessonError] = SingleFlight(640)
 _decoded: SingleFlight[bytes, VersionedStep] = SingleFlight(40)
 """Those of a few lessons, because a decoded lesson takes megabytes."""
 
+_building_here = Lock()
+"""Several builds at once would take the interpreter lock away from the pages."""
+
 
 def built(lesson: Lesson) -> BuiltLesson:
     """The whole lesson. Raises like `built_step`."""
@@ -56,7 +58,7 @@ def built(lesson: Lesson) -> BuiltLesson:
 
 
 def built_step(lesson: Lesson, step: Step) -> VersionedStep:
-    """A step, which callers share and must not change. A miss runs one job. Raises LessonError, or Mistake at a job's limit."""
+    """A step, which callers share and must not change. A miss builds it. Raises LessonError, or Mistake at a job's limit."""
     return _decode(_entry(lesson, step))
 
 
@@ -77,7 +79,7 @@ def is_cached(lesson: Lesson, step: Step) -> bool:
 
 
 def is_ready(lesson: Lesson) -> bool:
-    """Whether `built` returns without waiting for a job."""
+    """Whether `built` returns without waiting for a build."""
     paths = (_path(lesson, step) for step in lesson.sections)
     return all(_entries.is_done(path.name) or _read(path) for path in paths)
 
@@ -122,7 +124,7 @@ def log_folder_problems() -> None:
 
 def _entry(lesson: Lesson, step: Step) -> bytes:
     path = _path(lesson, step)
-    return _checked(lesson, _entries.do(path.name, lambda: _read(path) or _build_in_job(lesson, step, path)))
+    return _checked(lesson, _entries.do(path.name, lambda: _read(path) or _build_for_reader(lesson, step, path)))
 
 
 def _checked(lesson: Lesson, entry: bytes | LessonError) -> bytes:
@@ -131,8 +133,11 @@ def _checked(lesson: Lesson, entry: bytes | LessonError) -> bytes:
     return entry
 
 
-def _build_in_job(lesson: Lesson, step: Step, path: Path) -> bytes | LessonError:
-    """The job outlives its request, or a reader who reloads would restart it for everyone."""
+def _build_for_reader(lesson: Lesson, step: Step, path: Path) -> bytes | LessonError:
+    if library.is_builtin(lesson) and step.key == lesson.steps[0].key:  # needs no limits, and less time than a job process takes to start
+        with _building_here:
+            return _load_or_build(lesson, step, path)
+    # The job outlives its request, or a reader who reloads would restart it for everyone.
     with web_jobs.serving(web_jobs.Client("lessons")) if web_jobs.current() else nullcontext():
         return web_jobs.call(_load_or_build, lesson, step, path)
 
@@ -141,8 +146,7 @@ def _load_or_build(lesson: Lesson, step: Step, path: Path, simulate: Simulate | 
     if entry := _read(path):
         return entry
     try:
-        with deferring(lambda: None, work=inf):
-            result = build_step(lesson, step, simulate or cache(RunData))
+        result = build_step(lesson, step, simulate or cache(RunData))
     except LessonError as error:
         return LessonError(*error.args)  # without the traceback, which holds the runs
     version = sha256(_json([lesson.digest, result])).hexdigest()[:16]

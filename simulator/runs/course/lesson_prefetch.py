@@ -53,7 +53,7 @@ def start(lesson: Lesson, following: str | None, language: str) -> None:
             _attempted.add(ahead.digest)
 
 
-def _in_background(lesson: Lesson, build: Callable[[Lesson], None]) -> None:
+def _in_background(lesson: Lesson, build: Callable[[Lesson], object]) -> None:
     def run() -> None:
         try:
             build(lesson)
@@ -66,9 +66,14 @@ def _in_background(lesson: Lesson, build: Callable[[Lesson], None]) -> None:
 
 
 def _build_opened(lesson: Lesson) -> None:
+    """The first step of a built-in lesson needs no job, so the job process for the others starts meanwhile."""
+    steps = list(lesson.sections)
     try:
+        if library.is_builtin(lesson):
+            _in_background(lesson, partial(lesson_cache.built_step, step=steps.pop(0)))
         with web_jobs.serving(web_jobs.Client("lessons")):
-            lesson_cache.built(lesson)
+            for step in steps:
+                lesson_cache.built_step(lesson, step)
     finally:
         with _changed:
             _opened.discard(lesson.digest)

@@ -6,9 +6,6 @@ They need no database, worker or session, so anyone can watch them.
 from dataclasses import dataclass
 from itertools import islice
 
-from simulator.engine.runtime import compiled
-from simulator.engine.words import N_
-from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
 from simulator.runs.runs.identity import program
 from simulator.scenarios.content import in_language
@@ -66,7 +63,7 @@ def is_cached(run: RunData) -> bool:
 
 
 def question_trace(run: RunData) -> bytes:
-    """The trace of one of `question_runs`, computed in a job and cached. Raises Mistake (503) while its kernel is being compiled."""
+    """The trace of one of `question_runs`, computed in a job and cached."""
     return web_jobs.shared(_traces, trace_name(run), _question_trace, run)
 
 
@@ -93,8 +90,5 @@ def _identified(run: RunData) -> RunData:
 
 
 def _question_trace(run: RunData) -> bytes:
-    try:
-        payloads = [codec.pack(segment) for segment in islice(prepare(run).segments(), run.segment_count)]
-    except compiled.NotCompiled:
-        raise Mistake("", N_("The simulator is still being compiled. Try again in a minute."), status=503) from None
+    payloads = [codec.pack(segment) for segment in islice(prepare(run).segments(), run.segment_count)]
     return bundle_payloads(lambda: payloads, PICTURE_BYTES).block
