@@ -7,6 +7,7 @@ import { fetchJson } from "./step.js";
 
 /** Loads the steps in order, so that none moves one that is in use. `add(data)` resolves when the step's figure is shown. */
 export async function loadLateSteps(steps, add) {
+  for (const step of steps) clear(placeOf(step));
   showPending(steps);
   for (const [index, step] of steps.entries()) {
     const { value, error } = await fetchJson(step.url);
@@ -16,7 +17,7 @@ export async function loadLateSteps(steps, add) {
       return;
     }
     const place = placeOf(step);
-    render(null, place);
+    clear(place);
     place.outerHTML = value.html; // from the page's own template, which escapes the author's text
     await add(value.step);
   }
@@ -29,4 +30,9 @@ function showPending(steps, error, retry) {
 
 function placeOf(step) {
   return document.getElementById(step.anchor).querySelector("[data-figure]");
+}
+
+function clear(place) {
+  render(null, place);
+  place.textContent = "";
 }
