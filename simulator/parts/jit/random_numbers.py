@@ -45,10 +45,9 @@ def _log(x):
     pattern = int_from_float(x)  # frexp of a normal x > 0
     f = float_from_int((pattern & 0xFFFFFFFFFFFFF) | 0x3FE0000000000000)
     k = (pattern >> 52) - 1022
-    if f < 0.7071067811865476:
-        f = f * 2.0
-        k = k - 1
-    f = f - 1.0
+    doubled = f < 0.7071067811865476  # without a branch: it is a coin toss
+    k = k - doubled
+    f = f * (1.0 + doubled) - 1.0
     s = f / (2.0 + f)
     z = s * s
     w = z * z

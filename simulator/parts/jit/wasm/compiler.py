@@ -1,7 +1,7 @@
 """Compiles functions, and all that they call, into one WebAssembly module."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from types import FunctionType
 from typing import NamedTuple
 
@@ -20,8 +20,8 @@ from simulator.parts.jit.wasm.sources import Sources
 from simulator.parts.jit.wasm.statements import RESULT, Statements, WidenedError
 from simulator.parts.jit.wasm.values import FLOAT, INT, Array, Body, Type, UnsupportedError, Value, cast, kinds, packed, unpacked
 
-MAX_INLINED_BYTES = 200
-MAX_FORCED_BYTES = 1000
+MAX_INLINED_BYTES = 1000
+MAX_FORCED_BYTES = 30_000
 """The limit for functions that are marked for inlining. Compilation time grows faster than the size of a function."""
 
 
@@ -41,6 +41,7 @@ class Compiler:
     def __init__(self, target: op.Target, state: NamedTuple, methods: Mapping[str, Method], rules: Rules = ()) -> None:
         self._target, self._methods, self._rules = target, methods, rules
         self._state = memory.state_type(state)
+        self._global_state = replace(self._state, in_globals=True)
         self._sources = Sources()
         self._functions: list[op.Function] = []
         self._compiled: dict[tuple[FunctionType, tuple[Type, ...]], _Callee] = {}
@@ -59,15 +60,17 @@ class Compiler:
         """Export an entry point. It takes the address of its arguments, because JavaScript's numbers do not hold 64 bits."""
         body = Body(self._target, self._call)
         address = cast(body.variable(FLOAT), INT)
-        arguments = memory.words(body, address.code, 0, (self._state, *map(_convert_parameter, entry_point.parameters)))
-        status = body.call(entry_point.function, *unpacked(arguments))
+        parameters = (self._global_state, *map(_convert_parameter, entry_point.parameters))
+        arguments = unpacked(body.evaluate(parameters, memory.words(body, address.code, 0, parameters).code))
+        memory.copy_to_globals(body, arguments[0].code, self._state)
+        status = body.call(entry_point.function, *arguments)
         body.emit(cast(status, INT).code + op.I32_WRAP if entry_point.has_result else op.i32(0))
         self._exports[name] = self._add(body.finish(1, bytes([op.I32])))
 
     def binary(self) -> bytes:
         """The finished module."""
         signatures = [(kinds(parameters), kinds(returns)) for parameters, returns in map(self._describe_method, self._methods)]
-        return op.module(self._target, signatures, self._functions, self._exports)
+        return op.module(self._target, signatures, self._state.size, self._functions, self._exports)
 
     def _describe_method(self, name: str) -> tuple[tuple[Type, ...], Type]:
         method = self._methods[name]

@@ -8,7 +8,8 @@ from typing import NamedTuple
 I32, I64, F64 = 0x7F, 0x7E, 0x7C
 UNREACHABLE, BLOCK, LOOP, IF, ELSE, END = b"\x00", b"\x02\x40", b"\x03\x40", b"\x04\x40", b"\x05", b"\x0b"
 BR, BR_IF, RETURN, CALL, CALL_INDIRECT = b"\x0c", b"\x0d", b"\x0f", b"\x10", b"\x11"
-LOCAL_GET, LOCAL_SET = b"\x20", b"\x21"
+SELECT, LOCAL_GET, LOCAL_SET = b"\x1b", b"\x20", b"\x21"
+GLOBAL_GET, GLOBAL_SET = b"\x23", b"\x24"
 I32_EQZ, I64_NE, F64_NE = b"\x45", b"\x52", b"\x62"
 I64_ADD, I64_SUB, I64_MUL, I64_DIV_S = b"\x7c", b"\x7d", b"\x7e", b"\x7f"
 I64_AND, I64_SHR_S, I64_GE_U = b"\x83", b"\x87", b"\x5a"
@@ -65,26 +66,32 @@ class Target(NamedTuple):
     """How a host's memory is addressed."""
 
     limits: bytes  # of the imported memory
-    to_index: bytes  # converts the 64-bit address of an array to an index into the memory
-    to_size: bytes  # converts a 64-bit number of bytes to the type of an index
+    relocate: bytes  # converts an address of the process to one in the memory
+    narrow: bytes  # converts such an address, or a size, to the width of the memory's instructions
 
 
 ORIGIN = 4096
 """The address at which the memory begins under wasmtime, which does not accept 0. No process has data below it."""
-PYODIDE = Target(b"\x00\x00", I32_WRAP, I32_WRAP)
-WASMTIME = Target(b"\x04\x00", i64(-ORIGIN) + I64_ADD, b"")
+PAGE_BYTES = 1 << 16
+PAGES = (1 << 57) // PAGE_BYTES
+"""Its size there: the largest address space of x86-64 and ARM64."""
+PYODIDE = Target(b"\x00\x00", b"", I32_WRAP)
+WASMTIME = Target(b"\x05" + unsigned(PAGES) + unsigned(PAGES), i64(-ORIGIN) + I64_ADD, b"")
 
 
-def module(target: Target, indirect: Sequence[tuple[bytes, bytes]], functions: Sequence[Function], exports: Mapping[str, int]) -> bytes:
+def module(
+    target: Target, indirect: Sequence[tuple[bytes, bytes]], global_count: int, functions: Sequence[Function], exports: Mapping[str, int]
+) -> bytes:
     """A module that imports `env.memory` and `env.table`. indirect: the parameters and results of its first types, for indirect calls."""
     signatures = [*indirect, *((function.parameters, function.results) for function in functions)]
     types = [b"\x60" + _sized(parameters) + _sized(results) for parameters, results in signatures]
     memory = _sized(b"env") + _sized(b"memory") + b"\x02" + target.limits
     table = _sized(b"env") + _sized(b"table") + b"\x01\x70\x00\x00"
     indexes = [unsigned(index) for index in range(len(indirect), len(types))]
+    variables = [bytes([I64]) + b"\x01" + i64(0) + END] * global_count
     names = [_sized(name.encode()) + b"\x00" + unsigned(index) for name, index in exports.items()]
     bodies = [_sized(_vector(bytes([1, kind]) for kind in function.locals) + function.code + END) for function in functions]
-    sections = {1: types, 2: [memory, table], 3: indexes, 7: names, 10: bodies}
+    sections = {1: types, 2: [memory, table], 3: indexes, 6: variables, 7: names, 10: bodies}
     return b"\0asm\x01\0\0\0" + b"".join(bytes([number]) + _sized(_vector(items)) for number, items in sections.items())
 
 

@@ -7,10 +7,10 @@ from simulator.parts.jit.wasm.values import Body, Type, Value
 
 _INSTRUCTION = re.compile(
     rb"""
-      [\x02-\x04\x0c\x0d\x10\x20\x21\x41\x42] [\x80-\xff]* .  # blocks, branches, calls, locals and integers: one LEB128 operand
-    | [\x11\x29\x2b\x37\x39] [\x80-\xff]* . [\x80-\xff]* .    # indirect calls, loads and stores: two
-    | \x44 .{8}                                               # f64.const
-    | \xfc \x0a .. | \xfc .                                   # memory.copy and the saturating conversions
+      [\x02-\x04\x0c\x0d\x10\x20\x21\x23\x41\x42] [\x80-\xff]* .  # blocks, branches, calls, variables and integers: one LEB128 operand
+    | [\x11\x29\x2b\x37\x39] [\x80-\xff]* . [\x80-\xff]* .        # indirect calls, loads and stores: two
+    | \x44 .{8}                                                   # f64.const
+    | \xfc \x0a .. | \xfc .                                       # memory.copy and the saturating conversions
     | .
     """,
     re.VERBOSE | re.DOTALL,

@@ -7,7 +7,21 @@ from typing import NamedTuple
 from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import support
 from simulator.parts.jit.wasm.operators import binary
-from simulator.parts.jit.wasm.values import FLOAT, INT, UINT, Array, Body, StateType, Type, UnsupportedError, Value, cast, constant, kinds
+from simulator.parts.jit.wasm.values import (
+    FLOAT,
+    INT,
+    UINT,
+    Array,
+    Body,
+    StateType,
+    Type,
+    UnsupportedError,
+    Value,
+    cast,
+    constant,
+    kinds,
+    packed,
+)
 
 WORD = 8
 _SCALARS = {"<i8": INT, "<u8": UINT, "<f8": FLOAT}
@@ -30,14 +44,32 @@ def state_type(state: NamedTuple) -> StateType:
 
 
 def words(body: Body, address: bytes, first: int, of: Type) -> Value:
-    """The value in the 64-bit words from number `first` on. They are read where it is used, so they must not change until then."""
-    offsets = enumerate(kinds(of), first)
-    return Value(of, tuple(address + body.target.to_index + op.LOAD[kind] + op.unsigned(WORD * number) for number, kind in offsets))
+    """The value that Python has put at one of its addresses, in the 64-bit words from number `first` on.
+
+    They are read where the value is used, so they must not change until then.
+    """
+    if isinstance(of, tuple):
+        return packed([words(body, address, first + len(kinds(of[:position])), item) for position, item in enumerate(of)])
+    start = address + body.target.relocate + body.target.narrow
+    parts = [start + op.LOAD[kind] + op.unsigned(WORD * number) for number, kind in enumerate(kinds(of), first)]
+    if isinstance(of, Array):
+        parts[0] += body.target.relocate
+    return Value(of, tuple(parts))
+
+
+def copy_to_globals(body: Body, table: bytes, state: StateType) -> None:
+    """Set the global variables to the entries of an address table."""
+    for array, first in state.arrays.values():
+        for number, part in enumerate(words(body, table, first, array).parts, first):
+            body.emit(part, op.GLOBAL_SET, op.unsigned(number))
 
 
 def attribute(body: Body, owner: Value, name: str) -> Value:
     """An array of the State, the shape of an array, or a reference to a record's field."""
     match owner.type:
+        case StateType(arrays, in_globals=True) if name in arrays:
+            array, first = arrays[name]
+            return Value(array, tuple(op.GLOBAL_GET + op.unsigned(first + number) for number in range(1 + array.ndim)))
         case StateType(arrays) if name in arrays:
             return words(body, owner.code, arrays[name][1], arrays[name][0])
         case Array(dtype, 0) if dtype.fields and name in dtype.fields:
@@ -85,7 +117,7 @@ def load(body: Body, value: Value) -> Value:
     """The number that a reference points to. Any other value is returned as it is."""
     if isinstance(value.type, Array) and not value.type.ndim and not value.type.dtype.names:
         scalar = _scalar(value.type)
-        return body.evaluate(scalar, words(body, value.code, value.offset // WORD, scalar).code)
+        return body.evaluate(scalar, value.code, body.target.narrow, op.LOAD[kinds(scalar)[0]], op.unsigned(value.offset))
     return value
 
 
@@ -93,10 +125,10 @@ def store(body: Body, reference: Value, value: Value) -> None:
     """Write a number, or copy a record."""
     if not isinstance(reference.type, Array) or reference.type.ndim:
         raise UnsupportedError(f"assigning to {reference.type}")
-    body.emit(reference.code, body.target.to_index)
+    body.emit(reference.code, body.target.narrow)
     if reference.type.dtype.names:
-        size = op.i64(reference.type.dtype.itemsize) + body.target.to_size
-        body.emit(cast(value, reference.type).code, body.target.to_index, size, op.MEMORY_COPY)
+        size = op.i64(reference.type.dtype.itemsize) + body.target.narrow
+        body.emit(cast(value, reference.type).code, body.target.narrow, size, op.MEMORY_COPY)
     else:
         scalar = _scalar(reference.type)
         body.emit(cast(value, scalar).code, op.STORE[kinds(scalar)[0]], op.unsigned(reference.offset))

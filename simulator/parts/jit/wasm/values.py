@@ -34,10 +34,15 @@ class Array:
 
 @dataclass(frozen=True, eq=False)
 class StateType:
-    """A State, held as the address of its address table. arrays: the type of each, and its first entry. size: the entries of all."""
+    """A State, held as the address of its address table. arrays: the type of each, and its first entry. size: the entries of all.
+
+    in_globals: the entry point has copied the entries to global variables. The host then knows that writing to an array does not change
+    them, and need not repeat their loads and index checks.
+    """
 
     arrays: dict[str, tuple[Array, int]]
     size: int
+    in_globals: bool = False
 
 
 Type = Scalar | Array | StateType | tuple["Type", ...]
@@ -175,6 +180,8 @@ class Body:
         with self._aside() as second_code:
             second = otherwise()
         result = self.variable(common(first.type, second.type))
+        if not first_code and not second_code and isinstance(result.type, Scalar):  # a mispredicted branch costs more than both sides
+            return self.assign(result, cast(first, result.type).code, cast(second, result.type).code, cast(condition, BOOL).code, op.SELECT)
         self.assign(result, cast(condition, BOOL).code, op.IF, bytes(first_code), cast(first, result.type).code)
         self.assign(result, op.ELSE, bytes(second_code), cast(second, result.type).code)
         self.emit(op.END)

@@ -10,23 +10,22 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import cache
 from struct import Struct
+from threading import Lock
 
 import wasmtime
 from wasmtime import _ffi  # the package has no public names for these parts of the C API
 
 from simulator.parts.jit.interface import Method
 from simulator.parts.jit.wasm import cache as disk_cache
-from simulator.parts.jit.wasm.encoding import ORIGIN
+from simulator.parts.jit.wasm.encoding import ORIGIN, PAGE_BYTES, PAGES
 
-MEMORY_BYTES = 1 << 57
-"""The largest address space of x86-64 and ARM64."""
-PAGE_BYTES = 1 << 16
+MEMORY_BYTES = PAGES * PAGE_BYTES
 
 _POINTER = ctypes.c_void_p
 _call_holding_gil = ctypes.PYFUNCTYPE(_POINTER, _POINTER, _POINTER, _POINTER, ctypes.c_size_t, _POINTER)(
     ("wasmtime_func_call_unchecked", _ffi.dll)
 )
-"""`Func.__call__` costs as much as fifty requests. It also releases the GIL, although only one thread at a time may use a Store."""
+"""`Func.__call__` costs as much as fifty requests. It also releases the GIL, which takes milliseconds to get back from a busy thread."""
 
 
 class TrapError(RuntimeError):
@@ -49,13 +48,14 @@ def load_module(key: str, generate: Callable[[], bytes]) -> wasmtime.Module:
 
 
 class Instance:
-    """A kernel's module, linked with what implements its methods. It has no state, so runs and threads share it once it is linked.
+    """A kernel's module, linked with what implements its methods. Nothing outlives a call, so runs and threads can share it.
 
     failure: the message of a TrapError.
     """
 
     def __init__(self, module: wasmtime.Module, failure: str) -> None:
         self._failure = failure
+        self._lock = Lock()  # a Store allows one call at a time, and a strategy that prints releases the GIL
         self._store = store = wasmtime.Store(_create_engine())
         self._memory = wasmtime.Instance(store, _compile_memory(), []).exports(store)["memory"]
         self._table = wasmtime.Table(store, wasmtime.TableType(wasmtime.ValType.funcref(), wasmtime.Limits(0, None)), None)
@@ -88,11 +88,12 @@ class Instance:
             frame = new_frame()
             address = ctypes.addressof(frame)
             layout.pack_into(frame, 0, address + 24, *arguments)
-            error = _call_holding_gil(context, function, address, 1, address + 16)
+            with self._lock:
+                error = _call_holding_gil(context, function, address, 1, address + 16)
             status, trap = outcome.unpack_from(frame)
             if error or trap:
                 _free(error, trap)
-                raise TrapError(self._failure)  # the reference to `self` also keeps the Store alive
+                raise TrapError(self._failure)
             return int(status)
 
         return call
@@ -144,5 +145,4 @@ def _create_engine() -> wasmtime.Engine:
 
 @cache
 def _compile_memory() -> wasmtime.Module:
-    pages = MEMORY_BYTES // PAGE_BYTES
-    return wasmtime.Module(_create_engine(), f'(module (memory (export "memory") i64 {pages} {pages}))')
+    return wasmtime.Module(_create_engine(), f'(module (memory (export "memory") i64 {PAGES} {PAGES}))')
