@@ -46,17 +46,11 @@ firefox: chromium
 browser-runtime: tools
 	@$(VENV) -m simulator.standalone.browser_runtime || [ -z "$$CI$$REQUIRE_BROWSER_RUNTIME" ]
 
-# Compile once here, so that parallel test processes do not all do it. The stamp lies in Numba's cache, and is deleted with it.
-COMPILED = simulator/parts/jit/__pycache__/compiled.stamp
-KERNEL_FOLDERS = $(addprefix simulator/,engine parts systems/architecture systems/load_balancer scenarios/builtin)
+# Compiles the kernels with Numba too, which takes minutes once. Large runs and experiments are then faster.
+kernels: tools
+	@$(VENV) -c "from simulator.standalone.kernels import compile_kernels; compile_kernels(numba=True)"
 
-kernels: $(COMPILED)
-
-$(COMPILED): requirements.txt $(wildcard .venv/pyvenv.cfg) $(shell find $(KERNEL_FOLDERS) -name '*.py' -o -name '*.json') | tools
-	@$(VENV) -c "from simulator.runs.warm import warm; warm()"
-	@mkdir -p $(@D) && touch $@
-
-test: chromium kernels
+test: chromium
 	@$(QUICKLY) -m "not proof and not lint"
 
 READERS = $(addprefix tests/importers/,logs/test_applications.py logs/test_haproxy_format.py logs/test_known.py proxies/test_reading.py \
@@ -74,14 +68,14 @@ proof: chromium firefox browser-runtime kernels
 costs: chromium firefox browser-runtime kernels
 	@$(QUICKLY) --record-costs=$(if $(ONLY)$(FULL),all,changed) $(if $(ONLY),--only=$(ONLY))
 
-transcripts: chromium kernels
+transcripts: chromium
 	@$(PYTEST) --whole-files --record-transcripts $$(grep -rlE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(ONLY),tests))
 
 witnesses: tools
 	@$(VENV) -m tests.systems.witnesses $(shell echo $(ONLY) | tr , ' ')
 
 # RECORDED=1 uses the stored measurements and needs none of the programs. ONLY=a4-nginx,gallery-* measures only those cases again.
-validate: kernels
+validate: tools
 	@$(VENV) -m tests.validation $(if $(RECORDED),--recorded) $(if $(ONLY),'$(ONLY)')
 
 bench: tools

@@ -42,7 +42,6 @@ def test_wheel_has_all_runtime_files_and_declares_dependencies(wheel):
     assert {(requirement.name, str(requirement.marker)) for requirement in optional} == {
         ("pandas", 'extra == "pandas"'),
         ("polars", 'extra == "polars"'),
-        ("wasmtime", 'extra == "wasm"'),
     }
     assert "distviz = distviz.__main__:main" in about["entry_points.txt"]
 

@@ -163,10 +163,10 @@ for key in ("architecture", "load_balancer"):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", ["calm", "architecture-account-limit"])
-def test_a_small_run_compiles_nothing(key, tmp_path):
-    output, modules = command("simulate", key, "--seed", 1, NUMBA_CACHE_DIR=str(tmp_path))
+def test_a_small_run_does_not_import_numba(key, tmp_path):
+    output, modules = command("simulate", key, "--seed", 1, XDG_CACHE_HOME=str(tmp_path))
     assert f"digest: {digests.frozen()['digests'][key]['1']}" in output
-    assert [file for file in tmp_path.rglob("*") if file.is_file()] == [] and len(systems_in(modules)) == 1
+    assert "numba" not in modules and len(systems_in(modules)) == 1
 
 
 def example(name: str) -> str:

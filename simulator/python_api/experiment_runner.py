@@ -3,7 +3,7 @@
 import json
 import pickle
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from itertools import groupby
 from pathlib import Path
@@ -14,7 +14,7 @@ from uuid import UUID, uuid4
 
 from pydantic import JsonValue
 
-from simulator.engine.runtime.deferred_compilation import deferring
+from simulator.engine.runtime import compiled
 from simulator.python_api.pool import Pool, Progress
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
@@ -120,8 +120,6 @@ class _Setup:
 
 
 _setups: dict[Path, _Setup] = {}
-_worker_lifetime = ExitStack()
-"""Never closed: a worker process ends with its experiment."""
 
 
 @contextmanager
@@ -139,17 +137,17 @@ def _shared(setup: _Setup, jobs: int) -> Iterator[Path]:
             del _setups[path]
 
 
-def _run_slots(path: Path, cell: LocalCell, seed_indices: Sequence[int]) -> tuple[int, SlotResults, float]:
-    """One task. Returns the cell's number, the results and the CPU time."""
+def _run_slots(path: Path, cell: LocalCell, seed_indices: Sequence[int], runs: float) -> tuple[int, SlotResults, float]:
+    """One task. Returns the cell's number, the results and the CPU time. runs: this process's share of the experiment."""
     if path not in _setups:
         with path.open("rb") as file:
             document, plan, recordings = pickle.load(file)
         # A copy makes the arrays read-only again, which is the type that the kernels are compiled for.
         _setups[path] = _Setup(parse(document), plan, {key: replace(recording) for key, recording in recordings.items()})
-        _worker_lifetime.enter_context(deferring(lambda: None))  # all its tasks share one budget for running without a compiled kernel
     setup, results, began = _setups[path], SlotResults(), thread_time()
-    for seed_index in seed_indices:
-        results.run(setup.plan, cell, setup.document_of(cell), seed_index, setup.recordings)
+    with compiled.allow_compiling(lambda: None), compiled.expect_runs(runs):  # a fresh worker process inherits no permission
+        for seed_index in seed_indices:
+            results.run(setup.plan, cell, setup.document_of(cell), seed_index, setup.recordings)
     return cell.number, results, thread_time() - began
 
 
@@ -164,7 +162,7 @@ class _Runner:
     def run(self, stage: Stage) -> None:
         total = self._total(stage)
         self._report(total)
-        for number, finished in groupby(self._pool.map(_run_slots, self._tasks(stage)), lambda task: task[0]):
+        for number, finished in groupby(self._pool.map(_run_slots, self._tasks(stage, total / self._pool.jobs)), lambda task: task[0]):
             cell, whole = self._experiment.cells[number], SlotResults()
             for _number, results, cpu_s in finished:
                 records = results.records.get(number, [])
@@ -176,12 +174,12 @@ class _Runner:
                 self._report(total)
             whole.add_to(cell, self._setup.document_of(cell), self._setup.plan["seeds"])
 
-    def _tasks(self, stage: Stage) -> Iterator[tuple[Path, LocalCell, Sequence[int]]]:
+    def _tasks(self, stage: Stage, runs: float) -> Iterator[tuple[Path, LocalCell, Sequence[int], float]]:
         for cell, seed_indices in stage:
             empty = LocalCell(cell.number, cell.at, cell.servers, warm_ns=cell.warm_ns)
             start, count = 0, 1
             while start < len(seed_indices):
-                yield self._path, empty, seed_indices[start : start + count]
+                yield self._path, empty, seed_indices[start : start + count], runs
                 start += count
                 count = max(1, min(2 * count, int(TASK_S / self._slot_s)))  # grows slowly: this cell may cost more than the last
 

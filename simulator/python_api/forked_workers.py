@@ -15,7 +15,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext, supp
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, NamedTuple, TypeVarTuple
 
-from simulator.engine.runtime.deferred_compilation import current_budget
+from simulator.engine.runtime import compiled
 from simulator.standalone.custom_systems import folder
 
 if TYPE_CHECKING:
@@ -137,8 +137,8 @@ def _is_only_thread() -> bool:
 def _serve(connection: "Connection", parent: int, is_first: bool) -> None:
     threading.Thread(target=exit_with, args=(parent,), daemon=True).start()
     gc.freeze()  # collecting the inherited objects would copy their memory
-    if not is_first and (budget := current_budget()):
-        budget.on_compile = lambda: None  # one notice is enough
+    if not is_first:
+        compiled.mute_notice()  # one notice is enough
     if folder.current():
         from simulator.standalone.custom_systems import stalls
 

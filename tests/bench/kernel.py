@@ -6,7 +6,9 @@ one, which a Config without further features gets; with timeouts, retries and ch
 Every figure is the best of several, since other programs only slow it down.
 """
 
+import os
 import time
+from unittest.mock import patch
 
 from simulator.engine.clock import S
 from simulator.engine.simulation import plan
@@ -79,6 +81,16 @@ def best(measure, servers: int, requests: int, times: int = TIMES, **options) ->
 
 def main() -> dict:
     """Measure, print a table and return {name: requests per CPU-second}."""
+    rates = {}
+    for backend in ("wasm", "numba"):
+        print(f"DISTVIZ_BACKEND={backend}")
+        with patch.dict(os.environ, DISTVIZ_BACKEND=backend):
+            rates |= {f"{backend}: {name}": rate for name, rate in measure_backend().items()}
+    return rates
+
+
+def measure_backend() -> dict:
+    """The same for the backend that the environment names."""
     kernel(16, 1000)  # compiles, or finds what is compiled
     rows = {"SimPy, 16 servers": best(peers.simpy_pattern, 16, REQUESTS["simpy"], 3),
             "reference implementation, 16 servers": best(oracle, 16, REQUESTS["oracle"], 2)}

@@ -1,4 +1,4 @@
-"""Under Pyodide the kernels run as WebAssembly, with Numba's traces: for every strategy, with random options and faults."""
+"""Under Pyodide the kernels run as WebAssembly, with the native traces: for every strategy, with random options and faults."""
 
 import random
 

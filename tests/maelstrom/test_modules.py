@@ -2,11 +2,8 @@
 
 import json
 import os
-import sys
 import threading
-import tomllib
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 import wasmtime
@@ -19,7 +16,7 @@ from simulator.parts.jit.wasm import cache
 from simulator.programs.command import ProgramError
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
-from simulator.programs.wasi import commands, files, go_build
+from simulator.programs.wasi import files, go_build
 from simulator.programs.wasi import module as loading
 from simulator.programs.wasi.abi import CallError, Errno
 from simulator.programs.wasi.clock import EPOCH_NS
@@ -211,14 +208,6 @@ def test_a_test_records_its_module_and_again_notices_another(tmp_path):
 def test_an_unsuitable_module_is_explained(tmp_path, source, message):
     with pytest.raises(ProgramError, match=message):
         named(wasm_file(tmp_path, source))
-
-
-def test_without_wasmtime_the_message_installs_the_extra(tmp_path, monkeypatch):
-    path, project = wasm_file(tmp_path, EMPTY), tomllib.loads((Path(__file__).parents[2] / "pyproject.toml").read_text())["project"]
-    monkeypatch.setitem(sys.modules, "wasmtime", None)
-    monkeypatch.delitem(sys.modules, loading.__name__)
-    with pytest.raises(ProgramError, match=f"pip install .*'{project['optional-dependencies']['wasm'][0]}'"):
-        commands.module_command(str(path), (), 100)
 
 
 def test_a_compiled_module_is_reused(tmp_path, cache_folder, monkeypatch):

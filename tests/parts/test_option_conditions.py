@@ -4,11 +4,9 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from copy import deepcopy
-from math import inf
 
 import pytest
 
-from simulator.engine.runtime.deferred_compilation import deferring
 from simulator.engine.system import registered
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
@@ -91,8 +89,7 @@ def shortened(document: dict) -> dict:
 
 
 def digest(document: dict) -> str:
-    with deferring(lambda: None, work=inf):  # these short runs need no compiled kernel
-        return play.simulate(parse(document))["digest"]
+    return play.simulate(parse(document))["digest"]
 
 
 @pytest.mark.parametrize("system", registered())

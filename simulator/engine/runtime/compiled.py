@@ -39,6 +39,12 @@ def allow_compiling(on_compile: Callable[[], None]) -> AbstractContextManager[No
     return _declare(outer._replace(on_compile=outer.on_compile or on_compile))
 
 
+def mute_notice() -> None:
+    """Compile without calling `on_compile`, for the rest of the enclosing block."""
+    if current_workload().on_compile:
+        _workload.set(current_workload()._replace(on_compile=lambda: None))
+
+
 @contextmanager
 def _declare(workload: Workload) -> Iterator[None]:
     token = _workload.set(workload)

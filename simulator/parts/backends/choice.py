@@ -4,24 +4,25 @@ WebAssembly is the default, because it compiles in a second or two. Numba's code
 exceeds the time to get it: a second if it is in the cache, and up to minutes if it is not. The interpreter is the last resort.
 """
 
+import logging
 import os
 import sys
 from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
 from functools import lru_cache
-from importlib.util import find_spec
 
 from simulator.engine.runtime import compiled
 from simulator.parts.backends.definition import Backend, CompiledKernel, KernelDefinition, StrategyError
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.jit.lean import Rules
 
+log = logging.getLogger(__name__)
+
 VARIABLE = "DISTVIZ_BACKEND"
 NUMBA_LOAD_S = 1.5
 """The time to import Numba and read a cached kernel."""
 CACHED_KERNELS = 256
-HAS_WASMTIME = find_spec("wasmtime") is not None
 
 _saving_s: dict[KernelDefinition, float] = defaultdict(float)
 """The time that Numba saves, or would have saved, in all runs of this process. Many small runs repay loading it like one large run."""
@@ -76,14 +77,17 @@ def _load(backend: Backend, kernel: KernelDefinition, rules: Rules, strategies: 
         from simulator.parts.backends import browser_kernel
 
         return browser_kernel.load(kernel, strategies)
-    if backend == Backend.NUMBA and compiled.POSSIBLE:
+    if compiled.POSSIBLE and (backend == Backend.NUMBA or "numba" in sys.modules):
         from simulator.parts.backends import numba_kernel
 
-        with suppress(StrategyError):
-            return numba_kernel.load(kernel, rules, strategies)
-    if HAS_WASMTIME:
-        from simulator.parts.backends import wasm_kernel
+        numba_kernel.register_helpers()  # a strategy's own `@njit` functions may call them on any backend
+        if backend == Backend.NUMBA:
+            with suppress(StrategyError):
+                return numba_kernel.load(kernel, rules, strategies)
+    from simulator.parts.backends import wasm_kernel
 
-        with suppress(StrategyError):
-            return wasm_kernel.load(kernel, rules, strategies)
-    return None
+    try:
+        return wasm_kernel.load(kernel, rules, strategies)
+    except StrategyError as error:
+        log.warning("The strategy %s does not compile, so it runs in plain Python, which is much slower. See distviz check-system.", error)
+        return None

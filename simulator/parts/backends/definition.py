@@ -48,4 +48,4 @@ class CompiledKernel(NamedTuple):
 
 
 class StrategyError(Exception):
-    """A backend cannot compile a strategy. The compiler's own error is the cause."""
+    """A backend cannot compile the strategy of this name. The compiler's own error is the cause."""

@@ -45,6 +45,11 @@ def compile_strategy(kernel: KernelDefinition, strategy: Strategy) -> tuple[int,
         raise StrategyError(strategy.name) from error
 
 
+def register_helpers() -> None:
+    """Let Numba call the functions that strategies may import."""
+    numba_extensions.register_jitable_functions()
+
+
 def _describe_unit(kernel: KernelDefinition, name: str, rules: lean.Rules) -> Unit:
     function, parameters, has_result = kernel.entry_points[name]
     signature = _convert_result(has_result)(_create_view(kernel), *map(_convert_parameter, parameters))

@@ -8,7 +8,6 @@ from pathlib import Path
 import wasmtime
 
 from simulator.engine.runtime import compiled
-from simulator.parts import jit
 from simulator.parts.backends.definition import Backend, CompiledKernel, KernelDefinition, StrategyError
 from simulator.parts.backends.wasm_calls import bind_entry_points
 from simulator.parts.backends.wasm_modules import generate_kernel, generate_strategy
@@ -22,7 +21,7 @@ FAILURE = (
     "An index is out of range or an exception was raised in compiled code (strategy: {names}). "
     "Run it with DISTVIZ_BACKEND=python to see the line."
 )
-_COMPILER_VERSION = sha256(b"".join(path.read_bytes() for path in sorted(Path(jit.__file__).parent.rglob("*.py")))).hexdigest()
+ROOT = Path(__file__).parents[2]
 
 
 def load(kernel: KernelDefinition, rules: Rules, strategies: Sequence[Strategy]) -> CompiledKernel:
@@ -57,7 +56,15 @@ def _link_strategy(instance: Instance, kernel: KernelDefinition, strategy: Strat
 
 @cache
 def _load_module(kernel: KernelDefinition, rules: Rules) -> wasmtime.Module:
-    code = [(name, fingerprint(function), *signature) for name, (function, *signature) in kernel.entry_points.items()]
+    return load_module(_compute_key(kernel, rules), lambda: generate_kernel(WASMTIME, kernel, rules))
+
+
+def _compute_key(kernel: KernelDefinition, rules: Rules) -> str:
+    """The compiler takes statements from the files and constants from the loaded modules, so the key covers both."""
+    code = [fingerprint(entry_point.function) for entry_point in kernel.entry_points.values()]
     layout = [(name, array.dtype.descr, array.ndim) for name, array in kernel.example_state()._asdict().items()]
-    key = sha256(repr([_COMPILER_VERSION, code, layout, kernel.methods, rules]).encode()).hexdigest()
-    return load_module(key, lambda: generate_kernel(WASMTIME, kernel, rules))
+    digest = sha256(repr([code, layout, rules]).encode())
+    for folder in (ROOT / "parts", ROOT / "systems" / kernel.system):
+        for path in sorted(folder.rglob("*.py")):
+            digest.update(path.read_bytes())
+    return digest.hexdigest()

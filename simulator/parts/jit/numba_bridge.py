@@ -8,6 +8,7 @@ from functools import cache
 
 from llvmlite import ir
 from numba import types
+from numba.core.compiler_lock import global_compiler_lock
 from numba.core.registry import cpu_target
 from wasmtime import _ffi
 
@@ -39,13 +40,7 @@ def compile_callback(method: Method) -> int:
         builder.store(result, values)
     builder.ret(WORD(0))
 
-    library = context.codegen().create_library(name)
-    library.add_ir_module(module)
-    return int(library.get_pointer_to_function(name))
-
-
-def _create_trap(builder: ir.IRBuilder, any_pointer: ir.Value) -> ir.Value:
-    """Call `wasmtime_trap_new` with an empty message."""
-    address = ctypes.cast(_ffi.dll.wasmtime_trap_new, ctypes.c_void_p).value
-    function = builder.inttoptr(WORD(address), ir.FunctionType(WORD, [any_pointer.type, WORD]).as_pointer())
-    return builder.call(function, [any_pointer, WORD(0)])
+    with global_compiler_lock:
+        library = context.codegen().create_library(name)
+        library.add_ir_module(module)
+        return int(library.get_pointer_to_function(name))

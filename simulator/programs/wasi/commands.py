@@ -1,16 +1,12 @@
 """The commands for `--bin node.wasm` and `--go DIR`. With `optimize`, compiling takes seconds longer, which pays in long tests."""
 
 import os
-import shlex
-import sys
 from collections.abc import Callable, Sequence
-from importlib.util import find_spec
 from pathlib import Path
 
-from simulator.programs.command import Command, ProgramError, display_name
+from simulator.programs.command import Command, display_name
 from simulator.programs.wasi.go_build import build
 
-REQUIREMENT = "wasmtime>=51,<52"
 """As in pyproject.toml."""
 
 
@@ -27,15 +23,8 @@ def go_command(package: str, arguments: Sequence[str], memory_mb: int, optimize:
 def _command(
     flag: str, given: str, content_of: Callable[[Path], bytes], arguments: Sequence[str], memory_mb: int, optimize: bool
 ) -> Command:
-    try:
-        from simulator.programs.wasi.module import load
-    except ImportError as error:
-        if error.name != "wasmtime":
-            raise
-        pip = [sys.executable, "-m", "pip", "install"] if find_spec("pip") else ["uv", "pip", "install", "--python", sys.executable]
-        raise ProgramError(
-            f"{flag}: running WebAssembly needs the optional package wasmtime. Install it with:\n{shlex.join([*pip, REQUIREMENT])}"
-        ) from None
+    from simulator.programs.wasi.module import load  # imports wasmtime
+
     path = Path(os.path.expanduser(given))
     absolute, module = os.path.abspath(path), load(content_of(path), f"{flag}: {given}", optimize)
     return Command((absolute, *arguments), display_name(absolute), memory_mb, shares_directory=False, module=module)

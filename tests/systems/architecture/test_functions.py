@@ -3,7 +3,6 @@
 import pytest
 
 from simulator.systems.architecture.bottlenecks.usage import billed
-from simulator.systems.architecture.kernel import compilation
 from tests.systems.architecture.diagrams import built, chain, clients, constant, go
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -70,7 +69,7 @@ def working(ms):
 
 def three_calls(monkeypatch, **more):
     """Calls of 1 s that arrive at 0.1, 0.2 and 0.3 s, run in plain Python until all have finished."""
-    monkeypatch.setattr(compilation, "are_available", lambda _units: False)
+    monkeypatch.setenv("DISTVIZ_BACKEND", "python")
     config = function(10, "deterministic", steps=working(1000), start=constant(0.0001), **more)
     return go(built(config, seconds=2, keep=False), 2, (0.35, "rate", "", {"factor": 0.0}))
 
@@ -139,7 +138,7 @@ def test_function_timeout_aborts_the_call_and_destroys_its_environment():
 def test_timeout_of_a_background_task_counts_against_no_link(monkeypatch, is_compiled):
     """An interpreted kernel rejects a negative index; a compiled one would write outside the table."""
     if not is_compiled:
-        monkeypatch.setattr(compilation, "are_available", lambda _units: False)
+        monkeypatch.setenv("DISTVIZ_BACKEND", "python")
     config = function(1, "deterministic", steps=[{"do": "call", "part": "db", "wait": False}], start=constant(1), timeout_s=1)
     config["parts"].append({"kind": "store", "name": "db", "read": constant(5000), "cores": 100})
     run = go(built(config | {"links": chain(["clients", "function", "db"])}, seconds=5), 4.5)

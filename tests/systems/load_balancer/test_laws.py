@@ -10,12 +10,14 @@ from numba import njit
 from simulator.engine import chance
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
+from simulator.parts.jit.numba_extensions import register_jitable_functions
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.expected import expected_requests
 from simulator.systems.load_balancer.kernel import scheduling
 from tests.systems.load_balancer.twins import Recording, balancer, compare, live, requests
 
+register_jitable_functions()
 UNIFORM = njit(**scheduling.OPTIONS)(lambda key, index: chance.uniform(key, index))
 BITS = njit(**scheduling.OPTIONS)(lambda key, index: chance.bits(key, index))
 BELOW = njit(**scheduling.OPTIONS)(lambda key, index, n: chance.below(key, index, n))

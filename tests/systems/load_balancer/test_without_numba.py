@@ -1,4 +1,4 @@
-"""Without Numba, traffic simulations run in plain Python: slower, but with identical results."""
+"""Without Numba, traffic simulations give identical results."""
 
 import json
 import subprocess
@@ -28,10 +28,3 @@ def test_runs_and_experiments_give_the_same_numbers():
     golden = json.loads((ROOT / "tests/scenarios/golden.json").read_text(encoding="utf-8"))
     assert digest == golden["digests"]["calm"]["1"]
     assert replication == json.loads(json.dumps(record(builtin()["calm"], 2, 0, {})[0]))
-
-
-@pytest.mark.proof
-def test_worker_can_start_a_run_of_every_system():
-    program = 'import sys; sys.modules["numba"] = None; from simulator.runs.warm import begin; begin()'
-    said = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=False)
-    assert (said.returncode, said.stderr) == (0, "")

@@ -103,13 +103,11 @@ class Compiler:
         return self._compiled[function, parameters]
 
     def _compile(self, function: FunctionType, parameters: tuple[Type, ...], types: dict[str, Type]) -> _Callee:
-        definition = self._sources.find_definition(function)
+        definition = self._sources.find_definition(function, verify=not function.__module__.startswith("simulator."))
         if self._rules:
             fold_rules(definition, function.__globals__, self._rules)
         body = Body(self._target, self._call)
-        # Numba gives each assignment a type, and this compiler each variable. Only for our own code do tests show that both agree.
-        may_convert = function.__module__.startswith("simulator.")
-        statements = Statements(body, Expressions(function, body, self._call_method), types, may_convert)
+        statements = Statements(body, Expressions(function, body, self._call_method), types, _may_convert(function))
         for name, argument in zip(function.__code__.co_varnames, unpacked(body.variable(parameters)), strict=False):
             statements.declare_parameter(name, argument)
         try:
@@ -132,6 +130,14 @@ class Compiler:
         call = op.CALL_INDIRECT + op.unsigned(position) + op.unsigned(0)
         _parameters, returns = self._describe_method(name)
         return body.evaluate(returns, state.code, packed(integers).code, number.code, op.I32_WRAP, call)
+
+
+def _may_convert(function: FunctionType) -> bool:
+    """Numba gives each assignment a type, and this compiler each variable. Tests show that both agree for the kernels.
+
+    A strategy could lose the low bits of an integer that shares a variable with a float, so there the types must match.
+    """
+    return function.__module__.startswith("simulator.") and ".strategies." not in function.__module__
 
 
 def _convert_parameter(parameter: Parameter) -> Type:

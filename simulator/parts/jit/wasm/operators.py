@@ -53,13 +53,14 @@ _DIVISIONS: dict[tuple[type[ast.AST], Type], object] = {
 
 def binary(body: Body, operator: ast.operator | ast.cmpop, left: Value, right: Value) -> Value:
     """An arithmetic operation or a comparison."""
-    opcodes, is_comparison, operands = _OPCODES.get(type(operator), {}), isinstance(operator, ast.cmpop), common(left.type, right.type)
+    opcodes, is_comparison = _OPCODES.get(type(operator), {}), isinstance(operator, ast.cmpop)
+    if BOOL not in opcodes or left.type != right.type:
+        left, right = (cast(value, INT) if value.type is BOOL else value for value in (left, right))
+    operands = common(left.type, right.type)
     if isinstance(operator, ast.Div) or (is_comparison and {left.type, right.type} == {INT, UINT}):
         operands = FLOAT
     elif isinstance(operator, (ast.LShift, ast.RShift)):
         operands = left.type
-    if operands is BOOL and BOOL not in opcodes:
-        operands = INT
     if operands in opcodes:
         code = cast(left, operands).code + cast(right, operands).code + bytes([opcodes[operands]])
         return Value(BOOL if is_comparison else operands, (code,))
@@ -77,7 +78,9 @@ def unary(body: Body, operator: ast.unaryop, value: Value) -> Value:
         return _instruction(BOOL, op.I32_EQZ, BOOL, body, value) if truth is None else constant(not truth)
     if not isinstance(operator, ast.USub):
         raise UnsupportedError(type(operator).__name__)
-    return _instruction(FLOAT, op.F64_NEG, FLOAT, body, value) if value.type is FLOAT else binary(body, ast.Sub(), constant(0), value)
+    if value.type is FLOAT:
+        return _instruction(FLOAT, op.F64_NEG, FLOAT, body, value)
+    return binary(body, ast.Sub(), cast(constant(0), value.type), value)
 
 
 def _instruction(takes: Type, code: bytes, returns: Type, _body: Body, *arguments: Value) -> Value:
@@ -102,7 +105,7 @@ BUILT_IN: dict[object, Callable[..., Value]] = {
     len: _length,
     min: partial(_extreme, support.smaller),
     max: partial(_extreme, support.larger),
-    abs: lambda body, value: body.call(support.absolute, value),
+    abs: lambda body, value: value if value.type is UINT else body.call(support.absolute, value),
     bool: lambda _body, value: cast(value, BOOL),
     int: lambda _body, value: value if value.type is UINT else cast(value, INT),
     float: lambda _body, value: cast(value, FLOAT),
@@ -110,7 +113,7 @@ BUILT_IN: dict[object, Callable[..., Value]] = {
     np.int64: lambda _body, value: cast(value, INT),
     np.uint64: lambda _body, value: cast(value, UINT),
     np.float64: lambda _body, value: cast(value, FLOAT),
-    np.floor: partial(_instruction, FLOAT, op.F64_FLOOR, FLOAT),
+    np.floor: lambda body, value: value if value.type in (INT, UINT) else _instruction(FLOAT, op.F64_FLOOR, FLOAT, body, value),
     math.floor: partial(_instruction, FLOAT, op.F64_FLOOR + op.I64_TRUNC_S, INT),
     math.sqrt: partial(_instruction, FLOAT, op.F64_SQRT, FLOAT),
     math.ldexp: lambda body, *values: body.call(support.ldexp, *values),

@@ -3,7 +3,6 @@
 import ast
 import linecache
 from collections.abc import Iterator
-from functools import lru_cache
 from types import CodeType, FunctionType
 
 from simulator.parts.jit.wasm.values import UnsupportedError
@@ -13,19 +12,21 @@ class Sources:
     """The files that one compilation reads. It may change their syntax trees."""
 
     def __init__(self) -> None:
-        self._files: dict[str, tuple[dict[int, ast.FunctionDef], frozenset[CodeType]]] = {}
+        self._texts: dict[str, str] = {}
+        self._definitions: dict[str, dict[int, ast.FunctionDef]] = {}
 
-    def find_definition(self, function: FunctionType) -> ast.FunctionDef:
-        """Raises UnsupportedError if the file is missing, or no longer has the code that was imported from it."""
-        code = function.__code__
-        if code.co_filename not in self._files:
-            linecache.checkcache(code.co_filename)
-            source = "".join(linecache.getlines(code.co_filename, function.__globals__))
-            self._files[code.co_filename] = dict(_list_definitions(ast.parse(source))), _compile_all(source)
-        definitions, current_code = self._files[code.co_filename]
-        if code not in current_code or code.co_firstlineno not in definitions:
-            raise UnsupportedError(f"{function.__qualname__}, whose source is not in {code.co_filename}")
-        return definitions[code.co_firstlineno]
+    def find_definition(self, function: FunctionType, verify: bool) -> ast.FunctionDef:
+        """verify: also check that the file still has the code that was imported from it, since users edit theirs while distviz runs."""
+        code, path = function.__code__, function.__code__.co_filename
+        if path not in self._texts:
+            linecache.checkcache(path)
+            self._texts[path] = "".join(linecache.getlines(path, function.__globals__))
+            self._definitions[path] = dict(_list_definitions(ast.parse(self._texts[path])))
+        definition = self._definitions[path].get(code.co_firstlineno)
+        is_edited = verify and code not in _list_code(compile(self._texts[path], path, "exec", dont_inherit=True))
+        if definition is None or definition.name != code.co_name or is_edited:
+            raise UnsupportedError(f"{function.__qualname__}, whose source is not in {path}")
+        return definition
 
 
 def _list_definitions(scope: ast.Module | ast.FunctionDef) -> Iterator[tuple[int, ast.FunctionDef]]:
@@ -34,11 +35,6 @@ def _list_definitions(scope: ast.Module | ast.FunctionDef) -> Iterator[tuple[int
         if isinstance(node, ast.FunctionDef):
             yield (node.decorator_list[0].lineno if node.decorator_list else node.lineno), node
             yield from _list_definitions(node)
-
-
-@lru_cache(maxsize=16)  # all strategies use the same few files
-def _compile_all(source: str) -> frozenset[CodeType]:
-    return frozenset(_list_code(compile(source, "", "exec", dont_inherit=True)))
 
 
 def _list_code(code: CodeType) -> Iterator[CodeType]:

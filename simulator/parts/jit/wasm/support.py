@@ -41,7 +41,9 @@ def fmod(dividend: float, divisor: float) -> float:
 
 
 def float_floor_divide(dividend: float, divisor: float) -> float:
-    """The operator // for floats, as CPython computes it."""
+    """The operator // for floats, as CPython computes it. Division by zero is as in Numba."""
+    if divisor == 0:
+        return dividend / divisor
     remainder = fmod(dividend, divisor)
     nearly = (dividend - remainder) / divisor - (remainder != 0 and (remainder < 0) != (divisor < 0))
     return float(np.floor(nearly) + (nearly - np.floor(nearly) > HALF))

@@ -179,6 +179,8 @@ class Body:
             first = then()
         with self._aside() as second_code:
             second = otherwise()
+        if {first.type, second.type} == {INT, UINT}:
+            raise UnsupportedError("a choice between a signed and an unsigned integer, which Numba rounds to a float")
         result = self.variable(common(first.type, second.type))
         if not first_code and not second_code and isinstance(result.type, Scalar):  # a mispredicted branch costs more than both sides
             return self.assign(result, cast(first, result.type).code, cast(second, result.type).code, cast(condition, BOOL).code, op.SELECT)

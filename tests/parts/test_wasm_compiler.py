@@ -1,7 +1,6 @@
 """The WebAssembly compiler computes what Python computes from the same source, and rejects what it cannot translate."""
 
 import math
-import struct
 from itertools import product
 from typing import NamedTuple
 
@@ -10,14 +9,18 @@ import pytest
 import wasmtime
 
 from simulator.engine import chance
-from simulator.parts.jit.wasm.compiler import Compiler
-from simulator.parts.jit.wasm.values import FLOAT, INT, UnsupportedError
-from simulator.standalone.browser_runtime import kernels
+from simulator.parts.backends.wasm_modules import generate_kernel
+from simulator.parts.jit.address_table import addresses
+from simulator.parts.jit.interface import FLOAT, INT, EntryPoint
+from simulator.parts.jit.wasm import compiler
+from simulator.parts.jit.wasm.encoding import PYODIDE, WASMTIME
+from simulator.parts.jit.wasm.values import UnsupportedError
+from simulator.parts.jit.wasm.wasmtime_host import Instance, TrapError, compile_module
+from simulator.standalone.kernels import list_kernels
 
 PRIMES = (2, 3, 5, 7)
 INTEGERS = list(product((-(2**40) - 1, -7, -1, 0, 1, 6, 2**40 + 3), (-3, -1, 1, 2, 64)))
 FLOATS = list(product((-744.5, -7.5, -0.1, 0.0, 1.0, 6.0, 709.5), (-2.5, 1e-9, 0.1, 3.0)))
-TABLE, ARRAYS = 64, 1024
 
 
 class State(NamedTuple):
@@ -34,19 +37,16 @@ def new_state():
 
 def compiled(function, *parameters):
     """A function that runs the compiled `function` on a new State, and returns its arrays as lists."""
-    compiler, store = Compiler(new_state()), wasmtime.Store()
-    compiler.add_entry_point("run", function, *parameters)
-    memory = wasmtime.Memory(store, wasmtime.MemoryType(wasmtime.Limits(1, None)))
-    entry = wasmtime.Instance(store, wasmtime.Module(store.engine, compiler.binary().code), [memory]).exports(store)["run"]
+    module = compiler.Compiler(WASMTIME, new_state(), {})
+    module.add_entry_point("run", EntryPoint(function, parameters))
+    formats = "".join("d" if parameter is FLOAT else "q" for parameter in parameters)
+    entry = Instance(compile_module(module.binary()), "trapped").entry_point("run", f"q{formats}")
 
     def run(*arguments):
-        placed = {ARRAYS * number: array for number, array in enumerate(new_state(), 1)}
-        for address, array in placed.items():
-            memory.write(store, array.tobytes(), address)
-        memory.write(store, np.array([word for address, array in placed.items() for word in (address, *array.shape)]).tobytes(), TABLE)
-        memory.write(store, struct.pack("<q" + "".join("d" if one is FLOAT else "q" for one in parameters), TABLE, *arguments), 0)
-        entry(store, 0)
-        return [np.frombuffer(memory.read(store, at, at + array.nbytes), array.dtype).tolist() for at, array in placed.items()]
+        state = new_state()
+        table = addresses(state, ())
+        entry(table.ctypes.data, *arguments)
+        return [array.ravel().tolist() for array in state]
 
     return run
 
@@ -129,7 +129,10 @@ CASES = [(one, INT) for one in (integer_arithmetic, comparisons, draws, order_of
 
 
 @pytest.mark.parametrize(("function", "kind"), [*CASES, (float_arithmetic, FLOAT), (comparisons, FLOAT)])
-def test_results_equal_those_of_python(function, kind):
+@pytest.mark.parametrize("inlined_bytes", [0, 100_000])
+def test_results_equal_those_of_python(function, kind, inlined_bytes, monkeypatch):
+    monkeypatch.setattr(compiler, "MAX_INLINED_BYTES", inlined_bytes)
+    monkeypatch.setattr(compiler, "_may_convert", lambda _function: True)  # as in a kernel
     run = compiled(function, kind, kind)
     for arguments in FLOATS if kind is FLOAT else INTEGERS:
         function(state := new_state(), *arguments)
@@ -148,8 +151,9 @@ def columns(s, rows):
 def test_an_index_out_of_range_or_a_slice_with_gaps_traps(function, valid, invalid):
     run = compiled(function, INT)
     run(valid)
-    with pytest.raises(wasmtime.Trap):
+    with pytest.raises(TrapError):
         run(invalid)
+    run(valid)
 
 
 def allocates(s):
@@ -161,6 +165,6 @@ def test_unsupported_code_is_reported_with_its_line():
         compiled(allocates)
 
 
-@pytest.mark.parametrize("kernel", [kernels.load_balancer, kernels.architecture])
-def test_the_kernels_compile(kernel):
-    wasmtime.Module.validate(wasmtime.Engine(), kernel().code)
+@pytest.mark.parametrize("kernel", list_kernels(), ids=lambda kernel: kernel.system)
+def test_the_kernels_compile_for_the_browser(kernel):
+    wasmtime.Module.validate(wasmtime.Engine(), generate_kernel(PYODIDE, kernel))
