@@ -55,6 +55,8 @@ def places(strategy: Strategy, view: StateView, calls: Calls) -> tuple[int, ...]
     compiled, module = units(strategy, view, calls), strategy.pick.__module__
     functions = [unit.function for unit in compiled]
     helpers = [value for value in vars(import_module(module)).values() if isinstance(value, FunctionType) and value.__module__ == module]
-    for function in (*functions, *helpers):
-        make_jitable(function, function in functions)
+    for function in functions:
+        make_jitable(function, forceinline=True)
+    for helper in helpers:
+        make_jitable(helper)  # those above keep their first mark
     return tuple(map(address, compiled))

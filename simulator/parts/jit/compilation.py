@@ -75,8 +75,8 @@ def compile_unit(unit: Unit) -> _CompileResult:
     disk_cache = _Cache(unit)
     result: _CompileResult | None = disk_cache.load_overload(unit.signature, cpu_target.target_context)
     if result is None:
-        numba_extensions.register_jitable_functions()
         function = numba_extensions.njit(**inner.OPTIONS)(_transform(unit))
+        numba_extensions.register_jitable_functions()
         function.compile(unit.signature)
         result = cast(_CompileResult, function.get_compile_result(unit.signature))
         disk_cache.save_overload(unit.signature, result)

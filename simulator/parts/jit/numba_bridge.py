@@ -44,3 +44,10 @@ def compile_callback(method: Method) -> int:
         library = context.codegen().create_library(name)
         library.add_ir_module(module)
         return int(library.get_pointer_to_function(name))
+
+
+def _create_trap(builder: ir.IRBuilder, any_pointer: ir.Value) -> ir.Value:
+    """Call `wasmtime_trap_new` with an empty message."""
+    address = ctypes.cast(_ffi.dll.wasmtime_trap_new, ctypes.c_void_p).value
+    function = builder.inttoptr(WORD(address), ir.FunctionType(WORD, [any_pointer.type, WORD]).as_pointer())
+    return builder.call(function, [any_pointer, WORD(0)])

@@ -22,7 +22,7 @@ from simulator.parts.jit import inner, marks, random_numbers
 Function = Callable[..., object]
 
 # Numba's stubs lack the private options that are set here.
-njit: Callable[..., Callable[[Function], "Dispatcher[..., object]"]] = numba.njit
+njit: Callable[..., Callable[[Function], Dispatcher]] = numba.njit
 _register_jitable: Callable[..., Callable[[Function], object]] = extending.register_jitable
 _overload: Callable[..., Callable[[Function], object]] = extending.overload
 
@@ -63,7 +63,7 @@ def _register(function: Function, forceinline: bool) -> None:
 
 
 @cache
-def _create_dispatcher(marked: marks.Dispatcher[..., object]) -> "Dispatcher[..., object]":
+def _create_dispatcher(marked: marks.Dispatcher[..., object]) -> Dispatcher:
     """The cache also keeps the dispatcher alive: its Numba type has only a weak reference to it."""
     return njit(forceinline=marked.forceinline, **_OPTIONS)(marked.py_func)
 
