@@ -7,7 +7,6 @@ import pytest
 from django.utils import translation
 from playwright.sync_api import expect
 
-from simulator.engine.runtime import compiled
 from tests import computed_runs
 from tests.stack import Stack
 from tests.tools import chromium
@@ -56,7 +55,6 @@ def pytest_runtest_teardown():
     try:
         return (yield)
     finally:
-        compiled.elsewhere[0] = False  # a task sets it
         translation.deactivate()  # a request in Chinese leaves its language active in the thread
 
 

@@ -29,6 +29,9 @@ REMOVED = {
         "web.socket.shared_state": "Live Snapshot SNAPSHOTS_AT_MOST",
     },
     "Kernels compile on first use, so nothing waits for a compiler process, and no scenario is precomputed": {
+        "engine.compiled": "NotCompiled elsewhere begun quickly",
+        "engine.deferred_compilation": "Budget current_budget deferring",
+        "parts.jit.compilation": "are_available",
         "python_api.remote": "COMPILING_POLLS",
         "runs.compiler": "done",
         "runs.runs.await_compiler": "MARK requeue_while_compiling status_key compiled_share",
@@ -37,7 +40,10 @@ REMOVED = {
         "runs.scheduling.compiler": "WAITING exclusive announce withdraw busy report_progress done",
         "runs.scheduling.task_queue": "queue_preparation",
         "runs.task_queue": "queue_preparation",
-        "runs.warm": "log FUNCTIONS ready compile_all before_task begin warm replay replicate",
+        "runs.warm": "log FUNCTIONS ready before_task begin replay replicate",
+        "systems.architecture.simulation": "MAX_INTERPRETED_EVENTS",
+        "systems.load_balancer.deferral": "MAX_LEAN_REQUESTS MAX_FULL_REQUESTS defers_compiling",
+        "systems.load_balancer.simulation": "INTERPRETED_AT_MOST WORTH_A_LOOK",
     },
     "Sentence templates, and constants of layouts and limits, that nothing uses": {
         "runs.management.commands.hunt": "CHUNK",

@@ -52,17 +52,3 @@ def _declare(workload: Workload) -> Iterator[None]:
         yield
     finally:
         _workload.reset(token)
-
-
-begun: Callable[[str], None] | None = None
-"""Called with the name of each function when its compilation starts."""
-
-quickly = [False]
-"""Whether only quick compilations (seconds) are allowed now. Those that take minutes raise NotCompiled."""
-
-elsewhere = [False]
-"""Whether another process does the compiling. A kernel that is not ready then runs in plain Python, or raises NotCompiled."""
-
-
-class NotCompiled(Exception):
-    """The run is too large for plain Python, and its kernel is not compiled yet."""

@@ -15,6 +15,7 @@ from django.conf import settings
 from django.db import transaction
 from django.utils import timezone
 
+from simulator.engine.runtime.compiled import expect_runs
 from simulator.engine.words import N_
 from simulator.judges.tail import NOTHING, Tail
 from simulator.runs import Phrase
@@ -53,7 +54,7 @@ def _step(experiment: Experiment) -> int:
     if chunk is None:
         return 0  # others are at work on the last chunks of this stage; whoever ends it queues new chains
     began = time.thread_time()
-    with chunk_beat(experiment, chunk).supervised() as beat:
+    with chunk_beat(experiment, chunk).supervised() as beat, expect_runs((experiment.total - experiment.done) / CHAINS):
         played = play(experiment, chunk, beat)
     return add(experiment, chunk, played, time.thread_time() - began)
 
