@@ -9,17 +9,15 @@ import django
 
 
 def main() -> NoReturn:
-    """Load what most jobs need, so that it does not count as growth, and serve."""
+    """Load what most jobs need, so that it does not count as growth, and serve. A job imports its system itself."""
     channel, lifeline, niceness = map(int, sys.argv[1:])
     os.nice(niceness)
     gc.disable()  # nothing that is imported here is garbage
     django.setup()
     import simulator.runs.service  # noqa: F401
-    from simulator.engine import system
     from simulator.runs.jobs import child
     from simulator.scenarios.play import GARBAGE_AFTER
 
-    system.registered()
     gc.set_threshold(GARBAGE_AFTER)
     gc.freeze()
     gc.enable()
