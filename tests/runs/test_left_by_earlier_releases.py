@@ -1,7 +1,10 @@
 """Earlier releases precomputed scenarios and made work wait for a compiler. What they left behind is completed or deleted."""
 
+from unittest.mock import Mock
+
 import pytest
 from celery import current_app
+from django.core.management import call_command
 
 from simulator.runs import service, tasks
 from simulator.runs.models import Run, Segment
@@ -25,12 +28,14 @@ def precomputed(other):
     return create
 
 
-def test_precomputed_runs_are_deleted_and_users_keep_their_traces(precomputed, who, queued):
+def test_prepare_deletes_precomputed_runs_and_users_keep_their_traces(precomputed, who, queued, monkeypatch):
+    for other_step in ("management.commands.prepare.call_command", "shelf.load_builtin", "challenges.repository.load_builtin"):
+        monkeypatch.setattr(f"simulator.runs.{other_step}", Mock())
     precomputed()
     precomputed(seed=99)
     work(queued)
     sharing = service.create_run(DOCUMENT, who)
-    delete_precomputed()
+    call_command("prepare")
     assert Run.objects.get() == sharing and Segment.objects.count() == WHOLE
     assert_whole(sharing)
 
