@@ -17,7 +17,7 @@ from tests.tools.lock import declared
 ROOT = Path(__file__).resolve().parent.parent
 FUNCTION_AT_MOST = 60
 FILE_AT_MOST = 400
-EXEMPT = 646
+EXEMPT = 644
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
 SKIPPED_PARTS = {".git", ".venv", "var", "node_modules", "__pycache__", "vendor", "migrations", "staticfiles",

@@ -1,6 +1,7 @@
 """Marks kernel functions for the compilers without importing one. numba_extensions.py gives the marks their meaning in Numba."""
 
 from collections.abc import Callable
+from functools import update_wrapper
 from typing import Generic, ParamSpec, Protocol, TypeVar
 
 P = ParamSpec("P")
@@ -11,6 +12,7 @@ class Dispatcher(Generic[P, R]):
     """A marked function. Every backend works from its `py_func`."""
 
     def __init__(self, py_func: Callable[P, R], forceinline: bool) -> None:
+        update_wrapper(self, py_func)
         self.py_func = py_func
         self.forceinline = forceinline
 

@@ -5,12 +5,15 @@ is copied, there is no limit of 4 GB, and a State is the same for every backend.
 trusted code, and the compiler checks their indexes. Users' programs (simulator/programs/wasi) never run on this engine.
 """
 
+import atexit
 import ctypes
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import cache
 from struct import Struct
 from threading import Lock
+from typing import TypeVar
+from weakref import WeakSet
 
 import wasmtime
 from wasmtime import _ffi  # the package has no public names for these parts of the C API
@@ -28,20 +31,24 @@ _call_holding_gil = ctypes.PYFUNCTYPE(_POINTER, _POINTER, _POINTER, _POINTER, ct
 """`Func.__call__` costs as much as fifty requests. It also releases the GIL, which takes milliseconds to get back from a busy thread."""
 
 
+Handle = TypeVar("Handle", wasmtime.Engine, wasmtime.Module, wasmtime.Store)
+_handles: WeakSet[wasmtime.Engine | wasmtime.Module | wasmtime.Store] = WeakSet()
+
+
 class TrapError(RuntimeError):
     """Compiled code has failed a check."""
 
 
-def compile_module(code: bytes) -> wasmtime.Module:
-    """Compile WebAssembly for this processor."""
-    return wasmtime.Module(_create_engine(), code)
+def compile_module(code: bytes | str) -> wasmtime.Module:
+    """Compile binary or textual WebAssembly for this processor."""
+    return _track(wasmtime.Module(_create_engine(), code))
 
 
 def load_module(key: str, generate: Callable[[], bytes]) -> wasmtime.Module:
     """The module in the disk cache, or else the compiled result of `generate`, which is then stored."""
     if stored := disk_cache.read(key):
         with suppress(wasmtime.WasmtimeError):  # it is for another processor or version of wasmtime
-            return wasmtime.Module.deserialize(_create_engine(), stored)
+            return _track(wasmtime.Module.deserialize(_create_engine(), stored))
     module = compile_module(generate())
     disk_cache.write(key, bytes(module.serialize()))
     return module
@@ -56,7 +63,7 @@ class Instance:
     def __init__(self, module: wasmtime.Module, failure: str) -> None:
         self._failure = failure
         self._lock = Lock()  # a Store allows one call at a time, and a strategy that prints releases the GIL
-        self._store = store = wasmtime.Store(_create_engine())
+        self._store = store = _track(wasmtime.Store(_create_engine()))
         self._memory = wasmtime.Instance(store, _compile_memory(), []).exports(store)["memory"]
         self._table = wasmtime.Table(store, wasmtime.TableType(wasmtime.ValType.funcref(), wasmtime.Limits(0, None)), None)
         self._exports = self._instantiate(module)
@@ -103,6 +110,18 @@ class Instance:
         return {name: export for name, export in exports.items() if isinstance(export, wasmtime.Func)}
 
 
+def _track(handle: Handle) -> Handle:
+    _handles.add(handle)
+    return handle
+
+
+@atexit.register
+def _abandon_handles() -> None:
+    """Cached objects may outlive wasmtime's own modules at exit, and their destructors would then print errors."""
+    for handle in list(_handles):
+        handle._consume()
+
+
 def _free(error: int | None, trap: int) -> None:
     if error:
         _ffi.wasmtime_error_delete(ctypes.cast(error, ctypes.POINTER(_ffi.wasmtime_error_t)))
@@ -140,9 +159,9 @@ def _create_engine() -> wasmtime.Engine:
     config.memory_reservation = MEMORY_BYTES  # nothing is mapped; it makes the bound a constant in compiled code
     _ffi.wasmtime_config_cranelift_flag_set(config.ptr(), b"enable_heap_access_spectre_mitigation", b"false")  # no address is out of bounds
     _ffi.wasmtime_config_host_memory_creator_set(config.ptr(), _ffi.wasmtime_memory_creator(None, _create_memory))
-    return wasmtime.Engine(config)
+    return _track(wasmtime.Engine(config))
 
 
 @cache
 def _compile_memory() -> wasmtime.Module:
-    return wasmtime.Module(_create_engine(), f'(module (memory (export "memory") i64 {PAGES} {PAGES}))')
+    return compile_module(f'(module (memory (export "memory") i64 {PAGES} {PAGES}))')
