@@ -143,6 +143,7 @@ def _search_paths(argv: tuple[str, ...]) -> dict[str, str]:
     if is_python and {"-m", "-c"} & set(argv):
         paths.setdefault("PYTHONPATH", []).insert(0, ".")
     variables = {name: os.pathsep.join(map(os.path.abspath, entries)) for name, entries in paths.items()}
-    if is_python and {"-m", "-c"} & set(takewhile(lambda word: word.startswith("-"), argv[1:])):
+    own_options = takewhile(lambda word: word.startswith("-"), argv[1:])
+    if is_python and {"-m", "-c"} & set(own_options):
         variables["PYTHONSAFEPATH"] = "1"  # or its imports would count as the node listing its directory
     return variables

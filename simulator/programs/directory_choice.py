@@ -6,12 +6,12 @@ It comes second, because an extra run beforehand would leave state behind in a p
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from simulator.judges.consistency.verdict import YES
 from simulator.programs.command import Command
 from simulator.programs.directories import misses_a_local_file
-from simulator.programs.local_files import FileUse
+from simulator.programs.local_files import FileUse, LocalFile
 from simulator.programs.replay import replay
 from simulator.reports.program import verdict_of
 from simulator.standalone.inputs.recorded_run import RecordedRun
@@ -28,8 +28,15 @@ class Attempt(NamedTuple):
     files: FileUse
 
 
-def revise_command(command: Command, attempt: Attempt, run_control: Callable[[bool], Attempt], note: Callable[[str], None]) -> Command:
-    """The command with which the test must start over, or an equal one if `attempt` counts. `run_control(True)` is at full length."""
+class RunControl(Protocol):
+    """Runs the test again, unobserved."""
+
+    def __call__(self, is_short: bool = False, files: tuple[LocalFile, ...] = ()) -> Attempt:
+        """The nodes see only `files`."""
+
+
+def revise_command(command: Command, attempt: Attempt, run_control: RunControl, note: Callable[[str], None]) -> Command:
+    """The command with which the test must start over, or an equal one if `attempt` counts."""
     recorded, use = attempt
     shared = replace(command, shares_directory=True, local_files=())
     may_share = command.shares_directory is None
@@ -42,7 +49,7 @@ def revise_command(command: Command, attempt: Attempt, run_control: Callable[[bo
 
     missed = use.used & {file.name for file in command.local_files if not file.paths and not file.is_original}
     is_real_time = not recorded.recording.header.config.deterministic
-    control = _run_shortest_control(attempt, run_control) if is_real_time and not missed else run_control(True)
+    control = _run_shortest_control(attempt, run_control) if is_real_time and not missed else run_control()
     if may_share and may_need_local_files(control.recorded):
         # A test in real time is slow to repeat, and to nodes that only read, the copies were as good as the originals.
         is_equivalent = is_real_time and not (recorded.problem or missed or use.written)
@@ -51,6 +58,9 @@ def revise_command(command: Command, attempt: Attempt, run_control: Callable[[bo
         return _hide_all(command, note)
 
     own = control.files.written & {file.name for file in command.local_files}
+    inputs = tuple(file for file in command.local_files if file.name in use.used - use.written - own)
+    if inputs and (changed := (use.used & use.written) - own):  # a setting may be what makes the nodes create them
+        own |= changed & run_control(files=inputs).files.written
     if own:
         note(f"The nodes create their own {', '.join(sorted(own))}, so the test starts over without yours. {ADVICE}")
     files = (file._replace(is_original=True) if file.name in missed else file for file in command.local_files if file.name not in own)
@@ -70,17 +80,17 @@ def may_need_local_files(recorded: RecordedRun) -> bool:
     return recorded.recording.header.start_ns is None or any(map(misses_a_local_file, recorded.tails.values()))
 
 
-def _run_shortest_control(attempt: Attempt, run_control: Callable[[bool], Attempt]) -> Attempt:
+def _run_shortest_control(attempt: Attempt, run_control: RunControl) -> Attempt:
     """Nodes may create a file late, so a short run is enough only if it explains every file, or if the others did no harm."""
     recorded, use = attempt
     if not recorded.problem:
-        short = run_control(False)
+        short = run_control(is_short=True)
         unexplained = use.used - short.files.written
         if short.recorded.problem or (use.used and not unexplained):
             return short
         if not unexplained & use.written and _is_valid(recorded):
             return short
-    return run_control(True)
+    return run_control()
 
 
 def _is_valid(recorded: RecordedRun) -> bool:

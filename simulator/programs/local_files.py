@@ -16,7 +16,7 @@ from typing import NamedTuple
 MAX_ENTRIES = 2000
 MAX_COPIED_PATHS = 200
 MAX_COPIED_BYTES = 4_000_000
-"""For each node. Most programs read no file, so copying must cost less than starting them."""
+"""For each node. Most programs read no file, so copying must be cheap."""
 
 
 class LocalFile(NamedTuple):

@@ -23,7 +23,7 @@ from simulator.programs.command import Command
 from simulator.programs.directories import is_output_link
 from simulator.programs.directory_choice import Attempt, drop_unused_files, may_need_local_files, revise_command
 from simulator.programs.host import Host, Logging
-from simulator.programs.local_files import find_local_files
+from simulator.programs.local_files import LocalFile, find_local_files
 from simulator.programs.lock_step import LockStepHost
 from simulator.programs.real_time import RealTimeHost
 from simulator.programs.recorder import Recorder
@@ -160,11 +160,11 @@ def _run_with_local_files(trial: Trial, observer: Observer | None) -> tuple[Reco
     return recorded, host
 
 
-def _run_control(trial: Trial, is_full_length: bool) -> Attempt:
+def _run_control(trial: Trial, is_short: bool = False, files: tuple[LocalFile, ...] = ()) -> Attempt:
     config = trial.config
-    if not is_full_length:
+    if is_short:
         config = config.model_copy(update={"time_limit_s": min(config.time_limit_s, SHORT_CONTROL_S), "recovery_s": 0.0})
-    recorded, host = _run_once(replace(trial, command=replace(trial.command, local_files=()), config=config, logging=Logging()), None)
+    recorded, host = _run_once(replace(trial, command=replace(trial.command, local_files=files), config=config, logging=Logging()), None)
     return Attempt(recorded, host.directories.use)
 
 

@@ -65,4 +65,8 @@ OF_0_4 = {
     "listing": Case("write(str(count), ''); assert len(os.listdir()) == count", {"notes": ""}),
     "deleting": Case("[*map(os.remove, os.listdir())]; write('a', '')", {"notes": "mine"}),
 }
-CASES = OF_0_3 | OF_0_4 | {"config-and-state": Case(f"{STATE}; {CONFIG}", {"node.ini": "on", "state": "old"})}
+OF_BOTH = {
+    "config-and-state": Case(f"{STATE}; {CONFIG}", {"node.ini": "on", "state": "old"}),
+    "config-enables-state": Case(f"{CONFIG}; {STATE}", {"node.ini": "on", "state": "old"}),
+}
+CASES = OF_0_3 | OF_0_4 | OF_BOTH

@@ -147,8 +147,8 @@ class Command(TerminalCommand):
         """What the --log options ask for."""
         from simulator.programs import store
 
-        switches = (bool(self.options[name]) for name in ("log_stderr", "log_net_send", "log_net_recv"))
-        return Logging(folder and folder / store.LOGS, self.say, *switches)
+        stderr, sends, receives = (bool(self.options[name]) for name in ("log_stderr", "log_net_send", "log_net_recv"))
+        return Logging(folder and folder / store.LOGS, self.say, stderr, sends, receives)
 
     @contextmanager
     def keep_files(self, logging: Logging, folder: Path | None) -> Iterator[Logging]:
