@@ -55,6 +55,8 @@ def _unknown(_config, _duration_ns: int, _inputs: dict) -> float:
 class Protocol:
     """One execution. `keep` False: nothing is told or hashed, only properties are looked at; for searches over seeds."""
 
+    checks_stability = False
+
     @located
     def __init__(self, facts, config, seed: int, cut, header: dict, keep: bool = True):
         """facts: the System. cut: the Plan."""

@@ -50,6 +50,8 @@ class Simulation(Protocol):
 class Measuring(Protocol):
     """What a Simulation can do besides, where a Branch is to show what its Action changed."""
 
+    checks_stability: bool  # whether `since` has the verdict "stable"
+
     def open_and_failed(self) -> tuple[int, int]:
         """(who waits for an answer, how many had none so far)."""
 

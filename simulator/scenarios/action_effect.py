@@ -15,6 +15,9 @@ if TYPE_CHECKING:  # loads NumPy
 SAMPLES = 400
 """Samples taken of each run after the action, to find the recovery time."""
 
+SAMPLES_PER_STEP = 4
+"""Nothing is measured before the action. A run stops there only for the heartbeat, after this many of its own samples."""
+
 TAIL = SAMPLES // 10
 """A recovery counts only if it holds for this many samples at the end of the run."""
 
@@ -131,15 +134,17 @@ def _measure(
     if simulation is None:
         return None
     start = simulation.mark()
-    for until_ns in _sample_times(0, at_ns):
+    step_ns = SAMPLES_PER_STEP * run.plan.sample_ns
+    for until_ns in (*range(step_ns, at_ns, step_ns), at_ns):
         run.live(until_ns)
         yield
     mark, samples = simulation.mark(), [simulation.open_and_failed()]
     tail, checkpoints = mark, []
+    first_checkpoint = SAMPLES if simulation.checks_stability else SAMPLES // 2
     for number, until_ns in enumerate(_sample_times(at_ns, document.duration_ns), 1):
         run.live(until_ns)
         samples.append(simulation.open_and_failed())
-        if number >= SAMPLES // 2 and number % TAIL == 0:
+        if number >= first_checkpoint and number % TAIL == 0:
             checkpoints.append(simulation.since(mark))
         if number == SAMPLES - TAIL:
             tail = simulation.mark()
@@ -147,7 +152,7 @@ def _measure(
     waiting, failed = zip(*samples, strict=True)
     facts = checkpoints[-1]
     # The time after a late action is too short for the stability check, so its verdict on the whole run counts too.
-    growing = not (facts["stable"] and simulation.since(start)["stable"]) if "stable" in facts else _rises(checkpoints)
+    growing = not (facts["stable"] and simulation.since(start)["stable"]) if simulation.checks_stability else _rises(checkpoints)
     failing = [later - earlier for earlier, later in pairwise(failed)]
     return Aftermath(facts, waiting[1:], failing, growing, sum(_values(SUCCESSES, simulation.since(tail)).values()))
 

@@ -4,7 +4,7 @@ A percentile is the mean of its bucket, so it is exact where the mass sits in po
 0.2 % elsewhere. Histograms of several runs are merged by adding their cells.
 """
 
-from functools import cache
+from functools import cache, cached_property
 from math import ceil, frexp
 
 import numpy as np
@@ -33,9 +33,13 @@ class Histogram:
         """The latency (ns) that a share q of all does not exceed; 0 where there is nothing."""
         if not self.count:
             return 0.0
-        bucket = int(np.searchsorted(np.cumsum(self.cells[:, 0]), ceil(q * self.count - 1e-9)))
+        bucket = int(self._counts_up_to.searchsorted(ceil(q * self.count - 1e-9)))
         count, total = self.cells[bucket].tolist()
         return min(max(total / count, self.minimum), self.maximum)
+
+    @cached_property
+    def _counts_up_to(self) -> np.ndarray:
+        return self.cells[:, 0].cumsum()
 
     def plus(self, other: "Histogram") -> "Histogram":
         """Both together."""

@@ -54,6 +54,8 @@ class Header(TypedDict, total=False):
 class Architecture:
     """One execution of a diagram. Without `keep`, no individual calls are traced: only violations and statistics are kept."""
 
+    checks_stability = True
+
     def __init__(
         self, facts: System, config: Config, seed: int, cut: Plan, inputs: Mapping[str, object], header: Header, keep: bool = True
     ) -> None:

@@ -42,6 +42,8 @@ NO_LEVELS = np.zeros((0, 0), np.int64)
 class LoadBalancer:
     """One execution. `keep` False: no single request is kept, memory does not grow with their number."""
 
+    checks_stability = True
+
     def __init__(self, config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
         self.config, self.cut, self.keep = config, cut, keep
         self.warm_ns = header.get("warm_up_ns", 0)

@@ -84,6 +84,15 @@ def percentiles_ms(histogram: Histogram) -> Percentiles:
     return {"mean": histogram.mean / MS, **{name: histogram.quantile(share) / MS for name, share in PERCENTILES.items()}}
 
 
+def call_metrics(state: State) -> list[Metric]:
+    """The retries, and the hit rate if there has been a cache lookup."""
+    hits, misses = int(state.caches["hits"].sum()), int(state.caches["misses"].sum())
+    metrics = [metric("retries", N_("Retries"), int(state.links["retries"].sum()))]
+    if hits + misses:
+        metrics.append(metric("hits", N_("Cache hit rate"), hits / (hits + misses), "share"))
+    return metrics
+
+
 def _users(state: State) -> UsersReport:
     is_user = state.clients["hostile"][state.request_types["client"]] == 0
     if is_user.all():
@@ -203,10 +212,7 @@ def _queue_metrics(queue: QueueSummary) -> list[Metric]:
 
 def _metrics(run: Run, components: list[ComponentSummary], queues: list[QueueSummary], span_s: float) -> list[Metric]:
     state = run.state
-    hits, misses = int(state.caches["hits"].sum()), int(state.caches["misses"].sum())
-    metrics = [metric("retries", N_("Retries"), int(state.links["retries"].sum()))]
-    if hits + misses:
-        metrics.append(metric("hits", N_("Cache hit rate"), hits / (hits + misses), "share"))
+    hits, metrics = int(state.caches["hits"].sum()), call_metrics(state)
     if hits and state.caches["stale"].any():
         metrics.append(metric("stale_hits", N_("Cache hits that were stale"), int(state.caches["stale_hits"].sum()) / hits, "share"))
     for pool, function in zip(state.pools, run.config.functions, strict=True):
