@@ -140,6 +140,7 @@ class State(NamedTuple):
     versions: Ints  # [node, key]: the version on each database replica
     last_writes: Ints  # [address, 3]: key and version of each user's last write, and when it was acknowledged
     side_effects: Grid[SideEffect]  # [side effect, request % TRACKED_REQUESTS]
+    duplicates: Ints  # [side effect]: the repetitions in `side_effects` that are not compensated
     redelivery_policies: Table[RedeliveryPolicy]  # [queue]
 
     # Gateways and threats

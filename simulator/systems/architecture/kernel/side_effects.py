@@ -17,9 +17,16 @@ def history_of(s: View, effect: int, request: int) -> SideEffect:
     """The record of a side effect for a request. Its `request` differs if a later request has taken it over: the history is then lost."""
     history = s.side_effects[effect, request & (s.side_effects.shape[1] - 1)]
     if history.request < request:
+        s.duplicates[effect] -= duplicates_of(history)
         history.request = request
         history.applied = history.undone = history.started = 0
     return history
+
+
+@plain
+def duplicates_of(history: SideEffect) -> int:
+    """The repetitions of a side effect for one request that are not compensated."""
+    return max(history.applied - history.undone - 1, 0)
 
 
 @plain
@@ -35,6 +42,7 @@ def apply_effect(s: View, c: Cells, row: int) -> None:
     history.applied += 1
     history.started = c.now
     if history.applied - history.undone > 1:
+        s.duplicates[op.operand] += 1
         report_violation(s, c, Invariant.AT_MOST_ONCE, row, op.operand)
 
 
@@ -42,8 +50,10 @@ def apply_effect(s: View, c: Cells, row: int) -> None:
 def undo_effect(s: View, row: int) -> None:
     """Compensate a side effect. If it has not been applied yet, an idempotent service will not apply it later."""
     task = s.tasks[row]
-    history = history_of(s, s.ops[task.pc].operand, task.request)
+    effect = s.ops[task.pc].operand
+    history = history_of(s, effect, task.request)
     if history.request == task.request:
+        s.duplicates[effect] -= duplicates_of(history)
         history.undone = max(history.applied, 1)
 
 
@@ -79,6 +89,7 @@ def end_saga(s: View, row: int) -> None:
     op = s.ops[task.pc]
     saga = history_of(s, op.operand, task.request)
     if saga.request == task.request:
+        s.duplicates[op.operand] -= duplicates_of(saga)
         saga.applied, saga.undone = op.flag, 1 - op.flag
 
 

@@ -60,14 +60,14 @@ def current_backlog(state: State) -> Backlog:
         connections = np.bincount(pooled["node"], pooled["queued"], len(nodes)).astype(np.int64)
     if cells["may_defer"][0]:
         deferred = _count_by_node(state, _deferred(state))
-    if cells["degraded"][0] or cells["lost"][0] or cells["cut"][0]:
+    if cells["lost"][0] or cells["cut"][0] or (cells["degraded"][0] and _is_any_paused(state)):
         at_paused, lost = _stalled(state)
         if len(at_paused):
             paused = _count_by_node(state, at_paused)
             frozen = _count_by_node(state, at_paused[~IS_QUEUED[state.tasks["stage"][at_paused]]])
         if len(lost):
             unreachable = _count_by_node(state, lost)
-        if (nodes["state"] == _PAUSED).any():
+        if _is_any_paused(state):
             abandoned = _count_by_node(state, _frozen(state)) - frozen
     total = cores + threads
     for count in (connections, deferred, frozen, unreachable):
@@ -152,12 +152,16 @@ def _stalled(state: State) -> tuple[Ints, Ints]:
     callers = callers[tasks["awaited_id"][callers] >= 0]
     rows = tasks["awaited_row"][callers]
     is_lost = tasks["stage"][rows] == _LOST
-    if not (is_lost.any() or (state.nodes["state"] == _PAUSED).any()):
+    if not (is_lost.any() or _is_any_paused(state)):
         return rows[:0], rows[:0]
     node, caller = tasks["node"][rows], tasks["node"][callers]
     is_running = (tasks["arrived"][rows] >= 0) & (tasks["outcome"][rows] == _OPEN)
     is_cut = (state.cut[caller, node] > 0) | (state.cut[node, caller] > 0)
     return rows[is_running & (state.nodes["state"][node] == _PAUSED)], rows[is_lost & (is_cut | (tasks["timer"][callers] < 0))]
+
+
+def _is_any_paused(state: State) -> bool:
+    return _PAUSED in state.nodes["state"].tolist()
 
 
 def _frozen(state: State) -> Ints:

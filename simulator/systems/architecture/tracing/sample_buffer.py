@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from simulator.parts.jit.tables import Bools, Ints
 from simulator.systems.architecture.kernel.enums import Stage
-from simulator.systems.architecture.kernel.layout import TRACKED_REQUESTS, State
+from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.results.backlog import Backlog
 
 COPIED = (
@@ -26,6 +26,7 @@ COPIED = (
     "critical_path",
     "failure_origins",
     "threats",
+    "duplicates",
 )
 _copied_arrays = attrgetter(*COPIED)
 _COLD_START = Stage.COLD_START.value
@@ -46,7 +47,7 @@ class Samples(NamedTuple):
     attack_open: Ints  # [sample, link]: unfinished attempts of hostile clients
     attack_retries_open: Ints  # [sample, link]: the retries among them
     attack_threads: Ints  # [sample, node]: threads or connections that they hold
-    duplicates: Ints  # [sample, side effect]: repetitions that are not compensated, among the last TRACKED_REQUESTS requests
+    duplicates: Ints  # [sample, side effect]: State.duplicates
 
 
 class SampleBuffer:
@@ -56,7 +57,6 @@ class SampleBuffer:
         self._is_hostile = state.clients["hostile"] > 0
         self._no_starts = np.zeros(len(state.nodes), np.int64)
         self._no_attack = None if self._is_hostile.any() else _attack_traffic(state, self._is_hostile)
-        self._no_duplicates = None if state.side_effects.shape[1] == TRACKED_REQUESTS else _duplicates(state)
         self._memory = [array.reshape(-1).view(np.uint8).data for array in _copied_arrays(state)]  # these arrays never grow
         self._copies: list[bytes] = []
         self._rows: list[tuple[int | Ints, ...]] = []
@@ -75,7 +75,6 @@ class SampleBuffer:
                 backlog.threads,
                 self._no_starts if starting is None else starting,
                 *(self._no_attack or _attack_traffic(state, self._is_hostile)),
-                _duplicates(state) if self._no_duplicates is None else self._no_duplicates,
             )
         )
 
@@ -89,7 +88,7 @@ class SampleBuffer:
             offset += array.nbytes
         stacked["cells"] = stacked["cells"][None]
         t_ns, *others = (np.array(column, np.int64) for column in zip(*rows, strict=True))
-        return Samples(t_ns, State(**state._asdict() | stacked), *others)
+        return Samples(t_ns, State(**state._asdict() | stacked), *others, stacked["duplicates"])
 
 
 def _stacked(array: NDArray[np.generic], memory: bytes, offset: int, count: int) -> NDArray[np.generic]:
@@ -107,16 +106,6 @@ def _starting(state: State) -> Ints | None:
         return None
     count = len(state.nodes)
     return np.bincount(np.unique(tasks["environment"][rows] * count + tasks["node"][rows]) % count, minlength=count)
-
-
-def _duplicates(state: State) -> Ints:
-    """Samples.duplicates now."""
-    history = state.side_effects
-    repeated = np.flatnonzero(history["applied"] > 1)
-    if not len(repeated):
-        return np.zeros(history.shape[0], np.int64)
-    at = np.divmod(repeated, history.shape[1])
-    return np.bincount(at[0], np.maximum(history["applied"][at] - history["undone"][at] - 1, 0), history.shape[0]).astype(np.int64)
 
 
 def _attack_traffic(state: State, is_hostile: Bools) -> tuple[Ints, Ints, Ints]:

@@ -197,6 +197,5 @@ def threat_metrics(config: Config, state: State, span_s: float) -> list[Metric]:
     metrics = [metric("goodput", N_("Legitimate requests served"), succeeded / span_s if span_s else 0.0, "1/s")]
     metrics += [metric(name, title, int(state.threats["accepted"][kind])) for kind, (name, title) in THREAT_METRICS.items() if used[name]]
     if threats.replayed.source:
-        duplicates = np.maximum(state.side_effects["applied"] - state.side_effects["undone"] - 1, 0).sum()
-        metrics.append(metric("twice", N_("Duplicate side effects"), int(duplicates)))
+        metrics.append(metric("twice", N_("Duplicate side effects"), int(state.duplicates.sum())))
     return [*metrics, metric("refused", N_("Forgeries rejected"), int(state.threats["rejected"].sum()))]

@@ -81,6 +81,7 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         versions=np.zeros((len(nodes), keys) if has_database else (1, 1), np.int64),
         last_writes=np.full((addresses, 3), -1, np.int64),
         side_effects=new_grid(SideEffect, max(1, len(program.effects)), TRACKED_REQUESTS if program.effects else 1),
+        duplicates=np.zeros(max(1, len(program.effects)), np.int64),
         redelivery_policies=redelivery_table(config),
         rate_limiters=limiters,
         buckets=new_grid(Bucket, 2 * len(limiters), max(addresses, keys)),
