@@ -10,6 +10,7 @@ import sys
 import zlib
 from array import array
 from collections.abc import Iterator
+from functools import cache
 from typing import Any
 
 import msgpack
@@ -168,8 +169,14 @@ def _column(values) -> dict:
     import numpy as np  # a protocol's segments are packed without it
 
     column = np.asarray(values)
-    little = np.ascontiguousarray(column, column.dtype.newbyteorder("<"))
-    return {"t": f"{column.dtype.kind}{column.dtype.itemsize}", "b": little.tobytes()}
+    code, little = _wire_type(column.dtype)
+    return {"t": code, "b": column.astype(little, copy=False).tobytes()}
+
+
+@cache
+def _wire_type(dtype) -> tuple:
+    """(its name in a payload, its little-endian form)."""
+    return f"{dtype.kind}{dtype.itemsize}", dtype.newbyteorder("<")
 
 
 def _unpacked(table):

@@ -252,6 +252,7 @@ class Store:
         self.count = run.segment_count
         self.bytes = run.trace_bytes
         self.batches = 0
+        self._bare = Run(pk=run.pk, runner=run.runner)  # pickled with each Segment, so without the document
         self._batch: list[Segment] = []
         self._batch_bytes = 0
         self._flushed = float("-inf")
@@ -267,8 +268,7 @@ class Store:
         if time.monotonic() - self._flushed > BATCH_S * min(2 ** max(self.batches - early, 0), BATCH_GROWTH) or self._batch_bytes > BATCH_BYTES:
             self.flush()
         else:
-            bare = Run(pk=self.run.pk, runner=self.run.runner)
-            notes.unsaved(partial(_store, bare, self._batch[-1:], self.bytes + self._batch_bytes))
+            notes.unsaved(partial(_store, self._bare, self._batch[-1:], self.bytes + self._batch_bytes))
 
     def lived(self) -> None:
         """Called after each sample: viewers need not wait for the end of a long Segment to get the ones before it."""

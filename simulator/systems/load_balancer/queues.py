@@ -13,10 +13,10 @@ def at_servers(state: State) -> np.ndarray:
     Requests that wait for any server are divided evenly among the primary servers.
     """
     queued: np.ndarray = state.nodes["queued"].astype(np.int64)
-    if state.rules["pooled"][0] and state.fronts["pending"].any():
+    if state.rules["pooled"][0] and any(state.fronts["pending"].tolist()):
         pending = state.pool["server"][state.pool["stage"] == PENDING]
         queued += np.bincount(pending, minlength=len(queued))
-    if state.fronts["queued"].any():
+    if any(state.fronts["queued"].tolist()):  # at every sample: faster than ndarray.any
         lengths = state.lines["length"].sum(axis=0)
         queued += lengths[PER_SERVER:]
         spare = (state.nodes["backup"] + state.nodes["disabled"] > 0) | (state.nodes["state"] == REMOVED)

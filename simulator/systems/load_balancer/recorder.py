@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from itertools import pairwise
-from operator import sub
+from typing import NamedTuple
 
 import numpy as np
 
@@ -14,6 +14,19 @@ REQUESTS_AT_MOST = 5000
 TOUCH_EVERY = 128
 """Samples between two times that the areas are taken out of the kernel: so many slots, busy for a day, still fit into its integers."""
 OFFSETS = ROW[2:8]
+PERCENTILES = np.array([[50], [90], [99]], np.int64)
+
+
+class _Sample(NamedTuple):
+    """Copies of the kernel's numbers. They are evaluated for a whole window at once."""
+
+    t_ns: int
+    in_system: int
+    totals: tuple[int, int, int]  # sent, ok and failed since time 0
+    queued: np.ndarray  # by server, like the next two
+    busy: np.ndarray
+    in_flight: np.ndarray
+    pending: int | None  # at the balancers, if they can queue
 
 
 class Recorder:
@@ -37,7 +50,7 @@ class Recorder:
         self._before = (0, 0, 0)
         self._answers: list[np.ndarray] = []  # int64[n, 2]: when each answered request of the window was done, and its latency
         self._sampled_ns = -1  # the last sample of the window before
-        self._window: list[tuple] = []
+        self._window: list[_Sample] = []
         self._rows: list[np.ndarray] = []
         self._seen, self._stride = 0, 1
 
@@ -50,7 +63,6 @@ class Recorder:
 
     def sample(self, state, now_ns: int) -> None:
         """Note how things stand at now_ns, and what happened since the last sample."""
-        queued, busy = state.nodes["queued"].copy(), state.nodes["slots"] - state.nodes["free"]
         self.times.append(now_ns)
         self._waiting.append(queues.at_servers(state).astype(np.int32)[None])
         if state.cores.shape[1]:
@@ -58,9 +70,7 @@ class Recorder:
         if len(self.times) % TOUCH_EVERY == 0:
             self.touch(state, now_ns)
         if self._keep:
-            in_system = int(state.cells["in_system"][0])
-            pending = int((state.fronts["queued"] + state.fronts["pending"]).sum()) if queues.can_queue(state) else None
-            self._window.append((now_ns, in_system, self._counts(state), queued, busy, state.in_flight.sum(axis=0), pending))
+            self._window.append(_sample(state, now_ns))
         self.next_ns = now_ns + self._cut.sample_ns
         if now_ns < self._cut.duration_ns:
             self.next_ns = min(self.next_ns, self._cut.duration_ns)
@@ -109,10 +119,10 @@ class Recorder:
 
     def tables(self, state) -> dict:
         """The tables of the window that ends now; the next window begins."""
-        pool = state.pool[(state.pool["stage"] != NOWHERE) & (state.pool["attempt"] >= 0)]
-        live = np.stack([pool[name] for name in ROW], axis=1)
-        samples, (requests, attempts) = self._samples(live), self._requests(live)
-        found = {"requests": requests, "attempts": attempts, "samples": samples, "servers": self._servers(len(state.nodes)),
+        live, servers = _live_rows(state.pool), self._servers(len(state.nodes))
+        samples, (requests, attempts) = self._samples(live, servers), self._requests(live)
+        found = {"requests": requests, "attempts": attempts, "samples": samples,
+                 "servers": {name: table.reshape(-1) for name, table in servers.items()},
                  "meta": {"requests": {"seen": self._seen, "kept": len(requests["k"]) + len(attempts["k"]), "stride": self._stride}}}
         self._window, self._rows, self._seen, self._stride = [], [], 0, 1
         return found
@@ -121,25 +131,24 @@ class Recorder:
         if len(self.areas) < servers:
             self.areas = np.concatenate([self.areas, np.zeros((servers - len(self.areas), 3))])
 
-    def _counts(self, state) -> tuple:
-        """(sent, ok, failed) since the last sample."""
-        outcomes = state.outcomes[TOTAL].tolist()
-        now = (sent(state), outcomes[OK], sum(outcomes[OK + 1:]))
-        before, self._before = self._before, now
-        return tuple(map(sub, now, before))
+    def _counts(self) -> np.ndarray:
+        """[sample, 3]: sent, ok and failed since the sample before."""
+        totals = np.array([self._before, *(one.totals for one in self._window)], np.int64)
+        self._before = totals[-1]
+        return totals[1:] - totals[:-1]
 
-    def _quantiles(self, live: np.ndarray) -> list[tuple]:
-        """(mean, p50, p90, p99) in ms of the answers between two samples, for each sample of the window.
+    def _quantiles(self, live: np.ndarray) -> np.ndarray:
+        """[4, sample]: mean, p50, p90 and p99 in ms of the answers since the sample before.
 
         The kernel keeps the row of an answered request until its other attempts have ended, so `live` rows count too.
         """
         answers = np.concatenate([*self._answers, _answers(live)])
         answers = answers[np.argsort(answers[:, 0], kind="stable")]
-        times = [self._sampled_ns, *(one[0] for one in self._window)]
-        ends = np.searchsorted(answers[:, 0], times, "right").tolist()
+        times = [self._sampled_ns, *(one.t_ns for one in self._window)]
+        ends = np.searchsorted(answers[:, 0], times, "right")
         later = np.concatenate([answers[:0], *self._answers])
         self._answers, self._sampled_ns = [later[later[:, 0] > times[-1]]], times[-1]
-        return [_quantiles(answers[first:end, 1]) for first, end in pairwise(ends)]
+        return _quantiles(answers[ends[0]:ends[-1], 1].copy(), ends - ends[0])
 
     def _requests(self, live: np.ndarray) -> tuple[dict, dict]:
         """Requests by number, and their further attempts by the time at which they were sent; live: the rows still in the kernel."""
@@ -160,39 +169,49 @@ class Recorder:
     def _thinned(self, rows: np.ndarray) -> np.ndarray:
         return rows[rows[:, 0] & (self._stride - 1) == 0]
 
-    def _samples(self, live: np.ndarray) -> dict:
-        counts = np.array([one[2] for one in self._window], "u4").reshape(-1, 3)
-        latency = np.array(self._quantiles(live), "f4").reshape(-1, 4)
+    def _samples(self, live: np.ndarray, servers: dict) -> dict:
         return {
-            "t_ns": np.array([one[0] for one in self._window], "f8"),
-            "in_system": np.array([one[1] for one in self._window], "u4"),
-            "queued": np.array([one[3].sum() for one in self._window], "u4"),
-            "busy": np.array([one[4].sum() for one in self._window], "u4"),
-            **{name: counts[:, i] for i, name in enumerate(("sent", "ok", "failed"))},
-            **{name: latency[:, i] for i, name in enumerate(("mean_ms", "p50_ms", "p90_ms", "p99_ms"))},
-        } | ({"pending": np.array([sample[6] for sample in self._window], "u4")} if self._window and self._window[0][6] is not None else {})
+            "t_ns": np.array([one.t_ns for one in self._window], "f8"),
+            "in_system": np.array([one.in_system for one in self._window], "u4"),
+            "queued": servers["queue"].sum(axis=1, dtype="u4"),
+            "busy": servers["busy"].sum(axis=1, dtype="u4"),
+            **dict(zip(("sent", "ok", "failed"), self._counts().astype("u4").T, strict=True)),
+            **dict(zip(("mean_ms", "p50_ms", "p90_ms", "p99_ms"), self._quantiles(live).astype("f4"), strict=True)),
+        } | ({"pending": np.array([one.pending for one in self._window], "u4")} if self._window and self._window[0].pending is not None else {})
 
     def _servers(self, count: int) -> dict:
-        """Row-major by sample; a server that was not there yet has zeros."""
-        columns = {}
-        for place, name in ((3, "queue"), (4, "busy"), (5, "in_flight")):
-            table = np.zeros((len(self._window), count), "u4")
-            for row, one in zip(table, self._window, strict=True):
-                row[: len(one[place])] = one[place]
-            columns[name] = table.reshape(-1)
-        return columns
+        """[sample, server] of each column; a server that was not there yet has zeros."""
+        rows = [(one.queued, one.busy, one.in_flight) for one in self._window]
+        if rows and len(rows[0][0]) < count:  # servers only ever become more
+            rows = [np.pad(row, ((0, 0), (0, count - len(row[0])))) for row in rows]
+        tables = np.array(rows).astype("u4").reshape(-1, 3, count)
+        return {name: tables[:, place] for place, name in enumerate(("queue", "busy", "in_flight"))}
+
+
+def _sample(state, now_ns: int) -> _Sample:
+    nodes, outcomes = state.nodes, state.outcomes[TOTAL].tolist()
+    totals = sent(state), outcomes[OK], sum(outcomes[OK + 1:])
+    in_flight = state.in_flight[0].copy() if len(state.in_flight) == 1 else state.in_flight.sum(axis=0)
+    pending = int((state.fronts["queued"] + state.fronts["pending"]).sum()) if queues.can_queue(state) else None
+    return _Sample(now_ns, state.cells["in_system"].item(), totals, nodes["queued"].copy(), nodes["slots"] - nodes["free"], in_flight, pending)
+
+
+def _live_rows(pool: np.ndarray) -> np.ndarray:
+    """The requests that are still in the kernel: int64[n, 15], as in layout.ROW."""
+    used = pool.take(((pool["stage"] != NOWHERE) & (pool["attempt"] >= 0)).nonzero()[0])  # indexing would copy field by field
+    return np.array([used[name] for name in ROW]).T
 
 
 def _answers(rows: np.ndarray) -> np.ndarray:
     """int64[n, 2]: when each of the answered requests among `rows` was done, and its latency."""
     answered = (rows[:, 9] == OK) & (rows[:, 10] == 0)
     done = rows[:, 7][answered]
-    return np.stack([done, done - rows[:, 1][answered]], axis=1)
+    return np.array([done, done - rows[:, 1][answered]]).T
 
 
 def _columns(rows: np.ndarray) -> dict:
     """int64[n, 15], as in layout.ROW, as the columns of a table; times after `sent` count from there."""
-    offsets = {name: _offset(rows[:, 2 + i], rows[:, 1]) for i, name in enumerate(OFFSETS)}
+    offsets = dict(zip(OFFSETS, _offset(rows[:, 2:8].T.copy(), rows[:, 1]), strict=True))
     return {"k": rows[:, 0].astype("f8"), "sent_ns": rows[:, 1].astype("f8"), **offsets,
             "server": np.where(rows[:, 8] < 0, 65535, rows[:, 8]).astype("u2"),
             "attempt": rows[:, 10].astype("u2"),
@@ -208,9 +227,13 @@ def _offset(times: np.ndarray, sent: np.ndarray) -> np.ndarray:
     return np.where((times < 0) | (times == NEVER), np.nan, times - sent).astype("f4")
 
 
-def _quantiles(latencies: np.ndarray) -> tuple:
-    if not len(latencies):
-        return (np.nan,) * 4
-    ranks = [-(-len(latencies) * q // 100) - 1 for q in (50, 90, 99)]
-    ordered = np.partition(latencies, ranks)
-    return tuple(float(value) / MS for value in (latencies.mean(), *ordered[ranks]))
+def _quantiles(latencies: np.ndarray, ends: np.ndarray) -> np.ndarray:
+    """[4, part]: the mean and the PERCENTILES in ms of each part between two `ends`; NaN for an empty one. Sorts the parts in place."""
+    found, known = np.full((4, len(ends) - 1), np.nan), (ends[1:] > ends[:-1]).nonzero()[0]
+    firsts = ends[known]
+    counts = ends[known + 1] - firsts
+    for first, end in pairwise(ends.tolist()):
+        latencies[first:end].sort()
+    found[0, known] = np.add.reduceat(latencies, firsts, dtype=float) / counts
+    found[1:, known] = latencies[firsts + (counts * PERCENTILES - 1) // 100]
+    return found / MS
