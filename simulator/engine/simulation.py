@@ -10,6 +10,12 @@ from simulator.engine.trace import Trace
 
 WINDOWS_AT_MOST = 100
 SAMPLES_A_WINDOW = 20
+URGENT_SEGMENTS = 2
+"""The first Segments are never held back for a batch, because a viewer waits for them."""
+
+BatchedTables = Callable[[bool], list[dict]]
+"""A Simulation's optional `batched_tables(may_hold)`. It ends a window like `tables`, and returns the tables of all windows that it has
+held back, including this one. With `may_hold` it can return none, to evaluate several windows together."""
 
 
 class Simulation(Protocol):
@@ -126,7 +132,8 @@ def record(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: 
 def record_steps(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: int, step_ns: int | None) -> Iterator[Segment | None]:
     """Like `record`, but also yields None at each multiple of `step_ns`, so that the caller can pause."""
     waiting = sorted(actions, key=lambda action: action.at_ns)  # stable: ties as they were given
-    now_ns = 0
+    batched_tables: BatchedTables = getattr(simulation, "batched_tables", None) or (lambda _may_hold: [simulation.tables(True)])
+    now_ns, held = 0, []
     for number, (from_ns, until_ns) in _windows(simulation, cut, first):
         keyframe = simulation.keyframe() if number >= first else None
         while waiting and waiting[0].at_ns < until_ns:
@@ -134,9 +141,13 @@ def record_steps(simulation: Simulation, actions: Iterable[Action], cut: Plan, f
             now_ns = yield from _advance(simulation, now_ns, action.at_ns, step_ns)
             simulation.apply(action)
         now_ns = yield from _advance(simulation, now_ns, until_ns, step_ns)
-        tables = simulation.tables(number >= first)
-        if number >= first:
-            yield Segment(number, from_ns, until_ns, keyframe, tables)
+        if number < first:
+            simulation.tables(False)
+            continue
+        held.append((number, from_ns, until_ns, keyframe))
+        may_end = until_ns == cut.duration_ns or (waiting and waiting[0].at_ns < until_ns + cut.window_ns)  # an Action can be refused
+        for tables in batched_tables(number >= first + URGENT_SEGMENTS and not may_end):
+            yield Segment(*held.pop(0), tables)
 
 
 def _windows(simulation: Simulation, cut: Plan, first: int) -> list[tuple[int, tuple[int, int]]]:

@@ -1,13 +1,16 @@
-"""Former classes that computed the live figures of an architecture from rows of its call log. The kernel now counts the calls."""
+"""Former ways to compute the live figures of an architecture: from rows of its call log, and for one window at a time."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 import numpy as np
 
 from simulator.engine.clock import NEVER
 from simulator.parts.jit.tables import Bools, Floats, Ints
+from simulator.systems.architecture.bottlenecks.usage import Snapshot, UsageSeries
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, Outcome
-from simulator.systems.architecture.kernel.layout import ExtractColumn, LogColumn
+from simulator.systems.architecture.kernel.layout import ExtractColumn, LogColumn, State
+from simulator.systems.architecture.options.diagram import Drawn
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_totals import Latencies
 from simulator.systems.architecture.tracing.figures import Columns, FigureTables, LiveFigures
@@ -15,6 +18,12 @@ from simulator.systems.architecture.tracing.sample_buffer import Samples
 from simulator.systems.architecture.translation.endpoints import endpoint_table
 
 _OK, _LATE, _REJECTED, _LIMITED = Outcome.OK.value, Outcome.LATE.value, Outcome.REJECTED.value, Outcome.LIMITED.value
+
+
+def calm_utilisations(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> Floats | None:
+    """Usage.utilisation of each component if the window is calm; else None."""
+    series = UsageSeries(state, parts, [before], [now])
+    return series.utilisations()[0] if series.is_calm()[0] else None
 
 
 class Figures(LiveFigures):
@@ -30,7 +39,7 @@ class Figures(LiveFigures):
         extract[ExtractColumn.COMPONENT] = state.endpoints["component"][log["endpoint"]]
         extract[ExtractColumn.SERVED_NS] = np.where(has_run & is_ok & is_user, log["left"] - log["arrived"], -1)
         extract[ExtractColumn.REQUEST_NS] = np.where(is_request & is_ok, log["done"] - log["sent"], -1)
-        return self.tables(samples, extract, sample_of_call, diagnoses)
+        return self.tables(samples, extract, sample_of_call, diagnoses, [slice(0, len(samples.t_ns) - 1)])[0]
 
 
 class CallTotals:

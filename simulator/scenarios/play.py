@@ -37,6 +37,7 @@ class Playing:
         self._simulation = simulation
         self._done = 0
         self._probing = Probing(simulation, cut.duration_ns)
+        self.batched = False  # if set before `segments`, they cost less, but now_ns may be some windows beyond the one just yielded
         self.refused: list[Action] = []
         self.skipped: list[tuple[Action, str]] = []  # what `segments` recorded as refused, with the reason
 
@@ -257,6 +258,7 @@ class _Counting:
         self._simulation, self._playing = simulation, playing
         self.advance, self.keyframe, self.tables = probing.advance, simulation.keyframe, simulation.tables
         self.pass_over = getattr(simulation, "pass_over", None)
+        self.batched_tables = getattr(simulation, "batched_tables", None) if playing.batched else None
 
     def apply(self, action: Action) -> None:
         try:

@@ -16,7 +16,7 @@ def test_figures_from_the_call_log_match_those_from_the_kernel(monkeypatch, diag
     blocks, former, recount = watch_calls(run), figures.Figures(run, 5 * S), call_totals.CallTotals(run)
     monkeypatch.setattr(figures.LiveFigures, "tables", lambda self, *batch: batches.append(batch) or tables(self, *batch))
     expected = go(run, 5).tables()["figures"]
-    (samples, _extract, sample_of_call, diagnoses), calls = batches[0], np.concatenate(blocks)
+    (samples, _extract, sample_of_call, diagnoses, _windows), calls = batches[0], np.concatenate(blocks)
     assert len(calls) > 100
     np.testing.assert_equal(former.add(samples, calls, sample_of_call, diagnoses).figures, expected)
     totals, counted = recount.add(calls, sample_of_call, len(samples.t_ns))[0], call_totals.KernelTotals(run.state).totals(samples.state)

@@ -143,10 +143,13 @@ def _computed(run: Run, store: "Store") -> Callable[[], None]:
     until = time.monotonic() + settings.DISTVIZ_TASK_S
     turn = Turn(run, may_give_way=store.between is None)
     playing = prepare(run)
+    playing.batched = True
     store.keep_lease()
     try:
         for segment in playing.segments(store.count, store.lived):
             store.add(segment)
+            if segment.until_ns < playing.now_ns:
+                continue  # a Run stops only where its Segments have caught up with its summary
             _check_limits(run, store, playing, until)
             if playing.now_ns < run.duration_ns and turn.ends_after(store.batches, store.count):
                 store.flush()

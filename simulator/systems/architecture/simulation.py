@@ -255,6 +255,13 @@ class Architecture:
             return {}
         return self.recording.tables(self.trace.take(), wanted)
 
+    def batched_tables(self, may_hold: bool) -> list[dict[str, object]]:
+        """See engine.simulation.BatchedTables."""
+        if not self.keep or self.interpreted:
+            return [self.tables()]
+        self.recording.end_window(self.trace.take(), wanted=True)
+        return [] if may_hold and not self.recording.is_batch_full else self.recording.take_batch()
+
     def columns(self, table: str, rows: Ints) -> dict[str, list[int | str | None]]:
         """Convert rows of the call log, as the trace hashes them, to columns of JSON values."""
         assert table == "calls"
@@ -290,7 +297,7 @@ class Architecture:
 
     def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for a response, requests that have failed so far)."""
-        return int(self.cells.in_system), int(self.state.outcomes[:, Outcome.OK + 1 :].sum())
+        return self.state.cells["in_system"].item(), sum(map(sum, self.state.outcomes[:, Outcome.OK + 1 :].tolist()))
 
     def mark(self) -> span.Mark:
         """A snapshot of the counters, for `since`."""

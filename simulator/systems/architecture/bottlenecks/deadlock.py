@@ -7,6 +7,7 @@ their way to the blocking call, so where most calls fail, it is enough that half
 """
 
 from collections.abc import Collection
+from functools import lru_cache
 from graphlib import CycleError, TopologicalSorter
 from typing import NamedTuple
 
@@ -25,14 +26,20 @@ class Edges(NamedTuple):
     awaited: Ints
 
 
-def deadlocked_components(state: State, failing: Collection[int]) -> set[int]:
+def wait_for_graph(state: State) -> Edges | None:
+    """The graph now, or None if there can be no deadlock."""
+    return _edges(state, forever=False) if _may_deadlock(state) else None
+
+
+def deadlocked_components(state: State, failing: Collection[int], edges: Edges | None = None) -> set[int]:
     """The components that are part of a deadlock, without those that only wait for one. failing: most calls on a link to them fail.
 
-    If no thread is part of it, the pooled links that are, numbered after the components.
+    If no thread is part of it, the pooled links that are, numbered after the components. edges: the graph, if `state` is an earlier one.
     """
-    if not _may_deadlock(state):
+    edges = edges or wait_for_graph(state)
+    if edges is None:
         return set()
-    nodes, links, edges, sizes = state.nodes, state.connection_pools["link"], _edges(state, forever=False), _sizes(state)
+    nodes, links, sizes = state.nodes, state.connection_pools["link"], _sizes(state)
     is_failing = np.isin(np.concatenate([nodes["component"], state.links["target"][links]]), list(failing))
     stuck = _stuck(state, edges, np.where(is_failing, (sizes + 1) // 2, sizes))
     while not np.array_equal(stuck, is_awaited := np.isin(np.arange(len(sizes)), edges.awaited[stuck[edges.held] & stuck[edges.awaited]])):
@@ -53,12 +60,17 @@ def deadlocked_calls(state: State) -> Ints:
 
 def _may_deadlock(state: State) -> bool:
     """Whether calls are queued for a thread or a connection, and components call each other in a cycle or hold transactions."""
-    if not (state.nodes["thread_queue"].any() or state.connection_pools["queued"].any()):
+    if not (any(state.nodes["thread_queue"].tolist()) or any(state.connection_pools["queued"].tolist())):
         return False
     if state.ops["keeps_connection"].any():
         return True
+    return _has_cycle(tuple(zip(state.links["source"].tolist(), state.links["target"].tolist(), strict=True)))
+
+
+@lru_cache(maxsize=16)
+def _has_cycle(links: tuple[tuple[int, int], ...]) -> bool:
     graph = TopologicalSorter[int]()
-    for source, target in zip(state.links["source"].tolist(), state.links["target"].tolist(), strict=True):
+    for source, target in links:
         graph.add(source, target)
     try:
         graph.prepare()

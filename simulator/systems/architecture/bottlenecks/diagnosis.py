@@ -4,15 +4,15 @@ from collections.abc import Collection, Sequence
 
 import numpy as np
 
-from simulator.parts.indices import as_indices
 from simulator.systems.architecture.bottlenecks.bottleneck import Bottleneck, Diagnosis
 from simulator.systems.architecture.bottlenecks.bottleneck_text import sentence
-from simulator.systems.architecture.bottlenecks.deadlock import deadlocked_components
+from simulator.systems.architecture.bottlenecks.deadlock import Edges, deadlocked_components, wait_for_graph
 from simulator.systems.architecture.bottlenecks.pool_text import pool_sentence
 from simulator.systems.architecture.bottlenecks.pool_usage import pool_usage, spare_connections, wanted_connections
 from simulator.systems.architecture.bottlenecks.pooled_diagnosis import PooledDiagnosis
 from simulator.systems.architecture.bottlenecks.usage import Snapshot, Usage, calls, snapshot, usage
 from simulator.systems.architecture.kernel.enums import NodeState
+from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.options.wiring import is_look_aside
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
 from simulator.systems.architecture.results.result_types import BottleneckDetails, BottleneckReport
@@ -21,12 +21,20 @@ from simulator.systems.architecture.run import Run
 
 def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Diagnosis]:
     """The usage of each component in the window that ends now, and its diagnosis."""
-    components, links = usage(run.state, run.config.parts, before, now), calls(run.state, run.config.parts, before, now)
-    deadlocked = deadlocked_components(run.state, {link.target for link in links if 2 * (link.failures + link.timeouts) > link.ended})
-    circumstances = _down(run, components), now.failed - before.failed, run.optional, deadlocked
-    if pools := pool_usage(run.state, before, now):
-        return components, PooledDiagnosis(components, links, pools, spare_connections(run.state), *circumstances)
-    return components, Diagnosis(components, links, *circumstances)
+    components = usage(run.state, run.config.parts, before, now)
+    return components, diagnose_window(run, run.state, wait_for_graph(run.state), components, before, now)
+
+
+def diagnose_window(run: Run, state: State, waits: Edges | None, components: list[Usage], start: Snapshot, end: Snapshot) -> Diagnosis:
+    """The diagnosis of a window that may have ended earlier. state, waits: the counters and the wait-for graph at its end."""
+    links, deadlocked = calls(state, run.config.parts, start, end), set[int]()
+    if waits is not None:
+        failing = {link.target for link in links if 2 * (link.failures + link.timeouts) > link.ended}
+        deadlocked = deadlocked_components(state, failing, waits)
+    circumstances = _down(run, state, components), end.failed - start.failed, run.optional, deadlocked
+    if pools := pool_usage(state, start, end):
+        return PooledDiagnosis(components, links, pools, spare_connections(state), *circumstances)
+    return Diagnosis(components, links, *circumstances)
 
 
 def bottleneck(run: Run, backlog: Backlog, growing: Collection[int] = ()) -> Bottleneck | None:
@@ -109,18 +117,22 @@ def _since(run: Run, backlog: Backlog, at_ns: int) -> Diagnosis:
     return diagnose(run, run.evidence.snapshot_before(at_ns), snapshot(run.state, backlog))[1]
 
 
-def _down(run: Run, components: Sequence[Usage]) -> set[int]:
+def _down(run: Run, state: State, components: Sequence[Usage]) -> set[int]:
     """Components that are called and have no instance to serve the calls. A cache that callers bypass limits nothing."""
-    state = run.state
-    if not state.cells["degraded"][0] and state.components["leader"].min() >= 0 and not run.replica_sets:
+    leaders = state.components["leader"].tolist()
+    if not state.cells["degraded"][0] and min(leaders) >= 0 and not run.replica_sets:
         return set()
-    running = np.add.reduceat((state.nodes["state"] != NodeState.DOWN.value).astype(np.int64), as_indices(state.components["first_node"]))
-    down = set()
+    running, down = set(state.nodes["component"][state.nodes["state"] != NodeState.DOWN.value].tolist()), set()
     for number, part in enumerate(run.config.parts):
-        is_leaderless = part.kind == "store" and part.reads == "leader" and state.components["leader"][number] < 0
-        callers = {run.config.parts[source].kind for source in state.links["source"][state.links["target"] == number].tolist()}
-        is_bypassed = part.kind == "cache" and part.passed_over and callers <= {"service", "function"}
-        is_bypassed = number in run.optional if is_look_aside(part) else is_bypassed
-        if components[number].calls and (is_leaderless or not running[number]) and not is_bypassed:
+        is_leaderless = leaders[number] < 0 and part.kind == "store" and part.reads == "leader"
+        if (is_leaderless or number not in running) and components[number].calls and not _is_bypassed(run, number):
             down.add(number)
     return down
+
+
+def _is_bypassed(run: Run, number: int) -> bool:
+    part, links = run.config.parts[number], run.state.links
+    if is_look_aside(part):
+        return number in run.optional
+    callers = {run.config.parts[source].kind for source in links["source"][links["target"] == number].tolist()}
+    return part.kind == "cache" and part.passed_over and callers <= {"service", "function"}

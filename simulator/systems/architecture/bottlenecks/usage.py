@@ -1,19 +1,25 @@
 """The utilisation and the mean queue lengths of each component between two snapshots."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import IntEnum
+from functools import cached_property
+from operator import attrgetter
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 from simulator.engine.clock import NEVER, S
+from simulator.moved import forward
 from simulator.parts.indices import as_indices
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.kernel.enums import NodeState, Phase
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.options.diagram import Drawn
 from simulator.systems.architecture.results.backlog import Backlog
+
+forward(__name__, "simulator.former.architecture")
 
 COUNTS = (
     "responses",
@@ -40,6 +46,7 @@ EARLIER_CALLS = 1e-6
 HOT, HOT_QUEUE = 0.99, 10
 """One instance stands for its component if it is this busy with this many calls queued; in a short window any instance may be by chance."""
 _UP, _DOWN, _READY = NodeState.UP.value, NodeState.DOWN.value, Phase.READY.value
+_WAITING = attrgetter("total", "deferred", "paused", "unreachable")
 
 
 class Area(IntEnum):
@@ -187,6 +194,22 @@ def billed(state: State) -> Floats:
 
 def snapshot(state: State, backlog: Backlog) -> Snapshot:
     """The counters now."""
+    areas, counts, links, failed, pools = _counters(state)
+    return Snapshot(state.cells["now"].item(), areas, counts, links, int(failed), backlog, pools)
+
+
+def snapshots(stacked: State, backlogs: Sequence[Backlog]) -> list[Snapshot]:
+    """A snapshot of each moment of a stacked state (tracing/state_copies.py)."""
+    areas, counts, links, failed, pools = _counters(stacked)
+    moments = zip(stacked.cells["now"].reshape(-1).tolist(), failed.tolist(), backlogs, strict=True)
+    return [
+        Snapshot(at_ns, areas[:, row], counts[:, row], links[:, row], failures, backlog, pools[:, row] if pools.size else NO_POOLS)
+        for row, (at_ns, failures, backlog) in enumerate(moments)
+    ]
+
+
+def _counters(state: State) -> tuple[Floats, Floats, Floats, Ints, Floats]:
+    """The fields of a Snapshot without its time and backlog. The state may be stacked."""
     nodes, pools, now = state.nodes, state.pools, state.cells["now"][0]
     areas = np.array(
         [
@@ -199,15 +222,15 @@ def snapshot(state: State, backlog: Backlog) -> Snapshot:
         ],
         float,
     )
-    if len(pools):
+    if pools["busy"].size:
         functions = nodes["pool"] >= 0
-        areas[Area.BUSY_CORES, functions], areas[Area.BUSY_THREADS, functions] = functions_ns(state)
-        areas[Area.THREAD_QUEUE, functions] = pools["queue_area"] + pools["queued_calls"] * now
+        areas[Area.BUSY_CORES, functions], areas[Area.BUSY_THREADS, functions] = functions_ns(state).reshape(2, -1)
+        areas[Area.THREAD_QUEUE, functions] = (pools["queue_area"] + pools["queued_calls"] * now).reshape(-1)
     counts, links = np.array([nodes[name] for name in COUNTS], float), np.array([state.links[name] for name in LINK_COUNTS], float)
-    failed = sum(state.clients["failed"][state.clients["hostile"] == 0].tolist()) + sum(nodes["dead_letters"].tolist())
+    failed = state.clients["failed"].sum(axis=-1, where=state.clients["hostile"] == 0) + nodes["dead_letters"].sum(axis=-1)
     pooled = state.connection_pools
-    connections = np.array([*connection_pools_ns(state), *(pooled[name] for name in POOL_COUNTS)]) if len(pooled) else NO_POOLS
-    return Snapshot(int(now), areas, counts, links, failed, backlog, connections)
+    connections = np.array([*connection_pools_ns(state), *(pooled[name] for name in POOL_COUNTS)]) if pooled["busy"].size else NO_POOLS
+    return areas, counts, links, failed, connections
 
 
 def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Call]:
@@ -227,75 +250,84 @@ def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
     )
 
 
+class UsageSeries:
+    """The use of each component in several windows, each between two snapshots.
+
+    `state` is that at their ends: stacked (tracing/state_copies.py), or the current one for a single window.
+    """
+
+    def __init__(self, state: State, parts: Sequence[Drawn], starts: Sequence[Snapshot], ends: Sequence[Snapshot]) -> None:
+        self._state, self._starts, self._ends = state, starts, ends
+        self._kinds, self._pool_names = [part.kind for part in parts], [_pool_name(part) for part in parts]
+        self._first = as_indices(state.components["first_node"].flat[: len(parts)])
+        self._is_function, is_database = (np.array(self._kinds) == kind for kind in ("function", "store"))
+        self._span_ns = np.array([max(1, end.at_ns - start.at_ns) for start, end in zip(starts, ends, strict=True)], float)
+        self._links = self._increase(attrgetter("links"))
+        mean = self._mean = self._increase(attrgetter("areas")) / self._span_ns[:, None]
+        core_shares, pool_shares = mean[Area.BUSY_CORES] / state.nodes["cores"], _pool_shares(state, mean)
+        self._cores = component_utilisation(state, core_shares, mean[Area.CORE_QUEUE], is_database, mean[Area.UNREADY])
+        self._pools = component_utilisation(state, pool_shares, mean[Area.THREAD_QUEUE], is_database, mean[Area.UNREADY])
+
+    def utilisations(self) -> Floats:
+        """[window, component]: Usage.utilisation."""
+        return np.where(self._is_function, self._pools, self._cores)
+
+    def is_calm(self) -> Bools:
+        """[window]: whether nothing can be saturated, because no call failed or was held up for long."""
+        queued = self._by_component(self._mean[Area.CORE_QUEUE] + self._mean[Area.THREAD_QUEUE])
+        _busy_ns, connection_wait_ns, *_counts = self._increase(attrgetter("connection_pools"))
+        held = np.array([(end.backlog.deferred, end.backlog.unreachable) for end in self._ends])
+        is_calm: Bools = (
+            (queued.max(axis=1) < 1)
+            & (connection_wait_ns.sum(axis=1) < self._span_ns)
+            & (self._state.cells["degraded"].reshape(-1) == 0)
+            & ~held.any(axis=(1, 2))
+            & ~self._links[FAILED_ATTEMPTS].any(axis=(0, 2))
+        )
+        return is_calm
+
+    def components(self, window: int) -> list[Usage]:
+        """The use of each component in one window."""
+        cores, pools, accounts, busy_cores, core_queue, busy_threads, thread_queue, present, _unready = self._means[:, window].tolist()
+        may_grow, core_growth, pool_growth, *counts = self._counts[:, window].tolist()
+        core_use = map(Resource, cores, busy_cores, core_queue, core_growth)
+        pool_use = map(Resource, pools, busy_threads, thread_queue, pool_growth)
+        return list(map(Usage, self._kinds, self._pool_names, core_use, pool_use, present, accounts, map(bool, may_grow), *counts))
+
+    @cached_property
+    def _means(self) -> Floats:
+        """[field, window, component], in the order in which `components` unpacks them."""
+        accounts = _account_shares(self._state, self._mean[Area.BUSY_CORES])[:, self._first]
+        return np.array([self._cores, self._pools, accounts, *self._by_component(self._mean)])
+
+    @cached_property
+    def _counts(self) -> Ints:
+        """Like `_means`, for the integers."""
+        state, may_grow = self._state, np.zeros((1, *self._cores.shape))
+        may_grow[..., self._is_function] = state.pools["environments"] < state.pools["limit"]
+        growth = self._by_component(self._increase(attrgetter("backlog.cores", "backlog.threads")))
+        sent = self._links[:2] @ (np.atleast_2d(state.links["target"])[0][:, None] == np.arange(len(self._kinds)))
+        counts = self._by_component(self._increase(attrgetter("counts")))
+        waiting = np.array([_WAITING(end.backlog) for end in self._ends]).swapaxes(0, 1)
+        return np.concatenate([may_grow, growth, sent, counts, self._by_component(waiting)]).astype(np.int64)
+
+    def _increase(self, read: Callable[[Snapshot], ArrayLike]) -> Floats:
+        """[row, window, column] of a snapshot's array [row, column]."""
+        increase: Floats = np.array([read(end) for end in self._ends]) - np.array([read(start) for start in self._starts])
+        return increase.swapaxes(0, 1)
+
+    def _by_component(self, by_node: Floats) -> Floats:
+        return np.add.reduceat(by_node, self._first, axis=-1)
+
+
 def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Usage]:
     """The use of each component between the two snapshots. `now` has to be a snapshot of the current state."""
-    nodes, first = state.nodes, as_indices(state.components["first_node"])
-    mean = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns)
-    is_database = np.array([part.kind == "store" for part in parts])
-    cores = component_utilisation(state, mean[Area.BUSY_CORES] / nodes["cores"], mean[Area.CORE_QUEUE], is_database, mean[Area.UNREADY])
-    pools = component_utilisation(state, _pool_shares(state, mean), mean[Area.THREAD_QUEUE], is_database, mean[Area.UNREADY])
-    sent = [np.bincount(state.links["target"], count, len(parts)) for count in now.links[:2] - before.links[:2]]
-    may_grow = np.zeros(len(parts), bool)
-    may_grow[nodes["pool"][first] >= 0] = state.pools["environments"] < state.pools["limit"]
-    backlog, earlier = now.backlog, before.backlog
-    counts = np.add.reduceat(
-        np.array(
-            [
-                backlog.cores - earlier.cores,
-                backlog.threads - earlier.threads,
-                *(now.counts - before.counts),
-                backlog.total,
-                backlog.deferred,
-                backlog.paused,
-                backlog.unreachable,
-            ],
-            np.int64,
-        ),
-        first,
-        axis=1,
-    ).tolist()
-    means, accounts = np.add.reduceat(mean, first, axis=1).tolist(), _account_shares(state, mean[Area.BUSY_CORES])[first].tolist()
-    core_use = map(Resource, cores.tolist(), means[Area.BUSY_CORES], means[Area.CORE_QUEUE], counts[0])
-    pool_use = map(Resource, pools.tolist(), means[Area.BUSY_THREADS], means[Area.THREAD_QUEUE], counts[1])
-    return list(
-        map(
-            Usage,
-            [part.kind for part in parts],
-            map(_pool_name, parts),
-            core_use,
-            pool_use,
-            means[Area.CALLS_IN_PROGRESS],
-            accounts,
-            may_grow.tolist(),
-            *np.array(sent, np.int64).tolist(),
-            *counts[2:],
-        )
-    )
-
-
-def calm_utilisations(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> Floats | None:
-    """Usage.utilisation of each component if nothing can be saturated, because no call failed or was held up for long; else None."""
-    span_ns = max(1, now.at_ns - before.at_ns)
-    mean, backlog = (now.areas - before.areas) / span_ns, now.backlog
-    queued = np.add.reduceat(mean[Area.CORE_QUEUE] + mean[Area.THREAD_QUEUE], as_indices(state.components["first_node"]))
-    if (
-        max(queued.tolist()) >= 1
-        or (len(state.connection_pools) and (now.connection_pools[1] - before.connection_pools[1]).sum() >= span_ns)
-        or state.cells["degraded"][0]
-        or np.count_nonzero(backlog.deferred + backlog.unreachable)
-        or any(now.links[row].tolist() != before.links[row].tolist() for row in FAILED_ATTEMPTS)
-    ):
-        return None
-    shares = mean[Area.BUSY_CORES] / state.nodes["cores"]
-    if len(state.pools):
-        shares = np.where(state.nodes["pool"] >= 0, _pool_shares(state, mean), shares)
-    is_database = np.array([part.kind == "store" for part in parts])
-    return component_utilisation(state, shares, mean[Area.CORE_QUEUE], is_database, mean[Area.UNREADY])
+    return UsageSeries(state, parts, [before], [now]).components(0)
 
 
 def function_shares(state: State, busy: Floats, served: Floats) -> Floats:
     """The share of its own concurrency limit, or of the account's if that is more, that each function's environments and calls take."""
-    pools, unreserved = state.pools, max(1, int(state.cells["unreserved_limit"][0]))
+    pools, unreserved = state.pools, max(1, int(state.cells["unreserved_limit"].flat[0]))
     shares: Floats = np.maximum(served / (pools["limit"] * pools["concurrency"]), pools["unreserved"] * busy / unreserved)
     return shares
 
@@ -312,22 +344,26 @@ def _pool_name(part: Drawn) -> str:
 
 
 def _account_shares(state: State, busy: Floats) -> Floats:
-    """[node]: for each function that shares its account's limit, the utilisation of that by all of them."""
-    shares, unreserved = np.zeros(len(busy)), int(state.cells["unreserved_limit"][0])
+    """[window, node]: for each function that shares its account's limit, the utilisation of that by all of them."""
+    shares, unreserved = np.zeros(busy.shape), int(state.cells["unreserved_limit"].flat[0])
     if unreserved >= NEVER:
         return shares
-    shares[state.nodes["pool"] >= 0] = state.pools["unreserved"]
-    utilisations: Floats = shares * (shares * busy).sum() / max(1, unreserved)
+    shares[:, _is_function_node(state)] = state.pools["unreserved"]
+    utilisations: Floats = shares * (shares * busy).sum(axis=1, keepdims=True) / max(1, unreserved)
     return utilisations
 
 
 def _pool_shares(state: State, mean: Floats) -> Floats:
-    nodes = state.nodes
-    shares: Floats = mean[Area.BUSY_THREADS] / np.maximum(nodes["threads"], 1)
-    if len(state.pools):
-        functions = nodes["pool"] >= 0
-        shares[functions] = function_shares(state, mean[Area.BUSY_CORES, functions], mean[Area.BUSY_THREADS, functions])
+    shares: Floats = mean[Area.BUSY_THREADS] / np.maximum(state.nodes["threads"], 1)
+    if state.pools["busy"].size:
+        functions = _is_function_node(state)
+        shares[:, functions] = function_shares(state, mean[Area.BUSY_CORES][:, functions], mean[Area.BUSY_THREADS][:, functions])
     return shares
+
+
+def _is_function_node(state: State) -> Bools:
+    is_function: Bools = np.atleast_2d(state.nodes["pool"])[0] >= 0
+    return is_function
 
 
 def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools, unready: Floats | float = 0.0) -> Floats:

@@ -56,9 +56,7 @@ def since(run: Run, before: Mark) -> SpanSummary:
         "latency_ms": _percentiles(latencies.sum(axis=0), longest),
         "messages": {"sent": now.messages - before.messages},
         "operations": {"ok": int(ok.sum()), "fail": int(failed.sum()), "open": int(run.cells.in_system)},
-        "metrics": [
-            metric(row["key"], row["title"], values[row["key"]], row["unit"]) for row in call_metrics(run.state)
-        ],
+        "metrics": [metric(row["key"], row["title"], values[row["key"]], row["unit"]) for row in call_metrics(run.state)],
         "requests": [
             SpanRequests(name=name, ok=int(ok[type_id]), fail=int(failed[type_id]), latency_ms=_percentiles(latencies[type_id], longest))
             for type_id, name in enumerate(run.program.request_names)

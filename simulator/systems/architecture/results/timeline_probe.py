@@ -30,7 +30,6 @@ class TimelineProbe:
         self._is_user, self._is_users_type = is_user.tolist(), is_user[run.state.request_types["client"]].tolist()
         self._counts = [START]
         self._lengths: list[Ints] = []
-        self._bottlenecks: list[Bottleneck] = []
 
     def read(self) -> None:
         """Count the requests, and keep what the sample has just found."""
@@ -40,14 +39,14 @@ class TimelineProbe:
         failed = sum(map(sum, compress(state.outcomes[:, _FAILURES].tolist(), self._is_users_type)))
         self._counts.append(Counts(self._run.now_ns, self._counts[-1].at_ns, ok, failed, pending))
         self._lengths.append(recent.backlog.length)
-        self._bottlenecks.append(recent.bottleneck)
 
     def timeline(self) -> Timeline:
         """The timeline so far, with the components whose queues were longest."""
         timeline = from_counts(self._counts, self._cut.window_ns)
         timeline["outages"] = outages(self._run.trace.health())
+        bottlenecks = [finding.bottleneck for finding in self._run.recording.recent.findings(len(self._lengths))]
         saturated = timeline["saturated"] = {}
-        for counts, bottleneck in zip(self._counts[1:], self._bottlenecks, strict=True):
+        for counts, bottleneck in zip(self._counts[1:], bottlenecks, strict=True):
             if bottleneck.saturated:
                 saturated.setdefault(self._run.program.names[bottleneck.component], [counts.at_ns, 0])[1] = counts.at_ns
         if len(rows := open_requests(self._run.state)):
@@ -55,12 +54,12 @@ class TimelineProbe:
         if self._lengths:
             lengths = np.array(self._lengths)
             components = [number for number, part in enumerate(self._run.config.parts) if part.kind != "clients"]
-            queues = [self._queue(number, lengths, timeline["t_ns"]) for number in components]
+            queues = [self._queue(number, lengths, bottlenecks, timeline["t_ns"]) for number in components]
             queues.sort(key=lambda queue: -(max(queue["lengths"]) + queue["lengths"][-1]) / queue["long"] - len(queue["backlogs"]))
             timeline["queues"] = queues[:MAX_COMPONENTS]
         return timeline
 
-    def _queue(self, number: int, by_instance: Ints, windows_ns: list[int]) -> Queue:
+    def _queue(self, number: int, by_instance: Ints, bottlenecks: list[Bottleneck], windows_ns: list[int]) -> Queue:
         run, part, times = self._run, self._run.config.parts[number], [counts.at_ns for counts in self._counts[1:]]
         lengths = by_instance[:, nodes_of(run.state, number)].sum(axis=1).tolist()
         present = [node.index for node in run.cluster.instances(number) if node.state not in ABSENT]
@@ -68,7 +67,7 @@ class TimelineProbe:
         long = max(LONG_AT_COMPONENT, LONG_PER_CORE * cores)
         found = backlogs(times, lengths, long)
         for backlog in found:
-            bottleneck = self._bottlenecks[bisect_left(times, backlog["peak_ns"])]
+            bottleneck = bottlenecks[bisect_left(times, backlog["peak_ns"])]
             if bottleneck.saturated and number in (bottleneck.component, bottleneck.queued_at):
                 backlog["cause"] = [run.program.names[bottleneck.component], bottleneck.resource]
         at_windows = [lengths[bisect_left(times, at_ns)] for at_ns in windows_ns]

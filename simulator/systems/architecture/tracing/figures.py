@@ -10,6 +10,7 @@ start of the segment, which therefore needs no other. A column that is zero thro
 """
 
 from collections import Counter
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import numpy as np
@@ -32,6 +33,7 @@ from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_totals import KernelTotals
 from simulator.systems.architecture.tracing.pool_figures import PoolFigures
 from simulator.systems.architecture.tracing.sample_buffer import Samples
+from simulator.systems.architecture.tracing.sample_columns import flattened
 from simulator.systems.architecture.tracing.sliding_window import SlidingWindow, window_for
 
 forward(__name__, "simulator.former.architecture")
@@ -89,8 +91,13 @@ class LiveFigures:
             "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None,
         }
 
-    def tables(self, samples: Samples, extract: Ints, sample_of_call: Ints, diagnoses: Columns) -> FigureTables:
-        """The tables of a batch. extract: `log_extract` of its calls, each with the first sample after it. diagnoses: of Recent."""
+    def tables(
+        self, samples: Samples, extract: Ints, sample_of_call: Ints, diagnoses: Columns, segments: Sequence[slice]
+    ) -> list[FigureTables]:
+        """The tables of some segments of a batch, each given by its range of the new samples.
+
+        extract: `log_extract` of the batch's calls, each with the first sample after it. diagnoses: of Recent.
+        """
         totals, latencies = self._calls.totals(samples.state), self._calls.latencies(extract, sample_of_call)
         span_ns, recent = self._window.advance(samples.t_ns, totals | self._counters(samples, totals))
         served, failed = recent["type_ok"].sum(axis=1), recent["type_failed"].sum(axis=1)
@@ -107,16 +114,29 @@ class LiveFigures:
         if self._pools:
             counts |= self._pools.counts(samples.state, recent)
             means |= self._pools.means(samples.state, recent, span)
-        figures: Columns = {"t_ns": samples.t_ns.astype("f8"), "span_ns": span_ns.astype("f8")}
-        for values, dtype in ((counts, "i4"), (means, "f4")):
-            figures |= {name: column.astype(dtype).reshape(-1) for name, column in values.items() if np.count_nonzero(column)}
-        for name, last in self._last_diagnosis.items():
-            figures[name] = np.concatenate([[last], diagnoses[name]]).astype("i4")
-            self._last_diagnosis[name] = int(figures[name][-1])
+        times = {"t_ns": samples.t_ns.astype("f8"), "span_ns": span_ns.astype("f8")}
+        stored = [
+            (name, column.astype(dtype), column)
+            for values, dtype in ((counts, "i4"), (means, "f4"))
+            for name, column in values.items()
+            if np.count_nonzero(column)
+        ]
         goodput = np.where(served + failed > 0, _ratio(served, served + failed), np.nan)
-        return FigureTables(
-            figures, self._failures(recent), {"recent_p99_ms": p99_ms[1:, -1].astype("f4"), "recent_goodput": goodput[1:].astype("f4")}
-        )
+        timeline = {"recent_p99_ms": p99_ms[1:, -1].astype("f4"), "recent_goodput": goodput[1:].astype("f4")}
+        failures = np.concatenate([recent["warm_up_outcomes"], recent["origins"] * self._is_origin], axis=1)
+        diagnosed, tables = self._diagnosis_columns(diagnoses), []
+        for segment in segments:
+            rows = slice(segment.start, segment.stop + 1)
+            used = {name: column[rows].ravel() for name, column, exact in stored if np.count_nonzero(exact[rows])}
+            figures = flattened(times, rows) | used | flattened(diagnosed, rows)
+            tables.append(FigureTables(figures, _failures(failures[rows]), flattened(timeline, segment)))
+        return tables
+
+    def _diagnosis_columns(self, diagnoses: Columns) -> Columns:
+        """With the last sample of the previous batch in front."""
+        columns = {name: np.concatenate([[last], diagnoses[name]]).astype("i4") for name, last in self._last_diagnosis.items()}
+        self._last_diagnosis = {name: int(column[-1]) for name, column in columns.items()}
+        return columns
 
     def _sum(self, by_node: Floats | Ints | Bools) -> Floats:
         """[sample, component] from [sample, node]."""
@@ -276,15 +296,15 @@ class LiveFigures:
         per_s = (prices[:3] * [recent["billed_s"], recent["provisioned_s"], recent["invocations"]]).sum(axis=0) * S / span + prices[3]
         return {"cost": self._of(self._is_function, so_far), "cost_per_h": self._of(self._is_function, 3600 * per_s)}
 
-    def _failures(self, recent: dict[str, Floats]) -> Columns:
-        counts = np.concatenate([recent["warm_up_outcomes"], recent["origins"] * self._is_origin], axis=1)
-        rows, columns = counts.nonzero()
-        return {
-            "row": rows.astype("i4"),
-            "component": (columns // OUTCOME_SLOTS - 1).astype("i4"),
-            "outcome": (columns % OUTCOME_SLOTS).astype("u1"),
-            "count": counts[rows, columns].astype("i4"),
-        }
+
+def _failures(counts: Floats) -> Columns:
+    rows, columns = counts.nonzero()
+    return {
+        "row": rows.astype("i4"),
+        "component": (columns // OUTCOME_SLOTS - 1).astype("i4"),
+        "outcome": (columns % OUTCOME_SLOTS).astype("u1"),
+        "count": counts[rows, columns].astype("i4"),
+    }
 
 
 def _ratio(dividend: Floats, divisor: Floats) -> Floats:

@@ -1,18 +1,21 @@
 """Utilisation and the bottleneck over the last two seconds, for each sample that the viewer gets."""
 
 from collections import deque
-from math import isnan, nan
+from math import nan
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.clock import S
+from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.bottlenecks.bottleneck import RESOURCES, Bottleneck
-from simulator.systems.architecture.bottlenecks.diagnosis import diagnose
-from simulator.systems.architecture.bottlenecks.usage import calm_utilisations, snapshot
-from simulator.systems.architecture.kernel.layout import nodes_of
+from simulator.systems.architecture.bottlenecks.deadlock import Edges, wait_for_graph
+from simulator.systems.architecture.bottlenecks.diagnosis import diagnose_window
+from simulator.systems.architecture.bottlenecks.usage import Snapshot, UsageSeries, snapshot, snapshots
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.tracing.state_copies import StateCopies
 
 WINDOW_NS = 2 * S
 SAMPLES_PER_DIAGNOSIS = 5
@@ -31,67 +34,116 @@ COLUMNS = {
     "bottleneck_target": "i4",  # only in diagrams with connection pools
 }
 NONE = Bottleneck(-1, RESOURCES[0], nan, False)
+DIAGNOSED = ("cells", "nodes", "components", "links", "connection_pools", "clients", "pools")
+"""The arrays of the state that a diagnosis reads."""
+
+
+class Finding(NamedTuple):
+    """The result of a diagnosis, which holds until the next one."""
+
+    bottleneck: Bottleneck
+    utilisation: list[float]  # of each component; NaN for clients
+    highest: float  # of those
+
+
+class _Pending(NamedTuple):
+    """A sample that awaits its diagnosis."""
+
+    backlog: Backlog
+    waits: Edges | None
+    is_due: bool  # the bottleneck is determined even if the window is calm
 
 
 class Recent:
-    """A sliding window over a run. backlog: at the last sample. utilisation: of each component; NaN for clients.
+    """A sliding window over a run. A sample only copies; the diagnoses are made together when one is needed.
 
-    highest: the highest of those. bottleneck: that of the last diagnosis.
+    backlog: at the last sample.
     """
 
     def __init__(self, run: Run, skipped_samples: int = 0) -> None:
         self._run, self.backlog = run, current_backlog(run.state)
-        self.utilisation, self.highest = [nan] * len(run.config.parts), nan
         self.has_queue = any(part.kind == "queue" for part in run.config.parts)
+        self._is_client = np.array([part.kind == "clients" for part in run.config.parts])
         self._snapshots = deque([snapshot(run.state, self.backlog)])
-        self.bottleneck, self._samples, self._last_action_ns = NONE, skipped_samples, -1
-        self._rows: list[tuple[float, ...]] = []
-        self._utilisations: list[list[float]] = []
+        self._samples, self._last_action_ns = skipped_samples, -1
+        self._copies = StateCopies(run.state, DIAGNOSED)
+        self._pending: list[_Pending] = []
+        self._findings = [Finding(NONE, [nan] * len(run.config.parts), nan)]
+        self._finding_of_sample: list[int] = []
+        self._queues: list[Ints] = []  # Backlog.total of the samples since the last `take`
+
+    @property
+    def highest(self) -> float:
+        """The highest utilisation of a component at the last diagnosis."""
+        self._diagnose_pending()
+        return self._findings[-1].highest
 
     def sample(self, backlog: Backlog) -> None:
         """Add a row for this moment."""
-        run, self.backlog = self._run, backlog
-        if self._samples % SAMPLES_PER_DIAGNOSIS == 0 or run.state.cells["last_action"][0] != self._last_action_ns:
-            self._diagnose()
+        state, self.backlog = self._run.state, backlog
+        last_action_ns = state.cells["last_action"].item()
+        is_due = self._samples % SAMPLES_PER_CALM_DIAGNOSIS == 0 or last_action_ns != self._last_action_ns
+        if is_due or self._samples % SAMPLES_PER_DIAGNOSIS == 0:
+            self._copies.add(state)
+            self._pending.append(_Pending(backlog, wait_for_graph(state), is_due))
+            self._last_action_ns = last_action_ns
         self._samples += 1
-        bottleneck = self.bottleneck
-        queued = int(backlog.total[nodes_of(run.state, bottleneck.queued_at)].sum()) if bottleneck.queued_at >= 0 else 0
-        self._rows.append(
-            (
-                bottleneck.component,
-                RESOURCES.index(bottleneck.resource),
-                bottleneck.utilisation,
-                bottleneck.saturated,
-                bottleneck.queued_at,
-                queued,
-                bottleneck.refused_at,
-                bottleneck.refused_share,
-                bottleneck.target,
-            )
-        )
-        self._utilisations.append(self.utilisation)
+        self._finding_of_sample.append(len(self._findings) + len(self._pending) - 1)
+        self._queues.append(backlog.total)
+
+    def findings(self, samples: int) -> list[Finding]:
+        """The finding at each of the last `samples` samples."""
+        self._diagnose_pending()
+        return [self._findings[index] for index in self._finding_of_sample[len(self._finding_of_sample) - samples :]]
 
     def take(self) -> dict[str, NDArray[np.number]]:
         """The columns of the samples since the last call; `utilisation` has a value for each sample and component."""
-        rows, utilisations = np.array(self._rows, float).reshape(-1, len(COLUMNS)), np.array(self._utilisations, "f4").reshape(-1)
-        self._rows, self._utilisations = [], []
+        state, findings = self._run.state, self.findings(len(self._queues))
+        rows = np.array([_row(finding.bottleneck) for finding in findings], float).reshape(-1, len(COLUMNS))
         columns = {name: rows[:, column].astype(kind) for column, (name, kind) in enumerate(COLUMNS.items())}
-        if not len(self._run.state.connection_pools):
+        queues, self._queues = np.array(self._queues).reshape(-1, len(state.nodes)), []
+        columns["queued"][:] = queues.sum(axis=1, where=state.nodes["component"] == columns["queued_at"][:, None])
+        if not len(state.connection_pools):
             del columns["bottleneck_target"]
-        return columns | {"utilisation": utilisations}
+        return columns | {"utilisation": np.array([finding.utilisation for finding in findings], "f4").reshape(-1)}
 
-    def _diagnose(self) -> None:
-        now, earlier = snapshot(self._run.state, self.backlog), self._snapshots
-        while len(earlier) > 1 and earlier[1].at_ns <= now.at_ns - WINDOW_NS:
+    def _diagnose_pending(self) -> None:
+        if not self._pending:
+            return
+        run, stacked = self._run, self._copies.take(self._run.state)
+        ends = snapshots(stacked, [sample.backlog for sample in self._pending])
+        starts = [self._slide_to(end) for end in ends]
+        series = UsageSeries(stacked, run.config.parts, starts, ends)
+        utilisations = np.where(self._is_client, nan, series.utilisations())
+        highest, is_calm = np.fmax.reduce(utilisations, axis=1).tolist(), series.is_calm().tolist()
+        bottleneck = self._findings[-1].bottleneck
+        for index, sample in enumerate(self._pending):
+            if sample.is_due or bottleneck is NONE or bottleneck.saturated or not is_calm[index]:
+                state = self._copies.select(stacked, index)
+                diagnosis = diagnose_window(run, state, sample.waits, series.components(index), starts[index], ends[index])
+                bottleneck = diagnosis.bottleneck() or NONE
+            self._findings.append(Finding(bottleneck, utilisations[index].tolist(), highest[index]))
+        self._pending = []
+
+    def _slide_to(self, end: Snapshot) -> Snapshot:
+        """Move the window's end to this snapshot, and return its start."""
+        earlier = self._snapshots
+        while len(earlier) > 1 and earlier[1].at_ns <= end.at_ns - WINDOW_NS:
             earlier.popleft()
-        run, last_action_ns, calm = self._run, int(self._run.state.cells["last_action"][0]), None
-        is_due = self._samples % SAMPLES_PER_CALM_DIAGNOSIS == 0 or last_action_ns != self._last_action_ns
-        if not is_due and self.bottleneck is not NONE and not self.bottleneck.saturated:
-            calm = calm_utilisations(run.state, run.config.parts, earlier[0], now)
-        if calm is None:
-            components, diagnosis = diagnose(run, earlier[0], now)
-            self.bottleneck, self._last_action_ns = diagnosis.bottleneck() or NONE, last_action_ns
-        earlier.append(now)
-        shares = [used.utilisation for used in components] if calm is None else calm.tolist()
-        self.utilisation = [nan if part.kind == "clients" else share for part, share in zip(run.config.parts, shares, strict=True)]
-        self.highest = max((share for share in self.utilisation if not isnan(share)), default=nan)
+        earlier.append(end)
+        return earlier[0]
+
+
+def _row(bottleneck: Bottleneck) -> tuple[float, ...]:
+    """The COLUMNS at the time of its diagnosis."""
+    return (
+        bottleneck.component,
+        RESOURCES.index(bottleneck.resource),
+        bottleneck.utilisation,
+        bottleneck.saturated,
+        bottleneck.queued_at,
+        bottleneck.queued,
+        bottleneck.refused_at,
+        bottleneck.refused_share,
+        bottleneck.target,
+    )

@@ -1,15 +1,15 @@
 """Copies the kernel's counters at each sample, and stacks the copies so that a whole segment is evaluated with a few array operations."""
 
-from operator import attrgetter
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
 from simulator.parts.jit.tables import Bools, Ints
 from simulator.systems.architecture.kernel.enums import Stage
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.results.backlog import Backlog
+from simulator.systems.architecture.tracing.state_copies import StateCopies
 
 COPIED = (
     "cells",
@@ -28,14 +28,13 @@ COPIED = (
     "threats",
     "duplicates",
 )
-_copied_arrays = attrgetter(*COPIED)
 _COLD_START = Stage.COLD_START.value
 
 
 class Samples(NamedTuple):
     """Consecutive samples. The first axis of every array is the sample, and the first sample is the last one of the previous batch.
 
-    state: its arrays in COPIED are stacked. `cells` has the shape [1, sample, 1], so that `cells[name][0]` broadcasts against the others.
+    state: its arrays in COPIED are stacked (state_copies.py).
     """
 
     t_ns: Ints
@@ -55,47 +54,44 @@ class SampleBuffer:
 
     def __init__(self, state: State, backlog: Backlog, from_ns: int = 0) -> None:
         self._is_hostile = state.clients["hostile"] > 0
-        self._no_starts = np.zeros(len(state.nodes), np.int64)
-        self._no_attack = None if self._is_hostile.any() else _attack_traffic(state, self._is_hostile)
-        self._memory = [array.reshape(-1).view(np.uint8).data for array in _copied_arrays(state)]  # these arrays never grow
-        self._copies: list[bytes] = []
-        self._rows: list[tuple[int | Ints, ...]] = []
+        self._has_attack = bool(self._is_hostile.any())
+        self.copies = StateCopies(state, COPIED)
+        self._rows: list[tuple[int | Ints | None, ...]] = []
         self.add(from_ns, state, backlog, 0)
 
     def add(self, t_ns: int, state: State, backlog: Backlog, logged: int) -> None:
         """Take a sample. This runs up to 2,000 times a run, so it only copies."""
-        _copied_arrays(state)  # an interpreted kernel writes its records back when their array is accessed
-        self._copies.append(b"".join(self._memory))
+        self.copies.add(state)
         starting = _starting(state) if len(state.pools) else None
-        self._rows.append(
-            (
-                t_ns,
-                logged,
-                backlog.length,
-                backlog.threads,
-                self._no_starts if starting is None else starting,
-                *(self._no_attack or _attack_traffic(state, self._is_hostile)),
-            )
-        )
+        attack = _attack_traffic(state, self._is_hostile) if self._has_attack else (None, None, None)
+        self._rows.append((t_ns, logged, backlog.length, backlog.threads, starting, *attack))
 
     def take(self, state: State) -> Samples:
         """The samples so far, of which the last also begins the next batch."""
-        copies, rows = self._copies, self._rows
-        self._copies, self._rows = copies[-1:], rows[-1:]
-        memory, offset, stacked = b"".join(copies), 0, {}
-        for name, array in zip(COPIED, _copied_arrays(state), strict=True):
-            stacked[name] = _stacked(array, memory, offset, len(copies))
-            offset += array.nbytes
-        stacked["cells"] = stacked["cells"][None]
-        t_ns, *others = (np.array(column, np.int64) for column in zip(*rows, strict=True))
-        return Samples(t_ns, State(**state._asdict() | stacked), *others, stacked["duplicates"])
+        t_ns, logged, queued, queued_for_thread, starting, attempts, retries, threads = zip(*self._rows, strict=True)
+        self._rows = self._rows[-1:]
+        stacked, nodes, links = self.copies.take(state, keep_last=True), len(state.nodes), len(state.links)
+        return Samples(
+            t_ns=np.array(t_ns, np.int64),
+            state=stacked,
+            logged=np.array(logged, np.int64),
+            queued=np.array(queued, np.int64),
+            queued_for_thread=np.array(queued_for_thread, np.int64),
+            starting=_table(starting, nodes),
+            attack_open=_table(attempts, links),
+            attack_retries_open=_table(retries, links),
+            attack_threads=_table(threads, nodes),
+            duplicates=stacked.duplicates,
+        )
 
 
-def _stacked(array: NDArray[np.generic], memory: bytes, offset: int, count: int) -> NDArray[np.generic]:
-    """The copies of an array in `count` samples, each of which has it at this offset."""
-    if not array.size:
-        return np.zeros((count, *array.shape), array.dtype)
-    return np.ndarray((count, *array.shape), array.dtype, memory, offset, (len(memory) // count, *array.strides))
+def _table(rows: Sequence[Ints | None], width: int) -> Ints:
+    """[row, column], with zeros for None."""
+    table = np.zeros((len(rows), width), np.int64)
+    for index, row in enumerate(rows):
+        if row is not None:
+            table[index] = row
+    return table
 
 
 def _starting(state: State) -> Ints | None:

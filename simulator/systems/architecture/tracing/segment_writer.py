@@ -7,28 +7,46 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from simulator.engine.clock import MS, NEVER
+from simulator.engine.clock import NEVER
 from simulator.engine.simulation import Plan
 from simulator.parts.jit.tables import Ints
-from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, NodeState, Outcome, Stage, Undelivered
+from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, Outcome, Stage, Undelivered
 from simulator.systems.architecture.kernel.layout import ExtractColumn, LogColumn, State, nodes_of
 from simulator.systems.architecture.kernel.records import Task
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_checksums import checksums
-from simulator.systems.architecture.tracing.call_messages import CALL, INBOUND, OUTBOUND, RESPONSE, is_in_window, message_rows
+from simulator.systems.architecture.tracing.call_messages import (
+    CALL,
+    is_in_window,
+    messages_of,
+)
+from simulator.systems.architecture.tracing.call_messages import INBOUND as INBOUND
+from simulator.systems.architecture.tracing.call_messages import OUTBOUND as OUTBOUND
+from simulator.systems.architecture.tracing.call_messages import RESPONSE as RESPONSE
 from simulator.systems.architecture.tracing.call_messages import Direction as Direction
 from simulator.systems.architecture.tracing.call_sampler import NO_CALLS as NO_CALLS
 from simulator.systems.architecture.tracing.call_sampler import CallSampler
-from simulator.systems.architecture.tracing.figures import LiveFigures
+from simulator.systems.architecture.tracing.figures import FigureTables, LiveFigures
 from simulator.systems.architecture.tracing.recent import Recent
-from simulator.systems.architecture.tracing.sample_buffer import SampleBuffer, Samples
+from simulator.systems.architecture.tracing.sample_buffer import SampleBuffer
+from simulator.systems.architecture.tracing.sample_columns import LEVELS as LEVELS
+from simulator.systems.architecture.tracing.sample_columns import (
+    busy,
+    count_columns,
+    flattened,
+    gauge_columns,
+    latency_columns,
+    level_columns,
+)
 
 Columns = dict[str, NDArray[np.number]]
 
 MAX_MESSAGES, MAX_REQUESTS = 800, 50
 """In a segment. Beyond the first limit, only every second, fourth, ... request is kept, with all its calls."""
+BATCH_WINDOWS, BATCH_CALLS, BATCH_BYTES = 10, 20_000, 4 << 20
+"""A batch of windows is evaluated once it reaches any of these. The bytes are those of its samples."""
 TASK_FIELDS = Task.dtype.names or ()
 LOGGED_FIELDS = np.array([TASK_FIELDS.index(column.name.lower()) for column in LogColumn])
 TIMER_COLUMNS = (
@@ -42,8 +60,6 @@ TIMER_COLUMNS = (
     ("end_ns", "f8"),
 )
 """The table of timers is always empty."""
-LEVELS = ("busy", "waiting", "outside", "taken", "environments", "dead_letters", "pending")
-"""The columns that every segment has for each instance and sample."""
 OPERATION_COLUMNS = np.array([LogColumn[name] for name in ("REQUEST", "NODE", "REQUEST_TYPE", "SENT", "DONE", "OUTCOME")])
 _OPEN, _OK = Outcome.OPEN.value, Outcome.OK.value
 TRACE_TABLES = ("health", "network", "notes", "actions", "breaches", "reached", "joined")
@@ -58,8 +74,20 @@ class SampledMessages(NamedTuple):
     seen: int  # messages before sampling
 
 
+class _Window(NamedTuple):
+    """A window that has ended, and whose samples have yet to be evaluated."""
+
+    samples: slice  # of the batch
+    messages: SampledMessages
+    operations: list[dict[str, object]]
+    trace_rows: Mapping[str, object]
+
+
 class SegmentWriter:
-    """Collects finished calls and samples of the state, and turns them into the tables of a segment."""
+    """Collects finished calls and samples of the state, and turns them into the tables of a segment.
+
+    Evaluating samples takes hundreds of array operations, however few they are, so small windows can be evaluated as one batch.
+    """
 
     def __init__(self, run: Run, cut: Plan) -> None:
         self._run, self._cut = run, cut
@@ -69,8 +97,9 @@ class SegmentWriter:
         self._sampler = CallSampler()
         self._drained = 0  # rows of the call log so far
         self._extracts = [run.state.log_extract[:, :0]]  # of the calls that no segment's figures include yet
-        self._samples: list[tuple[float, ...]] = []  # the totals of messages, then the gauges
-        self._last_messages: tuple[int, ...] = (0, 0, 0)
+        self._message_counts = [(0, 0, 0)]  # sent, delivered and lost, at each sample of the buffer
+        self._window_ends = [0]  # the number of samples in the batch, at its start and after each window
+        self._wanted: list[_Window] = []
         self.recent = Recent(run)
         self._buffer = SampleBuffer(run.state, self.recent.backlog)
         self._targets: dict[str, list[str]] = {name: [] for name in run.program.names}
@@ -105,10 +134,10 @@ class SegmentWriter:
         self.next_ns = min(self.next_ns + self._cut.sample_ns, self._cut.duration_ns) if self.next_ns < self._cut.duration_ns else NEVER
 
     def _add_sample(self, backlog: Backlog) -> None:
-        state, cluster, totals = self._run.state, self._run.cluster, message_totals(self._run.state)
-        gauges = [measure(cluster) for _title, _unit, measure in self._run.facts.gauges.values()]
-        self._samples.append((totals["sent"], totals["delivered"], totals["lost"] + totals["cut"], *gauges))
-        self._buffer.add(self.next_ns, state, backlog, self._drained + int(state.cells["logged_calls"][0]))
+        state = self._run.state
+        cells, (lost, cut) = state.cells, _undelivered(state)
+        self._message_counts.append((cells["sent"].item(), cells["delivered"].item(), lost + cut))
+        self._buffer.add(self.next_ns, state, backlog, self._drained + cells["logged_calls"].item())
 
     def open_calls(self) -> Ints:
         """The unfinished calls, as rows of the call log."""
@@ -127,7 +156,7 @@ class SegmentWriter:
         """The complete visible state, as JSON."""
         run, nodes = self._run, self._run.state.nodes
         columns = {
-            "busy": _busy(run.state),
+            "busy": busy(run.state),
             "cores": nodes["cores"],
             "waiting": current_backlog(run.state).length,
             "calls": run.state.in_flight.sum(axis=0),
@@ -181,40 +210,64 @@ class SegmentWriter:
         elif part.kind == "store":
             fields["leads"] = int(state.components["leader"][nodes["component"][node_id]]) == node_id
         elif part.kind == "cache":
-            cache = state.caches[int(nodes["cache"][node_id])]
-            fields |= {"hits": int(cache.hits), "misses": int(cache.misses), "kept": int(cache.entry_count)}
+            hits, misses, kept = (state.caches[name][nodes["cache"][node_id]] for name in ("hits", "misses", "entry_count"))
+            fields |= {"hits": int(hits), "misses": int(misses), "kept": int(kept)}
         return fields
 
     # Tables
 
     def tables(self, trace_rows: Mapping[str, object], wanted: bool) -> dict[str, object]:
         """End the current window, and return its tables if they are wanted."""
+        self.end_window(trace_rows, wanted)
+        batch = self.take_batch() if wanted or self.is_batch_full else []
+        return batch[-1] if wanted else {}
+
+    def end_window(self, trace_rows: Mapping[str, object], wanted: bool) -> None:
+        """End the current window, and add it to the batch."""
         self.drain()
         sampler, self._sampler = self._sampler, CallSampler()
-        rows, self._samples = self._samples, []
-        samples = self._buffer.take(self._run.state)
+        from_ns, self._from_ns = self._from_ns, self._run.now_ns
+        self._run.state.cells["window_start"] = self._from_ns
+        self._window_ends.append(len(self._message_counts) - 1)
+        if wanted:
+            self._add_open_calls(sampler, from_ns)
+            calls, samples = sampler.calls(), slice(*self._window_ends[-2:])
+            self._wanted.append(_Window(samples, self._messages(calls, sampler, from_ns), self._operations(calls), trace_rows))
+
+    @property
+    def is_batch_full(self) -> bool:
+        """Whether a further window would save little time, or take too much memory."""
+        calls = sum(extract.shape[1] for extract in self._extracts)
+        return len(self._window_ends) > BATCH_WINDOWS or calls >= BATCH_CALLS or self._buffer.copies.size_bytes >= BATCH_BYTES
+
+    def take_batch(self) -> list[dict[str, object]]:
+        """The tables of the wanted windows that have ended since the last call."""
+        windows, messages = self._wanted, self._message_counts
+        self._wanted, self._message_counts, self._window_ends = [], messages[-1:], [0]
+        samples, recent = self._buffer.take(self._run.state), self.recent.take()
         extract, count = np.concatenate(self._extracts, axis=1), samples.logged[-1] - samples.logged[0]
         sampled, self._extracts = extract[:, :count], [extract[:, count:]]
         sample_of_call = np.arange(1, len(samples.t_ns)).repeat(np.diff(samples.logged))
-        recent = self.recent.take()
-        figures = self._figures.tables(samples, sampled, sample_of_call, recent)
-        counts = self._sample_counts(samples, rows)
-        from_ns, self._from_ns = self._from_ns, self._run.now_ns
-        self._run.state.cells["window_start"] = self._from_ns
-        if not wanted:
-            return {}
-        self._add_open_calls(sampler, from_ns)
-        calls = sampler.calls()
-        messages = self._messages(calls, sampler, from_ns)
+        figures = self._figures.tables(samples, sampled, sample_of_call, recent, [window.samples for window in windows])
+        if not windows:
+            return []
+        latencies = latency_columns(sampled, sample_of_call, len(samples.t_ns) - 1)
+        totals = count_columns(samples, messages) | latencies | gauge_columns(samples, self.recent)
+        levels = level_columns(self._run, samples, self._client_nodes) | recent
+        levels["utilisation"] = levels["utilisation"].reshape(-1, len(self._run.config.parts))
+        return [self._tables(window, own, totals, levels) for window, own in zip(windows, figures, strict=True)]
+
+    def _tables(self, window: _Window, figures: FigureTables, totals: Columns, levels: Columns) -> dict[str, object]:
+        messages = window.messages
         return {
             "messages": messages.columns,
             "bodies": messages.bodies,
             "timers": {name: np.zeros(0, dtype) for name, dtype in TIMER_COLUMNS},
-            "samples": counts | _latency_columns(sampled, sample_of_call, len(rows)) | self._gauge_columns(rows) | figures.timeline,
-            "levels": self._level_columns(samples) | recent,
+            "samples": flattened(totals, window.samples) | figures.timeline,
+            "levels": flattened(levels, window.samples),
             "figures": figures.figures,
             "failures": figures.failures,
-            "operations": self._operations(calls),
+            "operations": window.operations,
             "changes": [],
             "disk": [],
             "writes": [],
@@ -222,75 +275,27 @@ class SegmentWriter:
                 "messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride},
                 "figures": self._figures.meta(),
             },
-            **{name: trace_rows.get(name, []) for name in TRACE_TABLES},
+            **{name: window.trace_rows.get(name, []) for name in TRACE_TABLES},
         }
-
-    def _sample_counts(self, samples: Samples, rows: list[tuple[float, ...]]) -> Columns:
-        """Messages and requests since the previous sample. The `honest_` ones are those of non-hostile clients, with the warm-up."""
-        totals = np.array([self._last_messages, *(row[:3] for row in rows)], np.int64)
-        self._last_messages = tuple(totals[-1].tolist())
-        sent, delivered, lost = totals.T
-        clients, outcomes = samples.state.clients, samples.state.outcomes.sum(axis=1)
-        honest_ok, honest_failed = ((clients[name] * (clients["hostile"] == 0)).sum(axis=1) for name in ("succeeded", "failed"))
-        so_far = np.array([sent, delivered, lost, outcomes[:, _OK], outcomes[:, _OK + 1 :].sum(axis=1), honest_ok, honest_failed])
-        new = (so_far[:, 1:] - so_far[:, :-1]).astype("u4")
-        return {
-            "t_ns": samples.t_ns[1:].astype("f8"),
-            "sent": new[0],
-            "delivered": new[1],
-            "lost": new[2],
-            "in_flight": (sent - delivered - lost)[1:].astype("u4"),
-            "ok": new[3],
-            "failed": new[4],
-            "unknown": np.zeros(len(rows), "u4"),
-            "honest_ok": new[5],
-            "honest_failed": new[6],
-        }
-
-    def _gauge_columns(self, rows: list[tuple[float, ...]]) -> Columns:
-        return {name: np.array([row[column] for row in rows], "f4") for column, name in enumerate(self._run.facts.gauges, 3)}
-
-    def _level_columns(self, samples: Samples) -> Columns:
-        """Flattened by sample: a value for each instance, and the total critical path so far, with TIME_USES values for each component.
-
-        outside: calls queued for a thread; waiting: other queued calls; taken: threads in use.
-        Only if the diagram uses them: the Phase of each instance, and the BreakerState of each link.
-        """
-        state, nodes = samples.state, samples.state.nodes
-        waiting, environments = samples.queued - samples.queued_for_thread, np.zeros_like(samples.queued)
-        waiting[:, self._client_nodes] = state.clients["outstanding"]
-        environments[nodes["pool"] >= 0] = state.pools["environments"].reshape(-1)
-        taken = np.where(nodes["threads"] < 0, 0, nodes["threads"] - nodes["free_threads"])
-        levels = (_busy(state), waiting, samples.queued_for_thread, taken, environments, nodes["dead_letters"], pending(nodes))
-        columns: Columns = {name: column[1:].astype("u4").reshape(-1) for name, column in zip(LEVELS, levels, strict=True)}
-        if self._run.replica_sets:
-            columns["phase"] = nodes["phase"][1:].astype("u1").reshape(-1)
-        if len(self._run.state.breakers):
-            columns["breaker"] = state.breakers["state"][1:].astype("u1").reshape(-1)
-        return columns | {"blame_ms": (state.critical_path[1:] / MS).astype("f4").reshape(-1)}
 
     def _add_open_calls(self, sampler: CallSampler, from_ns: int) -> None:
         calls = self.open_calls()
-        messages = is_in_window(calls, OUTBOUND, from_ns).astype(np.int64) + is_in_window(calls, INBOUND, from_ns)
+        messages = is_in_window(calls, from_ns).sum(axis=0)
         indexes = calls[:, LogColumn.REQUEST] // max(1, len(self._client_nodes))
         sampler.add(calls, indexes, np.where(calls[:, LogColumn.LINK] >= 0, messages, -1), self.at_most)
 
     def _messages(self, calls: Ints, sampler: CallSampler, from_ns: int) -> SampledMessages:
         """The messages in the window of the calls that a sampler has kept."""
-        in_window = [is_in_window(calls, direction, from_ns) & (calls[:, LogColumn.LINK] >= 0) for direction in (OUTBOUND, INBOUND)]
-        rows = np.concatenate(
-            [message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT), message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)]
-        )
-        rows = rows[np.concatenate(in_window)]
-        rows = rows[np.argsort(rows[:, 0], kind="stable")]
+        messages = messages_of(calls, from_ns)
         dtypes = {"id": "f8", "sent_ns": "f8", "arrive_ns": "f8", "cause": "f8", "src": "u2", "dst": "u2", "kind": "u2", "fate": "u1"}
-        columns: Columns = {name: rows[:, column].astype(dtype) for column, (name, dtype) in enumerate(dtypes.items())}
+        columns: Columns = {name: getattr(messages, name).astype(dtype) for name, dtype in dtypes.items()}
         endpoints = [name for _component, name in self._run.program.endpoints]
+        fields = (column.tolist() for column in (messages.kind, messages.request, messages.detail, messages.attempt))
         bodies = [
             [request, endpoints[detail] if kind == CALL else OUTCOME_NAMES[detail], attempt + 1]
-            for kind, request, detail, attempt in zip(*rows.T[[6, 8, 9, 10]].tolist(), strict=True)
+            for kind, request, detail, attempt in zip(*fields, strict=True)
         ]
-        return SampledMessages(columns | {"hue": np.full(len(rows), -1, "i4")}, bodies, sampler.stride, sampler.seen)
+        return SampledMessages(columns | {"hue": np.full(len(bodies), -1, "i4")}, bodies, sampler.stride, sampler.seen)
 
     def _operations(self, calls: Ints) -> list[dict[str, object]]:
         """The first of the sampled requests, in the format of engine.telling.Operation."""
@@ -331,35 +336,28 @@ class SegmentWriter:
 
 def message_totals(state: State) -> dict[str, int]:
     """Calls and responses so far, by fate. A message that will not arrive counts as in flight until it would have."""
-    totals = {name: state.cells[name].item() for name in ("sent", "delivered", "lost", "cut")} | {"down": 0, "dropped": 0}
-    if totals["lost"] or totals["cut"]:
-        lost = state.tasks[state.tasks["stage"] == Stage.LOST.value]
-        fates = np.minimum(lost["arrived"], lost["done"])[lost["due"] > state.cells["now"][0]].tolist()
-        totals["lost"] -= fates.count(Undelivered.DROPPED)
-        totals["cut"] -= fates.count(Undelivered.LINK_DOWN)
-    return totals
+    lost, cut = _undelivered(state)
+    return {
+        "sent": state.cells["sent"].item(),
+        "delivered": state.cells["delivered"].item(),
+        "lost": lost,
+        "cut": cut,
+        "down": 0,
+        "dropped": 0,
+    }
 
 
-def _busy(state: State) -> Ints:
-    """[node]: busy cores, or the busy environments of a function."""
-    nodes = state.nodes
-    busy: Ints = (nodes["cores"] - nodes["free_cores"]) * (nodes["state"] == NodeState.UP.value)
-    busy[nodes["pool"] >= 0] = state.pools["busy"].reshape(-1)
-    return busy
+def _undelivered(state: State) -> tuple[int, int]:
+    """The (dropped, cut off) messages that would have arrived by now."""
+    lost, cut = state.cells["lost"].item(), state.cells["cut"].item()
+    if not (lost or cut):
+        return 0, 0
+    tasks = state.tasks[: state.cells["used_rows"][0]]
+    rows = ((tasks["stage"] == Stage.LOST.value) & (tasks["due"] > state.cells["now"][0])).nonzero()[0]
+    fates = np.minimum(tasks["arrived"][rows], tasks["done"][rows]).tolist()
+    return lost - fates.count(Undelivered.DROPPED), cut - fates.count(Undelivered.LINK_DOWN)
 
 
 def _requests(calls: Ints) -> Ints:
     """The rows that are requests of clients."""
     return calls[(calls[:, LogColumn.LINK] < 0) & (calls[:, LogColumn.REQUEST_TYPE] >= 0)]
-
-
-def _latency_columns(extract: Ints, sample_of_call: Ints, samples: int) -> Columns:
-    """The mean and the p99 of the requests that succeeded since the previous sample; NaN without any."""
-    rows = (extract[ExtractColumn.REQUEST_NS] >= 0).nonzero()[0]
-    latencies, sample = extract[ExtractColumn.REQUEST_NS][rows], sample_of_call[rows] - 1
-    counts, (mean, p99) = np.bincount(sample, minlength=samples), np.full((2, samples), np.nan)
-    known = counts > 0
-    mean[known] = np.bincount(sample, latencies, samples)[known] / counts[known]
-    bound = latencies.max(initial=0) + 1  # sorting one key is ten times as fast as `lexsort`
-    p99[known] = np.sort(sample * bound + latencies)[(counts.cumsum() - counts // 100 - 1)[known]] % bound
-    return {"mean_ms": (mean / MS).astype("f4"), "p99_ms": (p99 / MS).astype("f4")}

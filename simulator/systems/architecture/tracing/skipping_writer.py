@@ -35,12 +35,12 @@ class SkippingWriter(SegmentWriter):
         else:
             super().sample(backlog)
 
-    def tables(self, trace_rows: Mapping[str, object], wanted: bool) -> dict[str, object]:
+    def end_window(self, trace_rows: Mapping[str, object], wanted: bool) -> None:
         """See SegmentWriter."""
         if not self._is_skipping:
-            return super().tables(trace_rows, wanted)
+            super().end_window(trace_rows, wanted)
+            return
         self.drain()
         if self._run.now_ns == self._start_ns:
             self._is_skipping, self.recent = False, Recent(self._run, self._start_ns // self._cut.sample_ns)
             self._buffer = SampleBuffer(self._run.state, self.recent.backlog, self._start_ns)
-        return {}

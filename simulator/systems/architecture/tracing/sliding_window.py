@@ -7,6 +7,7 @@ from typing import NamedTuple
 import numpy as np
 
 from simulator.engine.clock import S
+from simulator.engine.simulation import SAMPLES_A_WINDOW
 from simulator.parts.jit.tables import Bools, Floats, Ints
 
 WINDOWS_S = (1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400)
@@ -78,6 +79,16 @@ class SlidingWindow:
         """
         starts, ends = self._starts + self._dropped, self._ends + self._dropped
         new = _Latencies(groups << LATENCY_BITS | LONGEST - np.minimum(latencies, LONGEST), samples + ends[0])
+        if len(ends) <= SAMPLES_A_WINDOW + 1:
+            return self._p99(starts, ends, new, counts)
+        result = np.empty(counts.shape)
+        for first in range(0, len(ends) - 1, SAMPLES_A_WINDOW):  # only windows that overlap can do with few candidates
+            rows = slice(first, first + SAMPLES_A_WINDOW + 1)
+            added = new.at(((samples > first) & (samples < rows.stop)).nonzero()[0])
+            result[rows] = self._p99(starts[rows], ends[rows], added, counts[rows])
+        return result
+
+    def _p99(self, starts: Ints, ends: Ints, new: _Latencies, counts: Floats) -> Floats:
         self._batches = [(last, batch) for last, batch in self._batches if last > starts[0]] + [(ends[-1], new)]
         earlier = self._candidates.at((self._candidates.samples > starts[0]).nonzero()[0])
         self._candidates = _joined([earlier, new.within(self._limits)])

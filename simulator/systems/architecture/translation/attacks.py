@@ -7,8 +7,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-import numpy as np
-
 from simulator.engine.chance import key
 from simulator.engine.clock import NEVER, S
 from simulator.engine.words import N_
