@@ -10,6 +10,7 @@ from simulator.engine.trace import Trace
 
 WINDOWS_AT_MOST = 100
 SAMPLES_A_WINDOW = 20
+SMALL_WINDOW_EVENTS = 20_000
 URGENT_SEGMENTS = 2
 """The first Segments are never held back for a batch, because a viewer waits for them."""
 
@@ -81,6 +82,10 @@ class Plan:
         """The number of windows."""
         return -(-self.duration_ns // self.window_ns)
 
+    def step_ns(self, expected_events: float) -> int:
+        """How far a compiled kernel may run between two heartbeats: a whole window if that takes only milliseconds."""
+        return self.window_ns if expected_events <= SMALL_WINDOW_EVENTS * self.count else self.sample_ns
+
     def windows(self) -> list[tuple[int, int]]:
         """(from_ns, until_ns) of every Segment, in order; the last may be shorter."""
         starts = range(0, self.duration_ns, self.window_ns)
@@ -121,8 +126,10 @@ def record(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: 
     An Action at a window's very start belongs to that window. Segments before `first` are
     computed (the past must be lived through) but neither built nor yielded. lived() is called after each sample: a window may
     take long, and who waits for it wants to know that somebody is at work. None: nobody does.
+    A Simulation with `step_ns` sets that interval itself.
     """
-    for segment in record_steps(simulation, actions, cut, first, cut.sample_ns if lived else None):
+    step_ns = getattr(simulation, "step_ns", None) or cut.sample_ns
+    for segment in record_steps(simulation, actions, cut, first, step_ns if lived else None):
         if segment:
             yield segment
         elif lived:

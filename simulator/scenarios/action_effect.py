@@ -1,13 +1,13 @@
 """Measures the effect of an action by running the scenario with and without it and comparing the time after the action."""
 
-from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple, TypedDict
 
 from simulator.engine.action import Action
 from simulator.engine.measure import Measure, compared
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.play import prepare
+from simulator.scenarios.play import Playing, prepare
 
 if TYPE_CHECKING:  # loads NumPy
     from simulator.scenarios.recordings.recording import Recording
@@ -20,6 +20,9 @@ SAMPLES_PER_STEP = 4
 
 TAIL = SAMPLES // 10
 """A recovery counts only if it holds for this many samples at the end of the run."""
+
+READINGS_AT_ONCE = TAIL // 4
+"""A run may take this many samples in one step. It divides TAIL, so the run is never ahead at a checkpoint."""
 
 BACKLOG_FACTOR = 2.0
 """The action counts as a disturbance if it multiplies the peak backlog by more than this."""
@@ -103,9 +106,9 @@ def effect_steps(
 ) -> Generator[None, None, Effect | None]:
     """Like `measure_effect`, but yields after each sample, so that a single thread can do other work in between."""
     at_ns = journal[-1].at_ns
-    without_warm_up = document.model_copy(update={"warm_up_s": 0})
-    before = yield from _measure(without_warm_up, seed, journal[:-1], inputs, at_ns)
-    after = yield from _measure(without_warm_up, seed, journal, inputs, at_ns)
+    bare = document.model_copy(update={"warm_up_s": 0, "objective": None})
+    before = yield from _measure(bare, seed, journal[:-1], inputs, at_ns)
+    after = yield from _measure(bare, seed, journal, inputs, at_ns)
     if before is None or after is None:
         return None
     recovery = _recovery(before, after, (document.duration_ns - at_ns) / SAMPLES)
@@ -135,15 +138,13 @@ def _measure(
         return None
     start = simulation.mark()
     step_ns = SAMPLES_PER_STEP * run.plan.sample_ns
-    for until_ns in (*range(step_ns, at_ns, step_ns), at_ns):
-        run.live(until_ns)
+    for _reading in _readings(run, [*range(step_ns, at_ns, step_ns), at_ns]):
         yield
     mark, samples = simulation.mark(), [simulation.open_and_failed()]
     tail, checkpoints = mark, []
     first_checkpoint = SAMPLES if simulation.checks_stability else SAMPLES // 2
-    for number, until_ns in enumerate(_sample_times(at_ns, document.duration_ns), 1):
-        run.live(until_ns)
-        samples.append(simulation.open_and_failed())
+    for number, reading in enumerate(_readings(run, _sample_times(at_ns, document.duration_ns)), 1):
+        samples.append(reading)
         if number >= first_checkpoint and number % TAIL == 0:
             checkpoints.append(simulation.since(mark))
         if number == SAMPLES - TAIL:
@@ -155,6 +156,11 @@ def _measure(
     growing = not (facts["stable"] and simulation.since(start)["stable"]) if simulation.checks_stability else _rises(checkpoints)
     failing = [later - earlier for earlier, later in pairwise(failed)]
     return Aftermath(facts, waiting[1:], failing, growing, sum(_values(SUCCESSES, simulation.since(tail)).values()))
+
+
+def _readings(run: Playing, times: Sequence[int]) -> Iterator[tuple[int, int]]:
+    for first in range(0, len(times), READINGS_AT_ONCE):
+        yield from run.readings(times[first : first + READINGS_AT_ONCE])
 
 
 def _values(keys: Sequence[str], facts: dict[str, object]) -> dict[str, float]:

@@ -1,6 +1,6 @@
 """Plays a Scenario: the same Scenario, seed and journal give the same Trace, byte for byte."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 
 from simulator.engine import ENGINE_VERSION
@@ -37,7 +37,8 @@ class Playing:
         self._simulation = simulation
         self._done = 0
         self._probing = Probing(simulation, cut.duration_ns)
-        self.batched = False  # if set before `segments`, they cost less, but now_ns may be some windows beyond the one just yielded
+        # If set before `segments`, small ones cost less: lived() is called once a window, and now_ns may be some windows ahead of them.
+        self.batched = False
         self.refused: list[Action] = []
         self.skipped: list[tuple[Action, str]] = []  # what `segments` recorded as refused, with the reason
 
@@ -138,6 +139,18 @@ class Playing:
             self._done += 1
         self._simulation.advance(until_ns)
         self._simulation.tables()
+
+    def readings(self, times: Sequence[int]) -> Iterator[tuple[int, int]]:
+        """`live` to each of these ascending times, and yield Measuring.open_and_failed. A system may take all in one step, which is cheaper."""
+        at_once = getattr(self._simulation, "open_and_failed_at", None)
+        is_action_due = self._done < len(self._deeds) and self._deeds[self._done][1].at_ns < times[-1]
+        if at_once and not is_action_due and (found := at_once(times)):
+            self._simulation.tables()
+            yield from found
+            return
+        for until_ns in times:
+            self.live(until_ns)
+            yield self._simulation.open_and_failed()
 
     def columns(self, table: str) -> Iterator[dict[str, list]]:
         """Run to the end and yield all rows of `table` as columns, some thousands at a time; once only.
@@ -259,6 +272,7 @@ class _Counting:
         self.advance, self.keyframe, self.tables = probing.advance, simulation.keyframe, simulation.tables
         self.pass_over = getattr(simulation, "pass_over", None)
         self.batched_tables = getattr(simulation, "batched_tables", None) if playing.batched else None
+        self.step_ns = getattr(simulation, "step_ns", None) if playing.batched else None
 
     def apply(self, action: Action) -> None:
         try:

@@ -70,6 +70,7 @@ class Architecture:
         self.backend, self.state, self._kernel = connect_kernel(state, self.program.strategies, expected_events)
         self._standstill = StandstillDetector(int(self.state.clients["closed_users"].sum()))
         self.interpreted = self.backend == Backend.PYTHON
+        self.step_ns = cut.sample_ns if self.interpreted else cut.step_ns(expected_events)
         self.cluster: World = World(self)
         self._specs = {spec.kind: spec for spec in facts.actions}
         self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, [kind for kind in self._specs if kind not in facts.refuses])

@@ -1,32 +1,20 @@
 """What the viewer gets to see of a Run: samples at even times, and the requests of each window."""
 
 from collections.abc import Sequence
-from itertools import pairwise
-from typing import NamedTuple
+from itertools import groupby, pairwise
 
 import numpy as np
 
 from simulator.engine.clock import MS, NEVER
-from simulator.systems.load_balancer import queues
-from simulator.systems.load_balancer.layout import NOWHERE, OK, ROW, TOTAL
+from simulator.systems.load_balancer import queues, sample_rows
+from simulator.systems.load_balancer.layout import NOWHERE, OK, ROW
 
 REQUESTS_AT_MOST = 5000
 TOUCH_EVERY = 128
 """Samples between two times that the areas are taken out of the kernel: so many slots, busy for a day, still fit into its integers."""
 OFFSETS = ROW[2:8]
+OF_SERVERS = {"queue": sample_rows.QUEUED, "busy": sample_rows.BUSY, "in_flight": sample_rows.IN_FLIGHT}
 PERCENTILES = np.array([[50], [90], [99]], np.int64)
-
-
-class _Sample(NamedTuple):
-    """Copies of the kernel's numbers. They are evaluated for a whole window at once."""
-
-    t_ns: int
-    in_system: int
-    totals: tuple[int, int, int]  # sent, ok and failed since time 0
-    queued: np.ndarray  # by server, like the next two
-    busy: np.ndarray
-    in_flight: np.ndarray
-    pending: int | None  # at the balancers, if they can queue
 
 
 class Recorder:
@@ -50,7 +38,9 @@ class Recorder:
         self._before = (0, 0, 0)
         self._answers: list[np.ndarray] = []  # int64[n, 2]: when each answered request of the window was done, and its latency
         self._sampled_ns = -1  # the last sample of the window before
-        self._window: list[_Sample] = []
+        self._window: list[np.ndarray] = []  # batches of sample_rows.py
+        self._pending: list[int] = []  # at the balancers at each sample of the window, if they can queue
+        self.totals: list[list[int]] = []  # those of sample_rows.py at each of `times`, if requests are kept
         self._rows: list[np.ndarray] = []
         self._seen, self._stride = 0, 1
 
@@ -70,7 +60,9 @@ class Recorder:
         if len(self.times) % TOUCH_EVERY == 0:
             self.touch(state, now_ns)
         if self._keep:
-            self._window.append(_sample(state, now_ns))
+            self._keep_rows(sample_rows.read(state)[None])
+            if queues.can_queue(state):
+                self._pending.append(int((state.fronts["queued"] + state.fronts["pending"]).sum()))
         self.next_ns = now_ns + self._cut.sample_ns
         if now_ns < self._cut.duration_ns:
             self.next_ns = min(self.next_ns, self._cut.duration_ns)
@@ -83,17 +75,27 @@ class Recorder:
     def take_samples(self, times: Sequence[int], levels: np.ndarray, state) -> None:
         """What sample() would have noted at each of `times`, if it need not touch; levels: int64[i, n], all at each server."""
         assert not self._keep, "others are taken one by one"
+        self._take_queues(times, queues.of_levels(levels, state))
+
+    def take_rows(self, times: Sequence[int], rows: np.ndarray) -> None:
+        """take_samples() for whole samples (sample_rows.py), also if requests are kept."""
+        self._take_queues(times, rows[:, sample_rows.QUEUED])
+        if self._keep:
+            self._keep_rows(rows)
+
+    def _keep_rows(self, rows: np.ndarray) -> None:
+        self._window.append(rows)
+        self.totals += rows[:, :sample_rows.FIRST_SERVER].tolist()
+
+    def _take_queues(self, times: Sequence[int], queued: np.ndarray) -> None:
         self.times += times
-        self._waiting.append(queues.of_levels(levels, state).astype(np.int32))
+        self._waiting.append(queued.astype(np.int32))
         if times:
             self.next_ns = min(times[-1] + self._cut.sample_ns, self._cut.duration_ns)
 
     def waiting(self, first: int, servers: int) -> np.ndarray:
         """Who waits for each server, a row for each of `times` from `first` on; for one that was not there yet nobody did."""
-        rows = self._waiting or [np.zeros((0, servers), np.int32)]
-        if rows[0].shape[1] < servers:  # servers only ever become more
-            rows = [np.pad(some, ((0, 0), (0, servers - some.shape[1]))) for some in rows]
-        return np.concatenate(rows)[first:]
+        return _widened(self._waiting, servers, np.int32)[first:]
 
     def touch(self, state, now_ns: int) -> None:
         """Bring all areas up to date, and take them out of the kernel, whose integers would overflow some day."""
@@ -119,32 +121,32 @@ class Recorder:
 
     def tables(self, state) -> dict:
         """The tables of the window that ends now; the next window begins."""
-        live, servers = _live_rows(state.pool), self._servers(len(state.nodes))
-        samples, (requests, attempts) = self._samples(live, servers), self._requests(live)
-        found = {"requests": requests, "attempts": attempts, "samples": samples,
-                 "servers": {name: table.reshape(-1) for name, table in servers.items()},
+        live, rows = _live_rows(state.pool), _widened(self._window, sample_rows.width(len(state.nodes)), np.int64)
+        samples, (requests, attempts) = self._samples(live, rows), self._requests(live)
+        servers = {name: rows[:, columns].astype("u4").reshape(-1) for name, columns in OF_SERVERS.items()}
+        found = {"requests": requests, "attempts": attempts, "samples": samples, "servers": servers,
                  "meta": {"requests": {"seen": self._seen, "kept": len(requests["k"]) + len(attempts["k"]), "stride": self._stride}}}
-        self._window, self._rows, self._seen, self._stride = [], [], 0, 1
+        self._window, self._pending, self._rows, self._seen, self._stride = [], [], [], 0, 1
         return found
 
     def _grow(self, servers: int) -> None:
         if len(self.areas) < servers:
             self.areas = np.concatenate([self.areas, np.zeros((servers - len(self.areas), 3))])
 
-    def _counts(self) -> np.ndarray:
+    def _counts(self, rows: np.ndarray) -> np.ndarray:
         """[sample, 3]: sent, ok and failed since the sample before."""
-        totals = np.array([self._before, *(one.totals for one in self._window)], np.int64)
+        totals = np.concatenate([[self._before], rows[:, sample_rows.SENT:sample_rows.FAILED + 1]])
         self._before = totals[-1]
         return totals[1:] - totals[:-1]
 
-    def _quantiles(self, live: np.ndarray) -> np.ndarray:
+    def _quantiles(self, live: np.ndarray, sampled: list[int]) -> np.ndarray:
         """[4, sample]: mean, p50, p90 and p99 in ms of the answers since the sample before.
 
         The kernel keeps the row of an answered request until its other attempts have ended, so `live` rows count too.
         """
         answers = np.concatenate([*self._answers, _answers(live)])
         answers = answers[np.argsort(answers[:, 0], kind="stable")]
-        times = [self._sampled_ns, *(one.t_ns for one in self._window)]
+        times = [self._sampled_ns, *sampled]
         ends = np.searchsorted(answers[:, 0], times, "right")
         later = np.concatenate([answers[:0], *self._answers])
         self._answers, self._sampled_ns = [later[later[:, 0] > times[-1]]], times[-1]
@@ -169,31 +171,24 @@ class Recorder:
     def _thinned(self, rows: np.ndarray) -> np.ndarray:
         return rows[rows[:, 0] & (self._stride - 1) == 0]
 
-    def _samples(self, live: np.ndarray, servers: dict) -> dict:
+    def _samples(self, live: np.ndarray, rows: np.ndarray) -> dict:
+        times = self.times[len(self.times) - len(rows):]
         return {
-            "t_ns": np.array([one.t_ns for one in self._window], "f8"),
-            "in_system": np.array([one.in_system for one in self._window], "u4"),
-            "queued": servers["queue"].sum(axis=1, dtype="u4"),
-            "busy": servers["busy"].sum(axis=1, dtype="u4"),
-            **dict(zip(("sent", "ok", "failed"), self._counts().astype("u4").T, strict=True)),
-            **dict(zip(("mean_ms", "p50_ms", "p90_ms", "p99_ms"), self._quantiles(live).astype("f4"), strict=True)),
-        } | ({"pending": np.array([one.pending for one in self._window], "u4")} if self._window and self._window[0].pending is not None else {})
-
-    def _servers(self, count: int) -> dict:
-        """[sample, server] of each column; a server that was not there yet has zeros."""
-        rows = [(one.queued, one.busy, one.in_flight) for one in self._window]
-        if rows and len(rows[0][0]) < count:  # servers only ever become more
-            rows = [np.pad(row, ((0, 0), (0, count - len(row[0])))) for row in rows]
-        tables = np.array(rows).astype("u4").reshape(-1, 3, count)
-        return {name: tables[:, place] for place, name in enumerate(("queue", "busy", "in_flight"))}
+            "t_ns": np.array(times, "f8"),
+            "in_system": rows[:, sample_rows.OPEN].astype("u4"),
+            "queued": rows[:, sample_rows.QUEUED].sum(axis=1).astype("u4"),
+            "busy": rows[:, sample_rows.BUSY].sum(axis=1).astype("u4"),
+            **dict(zip(("sent", "ok", "failed"), self._counts(rows).astype("u4").T, strict=True)),
+            **dict(zip(("mean_ms", "p50_ms", "p90_ms", "p99_ms"), self._quantiles(live, times).astype("f4"), strict=True)),
+        } | ({"pending": np.array(self._pending, "u4")} if self._pending else {})
 
 
-def _sample(state, now_ns: int) -> _Sample:
-    nodes, outcomes = state.nodes, state.outcomes[TOTAL].tolist()
-    totals = sent(state), outcomes[OK], sum(outcomes[OK + 1:])
-    in_flight = state.in_flight[0].copy() if len(state.in_flight) == 1 else state.in_flight.sum(axis=0)
-    pending = int((state.fronts["queued"] + state.fronts["pending"]).sum()) if queues.can_queue(state) else None
-    return _Sample(now_ns, state.cells["in_system"].item(), totals, nodes["queued"].copy(), nodes["slots"] - nodes["free"], in_flight, pending)
+def _widened(batches: list[np.ndarray], width: int, dtype: type) -> np.ndarray:
+    """The rows of all batches, with zeros for the servers that were not there yet."""
+    if batches and batches[0].shape[1] < width:  # servers only ever become more
+        by_width = groupby(batches, lambda batch: batch.shape[1])
+        batches = [np.pad(np.concatenate([*same]), ((0, 0), (0, width - own))) for own, same in by_width]
+    return np.concatenate([np.zeros((0, width), dtype), *batches])
 
 
 def _live_rows(pool: np.ndarray) -> np.ndarray:

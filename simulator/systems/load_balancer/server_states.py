@@ -9,12 +9,13 @@ def keyframe(state: State) -> list[dict[str, object]]:
     """The visible state of each server."""
     nodes = state.nodes
     names = ("speed", "slots", "limit", "queued", "free", "discipline", "stops", "warm", "episode")
-    columns = zip(nodes, *(nodes[name].tolist() for name in names), state.in_flight.sum(axis=0).tolist(), strict=True)
-    servers = []
-    for index, (node, speed, slots, limit, queued, free, discipline, stops, warm, episode, in_flight) in enumerate(columns):
-        condition, slow, known_down = effects.condition(node)
+    columns = zip(*(nodes[name].tolist() for name in names), state.in_flight.sum(axis=0).tolist(), strict=True)
+    servers, conditions = [], effects.conditions(nodes)
+    has_standby = any(any(nodes[flag].tolist()) for flag in standby.FLAGS)
+    for index, (speed, slots, limit, queued, free, discipline, stops, warm, episode, in_flight) in enumerate(columns):
+        condition, slow, known_down = conditions[index]
         server = {"id": f"server-{index}", "state": condition, "slow": slow, "speed": speed, "slots": slots}
         server |= {"queue_limit": None if limit < 0 else limit, "known_down": known_down, "queue": queued, "busy": slots - free}
         server |= {"in_flight": in_flight, "discipline": DISCIPLINES[discipline], "stops": stops, "cold": warm, "episode": episode}
-        servers.append(server | standby.flags(node))
+        servers.append(server | (standby.flags(nodes[index]) if has_standby else {}))
     return servers

@@ -14,7 +14,7 @@ from simulator.parts.backends.choice import load_kernel
 from simulator.parts.backends.definition import Backend
 from simulator.parts.balancing.strategies import named
 from simulator.parts.load import laws
-from simulator.systems.load_balancer import export, graceful_stop, queues, server_states, span
+from simulator.systems.load_balancer import export, graceful_stop, queues, sample_rows, server_states, span
 from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RATE, STATES, effects
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
@@ -66,6 +66,7 @@ class LoadBalancer:
         self.expected = expected_requests(config, cut.duration_ns, inputs)
         self._standstill = StandstillDetector(int(self.state.rules["closed"][0]))
         self.choose_kernel()
+        self.step_ns = cut.sample_ns if self.interpreted else cut.step_ns(self.expected)
         self.build_table()
         self.shown: dict[int, tuple[str, float, bool]] = {}  # of each server, as the Trace says it stands
         self.told: dict[int, str] = {}  # the state of each balancer, as the Trace says
@@ -101,6 +102,8 @@ class LoadBalancer:
         assert until_ns >= self.now_ns, "time runs forward"
         while self.at_end is None:
             noticed = self._agenda[0][0] if self._agenda else NEVER
+            if self.recorder.next_ns < until_ns:
+                sample_rows.take_before(self, min(until_ns, noticed, self._next_look))
             stop = min(until_ns, noticed, self.recorder.next_ns, self._next_look)
             if self.now_ns < self.warm_ns <= stop:
                 self.kernel(self.warm_ns - 1)  # what is sent at this very time counts
@@ -153,7 +156,7 @@ class LoadBalancer:
     def advance_through(self, stops: np.ndarray, levels: np.ndarray) -> None:
         """advance() to each of `stops`, int64[i], in one call; levels: int64[i, 1 + n], gets how many are in the system and at each server.
 
-        Only where it is `undisturbed`. Nothing is recorded of it: see `note`.
+        Only while nothing but the kernel's events is due. Nothing is recorded of it: see `note`.
         """
         self._to_each(stops, levels)
         self.now_ns = int(stops[-1])
@@ -271,11 +274,15 @@ class LoadBalancer:
 
     def probe(self) -> TimelineProbe:
         """A new probe for the run's timeline."""
-        return TimelineProbe(self, self.cut)
+        return TimelineProbe(self, self.cut, self.step_ns)
 
     def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for their answer, requests that have failed so far)."""
         return int(self.cells["in_system"]), int(self.state.outcomes[TOTAL, OK + 1:].sum())
+
+    def open_and_failed_at(self, times: Sequence[int]) -> list[tuple[int, int]]:
+        """See Playing.readings."""
+        return span.open_and_failed_at(self, times)
 
     def mark(self) -> span.Mark:
         """How things stand, for `since`."""
@@ -308,16 +315,17 @@ class LoadBalancer:
         self._to_each(self._until, NO_LEVELS, victims, wake)
 
     def _to_each(self, stops: np.ndarray, levels: np.ndarray, victims: np.ndarray = NOBODY, wake: int = -1) -> None:
-        new = (len(self.state.nodes) - int(self.cells["watched"])) * int(self.state.rules["watchful"][0])
+        new = len(self.state.nodes) - int(self.cells["watched"]) if self.state.rules["watchful"][0] else 0
         while new and self.cells["on_the_way"] + (new + 1) * len(self.state.watch) + EVENTS_AT_ONCE > len(self.state.heap):
             self.state = states.with_larger_heap(self.state)
         while True:
             said = self._run(self.address, stops, levels, victims, wake)
-            reached = int(self.cells["reached"])
-            if self.cells["stale"]:
+            cells = self.state.cells  # a column is read in a quarter of the time of a record's field
+            reached = cells["reached"][0]
+            if cells["stale"][0]:
                 self.build_table()
             if said == FINISHED:
-                if self.cells["changed"]:
+                if cells["changed"][0]:
                     effects.write_changes(self)
                 return
             stops, levels, victims, wake = stops[reached:], levels[reached:], NOBODY, -1

@@ -8,9 +8,11 @@ from numpy.typing import NDArray
 from simulator.engine.metrics.timeline import START, Counts, Queue, Timeline, from_counts
 from simulator.engine.simulation import Plan
 from simulator.judges.backlog import LONG_PER_SLOT, OVERLOADED, OVERLOADED_TOGETHER, backlogs
+from simulator.systems.load_balancer import sample_rows
 from simulator.systems.load_balancer.actions import STATES
 from simulator.systems.load_balancer.judgement import Judged, departure_ns
-from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, OK, TOTAL
+from simulator.systems.load_balancer.layout import IN_SYSTEM, NOWHERE
+from simulator.systems.load_balancer.sample_rows import FAILED_AFTER_WARM_UP, OPEN, SUCCEEDED
 
 MAX_SERVERS = 3
 
@@ -18,25 +20,22 @@ MAX_SERVERS = 3
 class TimelineProbe:
     """A timeline.Probe. Failures of requests that were sent during the warm-up do not count."""
 
-    def __init__(self, run: Judged, cut: Plan) -> None:
-        self._run, self._cut, self.step_ns = run, cut, cut.sample_ns
-        self._counts = [START]
+    def __init__(self, run: Judged, cut: Plan, step_ns: int = 0) -> None:
+        """step_ns: a window, if the run does not stop at every sample."""
+        self._run, self._cut, self.step_ns = run, cut, step_ns or cut.sample_ns
         self._servers: list[NDArray[np.int64]] = []  # by window: [sent or ok, server]
         self._slots_up: list[int] = []
 
     def read(self) -> None:
-        """Count the requests. The recorder samples the queues."""
+        """Read the servers at the end of a window. The recorder samples the requests and the queues."""
         state, now_ns = self._run.state, self._run.now_ns
-        outcomes = state.outcomes.tolist()
-        failed, pending = sum(outcomes[COUNTED][OK + 1 :]), int(state.cells["in_system"][0])
-        self._counts.append(Counts(now_ns, self._counts[-1].at_ns, outcomes[TOTAL][OK], failed, pending))
         if now_ns % self._cut.window_ns == 0 or now_ns == self._cut.duration_ns:
             self._servers.append(np.stack([state.nodes["sent"], state.nodes["ok"]]))
             self._slots_up.append(int(state.nodes["slots"][state.nodes["state"] == STATES.index("up")].sum()))
 
     def timeline(self) -> Timeline:
         """The timeline so far, with all queues together, and those of the servers at which requests waited longest."""
-        timeline, recorder, nodes = from_counts(self._counts, self._cut.window_ns), self._run.recorder, self._run.state.nodes
+        timeline, recorder, nodes = from_counts(self._counts(), self._cut.window_ns), self._run.recorder, self._run.state.nodes
         if not self._servers:
             return timeline
         waiting = recorder.waiting(0, len(nodes))
@@ -60,3 +59,12 @@ class TimelineProbe:
         if len(sent_ns := pool["sent"][(pool["stage"] != NOWHERE) & (pool["attempt"] == 0) & (pool["outcome"] == IN_SYSTEM)]):
             timeline["oldest_pending_ns"] = int(sent_ns.min())
         return timeline
+
+    def _counts(self) -> list[Counts]:
+        run, counts = self._run, [START]
+        totals = run.recorder.totals
+        if run.now_ns == self._cut.duration_ns:  # a graceful stop finishes requests after the last sample
+            totals = [*totals[:-1], sample_rows.read(run.state).tolist()]
+        for at_ns, row in zip(run.recorder.times, totals, strict=True):
+            counts.append(Counts(at_ns, counts[-1].at_ns, row[SUCCEEDED], row[FAILED_AFTER_WARM_UP], row[OPEN]))
+        return counts

@@ -105,6 +105,7 @@ class SegmentWriter:
         self._targets: dict[str, list[str]] = {name: [] for name in run.program.names}
         for source, target in run.program.links:
             self._targets[source].append(target)
+        self._request_names = run.program.request_names
         self._client_nodes = [nodes_of(run.state, number).start for number, part in enumerate(run.config.parts) if part.kind == "clients"]
 
     @cached_property
@@ -142,12 +143,11 @@ class SegmentWriter:
     def open_calls(self) -> Ints:
         """The unfinished calls, as rows of the call log."""
         tasks = self._run.state.tasks[: self._run.state.cells["used_rows"][0]]
-        rows = (tasks["frame_id"] == tasks["id"]).nonzero()[0]
+        rows = ((tasks["frame_id"] == tasks["id"]) & (tasks["id"] >= 0) & (tasks["call_message"] >= 0)).nonzero()[0]
         fields = np.asarray(tasks).view(np.int64).reshape(-1, len(TASK_FIELDS))  # copying whole records would take much longer
-        calls, parents, ids = fields[rows[:, None], LOGGED_FIELDS], tasks["parent"][rows], tasks["id"][rows]
-        calls[parents < 0, LogColumn.CALLER] = -1
-        is_sent = (calls[:, LogColumn.SENT] >= 0) & (calls[:, LogColumn.LINK] >= -1) & (calls[:, LogColumn.CALL_MESSAGE] >= 0)
-        open_calls: Ints = calls[(ids >= 0) & is_sent]
+        calls = fields[rows[:, None], LOGGED_FIELDS]
+        calls[tasks["parent"][rows] < 0, LogColumn.CALLER] = -1
+        open_calls: Ints = calls[(calls[:, LogColumn.SENT] >= 0) & (calls[:, LogColumn.LINK] >= -1)]
         return open_calls
 
     # Keyframes
@@ -300,7 +300,7 @@ class SegmentWriter:
     def _operations(self, calls: Ints) -> list[dict[str, object]]:
         """The first of the sampled requests, in the format of engine.telling.Operation."""
         requests = _requests(calls)[:MAX_REQUESTS]
-        names, nodes, operations = self._run.program.request_names, self._run.cluster.ordered, list[dict[str, object]]()
+        names, nodes, operations = self._request_names, self._run.cluster.ordered, list[dict[str, object]]()
         for request, node, request_type, sent_ns, done_ns, outcome in requests[:, OPERATION_COLUMNS].tolist():
             is_open, is_ok = outcome == _OPEN, outcome == _OK
             operations.append(

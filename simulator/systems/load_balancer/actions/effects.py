@@ -28,6 +28,8 @@ from simulator.systems.load_balancer.layout import AHEAD, FIFO, IN_SYSTEM, SHARI
 
 _effects: dict[str, Callable] = {}
 
+CONDITION = ("state", "collecting", "slow", "episode", "warm", "known_down")
+
 
 def perform(run, action: Action) -> None:
     """Check `action`, do it, and write it into the Trace. ActionRefused leaves everything as it was.
@@ -306,8 +308,8 @@ def write_changes(run) -> None:
     balancer_arrays.tell_changes(run, at_ns)
     standing = run.state.standing
     run.state.nodes["known_down"] = ((standing["down"] != 0) | (standing["ejected"] != 0) | (standing["suspended"] != 0)).any(axis=0)
-    for server in range(len(run.state.nodes)):
-        if run.shown.get(server, (STATES[UP], 1.0, False)) != condition(run.state.nodes[server]):
+    for server, now in enumerate(conditions(run.state.nodes)):
+        if run.shown.get(server, (STATES[UP], 1.0, False)) != now:
             _write(run, server, at_ns)
 
 
@@ -316,8 +318,16 @@ def condition(node) -> tuple[str, float, bool]:
 
     A stop of its own looks like a pause.
     """
-    state = PAUSED if node["collecting"] and node["state"] in (UP, DRAINING) else node["state"]
-    return STATES[state], float(node["slow"] * node["episode"] * node["warm"]), bool(node["known_down"])
+    return _condition(*(node[name] for name in CONDITION))
+
+
+def conditions(nodes) -> list[tuple[str, float, bool]]:
+    """condition() of each server."""
+    return list(map(_condition, *(nodes[name].tolist() for name in CONDITION)))
+
+
+def _condition(state, collecting, slow, episode, warm, known_down) -> tuple[str, float, bool]:
+    return STATES[PAUSED if collecting and state in (UP, DRAINING) else state], float(slow * episode * warm), bool(known_down)
 
 
 def _write(run, server: int, at_ns: int) -> None:

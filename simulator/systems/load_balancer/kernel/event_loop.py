@@ -31,8 +31,9 @@ from simulator.systems.load_balancer.kernel.timers import fire
 from simulator.systems.load_balancer.layout import (
     ANSWERED, AT_SERVER, BALANCER, BALANCING, CANCELLED, CHANGED, CHOOSING, CLIENT, CLIENT_BACK, CLIENT_OUT, CRASHED, FINISHED, HEAP_FULL, IN_SYSTEM,
     LEAVING, LEG_END, NOWHERE, NO_SERVER, OK, PASSING, PENDING, POOL_FULL, PRIORITY, QUEUED, REFUSED, REJECTED, RESET, ROWS_AT_ONCE, ROWS_FULL,
-    SERVER_BACK, SHARING, TABLE_STALE, TO_BALANCER, TO_BALANCER_AGAIN, TO_CLIENT, TO_SERVER, WAITING,
+    SERVER_BACK, SHARING, TABLE_STALE, COUNTED, TOTAL, TO_BALANCER, TO_BALANCER_AGAIN, TO_CLIENT, TO_SERVER, WAITING,
 )
+from simulator.systems.load_balancer.sample_rows import FAILED, FAILED_AFTER_WARM_UP, FIRST_SERVER, OPEN, SENT, SERVER_COLUMNS, SUCCEEDED
 
 ARRIVAL, DEPARTURE, MESSAGE, DEADLINE = range(4)
 EVENTS_AT_ONCE = 16
@@ -43,7 +44,7 @@ def run(s, stops, levels, victims, wake):
     """Run every event with time <= stops[-1]; FINISHED, or what is missing where it stopped before.
 
     stops: int64[i], ascending; the first `reached` of them are behind it. levels: int64[i, 1 + n], where it notes at each
-    stop how many requests are in the system and at each server; or empty.
+    stop how many requests are in the system and at each server; or wider, for whole samples; or empty.
     First, at now: server `wake` (-1: none), which was paused, starts what waits in its queue, and the requests in
     `victims` (int64[:]) fail because their server crashed.
     """
@@ -102,10 +103,30 @@ def happen(s, c, kind):
 @plain
 def note_levels(s, c, level):
     """How many requests are in the system and at each server."""
+    if len(level) > 1 + len(s.nodes):
+        note_sample(s, c, level)
+        return
     level[0] = c.in_system
     for i in range(len(s.nodes)):
         node = s.nodes[i]
         level[1 + i] = node.queued + node.slots - node.free
+
+
+@plain
+def note_sample(s, c, row):
+    """Fill a row of zeros like sample_rows.read."""
+    row[OPEN] = c.in_system
+    row[SENT] = c.next_k + c.others
+    row[SUCCEEDED] = s.outcomes[TOTAL, OK]
+    for outcome in range(OK + 1, len(s.outcomes[TOTAL])):
+        row[FAILED] += s.outcomes[TOTAL, outcome]
+        row[FAILED_AFTER_WARM_UP] += s.outcomes[COUNTED, outcome]
+    for i in range(len(s.nodes)):
+        node, first = s.nodes[i], FIRST_SERVER + SERVER_COLUMNS * i
+        row[first] = node.queued
+        row[first + 1] = node.slots - node.free
+        for b in range(len(s.in_flight)):
+            row[first + 2] += s.in_flight[b, i]
 
 
 @plain
