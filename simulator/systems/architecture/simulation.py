@@ -28,7 +28,7 @@ from simulator.systems.architecture.kernel.enums import Command, Outcome, Status
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.results import span
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
-from simulator.systems.architecture.results.evidence import Evidence
+from simulator.systems.architecture.results.evidence import SAMPLES_PER_OBSERVATION, Evidence
 from simulator.systems.architecture.results.result_types import SpanSummary, Summary
 from simulator.systems.architecture.results.summary import summary
 from simulator.systems.architecture.results.timeline_probe import TimelineProbe
@@ -40,9 +40,6 @@ from simulator.systems.architecture.translation.program import Program
 from simulator.systems.architecture.translation.recorded import recorded
 from simulator.systems.architecture.translation.state import new_state, with_eligible
 from simulator.systems.architecture.world import Instance, World
-
-SAMPLES_PER_OBSERVATION = 4
-"""The verdicts need far fewer samples than a viewer. Without a viewer, computing the backlog is most of the work."""
 
 
 class Header(TypedDict, total=False):
@@ -66,6 +63,7 @@ class Architecture:
         self.program = Program(config, seed)
         self.optional = optional_components(self.program)
         state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
+        state.cells["collect_every"] = 0 if keep else cut.sample_ns  # without a trace, `advance` skips most samples
         expected_events = facts.estimate(config, cut.duration_ns, inputs)
         self.backend, self.state, self._kernel = connect_kernel(state, self.program.strategies, expected_events)
         self._standstill = StandstillDetector(int(self.state.clients["closed_users"].sum()))
@@ -113,7 +111,7 @@ class Architecture:
                 _time, _order, callback = heappop(self._callbacks)
                 callback()
             if self.recording.next_ns == stop and not self._has_verdicts:
-                self.recording.sample(self._backlog)  # the stop remains, because it empties the kernel's table of violations
+                self.recording.sample(self._backlog)
             elif self.recording.next_ns == stop:
                 self.recording.sample(self._backlog)
                 if stop % (SAMPLES_PER_OBSERVATION * self.cut.sample_ns) == 0 or stop == self.cut.duration_ns:
@@ -132,6 +130,15 @@ class Architecture:
         return self._cached_backlog[1]
 
     def _run_kernel(self, until_ns: int, command: Command = Command.NONE, target: int = 0, factor: float = 1.0) -> None:
+        """Run the kernel to until_ns, and empty its table of violations whenever it pauses."""
+        self._run_with_room(until_ns, command, target, factor)
+        while self.state.cells["violations"][0]:
+            invariants.collect_violations(self)
+            if self.state.cells["now"][0] < until_ns:
+                self._run_with_room(until_ns, Command.NONE, target, factor)
+        self.now_ns = until_ns
+
+    def _run_with_room(self, until_ns: int, command: Command, target: int, factor: float) -> None:
         """Run the kernel, and make room whenever one of its arrays is full."""
         while (status := self._kernel(self.state, until_ns, command, target, factor)) != Status.FINISHED:
             command = Command.NONE
@@ -145,9 +152,6 @@ class Architecture:
                 requests = self.state.clients["sent"][self.state.clients["closed_users"] > 0].sum()
                 self._standstill.check(int(self.cells.now), int(requests), int(self.state.links["retries"].sum()))
                 self.recording.drain()
-        self.now_ns = until_ns
-        if self.state.cells["violations"][0]:
-            invariants.collect_violations(self)
 
     def command(self, command: Command, target: int, factor: float = 1.0) -> None:
         """Have the kernel execute a command now. It always has room for that: it only finishes with room for one more step."""

@@ -37,6 +37,8 @@ LINK_COUNTS = ("attempts", "retries", "ended", "failures", "timeouts", "wait_tim
 """The fields of Link that are rows of `Snapshot.links`."""
 POOL_COUNTS = ("queued", "acquired", "waits", "refusals", "timeouts", "expired")
 """The fields of ConnectionPool that are rows of `Snapshot.connection_pools`, after the two of `connection_pools_ns`."""
+SNAPSHOT_ARRAYS = ("cells", "nodes", "links", "connection_pools", "clients", "pools")
+"""The arrays of the state that a snapshot reads."""
 NO_POOLS = np.zeros((2 + len(POOL_COUNTS), 0))
 FAILED_ATTEMPTS = [LINK_COUNTS.index(name) for name in ("failures", "timeouts")]
 POOLS = {"service": "threads", "store": "connections", "gateway": "connections", "function": "concurrency", "queue": "deliveries"}

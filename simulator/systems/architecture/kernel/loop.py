@@ -24,7 +24,7 @@ from simulator.systems.architecture.kernel.timeouts import open_slot
 
 
 def run(s: View, until: int, command: int, target: int, factor: float) -> int:
-    """Execute a Command, then process every event with time <= until. Returns a Status."""
+    """Execute a Command, then process every event with time <= until, or fewer: see Cells.collect_every. Returns a Status."""
     c = s.cells[0]
     if command != Command.NONE:
         execute_command(s, c, command, target, factor)
@@ -41,6 +41,8 @@ def run(s: View, until: int, command: int, target: int, factor: float) -> int:
         if c.first_ready >= 0:
             step_ready_task(s, c)
             continue
+        if c.violations and c.collect_every:
+            until = min(until, (s.violations[0].time + c.collect_every - 1) // c.collect_every * c.collect_every)
         if c.heap_size == 0 or s.heap[0].time > until:
             c.now = until
             return Status.FINISHED

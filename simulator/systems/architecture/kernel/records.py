@@ -37,6 +37,7 @@ class Cells(Record):
     logged_calls: int = 0  # rows of `call_log` that have not been collected
     window_start: int = 0  # of the segment that they belong to
     violations: int = 0  # rows of `violations` that have not been collected
+    collect_every: int = 0  # if set, `loop.run` pauses at the first multiple of this time after a violation
     warm_up_end: int = 0  # requests sent from then on are measured
     in_system: int = 0  # requests without a response
     in_system_area: int = 0

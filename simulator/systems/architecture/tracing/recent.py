@@ -12,7 +12,7 @@ from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.bottlenecks.bottleneck import RESOURCES, Bottleneck
 from simulator.systems.architecture.bottlenecks.deadlock import Edges, wait_for_graph
 from simulator.systems.architecture.bottlenecks.diagnosis import diagnose_window
-from simulator.systems.architecture.bottlenecks.usage import Snapshot, UsageSeries, snapshot, snapshots
+from simulator.systems.architecture.bottlenecks.usage import SNAPSHOT_ARRAYS, Snapshot, UsageSeries, snapshot, snapshots
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.state_copies import StateCopies
@@ -34,7 +34,7 @@ COLUMNS = {
     "bottleneck_target": "i4",  # only in diagrams with connection pools
 }
 NONE = Bottleneck(-1, RESOURCES[0], nan, False)
-DIAGNOSED = ("cells", "nodes", "components", "links", "connection_pools", "clients", "pools")
+DIAGNOSED = (*SNAPSHOT_ARRAYS, "components")
 """The arrays of the state that a diagnosis reads."""
 
 

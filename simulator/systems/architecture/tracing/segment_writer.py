@@ -14,6 +14,7 @@ from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, Outcome, 
 from simulator.systems.architecture.kernel.layout import ExtractColumn, LogColumn, State, nodes_of
 from simulator.systems.architecture.kernel.records import Task
 from simulator.systems.architecture.results.backlog import Backlog, current_backlog
+from simulator.systems.architecture.results.evidence import SAMPLES_PER_OBSERVATION
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.call_checksums import checksums
@@ -91,7 +92,8 @@ class SegmentWriter:
 
     def __init__(self, run: Run, cut: Plan) -> None:
         self._run, self._cut = run, cut
-        self.next_ns = min(cut.sample_ns, cut.duration_ns)  # time of the next sample
+        self._step_ns = cut.sample_ns * (1 if run.keep else SAMPLES_PER_OBSERVATION)
+        self.next_ns = min(self._step_ns, cut.duration_ns)  # time of the next sample
         self.at_most: int | None = MAX_MESSAGES  # None: keep every message
         self._from_ns = 0
         self._sampler = CallSampler()
@@ -132,7 +134,7 @@ class SegmentWriter:
         if self._run.keep:
             self.recent.sample(now := backlog())
             self._add_sample(now)
-        self.next_ns = min(self.next_ns + self._cut.sample_ns, self._cut.duration_ns) if self.next_ns < self._cut.duration_ns else NEVER
+        self.next_ns = min(self.next_ns + self._step_ns, self._cut.duration_ns) if self.next_ns < self._cut.duration_ns else NEVER
 
     def _add_sample(self, backlog: Backlog) -> None:
         state = self._run.state

@@ -16,29 +16,29 @@ class StateCopies:
         self._names, self._arrays = names, attrgetter(*names)
         self._memory = [array.reshape(-1).view(np.uint8).data for array in self._arrays(state)]
         self._copy_bytes = sum(map(len, self._memory))
-        self._copies: list[bytes] = []
+        self._copies = bytearray()
 
     @property
     def size_bytes(self) -> int:
         """The memory that the copies take."""
-        return len(self._copies) * self._copy_bytes
+        return len(self._copies)
 
     def add(self, state: State) -> None:
         """Copy the arrays as they are now."""
         self._arrays(state)  # an interpreted kernel writes its records back when their array is accessed
-        self._copies.append(b"".join(self._memory))
+        self._copies += b"".join(self._memory)
 
     def take(self, state: State, keep_last: bool = False) -> State:
         """Remove the copies, and return `state` with them stacked along a new first axis.
 
         `cells` has the shape [1, copy, 1], so that `cells[name][0]` broadcasts against the others.
         """
-        memory, offset, stacked = b"".join(self._copies), 0, {}
+        offset, stacked = 0, {}
         for name, array in zip(self._names, self._arrays(state), strict=True):
-            stacked[name] = self._stacked(array, memory, offset)
+            stacked[name] = self._stacked(array, offset)
             offset += array.nbytes
         stacked["cells"] = stacked["cells"][None]
-        self._copies = self._copies[-1:] if keep_last else []
+        self._copies = self._copies[-self._copy_bytes :] if keep_last else bytearray()
         return State(**state._asdict() | stacked)
 
     def select(self, stacked: State, index: int) -> State:
@@ -46,8 +46,8 @@ class StateCopies:
         arrays = zip(self._names, self._arrays(stacked), strict=True)
         return stacked._replace(**{name: array[0, index] if name == "cells" else array[index] for name, array in arrays})
 
-    def _stacked(self, array: NDArray[np.generic], memory: bytes, offset: int) -> NDArray[np.generic]:
-        shape = (len(self._copies), *array.shape)
+    def _stacked(self, array: NDArray[np.generic], offset: int) -> NDArray[np.generic]:
+        shape = (len(self._copies) // self._copy_bytes, *array.shape)
         if not array.size:
             return np.zeros(shape, array.dtype)
-        return np.ndarray(shape, array.dtype, memory, offset, (self._copy_bytes, *array.strides))
+        return np.ndarray(shape, array.dtype, self._copies, offset, (self._copy_bytes, *array.strides))
