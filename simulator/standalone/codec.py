@@ -165,12 +165,13 @@ def _array(column: "array[Any]") -> dict:
     return {"t": f"{kind}{column.itemsize}", "b": column.tobytes()}
 
 
-def _column(values) -> dict:
-    import numpy as np  # a protocol's segments are packed without it
+def _column(column) -> dict:
+    if not hasattr(column, "dtype"):
+        import numpy as np  # a protocol's segments are packed without it
 
-    column = np.asarray(values)
+        column = np.asarray(column)
     code, little = _wire_type(column.dtype)
-    return {"t": code, "b": column.astype(little, copy=False).tobytes()}
+    return {"t": code, "b": (column if column.dtype == little else column.astype(little)).tobytes()}
 
 
 @cache

@@ -26,7 +26,7 @@ def test_only_the_last_windows_before_it_get_figures(monkeypatch):
     batches, tables = [], LiveFigures.tables
     monkeypatch.setattr(LiveFigures, "tables", lambda self, *batch: batches.append(batch) or tables(self, *batch))
     segment = play.prepare(document_of({"parts": [{"kind": "clients"}, {"kind": "service"}]}, 60)).segment(50)
-    assert (segment.number, len(batches)) == (50, 6)
+    assert (segment.number, sum(len(samples.t_ns) - 1 for samples, *_rest in batches)) == (50, 6 * 20)
 
 
 @pytest.mark.proof

@@ -149,6 +149,9 @@ class Diagnosis:
             unserved = max(0, used.calls - used.ended * (fault.resource != "down"))
             yield Symptom(component_id, fault, used.waiting + used.paused + weight * unserved)
             return
+        is_queued = used.waiting or used.deferred or used.cores.queued >= 1 or used.pool.queued >= 1
+        if not (grows or is_queued or used.rejected or used.throttled):
+            return
         if used.deferred and used.kind != "queue" and (grows or (used.kind == "gateway" and used.deferred >= MIN_FAILURES)):
             yield Symptom(component_id, self._behind_held_calls(component_id), used.deferred + used.throttled)
             return

@@ -1,7 +1,6 @@
 """The probe of an architecture: the requests of its legitimate clients, and its queues and bottleneck at every sample."""
 
 from bisect import bisect_left
-from itertools import compress
 
 import numpy as np
 
@@ -15,9 +14,11 @@ from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.results.backlog import open_requests
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.tracing.state_copies import StateCopies
 from simulator.systems.architecture.world import ABSENT
 
 MAX_COMPONENTS = 4
+MAX_COPIES = 200
 _FAILURES = slice(Outcome.OK + 1, None)
 
 
@@ -26,22 +27,23 @@ class TimelineProbe:
 
     def __init__(self, run: Run, cut: Plan) -> None:
         self._run, self._cut, self.step_ns = run, cut, cut.sample_ns
-        is_user = run.state.clients["hostile"] == 0
-        self._is_user, self._is_users_type = is_user.tolist(), is_user[run.state.request_types["client"]].tolist()
+        self._times: list[int] = []
+        self._copies = StateCopies(run.state, ("cells", "clients", "outcomes"))
         self._counts = [START]
         self._lengths: list[Ints] = []
 
     def read(self) -> None:
-        """Count the requests, and keep what the sample has just found."""
+        """Copy the counters, and keep what the sample has just found."""
         state, recent = self._run.state, self._run.recording.recent
-        ok = sum(compress(state.clients["succeeded"].tolist(), self._is_user))  # for so few numbers, lists are faster than arrays
-        pending = sum(compress(state.clients["outstanding"].tolist(), self._is_user))
-        failed = sum(map(sum, compress(state.outcomes[:, _FAILURES].tolist(), self._is_users_type)))
-        self._counts.append(Counts(self._run.now_ns, self._counts[-1].at_ns, ok, failed, pending))
+        self._times.append(self._run.now_ns)
+        self._copies.add(state)
         self._lengths.append(recent.backlog.length)
+        if len(self._times) == MAX_COPIES:
+            self._count_requests()
 
     def timeline(self) -> Timeline:
         """The timeline so far, with the components whose queues were longest."""
+        self._count_requests()
         timeline = from_counts(self._counts, self._cut.window_ns)
         timeline["outages"] = outages(self._run.trace.health())
         bottlenecks = [finding.bottleneck for finding in self._run.recording.recent.findings(len(self._lengths))]
@@ -58,6 +60,17 @@ class TimelineProbe:
             queues.sort(key=lambda queue: -(max(queue["lengths"]) + queue["lengths"][-1]) / queue["long"] - len(queue["backlogs"]))
             timeline["queues"] = queues[:MAX_COMPONENTS]
         return timeline
+
+    def _count_requests(self) -> None:
+        """Evaluate the copies so far."""
+        if not self._times:
+            return
+        state = self._run.state
+        stacked, is_user = self._copies.take(state), state.clients["hostile"] == 0
+        ok, pending = (stacked.clients[name][:, is_user].sum(axis=1).tolist() for name in ("succeeded", "outstanding"))
+        failed = stacked.outcomes[:, is_user[state.request_types["client"]], _FAILURES].sum(axis=(1, 2)).tolist()
+        self._counts += map(Counts, self._times, [self._counts[-1].at_ns, *self._times], ok, failed, pending)
+        self._times = []
 
     def _queue(self, number: int, by_instance: Ints, bottlenecks: list[Bottleneck], windows_ns: list[int]) -> Queue:
         run, part, times = self._run, self._run.config.parts[number], [counts.at_ns for counts in self._counts[1:]]

@@ -46,7 +46,7 @@ Columns = dict[str, NDArray[np.number]]
 
 MAX_MESSAGES, MAX_REQUESTS = 800, 50
 """In a segment. Beyond the first limit, only every second, fourth, ... request is kept, with all its calls."""
-BATCH_WINDOWS, BATCH_CALLS, BATCH_BYTES = 10, 20_000, 4 << 20
+BATCH_WINDOWS, BATCH_CALLS, BATCH_BYTES = 16, 20_000, 8 << 20
 """A batch of windows is evaluated once it reaches any of these. The bytes are those of its samples."""
 TASK_FIELDS = Task.dtype.names or ()
 LOGGED_FIELDS = np.array([TASK_FIELDS.index(column.name.lower()) for column in LogColumn])
