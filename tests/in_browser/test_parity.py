@@ -84,10 +84,11 @@ def test_the_size_of_times_makes_no_difference(duration_s):
 @pytest.mark.proof
 def test_a_planted_overflow_is_found_although_the_digest_is_equal():
     """The planted sort key has the platform's default integer type, which is harmless with 64 bits."""
-    source = inspect.getsource(segment_writer._latency_columns)
+    source = inspect.getsource(segment_writer.latency_columns)
     planted = source.replace("sample * bound + latencies", "(sample * bound + latencies).astype(int)")
     assert planted != source
-    entry = f"import {segment_writer.__name__} as writer\nexec({planted!r}, vars(writer))\nfrom {ENTRY} import connect, receive, step"
+    entry = f"import {segment_writer.__name__} as writer\nexec({planted!r}, writer.latency_columns.__globals__, vars(writer))\n"
+    entry += f"from {ENTRY} import connect, receive, step"
     with Worker("planted", numpy=True, files={"planted.py": entry}) as worker:
         found = [path for path, _native, _other in replayed(visit(one_service(3600)), worker)]
     assert found
