@@ -54,4 +54,8 @@ class Place:
         try:
             yield
         except Mistake as mistake:
-            raise replace(self, path=(*self.path, *mistake.field.split("."))).error(mistake.sentence, context) from None
+            raise self.locate(mistake, context) from None
+
+    def locate(self, mistake: Mistake, context: str) -> LessonError:
+        """The error that `reporting` raises, for code that runs too often for a context manager."""
+        return replace(self, path=(*self.path, *mistake.field.split("."))).error(mistake.sentence, context)

@@ -157,7 +157,7 @@ class Evaluator(EvalWithCompoundTypes):
         kind = type(node)
         if kind not in self.nodes:
             raise ValueError(Phrase(N_("{syntax} is not supported"), syntax=kind.__name__))
-        if isinstance(node, ast.Call) and getattr(node.func, "id", "") not in self.functions:
+        if type(node) is ast.Call and getattr(node.func, "id", "") not in self.functions:
             raise unknown(N_("Unknown function {name}."), ast.unparse(node.func), self.functions)
         value = self.nodes[kind](node)
         if kind in (ast.BinOp, ast.Call, ast.List) and isinstance(value, list | str):

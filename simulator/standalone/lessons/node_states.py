@@ -21,12 +21,15 @@ def states_by_node(segments: Sequence[Segment], attempts: Sequence[Row]) -> dict
     changes = _of_nodes(segments) if "nodes" in segments[0].keyframe else _of_servers(segments, attempts)
     by_node: dict[str, list[Row]] = {}
     for at_ms, node, fields in sorted(changes, key=itemgetter(0)):
-        states = by_node.setdefault(node, [{"id": node, "at_ms": 0, **fields, "health": "absent"}])
+        if node not in by_node:
+            by_node[node] = [{"id": node, "at_ms": 0, **fields, "health": "absent"}]
+        states = by_node[node]
         state = states[-1] | fields
         if state["at_ms"] == at_ms:
             states[-1] = state
         elif state != states[-1]:
-            states.append(state | {"at_ms": at_ms})
+            state["at_ms"] = at_ms
+            states.append(state)
     return by_node
 
 

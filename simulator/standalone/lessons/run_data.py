@@ -44,6 +44,7 @@ class RunData:
             raise Mistake("actions", Phrase(message, kind=action.kind, at_ms=f"{action.at_ns / 1e6:g}", reason=reason))
         self.config, self.summary, self.end_ms = self.document.config, playing.summary(), self.document.duration_ns / 1e6
         self._request_blocks = requests()
+        self._rows: dict[str, list[Row]] = {}
         self.actions, self.notes, self.violations = self.rows("actions"), self.rows("notes"), self.rows("breaches")
         playing.close()
 
@@ -62,7 +63,9 @@ class RunData:
 
     def rows(self, table: str) -> list[Row]:
         """A table that segments store by row."""
-        return [_in_ms(row) for segment in self._segments for row in segment.tables.get(table, ())]
+        if table not in self._rows:
+            self._rows[table] = [_in_ms(row) for segment in self._segments for row in segment.tables.get(table, ())]
+        return self._rows[table]
 
     @cached_property
     def _states(self) -> dict[str, list[Row]]:
@@ -199,7 +202,14 @@ def _in_ms(row: Mapping[str, object]) -> Row:
 
 
 def _by_row(columns: Mapping[str, Iterable[object]]) -> list[Row]:
-    return [_in_ms(dict(zip(columns, values, strict=True))) for values in zip(*columns.values(), strict=True)]
+    """Converts like `_in_ms`, but a column at a time, which is faster."""
+    converted: dict[str, list[object]] = {}
+    for name, values in columns.items():
+        if name.endswith("_ns"):
+            converted[f"{name[:-3]}_ms"] = [None if value is None else value / 1e6 for value in cast(Iterable[float | None], values)]
+        else:
+            converted[name] = [None if isinstance(value, float) and isnan(value) else value for value in values]
+    return [dict(zip(converted, row, strict=True)) for row in zip(*converted.values(), strict=True)]
 
 
 def _elapsed(row: Row, start: str, end: str) -> float | None:

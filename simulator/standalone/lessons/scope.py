@@ -64,8 +64,9 @@ class Scope:
         """The value of an expression that must be true or false."""
         if not str(condition).startswith("="):
             raise place.error(N_("A condition must be an expression, which starts with =."))
-        value = self.expand(condition, place, names)
+        value = self._expand(condition, place, names)
         if not isinstance(value, bool):
+            self._charged(value, place)
             raise place.error(N_("A condition must be true or false, but this one is {value}."), self.context, value=str(value)[:60])
         return value
 
@@ -75,17 +76,11 @@ class Scope:
 
     def expand(self, template: object, place: Place, names: Names) -> object:
         """The value of a template, with `names` in addition to the scope's."""
-        value = self._expand(template, place, names)
-        with place.reporting(self.context):
-            self._charge(value)
-        return value
+        return self._charged(self._expand(template, place, names), place)
 
     def items(self, item: object, place: Place, names: Names) -> Iterator[object]:
         """The values that an item of a list stands for."""
-        for value in self._items(item, place, names):
-            with place.reporting(self.context):
-                self._charge(value)
-            yield value
+        return (self._charged(value, place) for value in self._items(item, place, names))
 
     def placeholder(self, found: re.Match[str], names: Names) -> str:
         """The text for a match of PLACEHOLDER. Raises Mistake."""
@@ -104,13 +99,15 @@ class Scope:
             return [value for index, item in enumerate(template) for value in self._items(item, place / index, names)]
         if not isinstance(template, str):
             return template
-        with place.reporting(self.context):
+        try:
             if template.startswith("="):
                 return self._evaluate(template[1:], names)
             if LIKE_EXPRESSION.match(template):
                 raise Mistake("", N_("This text looks like an expression, which must start with =."))
             self._charge(template)
             return PLACEHOLDER.sub(lambda found: self.placeholder(found, names), template)
+        except Mistake as mistake:
+            raise place.locate(mistake, self.context) from None
 
     def _items(self, item: object, place: Place, names: Names) -> Iterator[object]:
         if not isinstance(item, dict):
@@ -130,6 +127,13 @@ class Scope:
         for inner in repetitions:
             if "when" not in item or self.holds(item["when"], place / "when", inner):
                 yield self._expand(fields, place, inner)
+
+    def _charged(self, value: object, place: Place) -> object:
+        try:
+            self._charge(value)
+        except Mistake as mistake:
+            raise place.locate(mistake, self.context) from None
+        return value
 
     def _charge(self, value: object) -> None:
         """Values that leave the scope are validated and written as text, so they share one budget. Raises Mistake."""
