@@ -30,6 +30,7 @@ class RunData:
         self.document = parse(scenario)
         self.is_traffic = self.document.facts.kernel == "traffic"
         playing = prepare(self.document)
+        playing.batched = True
         requests = playing.watch("requests") if self.is_traffic else list  # segments hold only a sample, in single precision
 
         def check_budget() -> None:
