@@ -206,7 +206,7 @@ def test_documented_programs_exist():
     every = "\n".join(TEXTS.values())
     modules = set(re.findall(r"python -m ([\w.]+)", every))
     benches = set(re.findall(r"tests\.bench ([a-z][a-z_ ]*[a-z])", every))
-    targets = set(re.findall(r"`make (\w+)", every)) | {line.split()[0] for line in lines("make ")}
+    targets = set(re.findall(r"`make ([\w-]+)", every)) | {line.split()[0] for line in lines("make ")}
     assert {"tests.bench", "tests.builtin"} <= modules and [module for module in modules if find_spec(module) is None] == []
     assert benches and [bench for names in benches for bench in names.split() if find_spec(f"tests.bench.{bench}") is None] == []
     makefile = (ROOT / "Makefile").read_text(encoding="utf-8")

@@ -32,6 +32,7 @@ REMOVED = {
         "engine.compiled": "NotCompiled elsewhere begun quickly",
         "engine.deferred_compilation": "Budget current_budget deferring",
         "parts.jit.compilation": "are_available",
+        "parts.jit.marks": "F",
         "python_api.remote": "COMPILING_POLLS",
         "runs.compiler": "done",
         "runs.runs.await_compiler": "MARK requeue_while_compiling status_key compiled_share",

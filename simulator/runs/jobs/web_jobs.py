@@ -44,9 +44,9 @@ class Client:
     name: str
     gone: bool = False
     streams: ExitStack = field(default_factory=ExitStack)
-    pool: ProcessPool | None = None
     _processes: list[JobProcess] = field(default_factory=list)
     _lock: Lock = field(default_factory=Lock)
+    pool: ProcessPool | None = None
 
     @contextmanager
     def using(self, process: JobProcess) -> Iterator[None]:

@@ -4,6 +4,7 @@ import logging
 import time
 
 import redis
+from django.core.checks import Tags
 from django.core.management.base import BaseCommand
 from django.db import Error as DatabaseTrouble
 from django.db import close_old_connections
@@ -23,7 +24,7 @@ class Command(BaseCommand):
     """One pass, or one every few seconds."""
 
     help = "Requeue unfinished work that no worker is processing, and delete expired work (DISTVIZ_KEEP_DAYS)."
-    requires_system_checks = ()  # they import every page, which would more than double its memory
+    requires_system_checks = (Tags.security,)  # the others import every page, which would more than double its memory
 
     def add_arguments(self, parser):
         """--every SECONDS."""
