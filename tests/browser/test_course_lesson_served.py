@@ -34,8 +34,12 @@ def test_the_first_step_works_while_the_others_are_missing(page):
     with page.expect_response("**/answers/"):
         page.locator("#one-disk").locator(".figure-choice, .figure-control input:enabled:not(:checked)").first.dispatch_event("click")
     page.unroute(second)
-    page.locator("#backup").get_by_role("button", name="Try again").click()
+    awaited = page.locator(".lesson-step").nth(4)
+    awaited.evaluate("step => scrollBy({top: step.getBoundingClientRect().top - 150, behavior: 'instant'})")
+    expect(awaited).to_have_class(re.compile("current"))
+    page.locator("#backup").get_by_role("button", name="Try again").dispatch_event("click")
     expect(page.locator(".figure-pending")).to_have_count(0)
+    assert awaited.bounding_box()["y"] == pytest.approx(150, abs=5)
     prose = page.locator(".lesson-prose").all_text_contents()
     page.reload()
     assert page.locator(".lesson-prose").all_text_contents()[3:] == prose[3:]  # after the step whose control was changed
