@@ -69,9 +69,10 @@ def test_cheap_uses_of_large_values_stay_cheap(small_budget, condition):
     assert value_of(f"len([row for row in rows if {condition}])") == 200
 
 
-def test_integers_are_limited():
-    with pytest.raises(Mistake, match="too large"):
-        value_of("int(text, 16)")
+def test_long_integers_count_as_many_steps():
+    assert value_of("int('f' * 1000, 16) % 16") == 15
+    with pytest.raises(Mistake, match="steps"):
+        value_of("[int('f' * 90_000, 16) // 7 for a in range(3)]")
 
 
 @pytest.mark.parametrize(("error", "reason"), [(MemoryError, "it needs too much memory"), (ValueError, "ValueError")])

@@ -19,8 +19,8 @@ from simulator.standalone.lessons.work import Charges, Work, find_charges
 MAX_STEPS = 1_000_000
 MAX_ITEMS = 100_000
 MAX_LISTED = 40
-MAX_BITS = 1024
-"""Of an integer, as of the largest float. Division takes quadratic time."""
+BITS_PER_STEP = 512
+"""A longer integer counts as several steps, quadratically like the time of a division."""
 
 Functions = Mapping[str, Callable[..., object]]
 
@@ -162,10 +162,10 @@ class Evaluator(EvalWithCompoundTypes):
         value = self.nodes[kind](node)
         if kind in (ast.BinOp, ast.Call, ast.List) and isinstance(value, list | str):
             self._steps += len(value) // 10
+        elif type(value) is int:
+            self._steps += (value.bit_length() // BITS_PER_STEP) ** 2
         if self._steps > MAX_STEPS:
             raise ValueError(Phrase(N_("it takes more than {limit} steps"), limit=f"{MAX_STEPS:,}"))
-        if type(value) is int and value.bit_length() > MAX_BITS:
-            raise ValueError(Phrase(N_("a number is too large")))
         for charge in self._charges.get(node, ()):
             charge(self._work, value)
         return value
