@@ -81,6 +81,7 @@ class Provenance(NamedTuple):
 
     `diagnosis` explains missing replies, such as output that appeared only when the program exited.
     `shared_directory`: the nodes could not run in their own directories. `module`: the SHA-256 of a WebAssembly program.
+    `hidden_files`: the user's files that the nodes opened in a first attempt, and then ran without.
     """
 
     lag: Lag | None = None
@@ -89,6 +90,7 @@ class Provenance(NamedTuple):
     starved: CoreWait | None = None
     shared_directory: bool = False
     module: str | None = None
+    hidden_files: tuple[str, ...] = ()
 
 
 class Programs(Protocol):

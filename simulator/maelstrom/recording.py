@@ -54,6 +54,7 @@ class Header(BaseModel):
     starved: CoreWait | None = None
     shared_directory: bool = False
     module: str | None = Field(default=None, pattern="^[0-9a-f]{64}$")
+    hidden_files: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -125,7 +126,9 @@ class ProgramRecording:
         ):
             raise RecordingError(FIXED)
         diagnosis = Problem(*header.diagnosis) if header.diagnosis else None
-        provenance = Provenance(header.lag, header.repeatable, diagnosis, header.starved, header.shared_directory, header.module)
+        provenance = Provenance(
+            header.lag, header.repeatable, diagnosis, header.starved, header.shared_directory, header.module, header.hidden_files
+        )
         return Replay(self.entries(), config.deterministic, provenance)
 
     def _lines(self) -> Iterator[bytes]:

@@ -25,6 +25,9 @@ MAX_SPANS = 50
 HIGH_LAG_MS = 100
 DEPEND_ON_SPEED = (PROGRESS, AVAILABILITY, "median_latency", "max_latency", *EXPLAINED, "init_unread", "no_done", "forgot_done")
 OUTCOMES = ("ok", "fail", "info")
+HIDDEN_FILES = N_(
+    "The nodes ran without your {files}, which may be state from an earlier run. If they need it as input, pass --shared-dir."
+)
 SHARED_DIRECTORY = N_(
     "The program failed in a node's own directory, so all nodes ran in the current one, where files outlast the test. "
     "Keep a node's files in $DISTVIZ_NODE_DIR, and pass --shared-dir to skip the first attempt."
@@ -141,6 +144,8 @@ def _warnings(facts: Facts) -> Iterator[Cause]:
         yield _starvation(facts.provenance.starved)
     if facts.provenance.shared_directory:
         yield Cause(SHARED_DIRECTORY, {})
+    if facts.provenance.hidden_files:
+        yield Cause(HIDDEN_FILES, {"files": ", ".join(facts.provenance.hidden_files)})
 
 
 def _with_lag_warning(figures: Body, facts: Facts) -> Body:

@@ -48,6 +48,7 @@ class NodeDirectories:
         """The command, in a form whose relative paths still lead to the user's files."""
         directory, (program, *arguments) = self.path(node), self._command.argv
         if self._command.shares_directory:
+            _detach_output_links()
             self._add_local_files(node)
             return Launch(self._command.argv, None, {VARIABLE: str(directory)})
         for name in _named_by_script(program):
@@ -94,6 +95,18 @@ def misses_a_local_file(stderr: str) -> bool:
     words = (word for line in stderr.splitlines() if _MISSING_FILE.search(line) for word in re.findall(r"[\w./-]*\w", line))
     paths = (os.path.normpath(word) for word in words if not os.path.isabs(word))
     return any(os.path.exists(path) or os.path.exists(f"{path}.py") or os.path.isdir(os.path.dirname(path)) for path in paths)
+
+
+def _detach_output_links() -> None:
+    """Replace them by copies. Nodes in the user's directory would otherwise overwrite what an earlier test has saved."""
+    for link in Path().glob("*"):
+        if is_output_link(link.name):
+            saved = link.resolve()
+            link.unlink()
+            if saved.is_dir():
+                shutil.copytree(saved, link)
+            elif saved.exists():
+                shutil.copy2(saved, link)
 
 
 def _copy_regular_file(source: str, target: str) -> None:

@@ -103,5 +103,5 @@ def _may_have_failed_over_a_file(recorded: RecordedRun) -> bool:
 
 
 def _hide_all(command: Command, note: Callable[[str], None]) -> Command:
-    note(f"The nodes may take any file in their directories for their own, so the test starts over in empty ones. {ADVICE}")
+    note(f"The nodes list their directories and may mistake your files for their state, so the test starts over without them. {ADVICE}")
     return replace(command, local_files=())

@@ -19,7 +19,7 @@ from simulator.maelstrom.problems import DEPEND_ON_TIMING, EXPLAINED
 from simulator.maelstrom.recording import Header, ProgramRecording
 from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
-from simulator.programs.command import Command
+from simulator.programs.command import Command, display_name
 from simulator.programs.directories import is_output_link
 from simulator.programs.directory_choice import Attempt, drop_unused_files, may_need_local_files, revise_command
 from simulator.programs.host import Host, Logging
@@ -146,8 +146,10 @@ def _run_with_local_files(trial: Trial, observer: Observer | None) -> tuple[Reco
     given = command = trial.command
     if given.local_files is None and not (given.shares_directory or given.module):
         command = replace(given, local_files=tuple(file for file in find_local_files() if not is_output_link(file.name)))
+    opened: set[str] = set()
     while True:
         recorded, host = _run_once(replace(trial, command=command), observer)
+        opened |= host.directories.use.used
         if recorded.recording.header.actions and not trial.actions:  # the observer injected them
             trial = replace(trial, actions=recorded.document.deeds(), actions_start_ns=recorded.recording.header.start_ns)
         command = revise_command(command, Attempt(recorded, host.directories.use), partial(_run_control, trial), trial.logging.note)
@@ -157,6 +159,8 @@ def _run_with_local_files(trial: Trial, observer: Observer | None) -> tuple[Reco
             observer = None
     if command.shares_directory and not given.shares_directory:
         recorded = recorded.with_header(shared_directory=recorded.recording.header.start_ns is not None)
+    elif hidden := opened - {file.name for file in command.local_files or ()}:
+        recorded = recorded.with_header(hidden_files=tuple(map(display_name, sorted(hidden))))
     return recorded, host
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from simulator.maelstrom.phases import longest_ns
-from simulator.maelstrom.results import SHARED_DIRECTORY
+from simulator.maelstrom.results import HIDDEN_FILES, SHARED_DIRECTORY
 from simulator.programs.command import ProgramError
 from simulator.programs.host import Logging
 from simulator.programs.hunt import Found, hunt
@@ -54,6 +54,8 @@ def run_hunt(command: "Command") -> int:
         if logging.files and logging.files.exists():
             command.note(f"They are those of seed {PROBE_SEED}. Of the other seeds, only a reported test keeps its files.")
         remarks = [SHARED_DIRECTORY] * probe.recording.header.shared_directory
+        if hidden := probe.recording.header.hidden_files:
+            remarks.append(HIDDEN_FILES.format(files=", ".join(hidden)))
         if probe.difference:
             why = " ".join([*remarks, probe.difference])
             raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {PROBE_SEED} differed. {why}")

@@ -120,3 +120,19 @@ def test_a_file_named_by_an_argument_appears_but_is_not_shared_by_the_next_test(
         code, output = run("--seed", seed, "--", argument)
         assert code == 0 and "starts over without" not in output
         assert Path("state").read_text() == "".join(Path("store/latest/node-files", node, "state").read_text() for node in ("n0", "n1"))
+
+
+def test_a_shared_directory_does_not_change_an_earlier_tests_files(tmp_path):
+    Case("write(sys.argv[1], 'x')", {}).write(tmp_path)
+    run("--", "node.log")
+    saved = Path("node.log").resolve()
+    before = saved.read_text()
+    run("--shared-dir", "--", "node.log")
+    assert saved.read_text() == before < Path("node.log").read_text()
+
+
+@pytest.mark.parametrize(("also", "is_hidden"), [("write('node.ini', ' ')", True), ("os.listdir(); write('a', '')", True), ("", False)])
+def test_the_result_names_a_file_that_the_nodes_ran_without(tmp_path, access_times, also, is_hidden):
+    Case(f"read('node.ini'); {also}", {"node.ini": "on", "notes": ""}).write(tmp_path)
+    texts = run()[1], Path("store/latest/results.json").read_text()
+    assert ["ran without your node.ini, which" in text for text in texts] == [is_hidden] * 2
