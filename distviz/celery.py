@@ -10,6 +10,7 @@ from celery.concurrency import get_implementation
 from celery.signals import task_postrun, task_prerun, worker_init, worker_process_init
 from kombu.transport import TRANSPORT_ALIASES
 
+from distviz.kernel_preload import preload_kernels
 from distviz.parent import terminate_with_parent
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
@@ -52,10 +53,9 @@ def _warm(**_):
     django.setup()
     from simulator.engine import system
     from simulator.scenarios.play import GARBAGE_AFTER
-    from simulator.standalone.kernels import compile_kernels
 
     system.registered()
-    compile_kernels(numba=False)  # about two seconds, once; the web server then finds them in the cache too
+    preload_kernels()
     gc.set_threshold(GARBAGE_AFTER, *gc.get_threshold()[1:])  # as in `simulate`: the search takes a sixth of a large run
     gc.freeze()  # what is there now stays: no pool child looks through it for garbage, nor gets a copy of its own by doing so
 

@@ -8,6 +8,7 @@ import pytest
 from distviz import preparing
 from distviz.house import Refused, free_port
 from simulator.scenarios import library
+from simulator.standalone.kernels import list_kernels
 from tests.test_startup import command, python
 
 WORKER = """
@@ -73,11 +74,18 @@ def prepared(tmp_path_factory):
 @pytest.mark.proof
 @pytest.mark.parametrize(
     ("program", "unneeded"),
-    [(WORKER, {"numba", "simulator.web.urls"}), (RECONCILER, {"numpy", "simulator.web.urls"}), (WEB, {"numba"})],
+    [(WORKER, {"numba", "wasmtime", "simulator.web.urls"}), (RECONCILER, {"numpy", "simulator.web.urls"}), (WEB, {"numba"})],
     ids=["worker", "reconciler", "web"],
 )
 def test_process_loads_only_what_it_needs(prepared, program, unneeded):
     assert set(python(program, **prepared).split()) & unneeded == set()
+
+
+@pytest.mark.proof
+@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere the first run compiles its kernel")
+def test_a_starting_worker_caches_every_kernel(prepared, tmp_path):
+    python(WORKER, **prepared, XDG_CACHE_HOME=str(tmp_path))
+    assert len(list(tmp_path.glob("distviz/modules/*"))) == sum(len(kernel.variants) for kernel in list_kernels())
 
 
 def test_index_matches_the_validated_scenarios():
