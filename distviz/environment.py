@@ -19,6 +19,14 @@ def flag(name: str) -> bool:
     return value == "1"
 
 
+def choice(name: str, *choices: str) -> str:
+    """The variable `name` as one of `choices`, in any letter case; the first where it is not set."""
+    value = os.environ.get(name, "").strip().lower() or choices[0]
+    if value not in choices:
+        raise ImproperlyConfigured(f"{name} must be {', '.join(choices[:-1])} or {choices[-1]}, not {value!r}.")
+    return value
+
+
 def number(name: str, default: int) -> int:
     """The variable `name` as a whole number above 0, or `default` where it is not set."""
     value = os.environ.get(name, "") or str(default)

@@ -49,7 +49,7 @@ def _has_database(root: Path, var: Path, url: str) -> bool:
 def fingerprint(root: Path, environment: dict) -> str:
     """Changes whenever `prepare` may have something to do."""
     whole = sha256()
-    for name in ("DATABASE_URL", "DISTVIZ_OPEN", "DISTVIZ_SYSTEMS"):
+    for name in ("DATABASE_URL", "DISTVIZ_OPEN", "DISTVIZ_SYSTEMS", "DISTVIZ_BACKEND"):
         whole.update(f"{name}={environment.get(name, '')}\n".encode())
     for path in sorted(path for pattern in PATTERNS for path in root.glob(pattern)):
         whole.update(os.fsencode(path.relative_to(root)) + b"\0" + path.read_bytes())

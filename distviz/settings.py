@@ -180,6 +180,7 @@ SPECTACULAR_SETTINGS = {
 # timeout, or a long task would be handed out a second time while it still runs.
 DISTVIZ_TASK_S = environment.number("DISTVIZ_TASK_S", 200)
 DISTVIZ_MEMORY_MB = environment.number("DISTVIZ_MEMORY_MB", 2048)
+environment.choice("DISTVIZ_BACKEND", "auto", "wasm", "numba", "python")  # the kernels read it themselves, but only in the first run
 DISTVIZ_LEASE_S = environment.number("DISTVIZ_LEASE_S", 20)
 DISTVIZ_KEEP_DAYS = environment.limit("DISTVIZ_KEEP_DAYS")
 DISTVIZ_QUOTA_MB = environment.limit("DISTVIZ_QUOTA_MB")

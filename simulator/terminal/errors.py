@@ -65,6 +65,7 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
 def _sentence(error: Exception) -> str | None:
     """The message for an error that invalid input caused."""
     from simulator.engine.custom.checked_node import NodeError
+    from simulator.engine.runtime.compiled import BackendError
     from simulator.python_api.errors import DistvizError
     from simulator.standalone.custom_systems import folder
 
@@ -74,6 +75,8 @@ def _sentence(error: Exception) -> str | None:
         return with_flag(str(error))
     if isinstance(error, NodeError):
         return str(folder.custom_error_message(error) or error)
+    if isinstance(error, BackendError):
+        return str(error)
     if isinstance(error, OSError):
         return f"{error.filename}: {error.strerror}." if error.filename else str(error)
     return None

@@ -15,7 +15,7 @@ from simulator.parts.jit.interface import FLOAT, INT, EntryPoint
 from simulator.parts.jit.wasm import compiler
 from simulator.parts.jit.wasm.encoding import PYODIDE, WASMTIME
 from simulator.parts.jit.wasm.values import UnsupportedError
-from simulator.parts.jit.wasm.wasmtime_host import Instance, TrapError, compile_module
+from simulator.parts.jit.wasm.wasmtime_host import Instance, compile_module
 from simulator.standalone.kernels import list_kernels
 
 PRIMES = (2, 3, 5, 7)
@@ -40,7 +40,7 @@ def compiled(function, *parameters):
     module = compiler.Compiler(WASMTIME, new_state(), {})
     module.add_entry_point("run", EntryPoint(function, parameters))
     formats = "".join("d" if parameter is FLOAT else "q" for parameter in parameters)
-    entry = Instance(compile_module(module.binary()), "trapped").entry_point("run", f"q{formats}")
+    entry = Instance(compile_module(module.binary()), IndexError).entry_point("run", f"q{formats}")
 
     def run(*arguments):
         state = new_state()
@@ -151,7 +151,7 @@ def columns(s, rows):
 def test_an_index_out_of_range_or_a_slice_with_gaps_traps(function, valid, invalid):
     run = compiled(function, INT)
     run(valid)
-    with pytest.raises(TrapError):
+    with pytest.raises(IndexError):
         run(invalid)
     run(valid)
 

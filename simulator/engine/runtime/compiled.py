@@ -1,4 +1,4 @@
-"""What the callers of a run know that helps to choose its kernel's backend (parts/backends/choice.py)."""
+"""What the callers of a run share with its kernel's backend (parts/backends), without importing NumPy."""
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
@@ -11,6 +11,17 @@ POSSIBLE = find_spec("numba") is not None
 
 names: list[str] = []
 """The functions that Numba had to compile in this process."""
+
+
+class BackendError(Exception):
+    """A kernel cannot run, for a reason that its user can fix. Interfaces show the message without a traceback."""
+
+    def __init__(self, template: str, values: dict[str, str]) -> None:
+        super().__init__(template, values)
+        self.template, self.values = template, values
+
+    def __str__(self) -> str:
+        return self.template.format_map(self.values)
 
 
 class Workload(NamedTuple):

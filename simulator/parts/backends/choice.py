@@ -57,7 +57,7 @@ def read_setting() -> Backend | None:
     if name in ("", "auto"):
         return None
     if name not in list(Backend):
-        raise ValueError(f"{VARIABLE} must be auto, wasm, numba or python, not {name}.")
+        raise compiled.BackendError(VARIABLE + " must be auto, wasm, numba or python, not {name}.", {"name": name})
     return Backend(name)
 
 

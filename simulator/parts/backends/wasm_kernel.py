@@ -1,13 +1,14 @@
 """Loads a kernel under wasmtime. Kernels are cached on disk; a strategy compiles in milliseconds."""
 
 from collections.abc import Sequence
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from hashlib import sha256
 from pathlib import Path
 
 import wasmtime
 
 from simulator.engine.runtime import compiled
+from simulator.engine.words import N_
 from simulator.parts.backends.definition import Backend, CompiledKernel, KernelDefinition, StrategyError
 from simulator.parts.backends.wasm_calls import bind_entry_points
 from simulator.parts.backends.wasm_modules import generate_kernel, generate_strategy
@@ -17,16 +18,16 @@ from simulator.parts.jit.lean import Rules
 from simulator.parts.jit.wasm.encoding import WASMTIME
 from simulator.parts.jit.wasm.wasmtime_host import Instance, compile_module, load_module
 
-FAILURE = (
+FAILURE = N_(
     "An index is out of range or an exception was raised in compiled code (strategy: {names}). "
-    "Run it with DISTVIZ_BACKEND=python to see the line."
+    "Use distviz check-system or DISTVIZ_BACKEND=python to find the line."
 )
 ROOT = Path(__file__).parents[2]
 
 
 def load(kernel: KernelDefinition, rules: Rules, strategies: Sequence[Strategy]) -> CompiledKernel:
     """Load the kernel from the cache, or compile it."""
-    failure = FAILURE.format(names=", ".join(strategy.name for strategy in strategies))
+    failure = partial(compiled.BackendError, FAILURE, {"names": ", ".join(strategy.name for strategy in strategies)})
     instance = Instance(_load_module(kernel, rules), failure)
     methods = {strategy: _link_strategy(instance, kernel, strategy) for strategy in strategies}
     return CompiledKernel(Backend.WASM, bind_entry_points(kernel, instance.entry_point), methods)

@@ -20,6 +20,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from simulator.engine.runtime.compiled import BackendError
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.announce import announce
@@ -99,6 +100,8 @@ def ending_on_error(row: Run | Search, finish: Callable[[FinalState, Phrase], No
         finish(limit.state, limit.sentence)
     except Mistake as mistake:
         finish(State.FAILED, mistake.sentence)
+    except BackendError as error:
+        finish(State.FAILED, Phrase(error.template, **error.values))
     except SoftTimeLimitExceeded:
         finish(State.BUDGET, too_long)
     except MemoryError:

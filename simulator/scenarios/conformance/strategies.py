@@ -108,6 +108,8 @@ def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
         ]
         reasons = [line.strip() for line in text.partition("File ")[0].splitlines() if line.strip()]
         reason = next((line for line in reversed(reasons) if not line.startswith(("During", "raised from"))), type(error).__name__)
+        if "NRT required" in text:  # the message for an allocation names only Numba's own functions
+            reason = "it creates a list or an array, as indexing with an array also does"
         yield failure(
             f"Numba cannot compile the strategy: {reason.rstrip('.')}.",
             "Use only numbers, loops, the given arrays and functions of the same file: no lists, dicts or new arrays.",

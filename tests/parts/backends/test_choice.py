@@ -66,5 +66,5 @@ def test_the_environment_overrides_the_choice(monkeypatch):
     monkeypatch.setenv(choice.VARIABLE, "Numba")
     assert choose(0) == "numba"
     monkeypatch.setenv(choice.VARIABLE, "gpu")
-    with pytest.raises(ValueError, match="DISTVIZ_BACKEND must be auto, wasm, numba or python, not gpu"):
+    with pytest.raises(compiled.BackendError, match="DISTVIZ_BACKEND must be auto, wasm, numba or python, not gpu"):
         choose(0)

@@ -7,9 +7,11 @@ from simulator.engine.runtime import compiled
 from simulator.parts.backends import wasm_kernel
 from simulator.parts.backends.definition import StrategyError
 from simulator.parts.balancing.strategies import named, strategies
-from simulator.parts.jit.wasm.wasmtime_host import TrapError
+from simulator.runs.models import Run
+from simulator.runs.scheduling.leased_work import ending_on_error
 from simulator.standalone.kernels import list_kernels
 from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
+from simulator.terminal.errors import CommandError, reported_errors
 from tests.own_folder import opened
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, go, service
 from tests.systems.load_balancer.twins import balancer
@@ -120,5 +122,16 @@ def test_a_file_that_changed_after_its_import_is_not_compiled(own):
 def test_an_error_stops_the_run_and_names_the_strategy(own, monkeypatch, body):
     monkeypatch.setenv("DISTVIZ_BACKEND", "wasm")
     own.save("mine.py", SOURCE.format(body))
-    with pytest.raises(TrapError, match="strategy: mine"):
+    with pytest.raises(compiled.BackendError, match="strategy: mine"):
         run_both_systems()
+
+
+def test_the_terminal_and_the_server_show_that_message(own, monkeypatch):
+    monkeypatch.setenv("DISTVIZ_BACKEND", "wasm")
+    own.save("mine.py", SOURCE.format("return servers[k]"))
+    with pytest.raises(CommandError, match="strategy: mine"), reported_errors(None):
+        run_both_systems()
+    endings = []
+    with ending_on_error(Run(document={"system": "load_balancer", "config": {}}), lambda *ending: endings.append(ending), ""):
+        run_both_systems()
+    assert [(state, "strategy: mine" in message) for state, message in endings] == [("failed", True)]

@@ -74,7 +74,7 @@ def test_an_accepted_expression_has_the_value_that_numba_computes(tmp_path, expr
     texts = dict.fromkeys(fill_in(expression, *operands) for operands in product(OPERANDS.values(), repeat=2))
     accepted = [text for number, text in enumerate(texts) if generate(define(tmp_path / f"case{number}.py", [text]))]
     function = define(tmp_path / "accepted.py", accepted)
-    run = Instance(compile_module(generate(function)), "trapped").entry_point("run", "qqq")
+    run = Instance(compile_module(generate(function)), IndexError).entry_point("run", "qqq")
     run_numba = numba.njit(**OPTIONS)(function)
     ours, theirs, differences = new_state(), new_state(), {}
     table = addresses(ours, ())

@@ -28,6 +28,7 @@ MISTAKES = {
     ),
     "params": ("picks", "17 numbers", {'ip_vs_sed",\n': 'ip_vs_sed", params=lambda config: [0] * 17,  # here\n'}),
     "python": ("compilation", "Numba cannot compile", {"return best": "return best if hasattr(open, 'x') else best  # here"}),
+    "array": ("compilation", "creates a list or an array", DECORATOR | {"return best": "return servers[in_flight[servers].argmin()]"}),
     "title": ("documentation", "no title", DECORATOR | {'N_("Shortest expected delay")': '""'}),
 }
 
@@ -38,7 +39,7 @@ def test_the_manuals_example_has_no_finding(own):
     assert [check.status for check in check_strategy(NAME).checks] == ["passed"] * 4
 
 
-@pytest.mark.proof_rows("loop", "python", "title")
+@pytest.mark.proof_rows("loop", "python", "array", "title")
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_a_mistake_is_found_at_its_line(own, monkeypatch, mistake):
     monkeypatch.setattr(watchdog, "LIMIT_S", 0.5)

@@ -35,10 +35,6 @@ Handle = TypeVar("Handle", wasmtime.Engine, wasmtime.Module, wasmtime.Store)
 _handles: WeakSet[wasmtime.Engine | wasmtime.Module | wasmtime.Store] = WeakSet()
 
 
-class TrapError(RuntimeError):
-    """Compiled code has failed a check."""
-
-
 def compile_module(code: bytes | str) -> wasmtime.Module:
     """Compile binary or textual WebAssembly for this processor."""
     return _track(wasmtime.Module(_create_engine(), code))
@@ -57,10 +53,10 @@ def load_module(key: str, generate: Callable[[], bytes]) -> wasmtime.Module:
 class Instance:
     """A kernel's module, linked with what implements its methods. Nothing outlives a call, so runs and threads can share it.
 
-    failure: the message of a TrapError.
+    failure: creates the exception that a call raises when compiled code fails a check.
     """
 
-    def __init__(self, module: wasmtime.Module, failure: str) -> None:
+    def __init__(self, module: wasmtime.Module, failure: Callable[[], Exception]) -> None:
         self._failure = failure
         self._lock = Lock()  # a Store allows one call at a time, and a strategy that prints releases the GIL
         self._store = store = _track(wasmtime.Store(_create_engine()))
@@ -100,7 +96,7 @@ class Instance:
             status, trap = outcome.unpack_from(frame)
             if error or trap:
                 _free(error, trap)
-                raise TrapError(self._failure)
+                raise self._failure()
             return int(status)
 
         return call
