@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
-NOTICE = "Compiling a faster kernel for this much work, which takes between 15 seconds and a few minutes. It is cached for later runs."
+NOTICE = "Compiling a faster kernel for this much work, which takes between 10 seconds and two minutes. It is cached for later runs."
 
 
 def compile_on_demand() -> AbstractContextManager[None]:

@@ -39,6 +39,6 @@ KERNEL = KernelDefinition(
     # The second argument is the link, and each link has its own strategy.
     methods={"pick": Method(4, has_result=True, owner=1), "observe": Method(4, owner=1), "served": Method(5, owner=1)},
     adapt=strategy_calls.adapt,
-    variants={(): NumbaCost(compile_s=90, saved_s=0.2e-6)},  # the unit of work is an event
+    variants={(): NumbaCost(compile_s=35, saved_s=0.2e-6)},  # the unit of work is an event
     direct_records=True,
 )
