@@ -83,6 +83,8 @@ def order_of_evaluation(s, a, b):
     s.ints[0] = s.ints[7] + 10 * count(s) + 100 * s.ints[7]
     s.ints[1] = (a > 0 and count(s) > 0) or b < 0 < count(s)
     s.ints[count(s)] += count(s) if a else 0
+    if a and count(s) > 2 and b > 0:
+        s.floats[2] = count(s)
     a, b = b, a + b
     a = b = a - b
     s.floats[0], s.floats[1] = a, b

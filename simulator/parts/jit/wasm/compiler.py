@@ -43,12 +43,14 @@ class Compiler:
         self._state = memory.state_type(state)
         self._global_state = replace(self._state, in_globals=True)
         self._sources = Sources()
+        self._is_strategy = False  # a strategy uses few of its many arguments, and inlining drops the others
         self._functions: list[op.Function] = []
         self._compiled: dict[tuple[FunctionType, tuple[Type, ...]], _Callee] = {}
         self._exports: dict[str, int] = {}
 
     def add_method(self, name: str, function: FunctionType) -> None:
         """Export an implementation of a method, which the host puts into the table of a kernel's module."""
+        self._is_strategy = True
         parameters, returns = self._describe_method(name)
         body = Body(self._target, self._call)
         result = body.call(function, *unpacked(body.variable(parameters)))
@@ -85,7 +87,8 @@ class Compiler:
         if not isinstance(function, FunctionType) or function.__code__.co_argcount != len(arguments):
             raise UnsupportedError(f"calling {called!r} with {len(arguments)} arguments")
         callee = self._specialize(function, tuple(argument.type for argument in arguments))
-        is_forced = called.forceinline if isinstance(called, Dispatcher) else JITABLE.get(function, False)
+        is_marked = called.forceinline if isinstance(called, Dispatcher) else JITABLE.get(function, False)
+        is_forced = is_marked or self._is_strategy
         if len(callee.function.code) <= (MAX_FORCED_BYTES if is_forced else MAX_INLINED_BYTES):
             callee.template = callee.template or Template(callee.function)
             return callee.template.expand(body, packed(arguments), callee.returns)

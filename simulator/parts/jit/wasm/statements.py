@@ -112,7 +112,12 @@ class Statements:
                 raise UnsupportedError(f"the statement {ast.unparse(node).splitlines()[0]}")
 
     def _branch(self, node: ast.If) -> Sequence[ast.stmt]:
-        """Compile an `if`. With a constant condition, return the statements that replace it instead."""
+        """Compile an `if`. Where simpler statements can replace it, return those instead."""
+        if isinstance(node.test, ast.BoolOp) and isinstance(node.test.op, ast.And) and not node.orelse:
+            nested = node.body  # one branch for each operand, instead of computing a truth value and testing it again
+            for operand in reversed(node.test.values):
+                nested = [ast.copy_location(ast.If(operand, nested, []), node)]
+            return nested
         test = self._expressions.value(node.test)
         if (truth := known_truth(test)) is not None:
             return node.body if truth else node.orelse
