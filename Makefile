@@ -5,7 +5,7 @@
 # make system-python runs the readers' quick tests on /usr/bin/python3; ONLY=tests runs all quick tests there
 # make lint   runs the static checks; make format formats; make costs, make transcripts and make witnesses update the tests' recordings
 # make validate compares the simulator with real NGINX, HAProxy, Caddy, Traefik, etcd, Mosquitto and traced services (docs/validation.md)
-# make bench measures; make messages compiles the translations; make docs generates the manual's tables
+# make kernels compiles the kernels with Numba; make bench measures; make messages compiles the translations; make docs generates the manual's tables
 # make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/operations/install.md)
 
 PORT ?= 8000
