@@ -1,7 +1,7 @@
 """What the server, the Python API and the terminal share. Nothing here imports Django or needs a service.
 
 inputs/ turns a user's files and options into a scenario, and custom_systems/ loads the systems and strategies in their folder. kernels.py
-decides whether a local run is worth compiling a kernel for. stage/ turns a run into page data or an offline HTML file, with segments
+compiles the kernels in advance, or for large local work. stage/ turns a run into page data or an offline HTML file, with segments
 encoded by codec.py, and advice/ adds warnings and predictions. experiments/ computes an experiment's slots and results, which
 experiment_report/ renders as HTML. histories/ reads and checks histories. told.py and words.py put texts into the reader's language.
 

@@ -28,7 +28,7 @@ Files
     gateways      gateways.py, rate_limits.py
     serverless    admission.py, environments.py, available_environments.py, keep_alive_policy.py, autoscaler.py, function_timeouts.py
     attacks       threats.py
-    execution     compilation.py (Numba), interpretation.py (plain Python, until the compiled kernel is available)
+    execution     ../compiled_kernel.py (WebAssembly or Numba), interpretation.py (plain Python)
 
 Conventions
 -----------
@@ -46,7 +46,6 @@ Changing the kernel
   functions marked `@plain` or `@inline`. Allocate nothing: when an array is nearly full, `loop.run` returns and its caller grows it.
 - A new field is one line in its record class, and mypy checks its uses. A new array goes into `layout.State` and `../state.py`.
 - A new operation needs an `Opcode`, a branch in `operations.execute`, and code in `../program.py` that emits it.
-- A new module has to be listed in `compilation.KERNEL`, or changes to it do not invalidate the cache of compiled code.
 - Every change recompiles the kernel, which takes about a minute. Results are pinned by tests/scenarios/golden.json: they depend on the
   order in which events are scheduled, and on the numeric values of `Opcode` and `Outcome`.
 """
