@@ -80,9 +80,14 @@ class NodeDirectories:
             self._copies[node] = LocalCopies(self._command.local_files or (), directory, directory.parent / ".copies" / node)
 
 
+def paths_in(argument: str) -> list[str]:
+    """The paths that an argument may hold."""
+    return [argument, *_SEPARATORS.split(argument)]
+
+
 def names_in(argument: str) -> list[str]:
     """The entries of the working directory that an argument may name."""
-    return [_first_name(part) for part in (argument, *_SEPARATORS.split(argument))]
+    return [_first_name(path) for path in paths_in(argument)]
 
 
 def is_output_link(name: str) -> bool:

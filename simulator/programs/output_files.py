@@ -7,23 +7,37 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from simulator.programs.directories import KEPT, is_output_link, names_in
+from simulator.programs.directories import KEPT, is_output_link, names_in, paths_in
 
 JOINED = "all-nodes"
+SHARED_FILES = (
+    "Warning: all nodes shared and changed {files}, which existed before this test. "
+    "If it holds their state, the verdict may be wrong: keep state in $DISTVIZ_NODE_DIR."
+)
 
 
 @contextmanager
 def keep_outputs(folder: Path | None, arguments: Sequence[str], note: Callable[[str], None]) -> Iterator[Path]:
     """Yields the place for the nodes' directories, in the test's `folder` or else a temporary one. Reports them even after Ctrl-C."""
     kept = (folder or Path(tempfile.mkdtemp(prefix="distviz-"))) / KEPT
+    before = _read_versions(arguments)
     try:
         yield kept
     finally:
+        after = _read_versions(arguments)
+        if changed := [path for path in before if after.get(path) != before[path]]:
+            note(SHARED_FILES.format(files=", ".join(changed)))
         if kept.exists():
             note(f"The files that the nodes wrote are in {kept}.")
             _link_named(kept, arguments, note)
         elif folder is None:
             kept.parent.rmdir()
+
+
+def _read_versions(arguments: Sequence[str]) -> dict[str, tuple[int, int]]:
+    """The modification time and size of each existing file that the arguments name."""
+    paths = [path for word in arguments for path in paths_in(word) if os.path.isfile(path)]
+    return {path: (os.stat(path).st_mtime_ns, os.path.getsize(path)) for path in paths}
 
 
 def _link_named(kept: Path, arguments: Sequence[str], note: Callable[[str], None]) -> None:

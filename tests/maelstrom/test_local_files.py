@@ -136,3 +136,8 @@ def test_the_result_names_a_file_that_the_nodes_ran_without(tmp_path, access_tim
     Case(f"read('node.ini'); {also}", {"node.ini": "on", "notes": ""}).write(tmp_path)
     texts = run()[1], Path("store/latest/results.json").read_text()
     assert ["ran without your node.ini, which" in text for text in texts] == [is_hidden] * 2
+
+
+def test_changing_an_existing_file_that_an_argument_names_gets_a_warning(tmp_path):
+    Case("read(sys.argv[1]); write(sys.argv[2], 'x')", {"node.ini": "on", "state.txt": "old"}).write(tmp_path)
+    assert "shared and changed state.txt, which" in run("--", "node.ini", "state.txt")[1]
