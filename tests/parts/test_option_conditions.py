@@ -46,8 +46,9 @@ def hidden(schema: dict, root: dict, value: object, config: dict, path: tuple = 
     if isinstance(value, list) and "items" in schema:
         for index, item in enumerate(value):
             yield from hidden(schema["items"], root, item, config, (*path, index), inside)
+    defaults = {key: option.get("default") for key, option in schema.get("properties", {}).items()}  # a document omits some
     for key, option in schema.get("properties", {}).items() if isinstance(value, dict) else ():
-        is_hidden = inside or ("when" in option and not holds(option["when"], value, config))
+        is_hidden = inside or ("when" in option and not holds(option["when"], defaults | value, config))
         current = value.get(key, option.get("default"))
         if is_hidden and (other := another(option, current)) is not None:
             yield (*path, key), other

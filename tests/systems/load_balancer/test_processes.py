@@ -35,7 +35,7 @@ def story() -> str:
 @pytest.mark.proof
 def test_processes_agree_under_every_hash_seed_and_compile_nothing_again():
     here = story()
-    subprocess.run([sys.executable, "-c", f"from {__name__} import story; story()"], cwd=ROOT, check=True)
+    subprocess.run([sys.executable, "-c", "from tests.systems.load_balancer.test_processes import story; story()"], cwd=ROOT, check=True)
     for seed in ("0", "4242"):
         environment = os.environ | {"PYTHONHASHSEED": seed, "PYTHONPATH": str(ROOT)}
         done = subprocess.run([sys.executable, "-c", CODE], cwd=ROOT, capture_output=True, text=True, env=environment, check=True)
