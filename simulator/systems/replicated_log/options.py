@@ -292,8 +292,7 @@ class Producers(Option, title=N_("Producers")):
     )
     one_transactional_id: bool = quantity(
         False,
-        N_("Shared transactional ID"),
-        when="transaction_ms!=null",
+        N_("Shared transactional ID"),  # no `when`: without transactions it still gives all records the same writer
         about=N_(
             "All producers use the same transactional ID, so each new producer fences the previous one, as a second instance of the same "
             "application would."
