@@ -12,7 +12,6 @@ from simulator.judges.consistency.verdict import YES
 from simulator.programs.command import Command
 from simulator.programs.directories import misses_a_local_file
 from simulator.programs.local_files import FileUse, LocalFile
-from simulator.programs.replay import replay
 from simulator.reports.program import verdict_of
 from simulator.standalone.inputs.recorded_run import RecordedRun
 
@@ -94,6 +93,8 @@ def _run_shortest_control(attempt: Attempt, run_control: RunControl) -> Attempt:
 
 
 def _is_valid(recorded: RecordedRun) -> bool:
+    from simulator.programs.replay import replay  # the browser imports this module, but has no replay.py
+
     return verdict_of(replay(recorded, with_trace=False).summary) == YES
 
 
