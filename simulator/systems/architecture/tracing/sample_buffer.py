@@ -57,14 +57,18 @@ class SampleBuffer:
         self._has_attack = bool(self._is_hostile.any())
         self.copies = StateCopies(state, COPIED)
         self._rows: list[tuple[int | Ints | None, ...]] = []
+        self._last_backlog: Backlog | None = None
+        self._task_counts: tuple[Ints | None, ...] = ()
         self.add(from_ns, state, backlog, 0)
 
     def add(self, t_ns: int, state: State, backlog: Backlog, logged: int) -> None:
         """Take a sample. This runs up to 2,000 times a run, so it only copies."""
         self.copies.add(state)
-        starting = _starting(state) if len(state.pools) else None
-        attack = _attack_traffic(state, self._is_hostile) if self._has_attack else (None, None, None)
-        self._rows.append((t_ns, logged, backlog.length, backlog.threads, starting, *attack))
+        if backlog is not self._last_backlog:  # the run reuses its backlog until an event or an action changes the tasks
+            starting = _starting(state) if len(state.pools) else None
+            attack = _attack_traffic(state, self._is_hostile) if self._has_attack else (None, None, None)
+            self._last_backlog, self._task_counts = backlog, (starting, *attack)
+        self._rows.append((t_ns, logged, backlog.length, backlog.threads, *self._task_counts))
 
     def take(self, state: State) -> Samples:
         """The samples so far, of which the last also begins the next batch."""
