@@ -66,13 +66,10 @@ def _in_background(lesson: Lesson, build: Callable[[Lesson], object]) -> None:
 
 
 def _build_opened(lesson: Lesson) -> None:
-    """The first step of a built-in lesson needs no job, so the job process for the others starts meanwhile."""
-    steps = list(lesson.sections)
+    """One step at a time: a job process that started for the second step would delay the first."""
     try:
-        if library.is_builtin(lesson):
-            _in_background(lesson, partial(lesson_cache.built_step, step=steps.pop(0)))
         with web_jobs.serving(web_jobs.Client("lessons")):
-            for step in steps:
+            for step in lesson.sections:
                 lesson_cache.built_step(lesson, step)
     finally:
         with _changed:
