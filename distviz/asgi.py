@@ -31,8 +31,9 @@ if "daphne.cli" in sys.modules:  # it is Daphne that loads this
     backpressure.install()
 
 import_module("simulator.systems")
-system.registered()  # import all systems now, so that no request does it in its thread
-import_module(settings.ROOT_URLCONF)  # and all pages, while the garbage collector is off
+if settings.DISTVIZ_SYSTEMS:  # a reload replaces the registry, and would lose a system that another thread is just importing
+    system.registered()
+import_module(settings.ROOT_URLCONF)  # all pages, while the garbage collector is off
 lesson_cache.log_folder_problems()
 
 limited = BodyLimit(UploadBudget(FullDisk(Clients(pages))), settings.DISTVIZ_BODY_BYTES)

@@ -26,11 +26,6 @@ def systems() -> tuple[dict, ...]:
     return tuple(map(_described, registered().values()))
 
 
-def system_headings() -> list[dict[str, str]]:
-    """The key, title and kernel of every system. Unlike `systems`, this generates no JSON Schema, which takes half a second."""
-    return [{"key": key, "title": found.title, "kernel": found.kernel} for key, found in registered().items()]
-
-
 def system(key: str) -> dict | None:
     """One of `systems`, or an unlisted system in the same form; None if there is none."""
     return _system(key) if find_system(key) else None

@@ -14,7 +14,7 @@ from simulator.runs.gallery import catalogue, demonstration, home_choice, search
 from simulator.runs.gallery.catalogue import Line
 from simulator.runs.gallery.demonstration import home
 from simulator.runs.gallery.home_choice import Choice
-from simulator.standalone.systems import system_headings
+from simulator.standalone.system_headings import list_headings
 from simulator.standalone.words import in_language
 from simulator.web.catalogue import System, by_system, listed, own
 from simulator.web.custom_systems import page_data as own_folder
@@ -26,7 +26,7 @@ S = 1_000_000_000
 
 def page_data(who: Who) -> dict[str, object]:
     """The template context of the home page for `who`."""
-    systems = system_headings()
+    systems = list_headings()
     chosen = home_choice.choice()
     return listing(listed(who, systems, chosen), systems, chosen) | {"folder": own_folder()}
 

@@ -7,8 +7,11 @@ import pytest
 
 from distviz import preparing
 from distviz.house import Refused, free_port
+from simulator.engine.system import registered
 from simulator.scenarios import library
+from simulator.scenarios.challenges.library import challenges, read_heading
 from simulator.standalone.kernels import list_kernels
+from simulator.standalone.system_headings import list_headings
 from tests.test_startup import command, python
 
 WORKER = """
@@ -38,7 +41,9 @@ from simulator.standalone import systems
 client = Client(HTTP_HOST="localhost")
 assert client.get("/").status_code == 200
 assert systems.systems.cache_info().misses == 0
-for path in ("/search-index/", "/scenarios/calm/", "/learn/", "/learn/glossary/", "/learn/slow-start/", "/challenges/"):
+assert client.get("/learn/").status_code == 200
+assert not {"simulator.systems.raft", "simulator.importers.logs", "simulator.importers.proxies"} & set(sys.modules)
+for path in ("/search-index/", "/scenarios/calm/", "/learn/glossary/", "/learn/slow-start/", "/challenges/"):
     assert client.get(path).status_code == 200, path
     assert library.builtin.cache_info().misses == 0, path
 print(*sys.modules)
@@ -86,6 +91,15 @@ def test_process_loads_only_what_it_needs(prepared, program, unneeded):
 def test_a_starting_worker_caches_every_kernel(prepared, tmp_path):
     python(WORKER, **prepared, XDG_CACHE_HOME=str(tmp_path))
     assert len(list(tmp_path.glob("distviz/modules/*"))) == sum(len(kernel.variants) for kernel in list_kernels())
+
+
+def test_headings_match_the_imported_systems():
+    assert list_headings() == [{"key": key, "title": system.title, "kernel": system.kernel} for key, system in registered().items()]
+
+
+def test_headings_match_the_validated_challenges():
+    for key, document in challenges().items():
+        assert read_heading(key) == (document.title, document.text)
 
 
 def test_index_matches_the_validated_scenarios():

@@ -177,7 +177,7 @@ def test_error_pages_are_one_sentence(visitor, made, monkeypatch, rf):
         assert answer.status_code == status and answer.context["sentence"]
     answer = visitor.post("/runs/")
     assert answer.status_code == 405 and answer["Allow"] == "GET, HEAD" and b"<html" in answer.content
-    monkeypatch.setattr("simulator.web.home.system_headings", lambda: 1 / 0)
+    monkeypatch.setattr("simulator.web.home.list_headings", lambda: 1 / 0)
     visitor.raise_request_exception = False
     answer = visitor.get("/")
     assert answer.status_code == 500 and b"Internal server error" in answer.content

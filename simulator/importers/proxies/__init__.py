@@ -12,6 +12,7 @@ A ProxySetup holds the user's own lines and addresses, so only its redacted `ori
 
 from simulator.importers.proxies.changes import Changes, lines_to_change
 from simulator.importers.proxies.plan import Edit
+from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.report import Report, report_of, report_text, warnings_of
 from simulator.importers.proxies.scenario import apply
 from simulator.importers.proxies.setup import ProxySetup, read, upstreams
@@ -19,6 +20,7 @@ from simulator.importers.proxies.source import MAX_BYTES, product_of
 
 __all__ = [
     "MAX_BYTES",
+    "PRODUCTS",
     "Changes",
     "Edit",
     "ProxySetup",

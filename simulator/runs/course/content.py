@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.utils.translation import get_language
 
-from simulator.scenarios.challenges.library import challenges
+from simulator.scenarios.challenges.library import read_heading
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language, localized_lanes
 from simulator.scenarios.course import library
@@ -101,8 +101,8 @@ def scenario(key: str) -> Entry:
 
 def challenge(key: str) -> Entry:
     """A built-in challenge's title and task."""
-    found = challenges()[key]
-    return Entry(key, in_language(found.title, _language()), in_language(found.text, _language()))
+    title, task = read_heading(key)
+    return Entry(key, in_language(title, _language()), in_language(task, _language()))
 
 
 def page(key: str) -> Page:

@@ -1,12 +1,14 @@
 """Handles uploaded proxy configurations. A file is parsed in a job and never stored: only the options derived from it are."""
 
+from __future__ import annotations
+
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from io import BytesIO
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers import logs, proxies
+from simulator.importers.deferred import logs, proxies
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs

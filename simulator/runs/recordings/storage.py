@@ -1,5 +1,7 @@
 """Recordings in the database: stored by content, found by key, and handed to Runs as inputs."""
 
+from __future__ import annotations
+
 from functools import lru_cache
 from typing import BinaryIO
 
@@ -20,8 +22,9 @@ from simulator.runs.recordings.fits import fits_of, row_with
 from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
 from simulator.standalone.told import kept
-from simulator.importers import logs, proxies
+from simulator.importers.deferred import logs, proxies
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.recordings.recording import Recording as Requests  # a run needs no importer
 
 KEPT_LOADED = 4
 """Recordings that a process keeps unpacked."""
@@ -160,7 +163,7 @@ def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[st
 @lru_cache(maxsize=KEPT_LOADED)
 def _loaded(key: str, fit: str) -> logs.Recording:
     # The key and the fit identify the content, so the cached value is valid for any owner and never goes stale.
-    return logs.Recording.from_bytes(bytes(row_with(key, fit).arrays))
+    return Requests.from_bytes(bytes(row_with(key, fit).arrays))
 
 
 def _replay(recording: logs.Recording, proxy: proxies.ProxySetup | None) -> dict:

@@ -1,14 +1,15 @@
 """Handles uploaded logs, traces, Compose files and Kubernetes manifests, and recognises proxy configurations. Each is parsed in a job."""
 
+from __future__ import annotations
+
 from collections.abc import Callable
 from io import BytesIO
-from typing import BinaryIO, TypeVar, TypeVarTuple
+from typing import TYPE_CHECKING, BinaryIO, TypeVar, TypeVarTuple
 
 from django.utils.translation import gettext
 
 from simulator.engine.words import N_
-from simulator.importers.detection import is_proxy_config, supported_kind
-from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads
+from simulator.importers.deferred import detection
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
@@ -17,6 +18,9 @@ from simulator.runs.recordings import proxy_config, storage
 from simulator.runs.recordings.proxy_config import LogSetup
 from simulator.runs.shelf import save_scenario
 from simulator.standalone.inputs.architectures import MAX_TEXT_LENGTH, read_architecture, with_remarks  # noqa: F401  a released name
+
+if TYPE_CHECKING:
+    from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads
 
 TIME_FACTOR = 3
 """The longest log, of 20 million rows, takes two thirds of the default time limit on an idle machine."""
@@ -121,9 +125,9 @@ def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None
     """The kind of the file, or None for a request log. An explicit mapping implies a log. Raises Mistake for an unsupported kind."""
     if mapping is not None:
         return None
-    if is_proxy_config(file, filename):
+    if detection.is_proxy_config(file, filename):
         return PROXY_CONFIG
-    return supported_kind(file, filename)
+    return detection.supported_kind(file, filename)
 
 
 def _stored(

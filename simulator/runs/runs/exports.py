@@ -26,8 +26,7 @@ from simulator.standalone.inputs.documents import DIGEST, FORMAT, PARTS, check_d
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare
-from simulator.importers import logs
-from simulator.importers.logs.hashes import source_role
+from simulator.importers.deferred import logs
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import sealed
 from simulator.standalone.stage.explanation import STORY_EVENTS_AT_MOST
@@ -125,10 +124,10 @@ def _names_of(run: Run, keys: list[str], who: Who | None) -> dict[str, str]:
     return dict(shared.values_list("key", "name")) | dict(seen.values_list("key", "name"))
 
 
-def _reveals_addresses(recording: logs.Recording) -> bool:
+def _reveals_addresses(recording: "logs.Recording") -> bool:
     """Whether it may have hashes of client addresses, from which IPv4 addresses can be recovered."""
     name = recording.reading and recording.reading.mapping.get("hash")
-    return recording.hashed is not None and (not name or source_role(name) == "client")
+    return recording.hashed is not None and (not name or logs.source_role(name) == "client")
 
 
 def _arrays(recording, document) -> dict:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from simulator.engine.words import N_
 from simulator.scenarios.challenges.document import ChallengeDocument, parse
+from simulator.scenarios.content import Lines, Proses
 from simulator.scenarios.mistake import Mistake, Phrase
 
 FOLDER = Path(__file__).parent / "builtin"
@@ -25,6 +26,13 @@ def builtin_challenge(key: str) -> ChallengeDocument:
     if file is None:
         raise Mistake("challenge", Phrase(N_("There is no built-in challenge {key} in this version of distviz."), key=key), status=404)
     return _parsed(file)
+
+
+@cache
+def read_heading(key: str) -> tuple[Lines, Proses]:
+    """A built-in challenge's title and task. Parsing all of it would import its system."""
+    document = json.loads((FOLDER / f"{key}.json").read_bytes())
+    return Lines.model_validate(document["title"]), Proses.model_validate(document["text"])
 
 
 def challenge_titled(title: str) -> ChallengeDocument | None:

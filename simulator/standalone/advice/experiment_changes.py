@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import cast
 
-from simulator.importers import proxies
+from simulator.importers.deferred import proxies
 from simulator.reports.language import gettext, ngettext
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts

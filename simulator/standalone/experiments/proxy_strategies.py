@@ -2,8 +2,7 @@
 
 from pydantic import JsonValue
 
-from simulator.importers import proxies
-from simulator.importers.proxies.products import PRODUCTS
+from simulator.importers.deferred import proxies
 from simulator.scenarios.document import ScenarioDocument, merged
 from simulator.scenarios.experiments.current import STRATEGY, completed_strategy, current_strategy
 from simulator.scenarios.experiments.results import Axis
@@ -27,7 +26,7 @@ def _expressible(document: ScenarioDocument) -> list[JsonValue]:
     """The product's strategies that this file can be changed to. The document of a run or an experiment has no lanes to take them from."""
     assert document.proxy is not None
     found: list[JsonValue] = []
-    for strategy in PRODUCTS[document.proxy.product].strategies.values():
+    for strategy in proxies.PRODUCTS[document.proxy.product].strategies.values():
         try:
             changes = proxies.lines_to_change(document, document.config | document.proxy.options | {STRATEGY: strategy})
         except Mistake:  # the strategy conflicts with another option

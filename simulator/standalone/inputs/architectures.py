@@ -1,14 +1,17 @@
 """Builds a scenario from traces, a Compose file or Kubernetes manifests. Needs neither a database nor Django's setup."""
 
-from typing import BinaryIO
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers import uploads
-from simulator.importers.detection import is_proxy_config
-from simulator.importers.diagram.common import ImportedScenario
-from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads
+from simulator.importers.deferred import detection, uploads
 from simulator.reports.language import translator
 from simulator.scenarios.mistake import Mistake, Phrase
+
+if TYPE_CHECKING:
+    from simulator.importers.diagram.common import ImportedScenario
+    from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads
 
 WRONG_ENDPOINT = N_(
     "This is a proxy configuration. Send it to /api/recordings/proxy-config/ to create a scenario from it, or as "
@@ -36,7 +39,7 @@ def read_architecture(
     pools: Pools = None,
 ) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
     """The kind of the file, its scenario and the remarks on it. Needs no database."""
-    if is_proxy_config(file, filename):
+    if detection.is_proxy_config(file, filename):
         raise Mistake("file", WRONG_ENDPOINT, status=415)
     kind = uploads.kind_of_file(file, filename) or "traces"
     return kind, *uploads.scenario_of_file(
