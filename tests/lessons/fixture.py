@@ -4,6 +4,7 @@ Its steps are `one-server` and `overload`; the latter asks a question with the c
 The playground has four runs.
 """
 
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -92,8 +93,10 @@ def write_lesson(folder: Path, text: str = TEXT, chapter: str = CHAPTER, languag
 
 
 @pytest.fixture
-def custom_lesson(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Path:
+def custom_lesson(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """The English file of TEXT, which replaces the lesson of CHAPTER in both languages. Changes to its folder apply at once."""
     path = write_lesson(tmp_path_factory.mktemp("lessons"))
-    monkeypatch.setenv("DISTVIZ_LESSONS", str(path.parent))
-    return path
+    # The shared `monkeypatch` can outlive another fixture that sets this variable, and would then restore that fixture's value.
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("DISTVIZ_LESSONS", str(path.parent))
+        yield path
