@@ -33,7 +33,7 @@ from simulator.scenarios.spelling import similar
 from simulator.systems.load_balancer.strategies import strategies
 
 __all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview",
-           "provenance", "read", "readable", "replay", "scenario"]
+           "provenance", "read", "readable", "replay", "scenario", "source_role"]
 
 
 def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,

@@ -73,7 +73,7 @@ def store_replay(file: BinaryIO, filename: str, mapping: dict | None, name: str,
         return keep(read, who, visibility, refit=True), scenario
 
 
-def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, replay: bool = False, refit: bool = False) -> Recording:
+def keep(read: Requests, who: Who, visibility: str = Visibility.PRIVATE, replay: bool = False, refit: bool = False) -> Recording:
     """Store what was read as this person's own, unless they have it.
 
     replay: also store a Scenario that plays it. refit: if they have it, replace how it was read and fitted.
@@ -101,7 +101,7 @@ def described(row: Recording) -> dict:
 
 def _described(pk: int) -> dict:
     row = Recording.objects.get(pk=pk)
-    recording = logs.Recording.from_bytes(bytes(row.arrays))  # others may have the same requests under another name
+    recording = Requests.from_bytes(bytes(row.arrays))  # others may have the same requests under another name
     reading = reading_of(row)
     today = reading["calibration"]["servers"] if reading["calibration"] and reading["calibration"]["given"] else None
     return {"preview": logs.figures(recording) | {"reading": reading}, "document": logs.scenario(recording, None if recording.fitted else today)}
@@ -136,7 +136,7 @@ def traffic_of(document: dict, owner: Owned) -> dict | None:
     return row and {name: value for name, value in reading_of(row).items() if name not in logs.OF_LINES}
 
 
-def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, logs.Recording]:
+def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, Requests]:
     """The Recordings that `document` names, by key; Mistake where `who` may see none with that key."""
     for key in document.recordings():
         if not any(can_see(who, row) for row in Recording.objects.defer("arrays").filter(key=key)):
@@ -152,7 +152,7 @@ def has_large_inputs(document: ScenarioDocument) -> bool:
     return bool(named) and Recording.objects.filter(key__in=named, rows__gt=SMALL_ROWS).exists()
 
 
-def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[str, logs.Recording]:
+def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[str, Requests]:
     """The Recordings that `document` names, by key: those that are there. Only their requests count: names may be somebody else's.
 
     owner: the Run or Experiment for which their fit matters, too.
@@ -161,12 +161,12 @@ def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[st
 
 
 @lru_cache(maxsize=KEPT_LOADED)
-def _loaded(key: str, fit: str) -> logs.Recording:
+def _loaded(key: str, fit: str) -> Requests:
     # The key and the fit identify the content, so the cached value is valid for any owner and never goes stale.
     return Requests.from_bytes(bytes(row_with(key, fit).arrays))
 
 
-def _replay(recording: logs.Recording, proxy: proxies.ProxySetup | None) -> dict:
+def _replay(recording: Requests, proxy: proxies.ProxySetup | None) -> dict:
     """The Scenario that replays `recording`, behind the user's proxy if they gave its configuration."""
     return proxies.apply(proxy, logs.scenario(recording), recording) if proxy else logs.replay(recording)
 
