@@ -46,6 +46,6 @@ Changing the kernel
   functions marked `@plain` or `@inline`. Allocate nothing: when an array is nearly full, `loop.run` returns and its caller grows it.
 - A new field is one line in its record class, and mypy checks its uses. A new array goes into `layout.State` and `../state.py`.
 - A new operation needs an `Opcode`, a branch in `operations.execute`, and code in `../program.py` that emits it.
-- Every change recompiles the kernel, which takes about a minute. Results are pinned by tests/scenarios/golden.json: they depend on the
+- Every change recompiles the kernel, which is slow only with Numba. Results are pinned by tests/scenarios/golden.json: they depend on the
   order in which events are scheduled, and on the numeric values of `Opcode` and `Outcome`.
 """
