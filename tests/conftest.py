@@ -11,7 +11,7 @@ from tests import computed_runs
 from tests.stack import Stack
 from tests.tools import chromium
 
-pytest_plugins = ["tests.suite.selection", "tests.suite.scheduling", "tests.suite.recording", "tests.suite.overhead", "tests.lessons.fixture"]
+pytest_plugins = ["tests.suite.selection", "tests.suite.scheduling", "tests.suite.soak", "tests.suite.overhead", "tests.lessons.fixture"]
 
 PATIENCE_MS = int(os.environ.get("BROWSER_WAIT_MS", 60_000))
 """How long a state is waited for in a browser. Some tests wait over 10 s for playback in real time, and a busy machine drops frames.
