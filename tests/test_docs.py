@@ -44,15 +44,12 @@ from simulator.web.accounts.models import Scope, Token
 from simulator.web.api.docs import document as openapi
 from tests.builtin_rows import load_builtin
 from tests.importers.traces.written import Piece, numbered, otlp
+from tests.manual_pages import DOCS, PAGES, ROOT, TEXTS, blocks, page
 from tests.released.asking import commands
 from tests.released.conftest import tasks_at_once
-from tests.released.test_interfaces import OFFERED
+from tests.released.offered_names import OFFERED
 from tests.test_tidy import name, tracked
 
-ROOT = Path(__file__).resolve().parent.parent
-DOCS = ROOT / "docs"
-PAGES = [*sorted(ROOT.glob("*.md")), *sorted(DOCS.rglob("*.md"))]
-TEXTS = {page: page.read_text(encoding="utf-8") for page in PAGES}
 SITE, DEPLOYED = "http://127.0.0.1:8000", "https://distviz.example"
 OWN = re.compile(r"\bmy[-_]")
 """Anything a reader creates by following an example is named my_something; tests/systems/test_extensions.py creates it too."""
@@ -77,16 +74,6 @@ distviz() { :; }
 """
 """The script fails on a rejected request, or on a run that does not finish immediately. jq need not be installed.
 A block may show a command beside its REST call; test_documented_commands_run runs those."""
-
-
-def page(path: str) -> str:
-    """The text of a page below docs/."""
-    return TEXTS[DOCS / path]
-
-
-def blocks(text: str, language: str) -> list[str]:
-    """The code blocks of a page in one language."""
-    return re.findall(rf"```{language}\n(.*?)```", text, re.DOTALL)
 
 
 def said(text: str) -> str:

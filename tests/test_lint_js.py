@@ -1,7 +1,11 @@
 """The JavaScript linter of `make lint`: which files it checks, and that it finds errors."""
 
+import pytest
+
 from tests.test_tidy import ours
 from tests.tools.lint_js import checked_files, exempt_files, lint
+
+pytestmark = pytest.mark.lint
 
 EXEMPT = 218
 """Deleting an exempt file lowers this number. It never rises: new files are checked."""

@@ -3,6 +3,10 @@
 import re
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.lint
+
 ROOT = Path(__file__).resolve().parent.parent
 TEMPLATES = {"docs/validation.md": "tests/validation/template.md"}
 """Pages that a program writes from a handwritten template."""

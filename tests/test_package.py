@@ -12,18 +12,14 @@ from packaging.requirements import Requirement
 
 from distviz.__main__ import COMMANDS, main
 from simulator.scenarios.library import builtin
+from tests.built_wheel import wheel
 from tests.stack import ROOT, Stack, Visitor, wait_until
 from tests.test_tidy import name, tracked
 from tests.tools.lock import RUNTIME, declared
 
+__all__ = ["wheel"]
+
 PLACES = {"distviz": "distviz", "simulator": "simulator", "static": "distviz/site/static", "templates": "distviz/site/templates"}
-
-
-@pytest.fixture(scope="module")
-def wheel(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("wheel")
-    subprocess.run([sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", folder], cwd=ROOT, check=True, capture_output=True)
-    return next(folder.glob("*.whl"))
 
 
 @pytest.mark.proof

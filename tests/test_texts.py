@@ -13,6 +13,8 @@ from tests.tools.texts_js import bare_js_texts, calls_without_literal
 from tests.tools.texts_python import marked_without_literal, unmarked_sentences
 from tests.tools.texts_templates import bare_texts
 
+pytestmark = pytest.mark.lint
+
 UPDATE = "run `python -m tests.tools.messages` and translate what it names, in simulator/web/locale/zh_Hans/LC_MESSAGES"
 PLACEHOLDER = re.compile(r"%\(\w+\)[sd]|\{\w*(?:![rsa])?(?::[^{}]*)?\}")
 CHINESE = re.compile(r"[\u4e00-\u9fff]")

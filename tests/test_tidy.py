@@ -14,6 +14,8 @@ import pytest
 from simulator.scenarios.conformance.syntax import walk
 from tests.tools.lock import declared
 
+pytestmark = pytest.mark.lint
+
 ROOT = Path(__file__).resolve().parent.parent
 FUNCTION_AT_MOST = 60
 FILE_AT_MOST = 400

@@ -2,7 +2,11 @@
 
 import re
 
+import pytest
+
 from tests.test_tidy import exempt, name, ours
+
+pytestmark = pytest.mark.lint
 
 MAX_ANY = 100
 """Occurrences of `Any` in the source that mypy checks, imports included. What is left are arbitrary user values and Numba's internals."""

@@ -13,6 +13,8 @@ from simulator.scenarios.conformance.purity import impurities
 from tests.tools.circles import circle
 from tests.tools.modules_js import breaches
 
+pytestmark = pytest.mark.lint
+
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
 FLOORS = ("former", "terminal", "programs", "python_api", "web", "runs", "standalone", "reports", "importers", "scenarios", "maelstrom",

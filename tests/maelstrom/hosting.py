@@ -26,6 +26,20 @@ for line in sys.stdin:
         send("distviz", {{"type": "done"}})
 """
 ECHO = "reply(**({'echo': body['echo']} if kind == 'echo' else {}))"
+GOSSIP = """
+print('pid', os.getpid(), kind, file=sys.stderr, flush=True)
+if kind == 'init':
+    peers = [node for node in body['node_ids'] if node != me]
+if kind in ('broadcast', 'gossip'):
+    seen.append(body['message'])
+    print('12:00 @state', json.dumps({'role': 'relay', 'state': 'busy', 'send': seen, 'count': len(seen)}), file=sys.stderr, flush=True)
+if kind == 'broadcast':
+    for peer in peers:
+        send(peer, {'type': 'gossip', 'message': body['message']})
+if kind != 'gossip':
+    reply(messages=sorted(set(seen)))
+"""
+THREE = {"workload": "broadcast", "nodes": ("n0", "n1", "n2")}
 
 
 def program(folder: Path, handler: str = ECHO, setup: str = "") -> Path:

@@ -12,8 +12,7 @@ from django.core.management.base import CommandError
 from simulator.programs.command import ProgramError
 from simulator.terminal import maelstrom_options
 from simulator.terminal.management.commands.maelstrom import Command
-from tests.maelstrom.hosting import ECHO, program
-from tests.maelstrom.test_hosts import GOSSIP
+from tests.maelstrom.hosting import ECHO, GOSSIP, program
 from tests.terminal import processes
 
 SHORT = ("-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50")

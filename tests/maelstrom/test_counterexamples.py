@@ -7,9 +7,8 @@ import pytest
 
 from simulator.maelstrom.workloads.counterexamples import including
 from tests.maelstrom.recorded_runs import digest_today
-from tests.maelstrom.test_workloads import BUGS
 from tests.maelstrom.workload_driver import complaint, drive, records, sentence, workload
-from tests.maelstrom.workload_models import MODELS, Database, Log, Registers
+from tests.maelstrom.workload_models import BUGS, MODELS, Database, Log, Registers
 
 
 class Phantoms(Log):

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.engine.chance import Stream
 from simulator.maelstrom.services import service_for
-from tests.maelstrom.test_transaction_workloads import transactions
+from tests.maelstrom.transaction_records import transactions
 from tests.maelstrom.workload_driver import answers, complaint, drive, records, workload
 from tests.maelstrom.workload_models import Database, Log
 

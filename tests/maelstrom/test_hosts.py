@@ -13,22 +13,7 @@ from simulator.programs.replay import replay
 from simulator.programs.runner import run_test, same_faults
 from simulator.scenarios import play
 from simulator.terminal.maelstrom_report import results_document
-from tests.maelstrom.hosting import ECHO, program, replayed, results, trial
-
-GOSSIP = """
-print('pid', os.getpid(), kind, file=sys.stderr, flush=True)
-if kind == 'init':
-    peers = [node for node in body['node_ids'] if node != me]
-if kind in ('broadcast', 'gossip'):
-    seen.append(body['message'])
-    print('12:00 @state', json.dumps({'role': 'relay', 'state': 'busy', 'send': seen, 'count': len(seen)}), file=sys.stderr, flush=True)
-if kind == 'broadcast':
-    for peer in peers:
-        send(peer, {'type': 'gossip', 'message': body['message']})
-if kind != 'gossip':
-    reply(messages=sorted(set(seen)))
-"""
-THREE = {"workload": "broadcast", "nodes": ("n0", "n1", "n2")}
+from tests.maelstrom.hosting import ECHO, GOSSIP, THREE, program, replayed, results, trial
 
 
 def tables(recorded, name):

@@ -1,6 +1,5 @@
 """What scripts written for Maelstrom read: results.edn, the history, the links and the closing line."""
 
-import io
 import json
 import re
 
@@ -16,8 +15,7 @@ from simulator.programs.jepsen_files.nemesis import nemesis_operations
 from simulator.programs.jepsen_files.results import results_edn
 from simulator.programs.replay import replay
 from simulator.programs.runner import run_test
-from simulator.terminal.commands.maelstrom import Command
-from simulator.terminal.maelstrom_report import results_document
+from tests.maelstrom.commands import maelstrom, saved
 from tests.maelstrom.hosting import ECHO, program, replayed, trial
 
 FLOOD = """
@@ -30,24 +28,6 @@ if kind != "gossip":
 """
 FLOODED = {"workload": "broadcast", "nodes": ("n0", "n1"), "deterministic": True, "time_limit_s": 1, "recovery_s": 1}
 SHORT = ("-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50", "--deterministic", "--seed", "1", "--no-store")
-
-
-def saved(root, run):
-    folder = store.new_folder(root, run.results["workload"])
-    store.save(folder, run, results_document(run, folder))
-    return folder
-
-
-def maelstrom(*words, encoding="utf-8"):
-    """The exit code and the output of the command."""
-    stream = io.TextIOWrapper(io.BytesIO(), encoding)
-    command, code = Command(stream, stream), 0
-    try:
-        command.execute(**vars(command.create_parser("distviz", "maelstrom").parse_args([*map(str, words)])))
-    except SystemExit as ended:
-        code = ended.code
-    stream.seek(0)
-    return code, stream.read()
 
 
 def test_collections_break_beyond_column_70_and_ratios_have_single_precision():

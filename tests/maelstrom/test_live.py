@@ -19,9 +19,8 @@ from simulator.programs.live.viewer_link import Forwarder
 from simulator.programs.replay import replay
 from simulator.programs.runner import run_test
 from simulator.standalone import codec
-from tests.maelstrom.hosting import ECHO, program, trial
+from tests.maelstrom.hosting import ECHO, GOSSIP, THREE, program, trial
 from tests.maelstrom.opened import TIMEOUT_S, opened
-from tests.maelstrom.test_hosts import GOSSIP, THREE
 
 GOSSIP_TEST = ("test", "-w", "broadcast", "--node-count", "3", "--rate", "20", "--latency", "10", "--seed", "1")
 

@@ -10,9 +10,9 @@ import pytest
 
 from simulator.programs import local_files, reaper, runner
 from simulator.terminal.commands.maelstrom import Command
+from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import ECHO, program, trial
 from tests.maelstrom.local_file_cases import CASES, CONFIG, OPTIONS, STATE, Case
-from tests.maelstrom.test_jepsen_files import maelstrom
 
 
 @pytest.fixture(autouse=True)

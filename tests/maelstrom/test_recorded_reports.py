@@ -5,12 +5,10 @@ from pathlib import Path
 import pytest
 
 from simulator.maelstrom.config import WORKLOADS
-from tests.maelstrom.hosting import program, results
+from tests.maelstrom.hosting import GOSSIP, THREE, program, results
 from tests.maelstrom.recorded_runs import VERDICTS, path_of
-from tests.maelstrom.test_hosts import GOSSIP, THREE
-from tests.maelstrom.test_workloads import BUGS
 from tests.maelstrom.workload_driver import drive, workload
-from tests.maelstrom.workload_models import MODELS
+from tests.maelstrom.workload_models import BUGS, MODELS
 from tests.readable import checksum, sections
 from tests.recorded_text import assert_as_recorded
 from tests.terminal.screens import as_json, shown

@@ -13,8 +13,8 @@ from simulator.programs.store_browser.http_server import StoreServer
 from simulator.terminal import maelstrom_serve
 from simulator.terminal.command import CommandError
 from simulator.terminal.commands.maelstrom import Command
+from tests.maelstrom.commands import maelstrom, saved
 from tests.maelstrom.hosting import program, replayed
-from tests.maelstrom.test_jepsen_files import maelstrom, saved
 
 
 @pytest.fixture

@@ -10,27 +10,11 @@ from simulator.judges.transactions.judging import judge
 from simulator.maelstrom.workloads.consistency_models import isolation_levels
 from simulator.maelstrom.workloads.dirty_writes import write_cycle
 from simulator.maelstrom.workloads.histories import history_of
-from tests.maelstrom.workload_driver import answers, complaint, drive, records, workload
+from tests.maelstrom.transaction_records import transactions
+from tests.maelstrom.workload_driver import answers, complaint, drive, workload
 from tests.maelstrom.workload_models import Database
 
 WEAK = ("read-committed", "read-uncommitted")
-
-
-def transactions(*completed, overlapping=True):
-    return records(
-        *(
-            (
-                index,
-                "txn",
-                None,
-                [[f, key, None if f == "r" else value] for f, key, value in txn],
-                txn,
-                2 * index,
-                99 if overlapping else 2 * index + 1,
-            )
-            for index, txn in enumerate(completed)
-        )
-    )
 
 
 def test_keys_are_exponentially_distributed_and_written_with_unique_values():

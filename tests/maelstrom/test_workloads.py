@@ -17,31 +17,8 @@ from simulator.maelstrom.workloads import INVARIANTS, workload_class
 from simulator.maelstrom.workloads.histories import history_of
 from simulator.maelstrom.workloads.topologies import neighbours
 from tests.maelstrom.workload_driver import answers, complaint, drive, records, sentence, workload
-from tests.maelstrom.workload_models import MODELS, Log, Registers
+from tests.maelstrom.workload_models import BUGS, MODELS, Log, Registers
 
-BUGS = [
-    ("echo", "lower case", 'but replied with "please echo'),
-    ("echo", "error", "replied with error 13"),
-    ("unique-ids", "unreplicated", 'both generated the ID {"n": [1]}'),
-    ("broadcast", "drops", "but the last read on n"),
-    ("broadcast", "strings", 'returned "0", which no client had added'),
-    ("broadcast", "first node lags", "the last read on n0 misses it. Missing elements: 1."),
-    ("g-set", "unreplicated", "misses it"),
-    ("g-counter", "miscounts", "but the acknowledged adds sum to"),
-    ("pn-counter", "unreplicated", "but the acknowledged adds sum to"),
-    ("lin-kv", "unreplicated", "Stale read: n0 returned 4"),
-    ("lin-kv", "blind cas", " cas ["),
-    ("kafka", "unreplicated", "saw record"),
-    ("kafka", "negative", "consumers start at offset 0"),
-    ("kafka", "descending", "but appears after it"),
-    ("kafka", "duplicates", "and again at"),
-    ("kafka", "rejects but stores", "was rejected, but"),
-    ("kafka", "skips", "skipped offset"),
-    ("kafka", "repeats", "and then"),
-    ("txn-list-append", "unreplicated", "incompatible-order"),
-    ("txn-list-append", "aborts but applies", "G1a"),
-    ("txn-rw-register", "asynchronous", "lost-update"),
-]
 ODD = [
     None,
     True,

@@ -3,6 +3,30 @@
 from collections import defaultdict
 from itertools import count
 
+BUGS = [
+    ("echo", "lower case", 'but replied with "please echo'),
+    ("echo", "error", "replied with error 13"),
+    ("unique-ids", "unreplicated", 'both generated the ID {"n": [1]}'),
+    ("broadcast", "drops", "but the last read on n"),
+    ("broadcast", "strings", 'returned "0", which no client had added'),
+    ("broadcast", "first node lags", "the last read on n0 misses it. Missing elements: 1."),
+    ("g-set", "unreplicated", "misses it"),
+    ("g-counter", "miscounts", "but the acknowledged adds sum to"),
+    ("pn-counter", "unreplicated", "but the acknowledged adds sum to"),
+    ("lin-kv", "unreplicated", "Stale read: n0 returned 4"),
+    ("lin-kv", "blind cas", " cas ["),
+    ("kafka", "unreplicated", "saw record"),
+    ("kafka", "negative", "consumers start at offset 0"),
+    ("kafka", "descending", "but appears after it"),
+    ("kafka", "duplicates", "and again at"),
+    ("kafka", "rejects but stores", "was rejected, but"),
+    ("kafka", "skips", "skipped offset"),
+    ("kafka", "repeats", "and then"),
+    ("txn-list-append", "unreplicated", "incompatible-order"),
+    ("txn-list-append", "aborts but applies", "G1a"),
+    ("txn-rw-register", "asynchronous", "lost-update"),
+]
+
 
 class Model:
     def __init__(self, bug=None):

@@ -4,11 +4,12 @@ import json
 from io import StringIO
 
 import pytest
-from django.core.management import CommandError, call_command, get_commands, load_command_class
+from django.core.management import call_command, get_commands, load_command_class
 
 from simulator.engine import ENGINE_VERSION
 from tests.released.asking import commands
 from tests.released.conftest import copies
+from tests.released.exit_codes import exit_code
 from tests.released.help_texts import command_of, help_text, listed_commands, lost_arguments
 from tests.released.release import HERE
 
@@ -42,16 +43,6 @@ def test_released_commands_and_options_still_exist(release):
 def test_documented_command_lines_parse():
     for name, *words in (line.split() for line in LINES):
         assert load_command_class(get_commands()[name], name).create_parser("manage.py", name).parse_args(words)
-
-
-def exit_code(*words: str) -> int:
-    try:
-        call_command(*words, stdout=StringIO(), stderr=StringIO())
-    except CommandError as error:
-        return error.returncode
-    except SystemExit as error:
-        return error.code
-    return 0
 
 
 @pytest.mark.proof_rows(

@@ -9,22 +9,7 @@ import pytest
 from simulator.web.api.docs import document
 from tests.released.conftest import copies
 from tests.released.fields import lost
-
-OFFERED = {
-    "distviz.asgi": "application",
-    "distviz.celery": "app",
-    "simulator.engine.actor": "Crashed Node",
-    "simulator.engine.chance": "below uniform",
-    "simulator.engine.clock": "MS NEVER S",
-    "simulator.engine.properties": "Breach always sometimes",
-    "simulator.engine.protocol": "actors",
-    "simulator.engine.words": "N_",
-    "simulator.parts.options": "ActorConfig Option quantity",
-    "simulator.systems.load_balancer.distinct": "another",
-    "simulator.systems.load_balancer.hashing": "hashed",
-    "simulator.systems.load_balancer.strategies": "BUSY_UNTIL LOAD NOTES SLOTS WORKED WORKED_AT strategy",
-}
-"""Importable names documented in the released README and in the files it links to for strategy and protocol authors."""
+from tests.released.offered_names import OFFERED
 
 ADDED_IN_FCCDE2F = {
     "simulator.engine.log": "Log",

@@ -4,7 +4,7 @@ import re
 
 from tests.released.asking import download
 from tests.released.conftest import copies
-from tests.released.test_command_line import exit_code
+from tests.released.exit_codes import exit_code
 
 pytestmark = copies(since="5c6fa7dc")
 

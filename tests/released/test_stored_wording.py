@@ -16,8 +16,8 @@ from simulator.standalone.stage.reworded import reworded_sentences
 from tests.released.conftest import copies
 from tests.released.release import HERE
 from tests.test_texts import SAME_IN_CHINESE
-from tests.test_vocabulary import dialect_in
 from tests.tools.messages import CATALOGUES
+from tests.vocabulary import dialect_in
 
 CHINESE = re.compile(r"[\u4e00-\u9fff]|^\{\w+\}\uff1b\{\w+\}$")  # a template that joins two texts has only Chinese punctuation
 COLUMNS = {"runs_run": "summary", "runs_hunt": "*", "runs_experiment": "*"}

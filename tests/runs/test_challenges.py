@@ -15,11 +15,9 @@ from simulator.runs.challenges.attempts import attempt_count
 from simulator.runs.models import Challenge, HandIn, Run, Try
 from simulator.runs.owners.retention import delete_expired
 from simulator.runs.runs import worker
+from tests.runs.challenge_actions import FAILS, SOLVES, S
 
 pytestmark = pytest.mark.django_db
-S = 1_000_000_000
-SOLVES = {"kind": "crash", "target": "coordinator-0"}
-FAILS = {"kind": "crash", "target": "participant-0"}
 
 
 @pytest.fixture(autouse=True)

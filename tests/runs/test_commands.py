@@ -13,7 +13,7 @@ from simulator.runs.models import Run
 from simulator.runs.scheduling import task_queue
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.library import builtin
-from tests.runs.test_retention import age
+from tests.runs.backdating import age
 from tests.stack import ROOT
 
 

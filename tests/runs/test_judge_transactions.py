@@ -3,16 +3,8 @@
 import json
 
 from tests.runs.test_judge import judged
+from tests.runs.write_skew import SKEW
 
-SKEW = "\n".join(
-    json.dumps({"type": kind, "process": process, "f": "txn", "value": value})
-    for kind, process, value in (
-        ("invoke", 0, [["r", "x", None], ["w", "y", 1]]),
-        ("invoke", 1, [["r", "y", None], ["w", "x", 1]]),
-        ("ok", 0, [["r", "x", None], ["w", "y", 1]]),
-        ("ok", 1, [["r", "y", None], ["w", "x", 1]]),
-    )
-)
 SINGLE = SKEW.replace('["r", "x", null], ', "").replace('["r", "y", null], ', "")
 
 

@@ -10,8 +10,8 @@ from simulator.runs import service, tasks
 from simulator.runs.models import Run, Segment
 from simulator.runs.owners.retention import delete_precomputed
 from simulator.runs.runs import worker
+from tests.runs.stub_runs import DOCUMENT, WHOLE, assert_whole, at_once, quick, work  # noqa: F401
 from tests.runs.test_execute import Killed, kill
-from tests.runs.test_sharing import DOCUMENT, WHOLE, assert_whole, at_once, quick, work  # noqa: F401
 
 pytestmark = pytest.mark.django_db
 

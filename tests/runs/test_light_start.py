@@ -12,7 +12,7 @@ from simulator.scenarios import library
 from simulator.scenarios.challenges.library import challenges, read_heading
 from simulator.standalone.kernels import list_kernels
 from simulator.standalone.system_headings import list_headings
-from tests.test_startup import command, python
+from tests.fresh_process import command, python
 
 WORKER = """
 import sys

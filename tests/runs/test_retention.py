@@ -5,12 +5,12 @@ from io import BytesIO
 
 import pytest
 from django.core.exceptions import ImproperlyConfigured
-from django.utils import timezone
 
 from distviz import environment
 from simulator.runs import Forbidden, Mistake, service
 from simulator.runs.models import Comparison, Hunt, Run, Segment
 from simulator.runs.owners.retention import delete_expired
+from tests.runs.backdating import age
 from tests.runs.conftest import CRASH, DOCUMENT
 
 LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]
@@ -20,14 +20,6 @@ LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("r
 def month(settings):
     """Work is kept for 30 days."""
     settings.DISTVIZ_KEEP_DAYS = 30
-
-
-def age(*things, days=31, state="done"):
-    """Backdate `things` by `days` and set the state of their runs."""
-    for thing in things:
-        type(thing).objects.filter(pk=thing.pk).update(created=timezone.now() - timedelta(days=days))
-        runs = thing.runs if isinstance(thing, Comparison) else Run.objects.filter(pk=thing.pk)
-        runs.update(state=state)
 
 
 def test_expiry_deletes_runs_and_traces(run, who):

@@ -1,0 +1,15 @@
+"""Runs a command in this process, for its exit code."""
+
+from io import StringIO
+
+from django.core.management import CommandError, call_command
+
+
+def exit_code(*words: str) -> int:
+    try:
+        call_command(*words, stdout=StringIO(), stderr=StringIO())
+    except CommandError as error:
+        return error.returncode
+    except SystemExit as error:
+        return error.code
+    return 0
