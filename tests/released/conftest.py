@@ -7,10 +7,13 @@ from pathlib import Path
 import pytest
 from django.core.management import call_command
 
-from tests.released.release import HERE, RELEASES, SHARED, Release, unpack
+from tests.released.release import HERE, RELEASES, SHARED, Release, name_of, unpack
 from tests.released.server import Server, serving, tasks_at_once
 
 __all__ = ["copies", "tasks_at_once"]
+
+WITH_ONE_ARCHIVE = (*RELEASES, "shared-fccde2f")
+"""The quick copies of a cheap test. Each further archive would have to be unpacked and upgraded."""
 
 _unpacked: dict[Path, Release] = {}
 
@@ -18,11 +21,11 @@ _unpacked: dict[Path, Release] = {}
 def copies(
     since: str = RELEASES[0], quick: Sequence[str] = RELEASES, large: bool = True, until: str = RELEASES[-1]
 ) -> pytest.MarkDecorator:
-    """Run a test on each copy of the releases from `since` to `until`. All but the small copies of those in `quick` are proofs."""
-    names, proof = RELEASES[RELEASES.index(since) : RELEASES.index(until) + 1], [pytest.mark.proof]
-    small = [pytest.param(HERE / name, id=name, marks=[] if name in quick else proof) for name in names]
-    shared = [pytest.param(SHARED / f"{name}.tar.xz", id=f"shared-{name}", marks=proof) for name in names if large]
-    return pytest.mark.parametrize("release", small + shared, indirect=True)
+    """Run a test on each copy of the releases from `since` to `until`. Those that `quick` does not name are proofs."""
+    names = RELEASES[RELEASES.index(since) : RELEASES.index(until) + 1]
+    sources = [HERE / name for name in names] + [SHARED / f"{name}.tar.xz" for name in names if large]
+    rows = [pytest.param(source, id=name_of(source), marks=() if name_of(source) in quick else pytest.mark.proof) for source in sources]
+    return pytest.mark.parametrize("release", rows, indirect=True)
 
 
 @pytest.fixture

@@ -24,7 +24,6 @@ def test_an_account_signs_in_with_its_password(server, name):
     assert (client.get("/admin/").status_code == 200) == (name == "admin")
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
 def test_signed_in_sessions_stay_valid(server):
     sessions = {
         row["session_key"]: SessionStore().decode(row["session_data"]).get("_auth_user_id")
@@ -39,7 +38,6 @@ def test_signed_in_sessions_stay_valid(server):
         assert page.status_code == 200 and str(page.context["user"].pk) == user
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
 def test_a_token_keeps_its_account_and_scope(server):
     kept, document = server.release.kept, {"format": "distviz-scenario/1", "system": "paxos", "duration_s": 1}
     teacher, student = (browser(authorization=f"Bearer {kept['accounts'][name]['token']}") for name in ("teacher", "student"))
@@ -51,7 +49,6 @@ def test_a_token_keeps_its_account_and_scope(server):
     assert [response.status_code for response in written] == [403, 201]
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
 def test_runs_keep_their_visibility(server):
     stranger, runs = browser(), server.release.finished_runs(server.release.author)
     examples = {run["visibility"]: id for id, run in runs.items()}

@@ -7,7 +7,7 @@ import pytest
 from simulator.scenarios.challenges.document import parse
 from tests.released.asking import post
 from tests.released.compare import differences
-from tests.released.conftest import copies
+from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 
 FACTS = ("name", "met", "faults", "tries", "late")
 
@@ -16,8 +16,7 @@ def hand_ins(server, owner: str) -> list[dict]:
     return server.client(owner).get(f"/api/assignments/{server.release.kept['assignment']}/").json()["hand_ins"]
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
 def test_teacher_sees_all_submissions_and_student_only_their_own(server):
     stored = server.release.rows("SELECT * FROM runs_handin ORDER BY created")
     assert sorted(row["met"] for row in stored) == ([1] if server.release.name in ("shared-6212eb7e", "shared-5c6fa7dc") else [0, 1])
@@ -47,8 +46,7 @@ def test_stored_assignment_accepts_new_submission(server):
     assert len(hand_ins(server, "teacher")) == len(server.release.rows("SELECT id FROM runs_handin")) + 1
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
 def test_a_challenge_is_exported_and_read_unchanged(server):
     for before in server.release.documents("challenge").values():
         now = server.client("teacher").get(f"/api/challenges/{server.release.kept['challenge']}/document.json").json()
@@ -56,7 +54,7 @@ def test_a_challenge_is_exported_and_read_unchanged(server):
         assert differences(before, parse(before).document(), verbatim=True) == []
 
 
-@copies(since="fccde2f", quick=[])
+@copies(since="fccde2f")
 def test_an_exported_challenge_is_imported(server):
     """The import runs the solution. With another engine, the same actions need not solve the challenge any more."""
     for document in server.release.documents("challenge").values():

@@ -8,7 +8,7 @@ from django.core.management import call_command, get_commands, load_command_clas
 
 from simulator.engine import ENGINE_VERSION
 from tests.released.asking import commands
-from tests.released.conftest import copies
+from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.exit_codes import exit_code
 from tests.released.help_texts import command_of, help_text, listed_commands, lost_arguments
 from tests.released.release import HERE
@@ -30,8 +30,7 @@ def test_first_release_options_still_exist():
     assert [(name, word) for name, flags in before.items() for word, words in flags.items() if now[name].get(word) != words] == []
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
 def test_released_commands_and_options_still_exist(release):
     texts = {file.stem: file.read_text(encoding="utf-8") for file in (release.folder / "help").glob("*.txt")}
     listed = listed_commands(texts.pop("distviz"))
@@ -45,10 +44,7 @@ def test_documented_command_lines_parse():
         assert load_command_class(get_commands()[name], name).create_parser("manage.py", name).parse_args(words)
 
 
-@pytest.mark.proof_rows(
-    "history.edn-sequential-0-shared-6212eb7e", "history.edn-linearizable-1-shared-6212eb7e", "compose.yaml-linearizable-2-shared-6212eb7e"
-)
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
 @pytest.mark.parametrize(
     ("file", "model", "expected"),
     [("history.edn", "sequential", 0), ("history.edn", "linearizable", 1), ("compose.yaml", "linearizable", 2)],

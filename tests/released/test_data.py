@@ -142,8 +142,7 @@ def check_segments(server, owner: str, id: str, run: dict) -> None:
         assert zlib.decompress(download(client, f"{listed[number]['url']}?v=2")) == zlib.decompress(stored[number]), (id, number)
 
 
-@pytest.mark.proof
-@copies(quick=["fccde2f"])
+@copies(quick=["dea996b"])
 def test_segments_are_served_as_they_were_stored(server):
     """Checks the first and last segment of every run. For a branch, the first is its parent's and the last is its own."""
     for owner in server.release.owners():

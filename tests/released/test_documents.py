@@ -14,7 +14,7 @@ from simulator.scenarios.document import parse
 from simulator.standalone import codec
 from tests.released.asking import post, upload
 from tests.released.compare import differences
-from tests.released.conftest import copies
+from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 
 
 def scenario_of(release, name: str) -> dict:
@@ -39,7 +39,6 @@ def test_every_run_export_is_unchanged(server):
         check_export(server, name)
 
 
-@pytest.mark.proof_rows("shared-dea996b", "shared-fccde2f", "shared-6212eb7e")
 @copies()
 def test_the_scenario_of_every_exported_run_is_read_unchanged(release):
     """Only the targets of actions may change: the former names of nodes, such as `data_node` in GFS, are translated."""
@@ -70,8 +69,7 @@ def unshared(server):
     return server
 
 
-@pytest.mark.proof
-@copies(quick=["dea996b"], large=False)
+@copies(large=False, quick=["6212eb7e"])
 def test_imported_run_with_recording_keeps_digest_or_reports_both(unshared):
     check_import(unshared, "recording")
 
@@ -82,8 +80,7 @@ def test_every_imported_run_keeps_digest_or_reports_both(unshared):
         check_import(unshared, name)
 
 
-@pytest.mark.proof_rows("6212eb7e", "shared-dea996b", "shared-6212eb7e")
-@copies()
+@copies(quick=WITH_ONE_ARCHIVE)
 def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
     for name in server.release.documents("scenario"):
         before = scenario_of(server.release, name)
@@ -93,7 +90,7 @@ def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
         assert differences(before["document"], imported["document"], verbatim=True) == [], name
 
 
-@copies(since="fccde2f", quick=[])
+@copies(since="fccde2f", quick=["6212eb7e"])
 def test_released_uploads_yield_same_requests_and_components(server):
     """Estimates from an upload may improve, so they are not compared. Redis was imported as a database, and is now a cache."""
 
@@ -115,8 +112,7 @@ def test_released_uploads_yield_same_requests_and_components(server):
     assert (read["rows"], read["refused_total"]) == (stored["rows"], stored["refused_total"])
 
 
-@pytest.mark.proof_rows("shared-dea996b", "shared-6212eb7e")
-@copies()
+@copies(quick=WITH_ONE_ARCHIVE)
 def test_every_experiment_gives_the_same_results(server):
     if not any(server.release.folder.glob("*.experiment.json")):
         pytest.skip("this archive has no exported experiment")

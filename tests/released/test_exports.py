@@ -12,7 +12,7 @@ import pytest
 
 from tests.released.asking import download, upload
 from tests.released.compare import csv_columns, differences, table_differences
-from tests.released.conftest import copies
+from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.exports import address_of
 from tests.web.parquet import columns_of
 
@@ -70,7 +70,6 @@ def test_every_export_has_the_columns_and_rows_of_the_release(server):
     assert len(found) >= 20
 
 
-@pytest.mark.proof_rows("shared-fccde2f", "shared-6212eb7e")
 @copies(since="fccde2f")
 def test_released_notebooks_load_their_experiments(server):
     def urlopen(request) -> BytesIO:
@@ -84,8 +83,7 @@ def test_released_notebooks_load_their_experiments(server):
             assert len(loaded[variable]) == len(csv_columns((exports / f"{name}.{table}.csv").read_bytes())["cell"]) > 0
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
 def test_an_uploaded_history_gets_the_same_verdicts(server):
     now = upload(server.client(), "/api/judge/", "history.edn", (server.release.folder / "inputs" / "history.edn").read_bytes())
     assert differences(server.release.document("exports/history.verdicts"), now) == []

@@ -7,7 +7,7 @@ from importlib import import_module
 import pytest
 
 from simulator.web.api.docs import document
-from tests.released.conftest import copies
+from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.fields import lost
 from tests.released.offered_names import OFFERED
 
@@ -33,8 +33,7 @@ def openapi() -> dict:
     return json.loads(json.dumps(document(), default=str))
 
 
-@pytest.mark.proof_rows("shared-6212eb7e")
-@copies()
+@copies(quick=[*WITH_ONE_ARCHIVE, "shared-dea996b"])
 def test_rest_routes_and_fields_still_exist(release, openapi):
     released = release.document("openapi")
     assert lost(released, openapi) == []

@@ -9,7 +9,6 @@ from tests.released.removed import NAMES, is_removed
 from tests.released.signatures import changed_call, incompatibility, recorded
 
 
-@pytest.mark.quick_rows("6212eb7e", RELEASES[-1])
 @pytest.mark.parametrize("name", RELEASES)
 def test_released_calls_still_work(name):
     signatures = {path: parameters for path, parameters in recorded(HERE / name).items() if not is_removed(path)}

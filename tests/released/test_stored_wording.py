@@ -13,7 +13,7 @@ from django.utils import translation
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.standalone.stage.reworded import reworded_sentences
-from tests.released.conftest import copies
+from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.release import HERE
 from tests.test_texts import SAME_IN_CHINESE
 from tests.tools.messages import CATALOGUES
@@ -40,8 +40,7 @@ def own_texts(release) -> str:
     return "".join(file.read_text(encoding="utf-8") for file in (release.folder / "extensions").glob("*.py"))
 
 
-@pytest.mark.proof_rows("6212eb7e", "shared-6212eb7e")
-@copies(quick=[])
+@copies(quick=[*WITH_ONE_ARCHIVE, "shared-dea996b"])
 def test_stored_results_are_translated(release):
     cells = [cell for table, columns in COLUMNS.items() for row in release.rows(f"SELECT {columns} FROM {table}") for cell in row.values()]
     stored = {text for cell in cells if isinstance(cell, str) and cell.startswith(("{", "[")) for text in templates(json.loads(cell))}
