@@ -140,7 +140,7 @@ class Stack:
         return f"http://127.0.0.1:{self.port}"
 
     def start(self) -> "Stack":
-        """Start it and wait until it says its address."""
+        """Start it and wait for the end of its greeting, which has the address and any new password."""
         began = time.monotonic()
         self.past += self.lines
         self.lines.clear()
@@ -148,7 +148,7 @@ class Stack:
                                         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         threading.Thread(target=self._read, daemon=True).start()
         try:
-            wait_until(lambda: self.said("open http") or self.process.poll() is not None, START_S, "the first page")
+            wait_until(lambda: self.said("press Ctrl-C") or self.process.poll() is not None, START_S, "the first page")
             assert self.process.poll() is None, "the supervisor ended:\n" + "\n".join(self.lines)
         except AssertionError:
             self.process.kill()
