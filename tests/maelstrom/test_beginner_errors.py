@@ -36,7 +36,8 @@ def test_protocol_error_ends_the_test(tmp_path, kind, deterministic):
 
 
 def test_the_same_node_without_a_mistake_is_valid(tmp_path):
-    found = results(program(tmp_path, f"print(flush=True); print('a log line', file=sys.stderr); {ECHO}"))
+    node = program(tmp_path, f"print(flush=True); print('a log line', file=sys.stderr); {ECHO}")
+    found = results(node, rate_per_s=40)  # below coverage.MIN_REQUESTED, so that slow replies cause no warning
     assert found["valid"] is True and found["warnings"] == []
 
 

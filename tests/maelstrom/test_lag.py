@@ -67,6 +67,8 @@ def test_stalled_host_reports_it_and_causes_no_timeout(tmp_path, monkeypatch):
         def progress(self, *_arguments):
             return ()
 
-    results = replay(run_test(trial(program(tmp_path), time_limit_s=0.8, availability=1), Stall()), False).results
+    # Fewer than coverage.MIN_REQUESTED operations, so that those which the stall displaces cause no second warning.
+    test = trial(program(tmp_path), time_limit_s=1.8, rate_per_s=5, availability=1)
+    results = replay(run_test(test, Stall()), False).results
     assert results["host_lag_ms"]["max"] >= 29_000 and results["operations"]["ok_fraction"] == 1
     assert ["The host lagged" in warning["template"] for warning in results["warnings"]] == [True]
