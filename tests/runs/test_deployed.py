@@ -89,11 +89,17 @@ class Stay(urllib.request.HTTPRedirectHandler):
 
 
 @pytest.fixture(scope="module")
-def running(deployed):
+def deployed_stack(deployed):
     """The product as it is deployed, started from nothing."""
     stack = Stack(deployed[0], DISTVIZ_OPEN="", DISTVIZ_BEHIND_PROXY="1", ALLOWED_HOSTS="127.0.0.1").start()
     yield stack
     stack.stop()
+
+
+@pytest.fixture
+def running(deployed_stack):
+    """That product, started again if a test has stopped it."""
+    return deployed_stack if deployed_stack.runs() else deployed_stack.start()
 
 
 def ask(running, path, body=None, **headers):

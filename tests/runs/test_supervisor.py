@@ -14,10 +14,10 @@ from tests.stack import ROOT, alive, family, wait_until
 pytestmark = pytest.mark.stack
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def own(stack):
-    """The product, to be broken."""
-    return stack
+    """The product, to be broken. An earlier test may have ended it."""
+    return stack if stack.runs() else stack.start()
 
 
 def page(stack) -> int:
@@ -53,7 +53,7 @@ def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
     before = own.pids()[name]
     os.kill(before, signal.SIGKILL)
     wait_until(lambda: own.pids()[name] not in (None, before), what=f"{name} to come back")
-    assert any(f"{name} stopped (signal 9)" in line for line in own.lines)
+    wait_until(lambda: own.said(f"{name} stopped (signal 9)"), what="the line in the log")
     wait_until(lambda: page(own) == 200, what="the first page")
 
 
@@ -63,6 +63,7 @@ def test_pool_children_die_with_their_worker(own):
     orphans = own.pool()
     os.kill(own.pids()["worker"], signal.SIGKILL)
     wait_until(lambda: not any(map(alive, orphans)), what="the pool children to end")
+    wait_until(lambda: len(own.pool()) == 3, what="a new pool for the next test")
 
 
 @pytest.mark.proof

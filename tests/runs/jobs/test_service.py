@@ -169,6 +169,7 @@ def test_request_job_ends_on_disconnect_and_does_not_block_others(own):
         assert Visitor(own).post("/api/judge/", {"history": history})["histories"]
     wait_until(lambda: not blocked(children(web)), TASK_S / 2, "the end of both jobs")
     visitor.post(f"{path}cancel/", {})
+    wait_until(lambda: not blocked(own.jobs()))
 
 
 @pytest.mark.proof
