@@ -4,10 +4,10 @@ import pytest
 from django.contrib.auth.hashers import identify_hasher
 from django.contrib.sessions.backends.db import SessionStore
 
-from tests.released.conftest import copies
+from tests.released.conftest import WITH_ONE_ARCHIVE, copies
 from tests.released.server import browser
 
-pytestmark = copies(since="fccde2f")
+pytestmark = copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
 
 
 def test_the_algorithm_of_every_stored_password_is_supported(server):
