@@ -150,7 +150,9 @@ def test_instantly_rejected_closed_loop_clients_report_stalled_time():
 @pytest.mark.proof
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system):
-    for raw in [*dict(one_at_a_time(system)).values(), *(drawn(system, seed) for seed in range(10))]:
+    documents = [*dict(one_at_a_time(system)).values(), *(drawn(system, seed) for seed in range(10))]
+    distinct = {repr(raw): raw for raw in documents}  # many bounds are also defaults
+    for raw in distinct.values():
         scenario = parse(raw)
         assert 0 <= expected_work(scenario, [], {}) < 1e30
         try:

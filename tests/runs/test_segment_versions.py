@@ -28,6 +28,16 @@ def released(payload: bytes) -> dict:
     return whole
 
 
+def assert_equal(first, second) -> None:
+    """NumPy's comparison, which walks lists slowly, is needed only for arrays and NaN."""
+    if isinstance(first, dict):
+        assert first.keys() == second.keys()
+        for key in first:
+            assert_equal(first[key], second[key])
+    elif isinstance(first, np.ndarray) or first != second:
+        np.testing.assert_equal(first, second)
+
+
 def end_of(window: dict) -> dict:
     """The state of each node at the end of a window, by node id."""
     tables, nodes = window["tables"], list(window["keyframe"]["nodes"])
@@ -61,7 +71,7 @@ def test_version_1_has_full_field_values(key):
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_both_versions_decode_identically(key):
     for payload in computed(library.builtin()[key].document()).payloads:
-        np.testing.assert_equal(codec.unpack(payload) | {"v": 1}, codec.unpack(codec.written_out(payload)))
+        assert_equal(codec.unpack(payload) | {"v": 1}, codec.unpack(codec.written_out(payload)))
 
 
 def test_segment_without_edits_is_encoded_as_version_1():
