@@ -6,6 +6,7 @@ out.
 
 import random
 from collections.abc import Iterator
+from itertools import islice
 
 from simulator.engine.clock import MAX_NS, S
 from tests.extremes import diagrams
@@ -30,21 +31,22 @@ DURATIONS_S = (0.001, 1, 60, 3600, 30 * 86_400, MAX_NS // S)
 """Includes both bounds and the longest run that a member may request."""
 
 
-def one_at_a_time(system: str) -> Iterator[tuple[str, Json]]:
+def one_at_a_time(system: str, piece: int = 0, pieces: int = 1) -> Iterator[tuple[str, Json]]:
     """Yield (label, document) for each option at each of its bounds and choices, with the other options at their defaults where possible.
 
     If other options rule out the bound itself, the label ends with the nearest valid value. A duration that `parse` rejects is shortened.
+    With `pieces`, only one of that many interleaved parts is generated.
     """
     base = base_config(system)
-    for duration_s in DURATIONS_S:
+    for duration_s in DURATIONS_S[piece::pieces]:
         yield f"duration_s={duration_s}", document_of(system, base, duration_s)
-    for setting in settings(system):
+    for setting in settings(system)[piece::pieces]:
         found = applied(system, base, setting)
         if found is not None:
             config, value = found
             yield setting.label + ("" if value == setting.value else f" (nearest: {value})"), document_of(system, config)
     if system == "architecture":
-        for label, config in diagrams.extreme():
+        for label, config in islice(diagrams.extreme(), piece, None, pieces):
             yield f"diagram: {label}", document_of(system, config, 10)
 
 

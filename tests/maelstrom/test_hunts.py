@@ -136,12 +136,12 @@ def test_real_processes_give_the_same_results(workload, monkeypatch):
         assert (real.trial, real.inputs, real.results.document()) == (fast.trial, fast.inputs, fast.results.document())
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("count", [pytest.param(10, marks=pytest.mark.proof), pytest.param(50, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("workload", SOLUTIONS)
-def test_a_correct_program_gets_no_failure_and_no_warning(workload):
-    found = [*seed_results(*prepared(solution_words(workload)), range(1, 51))]
+def test_a_correct_program_gets_no_failure_and_no_warning(workload, count):
+    found = [*seed_results(*prepared(solution_words(workload)), range(1, count + 1))]
     assert [result.trial.seed for result in found if result.results.valid == "no" or result.results.anomalies] == []
-    assert sum(result.results.valid == "yes" for result in found) >= 45
+    assert sum(result.results.valid == "yes" for result in found) >= 0.9 * count
 
 
 @pytest.mark.quick_rows("retry-counts-twice")

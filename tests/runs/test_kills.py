@@ -8,7 +8,7 @@ import signal
 import sqlite3
 import time
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import closing, suppress
 from uuid import UUID
 
 import pytest
@@ -17,6 +17,7 @@ from simulator.standalone import codec
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import search as hunt
+from tests.proof import proof_seeds, soak_seeds
 from tests.runs.conftest import BUG, PROTOCOL
 from tests.scenarios.experiments import grid
 from tests.stack import Stack, Visitor, wait_until
@@ -90,15 +91,14 @@ def assert_whole(visitor: Visitor, run: dict, digest: str) -> None:
     assert reached == run["duration_ns"]
 
 
-@pytest.mark.proof
-def test_sigkill_of_pool_children_again_and_again(own, visitor, digests):
-    chance = random.Random(20)
-    for number in range(20):
-        run = start(visitor, number % 4)
-        time.sleep(chance.uniform(0, LAST_MOMENT_S))  # the moment itself is what is tried
+@pytest.mark.parametrize("seeds", [*proof_seeds(3), *soak_seeds(20)])
+def test_sigkill_of_pool_children_again_and_again(own, visitor, digests, seeds):
+    for seed in seeds:
+        run = start(visitor, seed % 4)
+        time.sleep(random.Random(seed).uniform(0, LAST_MOMENT_S))  # the moment itself is what is tried
         for child in own.pool():
             os.kill(child, signal.SIGKILL)
-        assert_whole(visitor, finished(visitor, run), digests(number % 4))
+        assert_whole(visitor, finished(visitor, run), digests(seed % 4))
 
 
 @pytest.mark.proof
@@ -152,7 +152,8 @@ def killed_on_the_way(own: Stack, ask: Callable[[], dict], times: int = 3) -> di
         if found["done"] > done and kills < times:
             victims = [own.pids()["worker"]] if kills % 5 == 1 else own.pool()[:1] if kills % 5 == 0 else own.pool()
             for child in filter(None, victims):
-                os.kill(child, signal.SIGKILL)
+                with suppress(ProcessLookupError):  # the previous kill has just taken effect
+                    os.kill(child, signal.SIGKILL)
             kills, done = kills + any(victims), found["done"]
         return None
 
@@ -161,11 +162,10 @@ def killed_on_the_way(own: Stack, ask: Callable[[], dict], times: int = 3) -> di
     return found
 
 
-@pytest.mark.proof
-def test_workers_are_killed_in_the_midst_of_a_hunt(own, visitor):
-    seeds = 3000
+@pytest.mark.parametrize(("seeds", "kills"), [pytest.param(1000, 3, marks=pytest.mark.proof), pytest.param(3000, 10, marks=pytest.mark.soak)])
+def test_workers_are_killed_in_the_midst_of_a_hunt(own, visitor, seeds, kills):
     started = visitor.post("/api/hunts/", {"document": PROTOCOL, "seeds": seeds, "config": BUG})
-    found = killed_on_the_way(own, lambda: visitor.json(f"/api/hunts/{started['id']}/"), times=10)
+    found = killed_on_the_way(own, lambda: visitor.json(f"/api/hunts/{started['id']}/"), times=kills)
     expected = hunt.search(hunt.hunted(parse(PROTOCOL), BUG), range(1, seeds + 1))
     assert (found["state"], found["done"]) == ("done", seeds)
     assert {name: found[name] for name in ("violations", "properties", "reached", "events")} == {

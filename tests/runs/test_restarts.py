@@ -16,6 +16,7 @@ from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.hunts import search as hunt
 from tests.postgres import Postgres
+from tests.proof import proof_seeds, soak_seeds
 from tests.runs.conftest import BUG, PROTOCOL
 from tests.runs.test_kills import DOCUMENT, FINAL, LAST_MOMENT_S, MEASURED, WANTED, assert_whole, start
 from tests.scenarios.experiments import grid
@@ -24,7 +25,7 @@ from tests.stack import Stack, Visitor, wait_until
 pytestmark = pytest.mark.stack
 ROUNDS = 20
 KILLS = 5
-"""Kills per round, 100 in total. Each round also restarts Valkey and PostgreSQL once."""
+"""Kills per round, 100 in a soak. Each round also restarts Valkey and PostgreSQL once."""
 SEEDS = 600
 
 
@@ -107,10 +108,10 @@ def kill(victims: Iterable[int | None]) -> bool:
     return hit
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("number", range(ROUNDS))
-def test_results_are_intact_after_kills_and_restarts(own, postgres, expected, number):
-    chance = random.Random(number)
+@pytest.mark.parametrize("seeds", [*proof_seeds(1), *soak_seeds(ROUNDS, pieces=ROUNDS)])
+def test_results_are_intact_after_kills_and_restarts(own, postgres, expected, seeds):
+    (seed,) = seeds
+    chance = random.Random(seed)
     blows = ["valkey", "postgres", "worker", *chance.choices(("child", "children"), k=KILLS - 1)]
     chance.shuffle(blows)
     visitor = Visitor(own)
@@ -122,8 +123,8 @@ def test_results_are_intact_after_kills_and_restarts(own, postgres, expected, nu
         strike(own, postgres, blow, chance)
     hunted, measured, *runs = work.end()
     digests, searched, cells = expected
-    for run, seed in zip(runs, work.runs.values(), strict=True):
-        assert_whole(visitor, run, digests[seed])
+    for run, run_seed in zip(runs, work.runs.values(), strict=True):
+        assert_whole(visitor, run, digests[run_seed])
     assert (hunted["state"], hunted["done"], measured["state"], measured["done"]) == ("done", SEEDS, "done", measured["total"])
     assert {name: hunted[name] for name in ("violations", "properties", "reached", "events")} == {
         name: searched[name] for name in ("violations", "properties", "reached", "events")

@@ -1,7 +1,6 @@
 """Legal but extreme scenarios of every system, through REST, with the default limits."""
 
 from contextlib import ExitStack, suppress
-from functools import cache
 
 import pytest
 from django.conf import settings
@@ -12,7 +11,9 @@ from tests.stack import Stack, Visitor, forget_peak, wait_until
 
 pytestmark = pytest.mark.stack
 
-PIECES = 4
+PIECES = 9
+"""Odd, so that each piece has both lower and upper bounds. test_admission.py checks all documents without running them."""
+
 DRAWN = 6
 GLANCE_S, LOOK_S = 0.15, 4
 """How long a run is computed before it is cancelled."""
@@ -23,9 +24,14 @@ SMALL_MB, SMALL_S = 500, 10
 INTERNAL_ERRORS = ("An internal error occurred", "worker crashed")
 
 
-@cache
-def documents(system):
-    return list(extremes.one_at_a_time(system))
+def list_crowds():
+    """Parameter values: the (system, seed) of runs that start together. The proofs draw one from each system, and the soak DRAWN."""
+    for first in range(0, len(extremes.SYSTEMS), DRAWN):
+        systems = extremes.SYSTEMS[first : first + DRAWN]
+        crowd = [(system, seed) for seed, system in enumerate(systems)]
+        yield pytest.param(crowd, id=f"{systems[0]} to {systems[-1]}", marks=pytest.mark.proof)
+    for system in extremes.SYSTEMS:
+        yield pytest.param([(system, seed) for seed in range(DRAWN)], id=system, marks=pytest.mark.soak)
 
 
 @pytest.fixture
@@ -65,24 +71,22 @@ def stop(visitor, label, path, seconds):
     assert response(visitor.get, path.removeprefix("/api"))[0] == 200, label
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("piece", range(PIECES))
+@pytest.mark.parametrize("piece", [pytest.param(piece, marks=pytest.mark.soak if piece else pytest.mark.proof) for piece in range(PIECES)])
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
 def test_each_option_at_its_bounds(bounded, system, piece):
     visitor = Visitor(bounded)
-    for label, document in documents(system)[piece::PIECES]:
+    for label, document in extremes.one_at_a_time(system, piece, PIECES):
         if path := started(visitor, label, document):
             stop(visitor, label, path, GLANCE_S)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("system", extremes.SYSTEMS)
-def test_many_extreme_options_do_not_starve_other_users(bounded, system):
+@pytest.mark.parametrize("crowd", list(list_crowds()))
+def test_many_extreme_options_do_not_starve_other_users(bounded, crowd):
     visitor = Visitor(bounded)
-    paths = {seed: path for seed in range(DRAWN) if (path := started(visitor, seed, extremes.drawn(system, seed)))}
+    paths = {draw: path for draw in crowd if (path := started(visitor, draw, extremes.drawn(*draw)))}
     assert small_run_finishes(Visitor(bounded))
-    for seed, path in sorted(paths.items(), key=lambda entry: visitor.json(entry[1])["state"] == "queued"):
-        stop(visitor, f"seed {seed}", path, LOOK_S)
+    for draw, path in sorted(paths.items(), key=lambda entry: visitor.json(entry[1])["state"] == "queued"):
+        stop(visitor, draw, path, LOOK_S)
     for path in paths.values():
         with ExitStack() as requests:
             wires = [requests.enter_context(impatient(visitor, path + name)) for name in ("why/?event=1", "file.html", "document.json")]
