@@ -143,7 +143,10 @@ def test_systemd_units_are_valid(tmp_path):
 
 STEPS = """
 import django
+from django.conf import settings
 from django.core.management import CommandError, call_command
+# Hashing and compressing the static files is slow, and runs/test_deployed.py checks it.
+settings.STORAGES["staticfiles"]["BACKEND"] = "django.contrib.staticfiles.storage.StaticFilesStorage"
 django.setup()
 from django.contrib.auth.models import User
 
