@@ -15,6 +15,7 @@ from simulator.engine import ENGINE_VERSION
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.builtin import builtin, systems
+from tests.proof import SOAK_SEED
 from tests.readable import checksum
 from tests.recorded_text import assert_as_recorded
 from tests.scenarios import digests
@@ -128,12 +129,14 @@ def test_the_order_of_hashes_changes_no_digest():
     assert digests.changed(_elsewhere("31337", list(one.values()), [1]), digests.frozen()["digests"]) == []
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("hash_seed", ["1", "31337"])
+@pytest.mark.parametrize(("hash_seed", "seeds"), [
+    pytest.param("31337", [2], id="31337-seed 2", marks=pytest.mark.proof),  # most scenarios' own seed is 1, which is checked above
+    pytest.param("1", digests.SEEDS, id="1-all seeds", marks=pytest.mark.soak),
+    pytest.param(str(SOAK_SEED + 1), digests.SEEDS, id="fresh-all seeds", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("system", systems())
-def test_all_digests_are_frozen_in_every_process(system, hash_seed):
+def test_all_digests_are_frozen_in_every_process(system, hash_seed, seeds):
     keys = [key for key, document in builtin().items() if document.system == system]
-    assert digests.changed(_elsewhere(hash_seed, keys, digests.SEEDS), digests.frozen()["digests"]) == []
+    assert digests.changed(_elsewhere(hash_seed, keys, seeds), digests.frozen()["digests"]) == []
 
 
 def _elsewhere(hash_seed: str, keys: list[str], seeds: Sequence[int]) -> dict:

@@ -2,8 +2,11 @@
 
 Once as the scenarios are, and once as a hunt runs them, with the usual nemesis. The load balancer has neither invariants nor a
 nemesis, so its runs must end, refuse no action and account for every request.
+
+The soak runs a thousand fresh seeds. The proofs run each scenario under one fixed seed.
 """
 
+from collections.abc import Sequence
 from functools import cache
 
 import pytest
@@ -11,6 +14,7 @@ import pytest
 from simulator.engine.system import registered
 from simulator.scenarios.hunts.search import expected_events, with_nemesis
 from tests.builtin import builtin, systems
+from tests.proof import soak_seeds
 from tests.quick import played
 from tests.scenarios.expected_violations import expected
 from tests.scenarios.seed_shares import SEEDS, WEIGHTS, schedule
@@ -52,20 +56,35 @@ def check(key: str, seed: int, nemesis: bool = False) -> None:
         assert 0 <= unfinished <= in_flight if document.warm_up_ns else unfinished == in_flight, (key, seed)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("seeds", PIECES, ids=lambda seeds: f"{seeds[0]}-{seeds[-1]}")
-@pytest.mark.parametrize("system", systems())
+def find_first_seed(key: str) -> int:
+    """The lowest seed under which the scenario is scheduled."""
+    return min(seed for seed, scheduled in scenarios_by_seed(builtin()[key].system).items() if scheduled == key)
+
+
+def list_cases(keys: Sequence[str]) -> list:
+    """Parameter values (system, seeds). Paxos is cheap enough to run a thousand fixed seeds on every change."""
+    cases = [pytest.param("paxos", piece, id=f"paxos-{piece[0]}-{piece[-1]}") for piece in PIECES]
+    for system in keys:
+        cases.append(pytest.param(system, None, id=f"{system}-each scenario", marks=pytest.mark.proof))
+        for piece in soak_seeds(SEEDS, len(PIECES)):
+            cases.append(pytest.param(system, *piece.values, id=f"{system}-{piece.id}", marks=piece.marks))
+    return cases
+
+
+def check_seeds(system: str, seeds: range | None, nemesis: bool) -> None:
+    """Run these seeds, or else one for each scenario. The schedule repeats after a thousand seeds."""
+    for seed in seeds or map(find_first_seed, correct(system)):
+        check(scenarios_by_seed(system)[(seed - 1) % SEEDS + 1], seed, nemesis)
+
+
+@pytest.mark.parametrize(("system", "seeds"), list_cases(systems()))
 def test_the_correct_version_violates_only_what_is_declared(system, seeds):
-    for seed in seeds:
-        check(scenarios_by_seed(system)[seed], seed)
+    check_seeds(system, seeds, nemesis=False)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("seeds", PIECES, ids=lambda seeds: f"{seeds[0]}-{seeds[-1]}")
-@pytest.mark.parametrize("system", PROTOCOLS)
+@pytest.mark.parametrize(("system", "seeds"), list_cases(PROTOCOLS))
 def test_a_hunt_finds_only_what_is_declared(system, seeds):
-    for seed in seeds:
-        check(scenarios_by_seed(system)[seed], seed, nemesis=True)
+    check_seeds(system, seeds, nemesis=True)
 
 
 @pytest.mark.proof_rows("architecture", "federated_learning", "map_reduce", "sharded_files")

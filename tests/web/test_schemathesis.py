@@ -91,7 +91,8 @@ def noun_of(path: str) -> str:
     pytest.param(*one, id=" ".join(one), marks=[] if one[0].upper() in ("POST", "PATCH") else pytest.mark.proof) for one in operations()])
 @pytest.mark.parametrize(("mode", "examples"), [
     pytest.param(GenerationMode.POSITIVE, 1, id="positive-1"),
-    *(pytest.param(mode, 20, id=f"{mode.value}-20", marks=pytest.mark.proof) for mode in GenerationMode)])
+    *(pytest.param(mode, 5, id=f"{mode.value}-5", marks=pytest.mark.proof) for mode in GenerationMode),
+    *(pytest.param(mode, 20, id=f"{mode.value}-20", marks=pytest.mark.soak) for mode in GenerationMode)])
 def test_invented_requests(visitor, known, method, path, mode, examples):
     operation = loaded()[path][method]
     cookies = {name: cookie.value for name, cookie in visitor.cookies.items()}
