@@ -160,7 +160,6 @@ def test_a_lease_lock_without_fencing_fails_under_a_long_pause_or_delay(lease_lo
     assert search(hunted(lease_lock), [*seeds, *range(301, 331)])["violations"] == 0
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("name", [name for name in cases() if name.startswith("tuned/")])
 def test_each_planted_bug_is_found(name):
     case = cases()[name]

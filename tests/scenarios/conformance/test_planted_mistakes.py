@@ -202,7 +202,6 @@ def test_the_correct_version_has_no_finding(own):
     assert report.ok and report.verdict == "lease_lock passed."
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(("check", "severity", "words", "changes"), ROWS)
 def test_a_mistake_is_found_at_its_line(own, check, severity, words, changes):
     source = changed(changes)

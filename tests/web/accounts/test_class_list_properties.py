@@ -96,7 +96,6 @@ def test_any_bytes_give_a_result_or_a_refusal_within_linear_work(examples):
     check()
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("start", [b"", b"username,email,name\n"], ids=["bare", "header"])
 @pytest.mark.parametrize("piece", [b"x", b",", b"ab,", b'"', b'","', b"@", b"a@b.cc,", b"<", b"'", b"\xe9", b"\xe9 ", b"a,b;c|d\t"])
 def test_large_files_are_read_in_bounded_work_and_memory(start, piece):
