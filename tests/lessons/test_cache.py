@@ -2,7 +2,6 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
-from unittest.mock import Mock
 
 import pytest
 
@@ -11,18 +10,9 @@ from simulator.runs.jobs import web_jobs
 from simulator.standalone.lessons import library
 from simulator.standalone.lessons.errors import LessonError
 from simulator.standalone.single_flight import SingleFlight
+from tests.lessons.counted_builds import STEPS
+from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
-
-STEPS = 3
-
-
-@pytest.fixture
-def builds(custom_lesson, tmp_path, settings, monkeypatch):
-    """Counts the steps that are built. The cache is empty, and its folder is `tmp_path`."""
-    settings.DISTVIZ_LESSON_CACHE = tmp_path
-    monkeypatch.setattr(lesson_cache, "_entries", SingleFlight(8))
-    monkeypatch.setattr(lesson_cache, "build_step", Mock(wraps=lesson_cache.build_step))
-    return lesson_cache.build_step
 
 
 def built(language="en"):

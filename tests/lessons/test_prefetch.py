@@ -10,9 +10,9 @@ from simulator.runs import Mistake
 from simulator.runs.course import lesson_cache, lesson_prefetch
 from simulator.runs.jobs import web_jobs
 from simulator.standalone.lessons import library
+from tests.lessons.counted_builds import STEPS
+from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, write_lesson
-from tests.lessons.test_cache import STEPS
-from tests.lessons.test_cache import builds as builds
 
 NEXT = "replication"
 WAIT_S = 60

@@ -7,7 +7,7 @@ import nbformat
 import pytest
 
 from tests.python_api.example_notebooks import EXAMPLES, executed
-from tests.web.test_html_file import content_of
+from tests.web.html_files import content_of
 
 
 def stage_of(output: dict[str, str]) -> dict:

@@ -14,7 +14,7 @@ from simulator.python_api import parallel_shrinking, pool
 from simulator.python_api.forked_workers import Outcome
 from simulator.scenarios.hunts import minimization
 from tests.own_folder import example, opened
-from tests.python_api.test_runs import command_json
+from tests.python_api.commands import command_json
 from tests.terminal.processes import run
 from tests.test_tidy import ROOT
 

@@ -15,7 +15,7 @@ from simulator.engine.system import system_named
 from simulator.python_api.notebook_systems import engine_version, export_systems, system_key
 from tests.own_folder import example, opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
-from tests.web.test_html_file import content_of
+from tests.web.html_files import content_of
 
 # ruff: noqa: F811
 

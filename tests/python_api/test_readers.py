@@ -8,7 +8,7 @@ import pytest
 from django.core.management import call_command
 
 import distviz
-from tests.python_api.test_runs import command_json
+from tests.python_api.commands import command_json
 from tests.runs.test_import_command import QUERIES
 from tests.runs.test_simulate_proxy import FILES
 from tests.test_tidy import ROOT

@@ -14,6 +14,7 @@ from simulator.python_api import remote
 from tests.own_folder import opened
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
 from tests.stack import Stack, Visitor
+from tests.terminal.screens import as_json, piped
 
 pytestmark = pytest.mark.stack
 
@@ -96,9 +97,11 @@ def test_a_log_is_uploaded_once_and_stays_private(there, owner, tmp_path, monkey
         "request",
         lambda client, method, path, *more, **named: (posted.append(path), request(client, method, path, *more, **named))[1],
     )
+    runs_before = owner.json("/api/runs/")["count"]
     for _ in range(2):
         distviz.experiment(log, STRATEGIES, seeds=2, **there)
-    assert log.recording.fitted.work_error and posted.count("/api/runs/import/") == 1 and owner.json("/api/runs/")["results"] == []
+    assert log.recording.fitted.work_error and posted.count("/api/runs/import/") == 1
+    assert owner.json("/api/runs/")["count"] == runs_before
     assert owner.json(f"/api/recordings/{log.recording.key}/")["visibility"] == "private"
 
 
@@ -125,6 +128,15 @@ def test_a_server_gives_the_local_hunt(given, violated, there, ring):
     local, served = distviz.hunt(**given, jobs=1), distviz.hunt(**given, **there)
     assert (served.summary, repr(served)) == (local.summary, repr(local)) and served.ok is not violated
     assert local.url is None and served.url.startswith(f"{there['server']}/hunts/")
+
+
+@pytest.mark.proof
+def test_commands_give_the_local_output_with_a_server(there, monkeypatch):
+    hunt = ("hunt", "paxos-bug", "--seeds", "40")
+    experiment = ("experiment", "mapreduce-word-count", "--vary", "network.loss=0,0.01", "--seeds", "2")
+    assert as_json(*hunt, "--server", there["server"], "--token", there["token"]) == as_json(*hunt, "--jobs", "1")
+    monkeypatch.setenv("DISTVIZ_TOKEN", there["token"])
+    assert piped(*experiment, "--server", there["server"]) == piped(*experiment, "--jobs", "1")
 
 
 @pytest.mark.proof

@@ -1,24 +1,16 @@
 """`simulate` and `compare`: the same results as the command, tables that agree with the summary, and clear errors."""
 
-import json
 from collections import Counter
-from io import StringIO
 
 import numpy as np
 import pytest
-from django.core.management import call_command
 
 import distviz
 from simulator.engine.system import registered
 from simulator.scenarios.library import builtin
+from tests.python_api.commands import command_json
 
 SHORT = {"duration_s": 5, "warm_up_s": 0}
-
-
-def command_json(*arguments: str):
-    output = StringIO()
-    call_command(*arguments, "--json", stdout=output)
-    return json.loads(output.getvalue())
 
 
 @pytest.mark.quick_rows("multi_paxos", "paxos", "raft")

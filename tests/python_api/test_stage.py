@@ -22,7 +22,7 @@ from simulator.standalone.stage.run_json import run_json
 from simulator.web.sharing import html_file
 from tests.own_folder import opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
-from tests.web.test_html_file import content_of, segments_of
+from tests.web.html_files import content_of, segments_of
 
 # ruff: noqa: F811
 

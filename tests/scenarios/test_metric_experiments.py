@@ -15,34 +15,12 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import simulate
 from tests.scenarios.experiments import report_of
+from tests.scenarios.metric_samples import JOB, around, cell
 
-JOB = {"format": "distviz-scenario/1", "system": "map_reduce", "title": "A job", "duration_s": 60}
 JOBS = {"path": "job", "values": ["word_count", "sort", "grep"]}
 SLOW = {"path": "slow_workers", "values": [0, 1, 2]}
-LUCK = [0.0, 30.0, -20.0, 10.0]
-"""The noise that each seed adds to every cell, much larger than the differences between cells."""
 
 STUDIED = [key for key, system in registered().items() if system.experiment_metrics]
-
-
-def cell(*values, better=-1, unit="s", broken=()) -> dict:
-    """A cell whose seeds have these values; broken: {seed: time of the invariant violation}."""
-    records = [
-        {
-            "seed": seed,
-            "events": 1,
-            "breaches": ["once"] if seed in broken else [],
-            "worst_ns": dict(broken).get(seed),
-            "metrics": [{"key": "job_s", "title": "Time", "unit": unit, "better": better, "value": value}],
-        }
-        for seed, value in enumerate(values, 1)
-    ]
-    return {"records": records, "facts": metric_replication.facts(parse(JOB), records)}
-
-
-def around(mean: float, jitter: float = 0.0, **more) -> dict:
-    """A cell with the shared LUCK noise plus its own jitter."""
-    return cell(*(mean + luck + jitter * (-1) ** seed for seed, luck in enumerate(LUCK)), **more)
 
 
 def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
@@ -150,13 +128,13 @@ def test_bad_mean_with_high_variance_is_not_ranked_best():
 
 def test_empty_metric_is_omitted():
     cells = [around(100) for _job in JOBS["values"]]
-    for copies, cell in enumerate(cells):
-        for record in cell["records"]:
+    for copies, changed in enumerate(cells):
+        for record in changed["records"]:
             record["metrics"] += [
                 {"key": key, "title": key.title(), "unit": "", "better": 0, "value": value}
                 for key, value in (("again", None), ("copies", copies))
             ]
-        cell["facts"] = metric_replication.facts(parse(JOB), cell["records"])
+        changed["facts"] = metric_replication.facts(parse(JOB), changed["records"])
     found, sentence = answered(cells, JOBS)
     assert found["measures"] == ["job_s", "copies"] and sentence.startswith("“Time” does not differ significantly")
 
@@ -190,10 +168,10 @@ def test_ranking_reports_invariant_violations():
 
 def test_wrong_results_come_before_the_ranking_and_a_trade_off_is_named():
     cells = [around(100), around(200), around(300)]
-    for again, cell in zip((3, 0, 0), cells, strict=True):
-        for record in cell["records"]:
+    for again, changed in zip((3, 0, 0), cells, strict=True):
+        for record in changed["records"]:
             record["metrics"].append({"key": "again", "title": "Repeated", "unit": "", "better": -1, "value": again})
-        cell["facts"] = metric_replication.facts(parse(JOB), cell["records"])
+        changed["facts"] = metric_replication.facts(parse(JOB), changed["records"])
     first, _ranking, last = answered(cells, JOBS)[1].split("; ")
     assert first == "An average run has up to 3 re-executed map tasks in 1 of 3 configurations (Word count)"
     assert last == "there is a trade-off: Word count is significantly better in “Time”, and Sort in “Repeated”."

@@ -24,7 +24,6 @@ QUESTIONS = {
 CHALLENGES = ("commit-in-doubt", "paxos-duel", "paxos-stop-the-vote", "mapreduce-twice")
 
 
-@pytest.mark.xdist_group("architecture")
 @pytest.mark.parametrize("name", QUESTIONS)
 def test_answer(pytestconfig, name):
     found = answers(*QUESTIONS[name])

@@ -11,7 +11,7 @@ from simulator.scenarios.experiments.assumptions import LEADERS_ONLY, assumption
 from simulator.scenarios.experiments.design import LATENCY, METRICS
 from simulator.scenarios.experiments.plan import all_pairs, planned
 from tests.scenarios.experiments import grid, report_of
-from tests.scenarios.test_metric_experiments import JOB, around
+from tests.scenarios.metric_samples import JOB, around
 
 POOL = parse(
     {

@@ -11,7 +11,7 @@ from django.urls import URLPattern
 
 from simulator.web import urls
 from simulator.web.api.docs import document
-from tests.web.test_html_file import BLOCK, content_of, segments_of
+from tests.web.html_files import BLOCK, content_of, segments_of
 
 PARAMETER = re.compile(r"\{\w+\}|<[\w:]+>")
 QUERIES = ("run", "scenario", "experiment", "hunt", "recording", "assignment")

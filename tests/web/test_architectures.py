@@ -10,10 +10,10 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
 from tests.importers.compose.test_compose import SHOP
 from tests.importers.traces.written import FORMATS, Piece, numbered, otlp
+from tests.web.architecture_uploads import ARCHITECTURE, upload
 
 pytestmark = pytest.mark.django_db
 
-ARCHITECTURE = "/api/recordings/architecture/"
 PIECES = numbered(
     Piece(
         "shop",
@@ -24,13 +24,6 @@ PIECES = numbered(
         children=[Piece("shop", "ask stock", 100, 500, "client", children=[Piece("stock", "ask", 200, 400, "server")])],
     )
 )
-
-
-def upload(client, content, name, url=ARCHITECTURE, **more):
-    """Upload a file and return the response."""
-    file = io.BytesIO(content.encode() if isinstance(content, str) else content)
-    file.name = name
-    return client.post(url, {"file": file, **more})
 
 
 @pytest.mark.proof_rows('{"data": [{"traceID"-orders.json')

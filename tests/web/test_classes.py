@@ -1,9 +1,7 @@
 """A teacher assigns chapters to a class, and is the only one who sees its progress, as a table and as CSV."""
 
 import csv
-import io
 import random
-import re
 from datetime import UTC, date, datetime
 
 import pytest
@@ -15,44 +13,13 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.course import classes, service
 from simulator.runs.models import Answer, CourseClass, Membership
+from tests.web.classroom import FORM, exported, table
+from tests.web.classroom import join as join
+from tests.web.classroom import teacher as teacher
 from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, course_of, small_course  # noqa: F401  (a fixture)
 
 pytestmark = pytest.mark.usefixtures("db", "small_course")
-
-FORM = {"title": "Spring", "assign-balancing": "on", "due-balancing": "2030-03-01", "assign-copies": "on"}
-
-
-@pytest.fixture
-def teacher(person, client_of):
-    """The client of a teacher who is not staff. `.link` is the URL of their class, and `.csv` that of its export."""
-    client = client_of(person("teacher"))
-    client.link = client.post("/classes/new/", FORM).url
-    client.csv = f"/api{client.link}progress.csv"
-    return client
-
-
-@pytest.fixture
-def join(teacher, client_of):
-    def joined(name: str = "", user=None):
-        client = client_of(user)
-        assert client.post(f"{teacher.link}join/", {"name": name}).url == "/learn/"
-        return client
-
-    return joined
-
-
-def exported(teacher) -> list[dict[str, str]]:
-    return list(csv.DictReader(io.StringIO(teacher.get(teacher.csv).content.decode("utf-8-sig"), newline="")))
-
-
-def table(teacher) -> list[list[str]]:
-    """The text of each cell of the page's only table, by row."""
-    (html,) = re.findall(r"<table.*?</table>", teacher.get(teacher.link).content.decode(), re.DOTALL)
-    return [
-        [" ".join(re.sub("<[^>]+>", " ", cell).split()) for cell in re.findall(r"<t[hd][ >].*?</t[hd]>", row, re.DOTALL)]
-        for row in html.split("<tr>")[1:]
-    ]
 
 
 def test_opening_the_link_informs_but_does_not_join(teacher, visitor):

@@ -8,11 +8,11 @@ from django.contrib.auth.models import Permission
 from simulator.runs.access import Who
 from simulator.runs.course import service
 from simulator.runs.models import Course
+from tests.web.course_forms import ADD, checked_boxes
 from tests.web.small_course import course_of, small_course  # noqa: F401  (a fixture)
 
 pytestmark = pytest.mark.usefixtures("db", "small_course")
 
-ADD = "/admin/runs/course/add/"
 TRIMMED = {
     "title": "Short",
     "chapter": ["copies", "balancing"],
@@ -20,14 +20,6 @@ TRIMMED = {
     "concepts-balancing": ["maglev", "load-balancing"],
     "concepts-agreement": ["raft"],
 }
-
-
-def checked_boxes(response) -> dict[str, list[str]]:
-    """What a browser would submit for the editor's checkboxes."""
-    found = {}
-    for name, value in re.findall(r'type="checkbox" name="([\w-]+)" value="([\w-]+)" checked', response.content.decode()):
-        found.setdefault(name, []).append(value)
-    return found
 
 
 def listed(who: Who) -> list[tuple[str, tuple[str, ...]]]:

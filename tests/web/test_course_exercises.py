@@ -17,8 +17,8 @@ from simulator.scenarios.exercises.starter_kit import kit_files
 from simulator.web.templatetags.inline_code import inline_code
 from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
+from tests.web.course_forms import ADD, checked_boxes
 from tests.web.small_course import answer, attempt, course_of
-from tests.web.test_course_admin import ADD, checked_boxes
 
 pytestmark = pytest.mark.django_db
 

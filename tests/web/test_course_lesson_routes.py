@@ -11,8 +11,8 @@ from simulator.runs.models import Run
 from simulator.standalone.lessons import library
 from simulator.standalone.single_flight import SingleFlight
 from simulator.web.course.pages import LINKS
+from tests.lessons.counted_builds import builds as builds
 from tests.lessons.fixture import CHAPTER, TEXT
-from tests.lessons.test_cache import builds as builds
 from tests.web.small_course import course_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("custom_lesson")]

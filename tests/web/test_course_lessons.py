@@ -9,9 +9,9 @@ from simulator.runs.models import Answer, Challenge
 from simulator.scenarios.course import library
 from simulator.web.course.next_step import after_solving
 from tests.lessons.fixture import CHAPTER, CHINESE, TEXT, write_lesson
+from tests.web.classroom import exported, table
 from tests.web.conftest import who_of
 from tests.web.small_course import answer, attempt, course_of
-from tests.web.test_classes import exported, table
 
 pytestmark = pytest.mark.usefixtures("db", "custom_lesson")
 

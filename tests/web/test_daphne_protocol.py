@@ -34,8 +34,6 @@ StreamingServer(echo, endpoints=[f"tcp:port={sys.argv[1]}:interface=127.0.0.1"],
 """
 TEXTS = ["a", '{"do":"ping"}', "x" * 125, "y" * 126, "z" * 70_000, "节点", "abcd", "\x01\x7f"]
 
-pytestmark = pytest.mark.xdist_group("daphne protocol")
-
 
 @pytest.fixture(scope="module")
 def port():

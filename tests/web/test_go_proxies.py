@@ -3,7 +3,7 @@
 import pytest
 
 from tests.importers.proxies.go_samples import CADDY, TRAEFIK_TOML
-from tests.web.test_proxy_config import CONFIG, LOG_PREVIEW, created, file, with_log
+from tests.web.proxy_uploads import CONFIG, LOG_PREVIEW, created, file, with_log
 
 pytestmark = pytest.mark.django_db
 

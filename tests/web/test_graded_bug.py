@@ -12,15 +12,11 @@ from simulator.runs.runs.worker import prepare
 from simulator.scenarios.challenges.library import challenges
 from tests.web.conftest import who_of
 from tests.web.every_route import addresses, read
-from tests.web.test_redaction import _watched
+from tests.web.graded_challenges import KEY, stored
+from tests.web.socket_viewer import watch_run
 
-KEY = "raft-bug"
 BUG = "reads_without_asking"
 GRADED = [key for key, challenge in challenges().items() if any(goal.kind == "bug" for goal in challenge.goals)]
-
-
-def stored(key: str = KEY, **marks) -> Challenge:
-    return Challenge.objects.create(key=key, document=challenges()[key].document(), builtin=not marks, visibility="public", **marks)
 
 
 def post(client, address: str, body: dict | None = None):
@@ -108,7 +104,7 @@ def test_solving_reveals_bug_to_student_and_teacher_but_not_classmates(visitor, 
 @pytest.mark.django_db(transaction=True)
 def test_websocket_hides_bug(visitor):
     run = service.start_attempt(stored(), who_of(visitor))
-    assert asyncio.run(_watched(visitor, run))["run"]["config"]["faulty"] == "hidden"
+    assert asyncio.run(watch_run(visitor, run))["run"]["config"]["faulty"] == "hidden"
 
 
 @pytest.mark.proof

@@ -1,9 +1,7 @@
 """A Run or Comparison exported as one HTML file: it is self-contained and small, and user text is escaped."""
 
-import json
 import re
 import zlib
-from base64 import b64decode
 
 import msgpack
 import pytest
@@ -16,11 +14,14 @@ from simulator.standalone import codec
 from simulator.standalone.stage import bundle
 from simulator.web.sharing import html_file
 from tests.builtin import builtin as built_in
+from tests.scenarios.tiers import ONE_PER_SYSTEM, mark_rows
 from tests.web.conftest import who_of
+from tests.web.html_files import BLOCK, content_of, segments_of
 
 pytestmark = pytest.mark.django_db
 MOST = 3_000_000
-BLOCK = re.compile(r'<script type="application/octet-stream">([^<]*)</script>')
+LARGE = ("architecture-retry-storm", "commit-three-protocols", "large-cluster", "log-group-joins")
+"""Scenarios with large traces."""
 END = "</script><script>alert(1)</script>"
 
 
@@ -45,21 +46,6 @@ def file_of(client, run, **more) -> str:
     answer = client.get(f"/api/runs/{run.pk}/file.html", **more)
     assert answer.status_code == 200, answer.content
     return answer.content.decode()
-
-
-def content_of(page: str) -> dict:
-    """The content that the file's first script decompresses."""
-    return json.loads(zlib.decompress(b64decode(BLOCK.findall(page)[0])))
-
-
-def segments_of(page: str, lane: int = 0) -> list[dict]:
-    """The Segments in a lane's block."""
-    block, found = zlib.decompress(b64decode(BLOCK.findall(page)[1 + lane])), []
-    while block:
-        length = int.from_bytes(block[:4], "little")
-        found.append(msgpack.unpackb(block[4 : 4 + length]))
-        block = block[4 + length :]
-    return found
 
 
 @pytest.mark.proof
@@ -163,8 +149,7 @@ def test_file_links_to_original_only_if_reachable(visitor, run_of, address, sett
     assert content_of(file_of(visitor, run, headers={"host": address}))["languages"]["en"]["page_data"]["original"] is None
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("key", built_in())
+@pytest.mark.parametrize("key", mark_rows(built_in(), proofs=[*ONE_PER_SYSTEM, *LARGE]))
 def test_every_built_in_scenario_stays_below_3_mb(visitor, played, key):
     page = file_of(visitor, played(built_in()[key].document()))
     assert len(page.encode()) < MOST, f"{len(page.encode()):,}"

@@ -11,7 +11,7 @@ from simulator.runs.models import Run
 from simulator.standalone.stage.run_json import run_json
 from tests.importers.kubernetes.written import SHOP, manifest
 from tests.scenarios.questions import report, single
-from tests.web.test_architectures import upload
+from tests.web.architecture_uploads import upload
 from tests.web.test_experiments import post
 
 pytestmark = pytest.mark.django_db

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.runs.test_import_command import FILES, command
-from tests.web.test_architectures import ARCHITECTURE, upload
+from tests.web.architecture_uploads import ARCHITECTURE, upload
 
 pytestmark = pytest.mark.django_db
 

@@ -20,13 +20,9 @@ from simulator.web.my_work import entries
 from tests.runs.test_challenges import SOLVES
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
+from tests.web.work_samples import LANES, PAXOS
 
 JSON = "application/json"
-LANES = [
-    {"title": "Round robin", "config": {"strategy": {"name": "round_robin"}}},
-    {"title": "Random", "config": {"strategy": {"name": "random"}}},
-]
-PAXOS = {"format": "distviz-scenario/1", "system": "paxos", "title": "Three acceptors", "duration_s": 1, "config": {}}
 
 
 @pytest.fixture(autouse=True)

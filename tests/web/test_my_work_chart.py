@@ -10,9 +10,9 @@ from simulator.standalone.series_colours import series_colours
 from simulator.web.my_work import entries
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
+from tests.web.repeats import repeated
 from tests.web.test_experiments import AXES, SIZING, WANTED, finish, post, steps  # noqa: F401 (a fixture)
-from tests.web.test_my_work import LANES, PAXOS
-from tests.web.test_repeats import repeated
+from tests.web.work_samples import LANES, PAXOS
 
 pytestmark = pytest.mark.django_db
 STRATEGY_COLOURS = [colour[2:] for colour in series_colours(["random", "least_connections"])]

@@ -13,10 +13,10 @@ from simulator.runs.course import program_submissions
 from simulator.runs.models import Membership, ProgramSubmission, Run
 from simulator.runs.owners.retention import delete_expired
 from tests.maelstrom.recorded_runs import exported, forged
+from tests.web.classroom import join, teacher  # noqa: F401  (fixtures)
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 from tests.web.small_course import small_course  # noqa: F401  (a fixture)
-from tests.web.test_classes import join, teacher  # noqa: F401  (fixtures)
 
 pytestmark = pytest.mark.usefixtures("db", "small_course")
 

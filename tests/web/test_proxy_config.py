@@ -3,11 +3,9 @@
 import json
 import logging
 from dataclasses import replace
-from html import unescape
 
 import pytest
 from django.apps import apps
-from django.core.files.uploadedfile import SimpleUploadedFile
 
 from simulator.runs import access
 from simulator.runs.models import Recording, Run, Scenario
@@ -15,28 +13,14 @@ from simulator.runs.runs import worker
 from simulator.runs.scheduling import task_queue
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.proxy_files import ENVOY, HAPROXY, NGINX, NGINX_DUMP, SECRET, TWO_UPSTREAMS, access_log
+from tests.web.proxy_uploads import CONFIG, LOG, LOG_PREVIEW, PREVIEW, created, experiment, file, with_log
 from tests.web.test_experiments import finish, post, steps  # noqa: F401  an autouse fixture
 
 pytestmark = pytest.mark.django_db
 
-CONFIG, PREVIEW = "/api/recordings/proxy-config/", "/api/recordings/proxy-config/preview/"
-LOG, LOG_PREVIEW = "/api/recordings/", "/api/recordings/preview/"
 FILES = {"nginx.conf": NGINX, "dump.txt": NGINX_DUMP, "haproxy.cfg": HAPROXY, "envoy.yaml": ENVOY}
 LANES = [{"title": "Today", "config": {}}, {"title": "Fewest", "config": {"strategy": {"name": "weighted_least_connections"}}}]
 WEIGHTED = {"servers": [{"count": 2, "weight": 3}, {"count": 2, "weight": 1}], "strategy": {"name": "round_robin"}}
-
-
-def file(content: str | bytes, name: str = "nginx.conf") -> SimpleUploadedFile:
-    return SimpleUploadedFile(name, content.encode() if isinstance(content, str) else content)
-
-
-def created(response) -> dict:
-    assert response.status_code == 201, response.content
-    return response.json()
-
-
-def with_log(client, config: str = NGINX, **fields) -> dict:
-    return created(client.post(LOG, {"file": file(access_log(), "access.log"), "proxy_config": file(config), **fields}))
 
 
 def computed(client, url: str, body: dict) -> dict:
@@ -45,14 +29,6 @@ def computed(client, url: str, body: dict) -> dict:
     for run in Run.objects.filter(state="queued"):
         worker.execute(run.pk, "test")
     return client.get(f"{url}{made['id']}/").json()
-
-
-def experiment(client, body: dict) -> tuple[dict, str]:
-    """A finished experiment and its report."""
-    key = created(post(client, "/api/experiments/", body))["id"]
-    finish(key)
-    report = client.get(f"/api/experiments/{key}/report.html?confirm=true").content.decode()
-    return client.get(f"/api/experiments/{key}/").json(), unescape(report)
 
 
 def added(choice: dict) -> str:

@@ -11,8 +11,8 @@ from simulator.standalone.advice.changes import comparison_changes
 from simulator.web.runs import comparison_lanes
 from tests.web.conftest import who_of
 from tests.web.proxy_files import ENVOY, HAPROXY, NGINX
+from tests.web.proxy_uploads import CONFIG, created, experiment, file, with_log
 from tests.web.test_experiments import steps  # noqa: F401  an autouse fixture
-from tests.web.test_proxy_config import CONFIG, created, experiment, file, with_log
 
 pytestmark = pytest.mark.django_db
 

@@ -91,7 +91,6 @@ def test_experiment(visit, check, name):
     check(f"experiment-{name}")
 
 
-@pytest.mark.xdist_group("architecture")
 def test_question_with_a_guess(visit, check):
     key = visit.post("/api/questions/", {"document": single(70, options={"guessed": ["cores"]}), "question": "slower", "component": "api"})[
         "id"
@@ -101,7 +100,6 @@ def test_question_with_a_guess(visit, check):
     check("question")
 
 
-@pytest.mark.xdist_group("architecture")
 def test_recovery_map(visit, check, monkeypatch):
     monkeypatch.setattr(recovery_setup, "GRIDS", ((2, 4, 1), (2, 4, 1)))
     key = visit.post("/api/questions/", {"document": storm(), "question": "recovery"})["id"]

@@ -6,10 +6,10 @@ import json
 import pytest
 
 from simulator.runs import service
-from simulator.runs.models import Recording, Run, Scenario, State
-from tests.web.browser import Browser, opened
+from simulator.runs.models import Recording, Scenario, State
 from tests.web.conftest import store, who_of
-from tests.web.test_html_file import BLOCK, content_of
+from tests.web.html_files import BLOCK, content_of
+from tests.web.socket_viewer import watch_run
 
 LOG, OWNER = "Payments of ACME", "maria.secret"
 
@@ -136,14 +136,5 @@ def test_shared_recording_name_is_not_redacted(owner, client_of, replaying):
 def test_websocket_messages_are_redacted(owner, client_of, replaying):
     run, _comparison = replaying
     service.set_visibility(run, "unlisted", owner.who, confirmed=True)
-    heard = asyncio.run(_watched(client_of(), run))
+    heard = asyncio.run(watch_run(client_of(), run))
     assert heard["run"]["id"] == str(run.pk) and secrets_in(json.dumps(heard)) == []
-
-
-async def _watched(client, run: Run) -> dict:
-    browser = Browser(opened(client))
-    assert (await browser.wire.connect(5))[0]
-    await browser.say(do="watch", run=run.pk, have=-1, v=2)
-    heard = await browser.hear()
-    await browser.wire.disconnect()
-    return heard

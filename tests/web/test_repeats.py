@@ -8,36 +8,16 @@ import distviz
 from simulator.reports.comparison import Lanes
 from simulator.reports.repeats import Repeat, repeats_report, verdict
 from simulator.runs import service
-from simulator.runs.models import Comparison, Run
-from simulator.runs.runs import worker
 from simulator.scenarios.library import builtin_scenario
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded
+from tests.web.repeats import finished, repeated
 from tests.web.test_experiments import finish, post, steps  # noqa: F401 (a fixture)
 
 pytestmark = pytest.mark.django_db
 S, T_975_OF_9 = 10**9, 2.2621571628
 SLOW_SERVER = DOCUMENT | {"config": builtin_scenario("one-slow-server").config, "duration_s": 20}
 LANES = {"Round robin": {"strategy": {"name": "round_robin"}}, "Peak EWMA": {"strategy": {"name": "peak_ewma"}}}
-
-
-def finished(original: Run | Comparison) -> dict:
-    for run in original.runs.all() if isinstance(original, Comparison) else [original]:
-        worker.execute(run.pk, "test")
-    return {type(original).__name__.lower(): str(original.pk)}
-
-
-def repeated(client, original: Run | Comparison) -> dict:
-    """Deletes the original before the first seed runs."""
-    response = post(client, "/api/repeats/", finished(original))
-    assert response.status_code == 201, response.content
-    started = response.json()
-    assert (started["done"], started["total"], started["report"]) == (0, 10, None)
-    service.delete(original, who_of(client), confirmed=True)
-    finish(started["id"])
-    found = client.get(f"/api/repeats/{started['id']}/").json()
-    assert found["state"] == "done", found["error"]
-    return found
 
 
 @pytest.mark.proof

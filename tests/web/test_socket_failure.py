@@ -47,8 +47,6 @@ RECONNECT = """async ([url, timeout_ms]) => {
   return seen;
 }"""
 
-pytestmark = pytest.mark.xdist_group("socket failure")
-
 
 @pytest.fixture(scope="module")
 def url():
