@@ -1,6 +1,6 @@
 """Runs a branch once, and keeps both what its report is made from and the trace that the report is checked against."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
 import numpy as np
@@ -34,20 +34,43 @@ class Branch:
         return Result(self.document, self.summary, self.timeline, self.journal)
 
 
+class Recorder:
+    """Keeps the trace of a simulation that has not started yet."""
+
+    def __init__(self, playing: play.Playing, system: str):
+        self.playing = playing
+        self._simulate = playing.segments
+        self._simulation = playing._simulation  # `Playing.columns` drops the segments, and a second run would double the cost
+        self._table = EXPORTS.get(system)
+        self._segments: list[Segment] = []
+        self._blocks: list[np.ndarray] = []
+        if self._table:
+            self._simulation.trace.watch(self._table, lambda rows: self._blocks.append(rows.copy()))
+
+    def record_segments(self, first: int = 0, lived: Callable[[], None] | None = None) -> Iterator[Segment]:
+        """Like `Playing.segments`. A segment is complete only until the next one is taken."""
+        with rare_collections():
+            for segment in self._simulate(first, lived):
+                yield segment
+                for name in UNUSED_TABLES:
+                    segment.tables.pop(name, None)
+                self._segments.append(segment)
+
+    def finish(self, document: ScenarioDocument, journal: Sequence[Action]) -> Branch:
+        """The branch, once all its segments have been taken."""
+        exported = {}
+        if self._table:
+            rows = np.concatenate([*self._blocks, self._simulation.unfinished(self._table)])
+            exported = {name: _array(name, values) for name, values in self._simulation.columns(self._table, rows).items()}
+        return Branch(document, journal, self.playing.summary(), self.playing.timeline(), self._segments, exported)
+
+
 def record(document: ScenarioDocument, seed: int | None = None, journal: Sequence[Action] = ()) -> Branch:
     """Simulate the branch."""
-    playing, table, blocks = play.prepare(document, seed, journal), EXPORTS.get(document.system), []
-    simulation = playing._simulation  # `Playing.columns` drops the segments, and a second run would double the cost
-    if table:
-        simulation.trace.watch(table, lambda rows: blocks.append(rows.copy()))
-    with rare_collections():
-        segments = list(playing.segments())
-    for segment in segments:
-        for name in UNUSED_TABLES:
-            segment.tables.pop(name, None)
-    columns = simulation.columns(table, np.concatenate([*blocks, simulation.unfinished(table)])) if table else {}
-    exported = {name: _array(name, values) for name, values in columns.items()}
-    return Branch(document, journal, playing.summary(), playing.timeline(), segments, exported)
+    recorder = Recorder(play.prepare(document, seed, journal), document.system)
+    for _segment in recorder.record_segments():
+        pass
+    return recorder.finish(document, journal)
 
 
 def record_lanes(document: ScenarioDocument, seed: int) -> dict[str, Branch]:

@@ -12,7 +12,7 @@ from simulator.reports.program import verdict_of
 from simulator.runs import service
 from simulator.scenarios.hunts.rejection import checked
 from tests.maelstrom.recorded_runs import forged, path_of
-from tests.reports.test_interfaces import assert_shown
+from tests.reports.interfaces import assert_shown
 from tests.runs.conftest import BUG, PROTOCOL
 from tests.runs.test_judge import judged
 from tests.terminal.screens import as_json, piped, shown

@@ -19,6 +19,8 @@ from tests.reports.claims_text import NUMBER, FalseClaimError, claim, sentences
 from tests.reports.claims_trace import Trace
 from tests.reports.random_branches import random_journal
 from tests.reports.recorded_branch import Branch, record, record_lanes
+from tests.scenarios.test_library import SHORT
+from tests.scenarios.tiers import mark_rows
 
 QUICK = {
     "load_balancer": ("one-slow-server", 4),
@@ -35,8 +37,12 @@ QUICK = {
     "two_phase_commit": ("commit-three-phase-cut-in-two", 1),
 }
 """By system: a cheap scenario, and the seed of its run and its actions."""
-SCENARIOS = [pytest.param(key, id=f"{document.system}-{key}") for key, document in library.builtin().items()]
-COMPARISONS = [pytest.param(key, id=f"{document.system}-{key}") for key, document in library.builtin().items() if document.compare]
+SCENARIOS = mark_rows(library.builtin(), proofs=[key for key, _seed in QUICK.values()])
+COMPARISONS = mark_rows(
+    [key for key, document in library.builtin().items() if document.compare],
+    proofs=["one-slow-server", "retry-storm", "long-pause", *(key for key in SHORT if library.builtin()[key].system != "load_balancer")],
+)
+"""The load balancer's comparisons are the most expensive, because the checkers read every request of every lane."""
 FREE_NUMBER = re.compile(rf"(?<![\w.,-]){NUMBER}(?![^“]*”)")
 """Not part of a name or of a quoted title."""
 
@@ -144,22 +150,13 @@ def test_omission_order_moment_and_totals_are_checked():
     assert "totals" in str(new_errors(report, trace, tables=quick("paxos")[0].tables))
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_scenario_report_is_true(key):
-    branch = record(library.builtin()[key])
+def test_report_after_random_actions_is_true(key):
+    """test_every_scenario.py has seed 1."""
+    branch = random_branch(key, 2)
     assert_true(run_report(branch.result()), Trace(branch))
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("seed", [1, 2])
-@pytest.mark.parametrize("key", SCENARIOS)
-def test_report_after_random_actions_is_true(key, seed):
-    branch = random_branch(key, seed)
-    assert_true(run_report(branch.result()), Trace(branch))
-
-
-@pytest.mark.proof
 @pytest.mark.parametrize("key", COMPARISONS)
 def test_suggested_comparison_after_random_actions_is_true(key):
     assert_comparison_true(key, 1)

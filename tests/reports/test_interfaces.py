@@ -11,42 +11,34 @@ from simulator.runs.models import Run
 from simulator.runs.runs import worker
 from simulator.scenarios.library import builtin_files, builtin_scenario
 from simulator.standalone.stage.run_reports import TIMELINE
+from tests.reports.interfaces import assert_shown, check_piped_output, check_python_and_terminal, export_run, store_run
 from tests.reports.random_branches import random_journal
-from tests.terminal.screens import as_json, flat, piped, shown
+from tests.scenarios.tiers import ONE_PER_SYSTEM
+from tests.terminal.screens import as_json, shown
 from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F401
-from tests.web.test_html_file import content_of
+from tests.web.html_files import content_of
+
+ROWS = [
+    pytest.param("commit-one-transaction", True),
+    pytest.param("commit-one-transaction", False, marks=pytest.mark.proof),
+    *(
+        pytest.param(key, acts, marks=pytest.mark.proof if acts and key in ONE_PER_SYSTEM else pytest.mark.soak)
+        for key in builtin_files()
+        if key != "commit-one-transaction"
+        for acts in (False, True)
+    ),
+]
 
 
-def stored(visitor, document: dict, journal=()) -> Run:  # noqa: F811
-    run = service.create_run(document, who_of(visitor), None, None, [action.document() for action in journal])
-    worker.execute(run.pk, "test")
-    return Run.objects.get(pk=run.pk)
-
-
-def assert_shown(report: dict, text: str) -> None:
-    """The headline, then every finding in order."""
-    text = flat(text)
-    for sentence in (report["headline"], *(finding["title"] for finding in report["findings"])):
-        assert flat(sentence) in text
-        text = text.partition(flat(sentence))[2]
-
-
-@pytest.mark.quick_rows("commit-one-transaction-True")
-@pytest.mark.parametrize("acts", [False, True])
-@pytest.mark.parametrize("key", builtin_files())
+@pytest.mark.parametrize(("key", "acts"), ROWS)
 def test_every_interface_gives_the_same_report_of_a_run(visitor, tmp_path, key, acts):  # noqa: F811
+    """Each interface simulates the run itself. The proofs in test_every_scenario.py cover all scenarios, with a shared simulation."""
     scenario = builtin_scenario(key)
-    run = stored(visitor, scenario.document(), random_journal(scenario, 58) if acts else ())
-    report = visitor.get(f"/api/runs/{run.pk}/report/").json()
-    file = tmp_path / "run.json"
-    file.write_bytes(visitor.get(f"/api/runs/{run.pk}/document.json").getvalue())
-    in_python = distviz.simulate(file)
-    assert json.loads(json.dumps(in_python.report.document())) == report and in_python.verdict == report["headline"]
-    assert_shown(report, repr(in_python))
-    assert_shown(report, shown("simulate", file))
+    run = store_run(visitor, scenario.document(), random_journal(scenario, 58) if acts else ())
+    report, file = export_run(visitor, run, tmp_path)
+    in_python = check_python_and_terminal(report, file)
     if in_python.summary["events"] < 30_000:  # each of these simulates it again
-        assert as_json("simulate", file)["report"] == report
-        assert_shown(report, piped("simulate", file))
+        check_piped_output(report, file)
         assert_shown(report, unescape(in_python._repr_html_().partition("<style>")[0]))
         assert [*content_of(in_python.html())["languages"]["en"]["page_data"]["reports"].values()] == [report]
 
@@ -69,7 +61,7 @@ def test_every_interface_gives_the_same_report_of_a_comparison(visitor, key):  #
 
 
 def test_a_run_stored_without_a_timeline_gets_a_report(visitor):  # noqa: F811
-    run = stored(visitor, builtin_scenario("paxos-minority").document())
+    run = store_run(visitor, builtin_scenario("paxos-minority").document())
     address = f"/api/runs/{run.pk}/report/"
     report, summary = visitor.get(address).json(), {name: value for name, value in run.summary.items() if name != TIMELINE}
     Run.objects.update(summary=summary)

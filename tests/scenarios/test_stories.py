@@ -8,10 +8,12 @@ from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import act, prepare
 from tests.builtin import builtin
+from tests.scenarios.beats import find_uneventful_beats
+from tests.scenarios.test_library import SHORT
 
 CHINESE = re.compile("[\u4e00-\u9fff]")
-NEAR = 0.015
-"""The maximum time between a beat and a notable event, as a fraction of the run's duration."""
+COSTLY_SYSTEMS = ("architecture", "edge", "federated_learning", "replicated_log", "two_phase_commit")
+CHEAP = [key for key in SHORT if builtin()[key].system not in COSTLY_SYSTEMS]
 
 
 def story(key, language="en"):
@@ -56,31 +58,11 @@ def test_last_beat_action_is_accepted_at_its_time(key):
     assert wish not in playing.refused
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("key", builtin())
+@pytest.mark.parametrize("key", [*CHEAP, "federated-old-answer"])
 def test_something_happens_at_each_beat(key):
-    """The last beat is exempt, because the viewer triggers its event."""
+    """tests/reports/test_every_scenario.py checks this for all scenarios."""
     document = builtin()[key]
-    moments = _moments(document)
-    near = NEAR * document.duration_ns
-    lonely = [beat for beat in story(key)[:-1] if not any(abs(at_ns - beat["at_ns"]) <= near for at_ns in moments)]
-    assert lonely == []
-
-
-def _moments(document) -> list[float]:
-    """The times at which an action was applied, an invariant was violated, a coverage check was reached, an operation completed, or the
-    number of in-flight requests changed.
-    """
-    found = []
-    for segment in prepare(document).segments():
-        tables = segment.tables
-        for name in ("actions", "breaches", "reached", "notes", "changes", "health"):
-            found += [row["at_ns"] for row in tables.get(name, ())]
-        found += [row["completed_ns"] for row in tables.get("operations", ()) if row["completed_ns"] is not None]
-        samples = tables["samples"]
-        going = samples.get("in_system", ())
-        found += [at_ns for at_ns, before, now in zip(samples["t_ns"][1:], going, going[1:], strict=False) if before != now]
-    return found
+    assert find_uneventful_beats(document, prepare(document).segments()) == []
 
 
 BEAT = {"at_ns": 10**9, "title": "Now", "text": "See."}
