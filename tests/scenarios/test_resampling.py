@@ -255,11 +255,11 @@ def sized(made: Recording, plan: dict, limit_ms: float, first: int) -> int:
     raise AssertionError("no number is enough")
 
 
-@pytest.mark.parametrize("recorded_days", [pytest.param(3, marks=pytest.mark.proof), pytest.param(12, marks=pytest.mark.soak)])
-def test_sizing_meets_slo_with_autocorrelated_varying_load(recorded_days):
+@pytest.mark.proof
+def test_sizing_meets_slo_with_autocorrelated_varying_load():
     """Size from one day for p99 within the limit at 95 % confidence, then check on 20 other days."""
     fresh, missed = [wandering(seed) for seed in range(2000, 2020)], []
-    for seed in range(1, recorded_days + 1):
+    for seed in range(1, 13):
         made = wandering(seed)
         plan = planned(document(made, 300), {"kind": "sizing", "sizing": {"below_ms": 450, "percentile": 0.99, "high": 40}})
         servers = sized(made, plan, 450, 17)
