@@ -20,7 +20,7 @@ from tests.web.html_files import BLOCK, content_of, segments_of
 
 pytestmark = pytest.mark.django_db
 MOST = 3_000_000
-LARGE = ("architecture-retry-storm", "commit-three-protocols", "large-cluster", "log-group-joins")
+LARGE = ("architecture-cache-flushed", "commit-three-protocols", "large-cluster", "log-group-joins")
 """Scenarios with large traces."""
 END = "</script><script>alert(1)</script>"
 
