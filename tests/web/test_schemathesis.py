@@ -59,7 +59,8 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
 
     def run() -> str:
         made = service.create_run(PROTOCOL, who) if protocol(path) else run_of(who, 2, State.DONE)
-        Run.objects.filter(pk=made.pk).update(state=State.DONE)
+        summary = made.summary and made.summary | {"events": 30}  # every real summary has them, and the interactive file reads them
+        Run.objects.filter(pk=made.pk).update(state=State.DONE, summary=summary)
         return str(made.pk)
 
     def repeats() -> str:
