@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.front.diagram_editor import draw, sheet  # noqa: F401 (fixtures)
 from tests.front.sandbox.visitor import sandbox_database, visitor  # noqa: F401 (fixtures)
 from tests.front.site import serving
 from tests.kept_page import KeptPage, lent

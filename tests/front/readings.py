@@ -10,6 +10,13 @@ AT = """async (times) => {
     : typeof value === "number" && !Number.isFinite(value) ? "not finite" : value);
   return JSON.stringify(times.map((t_ns) => readingsAt(window.desk.lanes[0].store, t_ns)), plain);
 }"""
+SHOW = """async ([t_ns, name]) => {
+  const { html, render } = await import("/static/distviz/lib/html.js");
+  const { Breakdown } = await import("/static/distviz/systems/architecture/breakdown.js");
+  const { readingsAt } = await import("/static/distviz/systems/architecture/readings.js");
+  const choose = (chosen) => (window.chosen = chosen);
+  render(html`<${Breakdown} readings=${readingsAt(window.desk.lanes[0].store, t_ns)} name=${name} choose=${choose} />`, document.body);
+}"""
 
 
 def readings(page: Page, times_ns: list[int]) -> list[dict]:

@@ -1,9 +1,12 @@
 """The status line of a run at many moments, computed by the browser's modules without a stage."""
 
 import json
+import zlib
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
+
+import msgpack
 
 from simulator.engine.action import Action
 from simulator.reports.result import Result
@@ -104,3 +107,16 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
 def lines(page, times_ns: list[int]) -> list[dict]:
     """The status {tone, label, words, more, remedy, leader} of the loaded runs at each time."""
     return page.evaluate(AT, times_ns)
+
+
+def older(run: Recorded) -> Recorded:
+    """The run of an architecture without the columns that engine 7 added."""
+    kept = {
+        "samples": ("t_ns", "sent", "delivered", "lost", "in_flight", "ok", "failed", "unknown", "mean_ms", "p99_ms", "waiting", "busiest"),
+        "levels": ("busy", "waiting", "outside", "taken", "blame_ms"),
+    }
+    segments = [msgpack.unpackb(zlib.decompress(payload)) for payload in run.payloads]
+    for segment in segments:
+        segment["tables"] |= {table: {name: segment["tables"][table][name] for name in names} for table, names in kept.items()}
+        del segment["tables"]["figures"], segment["tables"]["failures"], segment["meta"]["figures"]
+    return Recorded(run.run, [zlib.compress(msgpack.packb(segment)) for segment in segments])

@@ -7,7 +7,7 @@ from tests.front.fake_stage import FakeStage
 from tests.front.readings import readings
 from tests.front.status_cases import diagram, work
 from tests.front.status_line import S, load, recorded
-from tests.front.test_story import PLAIN, beats, next_button, present
+from tests.front.story_panel import PLAIN, beats, next_button, present
 
 TEXTS = """async ([width, t_ns]) => {
   const picture = (await import("/tests/front/picture_probe.js")).recording(width, 560);

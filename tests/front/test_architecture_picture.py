@@ -4,39 +4,11 @@ import re
 
 import pytest
 
-from simulator.scenarios.library import builtin
+from tests.front.architecture_picture import KEYS, PICTURE, SIZES, call, evaluate, service
 from tests.front.status_cases import CASES
-from tests.front.status_line import S, load, recorded
+from tests.front.status_line import S
 
-KEYS = [key for key, scenario in builtin().items() if scenario.system == "architecture"]
-SIZES = [(1040, 560), (700, 560), (366, 480), (480, 290)]  # alone, beside a story, on a phone, one of four lanes
-PICTURE = "/static/distviz/systems/architecture/picture"
 WORK = {"do": "work"}
-
-
-def evaluate(page, site, key, body, argument=None):
-    """Run `body` with the probe's functions, `view(t_ns)` of the built-in scenario `key` (if any), and `argument`."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
-    page.add_style_tag(url="/static/distviz/style/tokens.css")
-    if key:
-        load(page, site, recorded(key))
-    return page.evaluate(
-        f"""async (argument) => {{
-      const {{ recording, faults }} = await import("/tests/front/picture_probe.js");
-      const {{ arrowsOf }} = await import("{PICTURE}/arrows_of.js");
-      const view = (t_ns, more) => ({{ ...window.desk.lanes[0], t_ns, linger_ns: 4.5e8, ...more }});
-      {body}
-    }}""",
-        argument,
-    )
-
-
-def service(name, *steps):
-    return {"kind": "service", "name": name, "endpoints": [{"steps": list(steps)}]}
-
-
-def call(part, **options):
-    return {"do": "call", "part": part, **options}
 
 
 @pytest.mark.proof

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
+from tests.front.balancer_requests import document, latencies_of, percentile, requests_of
 from tests.front.status_line import S, lines, load, recorded
-from tests.front.test_fan import document, latencies_of, percentile, requests_of
 
 ONE_SLOW = [{"count": 9}, {"count": 1, "speed": 0.2}]
 """At 120 requests/s of 50 ms, round robin sends the slow server 12 requests/s, and it can serve 4."""

@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios.library import builtin
+from tests.front.architecture_picture import KEYS, PICTURE, call, evaluate, service
 from tests.front.canvas import add, connect
-from tests.front.test_architecture_picture import KEYS, PICTURE, call, evaluate, service
-from tests.front.test_drawing import clear, sheet  # noqa: F401  a fixture
+from tests.front.diagram_editor import clear
 
 ENTRY = [
     {"kind": "clients", "name": "users", "asks": [{"part": "gateway"}]},
@@ -57,7 +57,7 @@ def test_notes_of_a_card_keep_clear_of_the_panel_below_it(page, site):
 
 
 @pytest.mark.proof
-def test_the_hinted_handle_is_visible_and_a_card_says_that_its_cores_are_automatic(sheet):  # noqa: F811
+def test_the_hinted_handle_is_visible_and_a_card_says_that_its_cores_are_automatic(sheet):
     page, _posted = sheet()
     page.evaluate("""() => {
       const write = CanvasRenderingContext2D.prototype.fillText;

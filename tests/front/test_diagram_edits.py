@@ -7,7 +7,6 @@ import pytest
 
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
-from simulator.standalone.systems import systems
 from simulator.systems.architecture.options.threats import Threats
 
 SMALL = {
@@ -142,49 +141,7 @@ def test_invalid_connection_reports_reason(edit, source, target, why):
     assert re.search(why, edit("arrowError", source, target))
 
 
-EDITOR = """async ([schema, script]) => {
-    const load = (file) => import(`/static/distviz/${file}.js`);
-    const [{ Editor }, { FormState }, { runnable }, { arrowsOf }, { rerouted },
-           { withParallelCalls, update }, templates] = await Promise.all([
-        "systems/architecture/editor/model", "setup/form_state", "systems/architecture/editor/completeness",
-        "systems/architecture/picture/arrows_of", "systems/architecture/editor/connections", "systems/architecture/editor/edits",
-        "systems/architecture/workbench/templates"].map(load));
-    const form = new FormState({ root: schema, document: { actions: [], config: { parts: [], links: [] } }, check: () => [] });
-    const editor = new Editor(form, "config.parts");
-    const arrows = () => arrowsOf(editor.diagram.value.parts, { draft: true }).map(({ source, target }) => [source, target]);
-    const name = (key) => (typeof key === "string" ? key : editor.diagram.value.parts.at(key % editor.diagram.value.parts.length)?.name);
-    const commands = {
-        add: (kind) => editor.add(kind),
-        connect: (a, b) => name(a) && editor.connect(name(a), name(b)),
-        remove: (a) => name(a) && (editor.choose({ components: [name(a)] }), editor.removeSelection()),
-        cut: (a) => arrows().length && (editor.choose({ arrow: arrows()[a % arrows().length] }), editor.removeSelection()),
-        copy: (a, b) => name(a) && (editor.choose({ components: [...new Set([name(a), name(b)])] }), editor.paste(editor.copy())),
-        rename: (a, text) => name(a) && editor.rename(name(a), text),
-        path: (a, path) => {
-            const proxy = editor.diagram.value.parts.find(({ routes, kind }) => routes?.length && kind !== "queue");
-            const routes = proxy?.routes.map((route, index) => (index === a % proxy.routes.length ? { ...route, path } : route));
-            if (proxy) editor.apply(rerouted(editor.current, proxy.name, routes));
-        },
-        parallel: (a) => editor.component(name(a))?.kind === "service"
-            && editor.apply(update(editor.current, name(a), (service) => withParallelCalls(service, true))),
-        undo: () => editor.undo(),
-        template: (index) => editor.apply(templates.diagramOf(templates.templates()[index], (parts) => editor.whole(parts))),
-    };
-    return script.map(([command, ...given]) => {
-        commands[command](...given);
-        const rest = runnable(editor.diagram.value);
-        return { arrows: arrows(), config: rest && { parts: rest.parts, links: rest.links } };
-    });
-}"""
 KINDS = ["clients", "balancer", "gateway", "service", "service", "cache", "store", "queue", "function", "attacker"]
-
-
-@pytest.fixture
-def draw(page, site):
-    """draw(*commands) -> after each command, {"arrows", "config": of the part that can run, or None}."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
-    schema = next(system for system in systems() if system["key"] == "architecture")["schema"]
-    return lambda *script: page.evaluate(EDITOR, [schema, script])
 
 
 def document(config, **more):

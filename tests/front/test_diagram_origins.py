@@ -5,9 +5,9 @@ from playwright.sync_api import expect
 
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
+from tests.front.architecture_picture import PICTURE, SIZES, call, evaluate
 from tests.front.canvas import part
-from tests.front.test_architecture_picture import PICTURE, SIZES, call, evaluate
-from tests.front.test_drawing import more, sent, sheet  # noqa: F401  a fixture
+from tests.front.diagram_editor import more, sent
 
 MEASURED = {"law": "empirical", "mean_ms": 2.0, "samples": "1 2 3"}
 UNKNOWN_CORES = {"cores": 4, "guessed": ["cores"], "min_cores": 2}
@@ -36,7 +36,7 @@ ORIGINS = """
 
 
 @pytest.fixture
-def imported(sheet, monkeypatch):  # noqa: F811
+def imported(sheet, monkeypatch):
     """The setup form of IMPORTED: the page and the bodies that it posts."""
     monkeypatch.setattr(library, "builtin", lambda: {"imported": parse(DOCUMENT)})
     return sheet("imported")

@@ -3,10 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.architecture_picture import PICTURE, SIZES, evaluate, pooled
 from tests.front.canvas import add, connect, part
-from tests.front.test_architecture_picture import PICTURE, SIZES, call, evaluate, service
-from tests.front.test_diagram_edits import draw  # noqa: F401  a fixture
-from tests.front.test_drawing import clear, more, sent, sheet  # noqa: F401  a fixture
+from tests.front.diagram_editor import clear, more, sent
 
 DRAWINGS = """
   return argument.map(([width, height]) => {
@@ -23,17 +22,6 @@ DRAWINGS = """
       tips: [{ arrow: ["api", "db"] }, { component: "db" }].map((hit) => picture.tip(hit, picture.shown)),
     };
   });"""
-
-
-def pooled(rate_per_s, instances=2, connections=100):
-    """Each instance of the API has 3 connections, which carry 30 queries a second."""
-    parts = [
-        {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": rate_per_s}},
-        service("api", call("db")) | {"instances": instances},
-        {"kind": "store", "name": "db", "cores": 64, "read": {"law": "deterministic", "mean_ms": 100}, "connections": connections},
-    ]
-    links = [{"source": "users", "target": "api", "timeout_ms": None}, {"source": "api", "target": "db", "pool_size": 3}]
-    return {"format": "distviz-scenario/1", "system": "architecture", "duration_s": 10, "config": {"parts": parts, "links": links}}
 
 
 @pytest.mark.proof
@@ -83,14 +71,14 @@ def test_refused_connections_show_on_the_meter_and_only_on_the_instances_that_la
         assert drawing["faults"] == [] and "15 of 24 open\n3 instances lack connections" in drawing["tips"][0]
 
 
-def test_new_clients_do_not_propagate_their_deadline(draw):  # noqa: F811
+def test_new_clients_do_not_propagate_their_deadline(draw):
     added = draw(("add", "service"), ("add", "clients"), ("add", "attacker"), ("connect", 1, 0), ("connect", 2, 0))[-1:]
     for step in added + draw(*[("template", index) for index in range(6)]):
         assert {clients.get("propagates_deadline") for clients in step["config"]["parts"] if clients["kind"] == "clients"} == {False}
 
 
 @pytest.mark.proof
-def test_pool_is_set_on_an_arrow_and_survives_rename_copy_delete_and_undo(sheet):  # noqa: F811
+def test_pool_is_set_on_an_arrow_and_survives_rename_copy_delete_and_undo(sheet):
     page, posted = sheet()
     clear(page)
     add(page, "Clients", "Service", "Database")
@@ -121,7 +109,7 @@ def test_pool_is_set_on_an_arrow_and_survives_rename_copy_delete_and_undo(sheet)
 
 
 @pytest.mark.proof
-def test_new_cache_leads_to_its_expiry_settings(sheet):  # noqa: F811
+def test_new_cache_leads_to_its_expiry_settings(sheet):
     page, posted = sheet()
     add(page, "Cache")
     page.get_by_role("button", name="Simulate expiry").click()

@@ -6,53 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios import library
-from simulator.scenarios.document import parse
-from simulator.standalone.systems import nodes_of, systems
-from tests.front import pages
 from tests.front.canvas import add, connect, part
-from tests.front.site import Answer, told
-
-
-@pytest.fixture
-def sheet(page, site):
-    """Open the setup form of a built-in architecture. Returns the page and the bodies posted to the server."""
-    posted = []
-    page.set_viewport_size({"width": 1440, "height": 1200})
-
-    def show(key="architecture-shop-checkout", panel="scenario", threats=None, **more):
-        document = library.builtin()[key].document()
-        if threats:
-            document = document | {"config": document["config"] | {"threats": threats}}
-        system = next(system for system in systems() if system["key"] == "architecture")
-        scenario = {"key": key, "title": key, "text": "", "compare_url": "/compare/new/", "document": document, "nodes": nodes_of(document)}
-        given = pages.data(system=system, scenario=scenario, document=document, **more)
-        site.answer("/page.html", lambda _one: Answer(pages.html(panel, given)))
-        site.answer("/api/", lambda request: (posted.append(request.json()), told({"url": "/runs/x/"}, 201))[1])
-        site.answer("/runs/x/", lambda _one: Answer(pages.GONE))
-        page.goto(f"{site}/page.html")
-        expect(page.locator("[data-part]").first).to_be_visible()
-        return page, posted
-
-    return show
-
-
-def sent(page, posted):
-    """Click Run and return the submitted config, validated as the server would."""
-    page.get_by_role("button", name="Run", exact=True).click()
-    page.wait_for_url("**/runs/x/")
-    return parse(posted[-1]["document"]).document()["config"]
-
-
-def more(page, title="All settings"):
-    """Unfolds the remaining options of the selection."""
-    page.get_by_text(title, exact=True).click()
-
-
-def clear(page):
-    """Removes all components."""
-    page.get_by_role("application").press("Control+a")
-    page.keyboard.press("Delete")
-    expect(page.locator("[data-part]")).to_have_count(0)
+from tests.front.diagram_editor import clear, more, sent
 
 
 @pytest.mark.proof

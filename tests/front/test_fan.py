@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 
 from simulator.scenarios import library
 from simulator.standalone.codec import unpack
+from tests.front.balancer_requests import document, latencies_of, percentile, requests_of
 from tests.front.fake_cluster import FakeCluster
 
 S = 1_000_000_000
@@ -24,24 +25,6 @@ THIRD_SERVER = """async () => {
     return { x: x + width / 2, y: y + height / 2 };
 }"""
 LANES = [("Round robin", {}), ("Peak EWMA", {"strategy": {"name": "peak_ewma"}})]
-
-
-def document(seconds, rate_per_s, mean_ms, servers, **config):
-    """A scenario with round robin, Poisson arrivals and exponential service times."""
-    return {
-        "format": "distviz-scenario/1",
-        "system": "load_balancer",
-        "title": "Test",
-        "duration_s": seconds,
-        "seed": 3,
-        "config": {
-            "arrivals": {"law": "poisson", "rate_per_s": rate_per_s},
-            "service": {"law": "exponential", "mean_ms": mean_ms},
-            "servers": servers,
-            "strategy": {"name": "round_robin"},
-            **config,
-        },
-    }
 
 
 PROXY_QUEUE = document(
@@ -64,23 +47,6 @@ def probe(page, site):
         return lambda *call: page.evaluate(PROBE, list(call)), runs.payloads[run["id"]]
 
     return load
-
-
-def requests_of(payloads):
-    """Every request of an unsampled trace, as its last segment has it."""
-    latest = {}
-    for payload in payloads:
-        table = {name: column.tolist() for name, column in unpack(payload)["tables"]["requests"].items()}
-        latest |= {row[0]: dict(zip(table, row, strict=True)) for row in zip(*table.values(), strict=True)}
-    return list(latest.values())
-
-
-def latencies_of(requests, t_ns):
-    return sorted(request["done"] for request in requests if request["outcome"] == 1 and request["sent_ns"] + request["done"] <= t_ns)
-
-
-def percentile(ordered, percent):
-    return ordered[-(-len(ordered) * percent // 100) - 1]
 
 
 @pytest.mark.proof

@@ -6,10 +6,9 @@ The load balancer and the architecture are left out: their legends are fixed lis
 import pytest
 
 from simulator.scenarios.library import builtin
+from tests.front.actor_picture import DESK, LONGEST_LEGEND, Probe
 from tests.front.fake_cluster import FakeCluster
 from tests.front.log_picture import Log, S
-from tests.front.test_protocol_pictures import DESK, Probe
-from tests.front.test_symbols import LONGEST_LEGEND
 
 LONGEST_UNFOLDED = 15
 FAULTS = {"link down", "link down one way", "cut off", "old leader", "no quorum", "≠ logs diverge", "crashed"}

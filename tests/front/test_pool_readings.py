@@ -3,10 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.front.readings import readings
+from tests.front.readings import SHOW, readings
 from tests.front.status_cases import scenario
 from tests.front.status_line import S, lines, load, recorded
-from tests.front.test_readings import SHOW
 from tests.systems.architecture.diagrams import clients, constant, link, service
 
 WATERFALL = """async () => {

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from simulator.scenarios.library import builtin
-from tests.front.test_protocol_pictures import DESK, Probe
+from tests.front.actor_picture import DESK, Probe
 
 
 @pytest.mark.proof

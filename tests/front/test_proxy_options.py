@@ -7,19 +7,12 @@ from simulator.standalone.systems import systems, with_validation
 from simulator.standalone.words import translated
 from simulator.systems.load_balancer.config import Config
 from tests.front import pages
+from tests.front.setup_form import STARTED, submitted
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
-
-STARTED = {"/api/runs/": (201, {"url": "/runs/1/"})}
 
 
 def load_balancer() -> dict:
     return with_validation(translated(next(system for system in systems() if system["key"] == "load_balancer")))
-
-
-def submitted(page, asked) -> Config:
-    page.get_by_role("button", name="Run", exact=True).click()
-    page.wait_for_url("**/runs/1/")
-    return Config.model_validate(asked[-1][2]["document"]["config"])
 
 
 @pytest.mark.proof

@@ -5,20 +5,10 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
+from tests.front.legibility import LEAST_PX, MEASURE
 from tests.front.synthetic_files import FakeFiles, Files
 from tests.front.test_stage_racks import LOSE
 
-LEAST_PX = 11
-MEASURE = """() => {
-  const draw = CanvasRenderingContext2D.prototype.fillText;
-  window.drawn = new Map();
-  CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
-    const { a, b } = this.getTransform();
-    const size = (parseFloat(/([\\d.]+)px/.exec(this.font)[1]) * Math.hypot(a, b)) / devicePixelRatio;
-    if (this.canvas.closest(".lane-canvas")) window.drawn.set(`${size.toFixed(1)} px: ${text}`, size);
-    return draw.call(this, text, ...place);
-  };
-}"""
 FOUR = [(name, {"servers": 10, "rate": 60, "service_s": 0.06, "seconds": 3}) for name in ("One", "Two", "Three", "Four")]
 STAGES = {"racks": lambda: FakeFiles(Files(), [LOSE]), "four lanes": lambda: FakeStage(FOUR), "protocol": lambda: FakeCluster("paxos-duel")}
 BRIEF = """async ([value, name, room]) => {

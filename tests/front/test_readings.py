@@ -7,20 +7,11 @@ from playwright.sync_api import expect
 
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from tests.front.readings import readings
+from tests.front.readings import SHOW, readings
 from tests.front.status_cases import CASES, scenario
-from tests.front.status_line import Recorded, S, lines, load, recorded
-from tests.front.test_status_line import older
+from tests.front.status_line import Recorded, S, lines, load, older, recorded
 from tests.systems.architecture.diagrams import chain, clients, constant, link, service
 from tests.systems.architecture.figure_recount import Recount, builtin
-
-SHOW = """async ([t_ns, name]) => {
-  const { html, render } = await import("/static/distviz/lib/html.js");
-  const { Breakdown } = await import("/static/distviz/systems/architecture/breakdown.js");
-  const { readingsAt } = await import("/static/distviz/systems/architecture/readings.js");
-  const choose = (chosen) => (window.chosen = chosen);
-  render(html`<${Breakdown} readings=${readingsAt(window.desk.lanes[0].store, t_ns)} name=${name} choose=${choose} />`, document.body);
-}"""
 
 
 def shop(**options) -> dict:

@@ -4,11 +4,11 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.front.canvas import add, part
-from tests.front.test_drawing import more, sent, sheet  # noqa: F401  a fixture
+from tests.front.diagram_editor import more, sent
 
 
 @pytest.mark.proof
-def test_scaling_rules_are_edited_in_the_inspector_and_survive_other_edits(sheet):  # noqa: F811
+def test_scaling_rules_are_edited_in_the_inspector_and_survive_other_edits(sheet):
     page, posted = sheet()
     part(page, "mailer").click()
     more(page, "Steps, autoscaling and more")

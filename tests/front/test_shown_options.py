@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from simulator.scenarios import library
 from tests.front import pages
-from tests.front.test_proxy_options import STARTED, submitted
+from tests.front.setup_form import STARTED, submitted
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
 
 

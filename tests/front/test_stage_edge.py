@@ -9,10 +9,9 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 from tests.front.hands import draw
-from tests.front.test_readable import LEAST_PX, MEASURE
-from tests.front.test_stage_map_reduce import apart
-from tests.front.test_stage_partitions import ASK
-from tests.front.test_taken_along import SVG, saved_svg, texts
+from tests.front.legibility import LEAST_PX, MEASURE, apart
+from tests.front.module_calls import ASK
+from tests.front.saved_images import SVG, saved_svg, texts
 
 S = 1_000_000_000
 BOUNDS = [15 * S, 60 * S, 300 * S]

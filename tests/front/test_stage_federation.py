@@ -8,8 +8,7 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 from tests.front.hands import draw
 from tests.front.handwriting import HANDS
-from tests.front.test_readable import LEAST_PX, MEASURE
-from tests.front.test_stage_map_reduce import apart
+from tests.front.legibility import LEAST_PX, MEASURE, apart
 
 S = 1_000_000_000
 END = 14 * S

@@ -3,12 +3,12 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.branch_samples import CHANGE, SLOWER
 from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
 from tests.front.hands import choose_from
 from tests.front.synthetic import S
 from tests.front.test_stage import PLAIN, box_of
-from tests.front.test_stage_branches import CHANGE, SLOWER
 from tests.stack import wait_until
 
 pytestmark = pytest.mark.proof

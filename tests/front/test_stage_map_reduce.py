@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
+from tests.front.legibility import apart
 
 PLACED = """async ([workers, width, height]) => {
   const { arrangeGantt, ganttRoute } = await import("/static/distviz/systems/map_reduce/layout.js");
@@ -46,12 +47,6 @@ def blank(page, site):
     """A page that can import modules."""
     page.goto(f"{site}/tests/front/charts/blank.html")
     return page
-
-
-def apart(a, b):
-    """Whether two boxes do not overlap."""
-    beside = a["x"] + a["width"] <= b["x"] or b["x"] + b["width"] <= a["x"]
-    return beside or a["y"] + a["height"] <= b["y"] or b["y"] + b["height"] <= a["y"]
 
 
 @pytest.mark.parametrize("size", [(1040, 600), (366, 480)])

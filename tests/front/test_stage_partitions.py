@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
+from tests.front.module_calls import ASK
 
 ENTRY = "systems/replicated_log/replicated_log.js"
-ASK = """async ([module, name, ...given]) => (await import(`/static/distviz/${module}`))[name](...given)"""
 BATCH = {"epoch": 0, "records": 2, "kind": ""}
 STATE = {"replicas": [0, 1, 2], "isr": [0, 1], "elr": [2], "leader": 0, "leader_epoch": 3}
 

@@ -1,40 +1,17 @@
 """The status line reports the worst condition first. It is checked at many times against a naive reading of the trace."""
 
 import re
-import zlib
-from collections import Counter
 from itertools import pairwise
 
-import msgpack
 import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios import library
 from tests.front.fake_cluster import FakeCluster
+from tests.front.status_audit import MOMENTS, audit
 from tests.front.status_cases import CASES, crash, scenario
-from tests.front.status_line import Recorded, S, lines, load, recorded
+from tests.front.status_line import Recorded, S, lines, load, older, recorded
 from tests.front.status_recount import BLUE, RED, Reader, allowed, false_figures
-
-MOMENTS = 60
-
-
-def audit(page, run: Recorded) -> Counter:
-    """Compare the status line's severity and figures with the trace rows of the loaded run. Return the number of checks per reason and the
-    number of figures checked.
-    """
-    reader, checked, wrong = Reader(run), Counter(), []
-    times = [run.run["duration_ns"] * (2 * step + 1) // (2 * MOMENTS) + 12_345 for step in range(MOMENTS)]
-    for t_ns, line in zip(times, lines(page, times), strict=True):
-        now = reader.state(t_ns)
-        tones, why = allowed(reader, now)
-        false, figures = false_figures(reader, now, line["words"] if why != "violation" else line["more"])
-        if line["tone"] not in tones or false or line["words"].startswith("Invariant violated") != (why == "violation"):
-            wrong.append((t_ns / S, why, false, line["words"]))
-        if re.search(r"undefined|null|NaN|Infinity|–|[{}]", line["words"]):
-            wrong.append((t_ns / S, "a value is missing", line["words"]))
-        checked.update({why: 1, "figures": figures})
-    assert not wrong, wrong[:3]
-    return checked
 
 
 @pytest.mark.proof
@@ -82,19 +59,6 @@ def test_status_does_not_flap_at_a_failure_rate_threshold(page, site, errors):
     load(page, site, recorded(document | {"config": document["config"] | {"parts": parts}}))
     tones = [line["tone"] for line in lines(page, list(range(2 * S, 10 * S, S // 50)))]
     assert sum(before != after for before, after in pairwise(tones)) <= 2
-
-
-def older(run: Recorded) -> Recorded:
-    """The run of an architecture without the columns that engine 7 added."""
-    kept = {
-        "samples": ("t_ns", "sent", "delivered", "lost", "in_flight", "ok", "failed", "unknown", "mean_ms", "p99_ms", "waiting", "busiest"),
-        "levels": ("busy", "waiting", "outside", "taken", "blame_ms"),
-    }
-    segments = [msgpack.unpackb(zlib.decompress(payload)) for payload in run.payloads]
-    for segment in segments:
-        segment["tables"] |= {table: {name: segment["tables"][table][name] for name in names} for table, names in kept.items()}
-        del segment["tables"]["figures"], segment["tables"]["failures"], segment["meta"]["figures"]
-    return Recorded(run.run, [zlib.compress(msgpack.packb(segment)) for segment in segments])
 
 
 @pytest.mark.proof

@@ -11,9 +11,9 @@ from simulator.engine.system import find_system
 from simulator.standalone.series_colours import printed_colours, series_colours
 from simulator.standalone.systems import strategy_titles, system
 from simulator.systems.sharded_files import gfs, hashed, hdfs
+from tests.front.actor_picture import DESK, LONGEST_LEGEND, MOMENTS, Probe
 from tests.front.fake_stage import FakeStage
 from tests.front.site import ROOT
-from tests.front.test_protocol_pictures import DESK, MOMENTS, Probe
 
 OWN = ROOT / "static" / "distviz"
 COMMON = ["round_robin", "peak_ewma", "least_connections", "power_of_two", "random"]
@@ -26,7 +26,6 @@ VIEWS = [
     [*COMMON, "least_request", "first", "maglev"],
     sorted(strategy_titles()),
 ]
-LONGEST_LEGEND = 10
 CALL = """async ([module, name, calls]) => {
   const found = await import(`/static/distviz/${module}.js`);
   return calls.map((given) => found[name](given));

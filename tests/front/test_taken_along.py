@@ -1,7 +1,6 @@
 """Export from the stage: a snapshot as SVG and a time range as an animated GIF, both checked with independent parsers."""
 
 import base64
-import xml.etree.ElementTree as xml
 from pathlib import Path
 
 import pytest
@@ -9,8 +8,8 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
+from tests.front.saved_images import SVG, asked, saved_svg, texts
 
-SVG = "{http://www.w3.org/2000/svg}"
 SERVERS = {"servers": 4, "rate": 60, "service_s": 0.06, "seconds": 4, "crashes": [(1, 1, 3)]}
 LANES = [("Round robin & <b>co</b>", SERVERS), ("Random", SERVERS | {"strategy": "random"})]
 RAFT, STORE, FILES = "raft-first-election", "store-sequential", "hdfs-lost-rack"
@@ -48,24 +47,6 @@ def stage(page, site):
         return page
 
     return opened
-
-
-def asked(page, words):
-    """Find a command in the palette and run it."""
-    page.keyboard.press("Control+k")
-    page.get_by_role("combobox", name="Find a command").fill(words)
-    page.keyboard.press("Enter")
-
-
-def saved_svg(page) -> xml.Element:
-    with page.expect_download() as download:
-        asked(page, "image (SVG)")
-    assert download.value.suggested_filename.endswith(".svg")
-    return xml.fromstring(Path(download.value.path()).read_text(encoding="utf-8"))
-
-
-def texts(root: xml.Element) -> list[str]:
-    return [element.text for element in root.iter(f"{SVG}text") if element.get("aria-hidden") != "true"]
 
 
 @pytest.mark.proof

@@ -8,7 +8,7 @@ from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
 from simulator.systems.replicated_store.transactions.isolation import DependencyGraph
 from simulator.systems.replicated_store.transactions.workloads import balance
-from tests.front.test_protocol_pictures import DESK, SIZES, Probe
+from tests.front.actor_picture import DESK, SIZES, Probe
 
 COURSE = SIZES[1]
 ANOMALIES = """async ([count, t_ns]) => {

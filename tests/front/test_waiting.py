@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.branch_samples import PLAIN
 from tests.front.fake_stage import FakeStage
-from tests.front.test_stage_branches import PLAIN
 
 
 @pytest.mark.proof
