@@ -1,13 +1,9 @@
 """Draws the picture of an actor system's run without a stage, through actor_probe.js."""
 
-import base64
-
 from tests.front.fake_cluster import FakeCluster
+from tests.front.status_line import Recorded, load_with_theme
 
-CALL = """async ([name, ...given]) => {
-  const result = await (await import("/tests/front/actor_probe.js"))[name](...given);
-  return name === "load" ? null : result;
-}"""
+CALL = "async ([name, ...given]) => (await import('/tests/front/actor_probe.js'))[name](...given)"
 DESK = (1074, 620)
 SIZES = [DESK, (660, 330), (780, 270), (364, 400)]
 """The picture on a desktop, in the course, in an embed and on a phone."""
@@ -34,8 +30,8 @@ class Probe:
     def __init__(self, page, site, key):
         self.page, cluster = page, FakeCluster(key)
         [self.run] = cluster.runs.values()
-        page.goto(f"{site}/tests/front/charts/blank.html")
-        self.call("load", [base64.b64encode(payload).decode() for payload in cluster.payloads[self.run["id"]]], self.run, cluster.system)
+        load_with_theme(page, site, Recorded(self.run, cluster.payloads[self.run["id"]]))
+        self.call("attach")
 
     def call(self, *given):
         """Calls a function of actor_probe.js."""

@@ -1,10 +1,9 @@
-// Draws an actor system's picture on canvases that record their texts and paths. Used by test_protocol_pictures.py.
+// Draws an actor system's picture on canvases that record their texts and paths. Used by actor_picture.py.
 
 import { STEPS } from "/static/distviz/layouts/ways.js";
 import { readTheme } from "/static/distviz/lib/canvas.js";
 import { actors } from "/static/distviz/stage/adapter_actors.js";
 import { LOOK } from "/static/distviz/trace/messages.js";
-import { TraceStore } from "/static/distviz/trace/store.js";
 
 const LINGER_S = 0.45;
 /** More messages than this are drawn as dots, which may overlap. */
@@ -13,14 +12,11 @@ const SYMBOLS_UP_TO = 160;
 const LOOKS = [[LOOK.DEAD, "lost message"], [LOOK.WAITING, "queued message"], [LOOK.TRAIL, "faded: delivered"]];
 let [store, run, Picture, theme] = [];
 
-/** Loads a run: its segments in base64, its document and its system. */
-export async function load(payloads, loaded, system) {
-  const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: "/static/distviz/style/tokens.css" });
-  await new Promise((resolve) => document.head.append(Object.assign(sheet, { onload: resolve })));
-  [run, theme, store] = [loaded, readTheme(), Object.assign(new TraceStore(loaded), { system })];
-  for (const [number, text] of payloads.entries()) await store.put(number, Uint8Array.from(atob(text), (sign) => sign.charCodeAt(0)));
-  ({ Picture } = await import(`/static/distviz/systems/${system.key}/${system.key}.js`));
-  return store;
+/** From now on, draws the run that status_line.load_with_theme has loaded. */
+export async function attach() {
+  [{ run, store }] = globalThis.desk.lanes;
+  theme = readTheme();
+  ({ Picture } = await import(`/static/distviz/systems/${run.system}/${run.system}.js`));
 }
 
 /** Makes `context` list its texts with their boxes, and its paths: {x, y of the first point, form: the same wherever and however large

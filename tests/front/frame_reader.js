@@ -19,7 +19,8 @@ function before(prototype, name, listener) {
 before(Desk.prototype, "tick", (found) => (desk = found));
 before(globalThis.CanvasRenderingContext2D.prototype, "fillText", (context, text, x, y) => {
   const at = context.getTransform().transformPoint({ x, y });
-  painted.set(context.canvas, [...(painted.get(context.canvas) ?? []), { text: String(text), x: at.x, y: at.y }]);
+  if (!painted.has(context.canvas)) painted.set(context.canvas, []);
+  painted.get(context.canvas).push({ text: String(text), x: at.x, y: at.y });
 });
 before(globalThis.CanvasRenderingContext2D.prototype, "clearRect", (context, x, y, width, height) => {
   const [from, to] = [{ x, y }, { x: x + width, y: y + height }].map((point) => context.getTransform().transformPoint(point));

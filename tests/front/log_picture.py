@@ -1,13 +1,18 @@
-"""Opens a run of the replicated log on the stage, and reads the texts and boxes of its picture."""
+"""Loads a run of the replicated log, and reads the texts and boxes of its picture."""
 
+import json
 import re
 
 from simulator.scenarios import play
 from tests.front.frame_recount import nodes_at, segment_at
+from tests.front.status_line import Recorded, load_with_theme
 
 S = 1_000_000_000
 DESK, COURSE, EMBED, PHONE, LANE = (1400, 620), (660, 330), (780, 290), (366, 260), (350, 540)
-DRAWN = """async (given) => ({ ...await (await import("/tests/front/log_picture_probe.js")).drawn(...given), canvases: null })"""
+DRAWN = """async (given) => {
+  const { drawn } = await import("/tests/front/log_picture_probe.js");
+  return JSON.stringify({ ...await drawn(...given), canvases: null });
+}"""
 
 
 def scenario(config, actions=(), duration_s=3):
@@ -34,16 +39,24 @@ def partitions(count, consumers=3):
     return scenario(config, [(1, "crash", "consumer-1")], 2)
 
 
-class Log:
-    """A run on the stage, and what its picture shows."""
+def draw_log(page, at_s, size=DESK, **view):
+    """The texts and boxes of the page's run. They come as JSON, because Playwright is slow to pass large objects."""
+    return json.loads(page.evaluate(DRAWN, [round(at_s * S), *size, view]))
 
-    def __init__(self, page, site, cluster, at_s=0):
+
+class Log:
+    """A run, and what its picture shows. With `stage_at_s`, the whole stage is opened, paused at that time."""
+
+    def __init__(self, page, site, cluster, stage_at_s=None):
         self.page, self.cluster, self.run = page, cluster, cluster.first[0]
-        page.set_viewport_size({"width": 1440, "height": 900})
-        cluster.open(page, site, t_ns=round(at_s * S))
+        if stage_at_s is None:
+            load_with_theme(page, site, Recorded(self.run, cluster.payloads[self.run["id"]]))
+        else:
+            page.set_viewport_size({"width": 1440, "height": 900})
+            cluster.open(page, site, t_ns=round(stage_at_s * S))
 
     def drawn(self, at_s, size=DESK, **view):
-        return self.page.evaluate(DRAWN, [round(at_s * S), *size, view])
+        return draw_log(self.page, at_s, size, **view)
 
     def nodes(self, at_s):
         segment = segment_at(self.run, self.cluster.payloads[self.run["id"]], at_s * S)
@@ -51,7 +64,7 @@ class Log:
 
     def metrics(self, at_s):
         """From a simulation up to that time, which reads no trace."""
-        playing = play.prepare(self.cluster.documents[self.run["id"]])
+        playing = play.prepare(self.cluster.documents[self.run["id"]], keep=False)
         playing.live(round(at_s * S))
         return {metric["key"]: metric["value"] for metric in playing.summary()["metrics"]}
 

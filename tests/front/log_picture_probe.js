@@ -1,4 +1,4 @@
-// Draws the replicated log's picture of the open stage in a box of any size, and reports what is on it.
+// Draws the replicated log's picture of the open stage, or of the run that status_line.load has loaded, in a box of any size, and reports what is on it.
 
 import { readTheme } from "/static/distviz/lib/canvas.js";
 import { Picture } from "/static/distviz/systems/replicated_log/picture/picture.js";
@@ -11,6 +11,11 @@ Desk.prototype.tick = function (...given) {
   desk = this;
   return tick.apply(this, given);
 };
+
+async function waitForLanes() {
+  while (!desk?.lanes.peek().every(({ run, store }) => store.contiguous + 1 === run.segments)) await nextFrame();
+  return desk.lanes.peek();
+}
 
 /** Records each text with its extent in CSS pixels. */
 function listen(context, texts) {
@@ -25,8 +30,7 @@ function listen(context, texts) {
 
 /** {texts, legend: the texts of that, dots, wires: each with points along it, panels, nodes, canvases}, in CSS pixels. `view`: further members of the picture's view. */
 export async function drawn(t_ns, width, height, view = {}) {
-  while (!desk?.lanes.peek().every(({ run, store }) => store.contiguous + 1 === run.segments)) await nextFrame();
-  const [{ store, run }] = desk.lanes.peek();
+  const [{ store, run }] = globalThis.desk?.lanes ?? (await waitForLanes());
   const canvases = [0, 1, 2].map(() => document.createElement("canvas"));
   const picture = new Picture(canvases);
   const texts = [];

@@ -1,4 +1,4 @@
-// Draws the architecture picture on canvases that record their text, and reports geometric faults. Used by test_architecture_picture.py.
+// Draws the architecture picture on canvases that record their text, and reports geometric faults. Used by architecture_picture.py.
 
 import { readTheme } from "/static/distviz/lib/canvas.js";
 import { Picture } from "/static/distviz/systems/architecture/picture/picture.js";

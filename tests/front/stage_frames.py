@@ -1,12 +1,16 @@
 """Reads frames of a real stage, and compares their quantities with each other and with a recount of the trace."""
 
+import json
 from collections import Counter
 
 from tests.front.frame_quantities import shown, value_of
 from tests.front.frame_recount import recount
 
 S = 1_000_000_000
-READER = "async ([name, ...given]) => (await import('/tests/front/frame_reader.js'))[name](...given)"
+READER = """async ([name, ...given]) => {
+  const reader = await import("/tests/front/frame_reader.js");
+  return JSON.stringify(await reader[name](...given) ?? null);
+}"""
 SECONDS = {"min": 60, "h": 3600}
 
 
@@ -26,7 +30,7 @@ class Stage:
 
     def ask(self, *call):
         """Call a function of frame_reader.js."""
-        return self.page.evaluate(READER, list(call))
+        return json.loads(self.page.evaluate(READER, list(call)))  # Playwright is slow to pass large objects
 
     def check(self, frames):
         """Fail, listing every quantity that has conflicting values in any of `frames`."""

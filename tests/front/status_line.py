@@ -40,11 +40,12 @@ LOAD = """async ({ runs, system, adapter, module }) => {
 AT = """async (times) => {
   const { comparisonStatus } = await import("/static/distviz/stage/status_line.js");
   const { kernel, lanes } = window.desk;
-  return times.map((t_ns) => {
+  const statuses = times.map((t_ns) => {
     const status = lanes.length > 1 ? comparisonStatus(lanes, t_ns, window.desk) : kernel.standing(lanes[0], t_ns, window.desk);
     const { tone, label, words, more, remedy, leader } = status;
     return { tone, label: label ?? "", words, more: more ?? "", remedy: remedy?.title ?? null, leader: leader ?? null };
   });
+  return JSON.stringify(statuses);
 }"""
 
 
@@ -104,9 +105,16 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
     page.evaluate(f"(text) => ({LOAD})(JSON.parse(text))", json.dumps(data))  # Playwright is slow to pass large objects
 
 
+def load_with_theme(page, site, run: Recorded) -> None:
+    """Load the run into an empty page that has the colours and fonts for drawing its picture."""
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    page.add_style_tag(url="/static/distviz/style/tokens.css")
+    load(page, site, run)
+
+
 def lines(page, times_ns: list[int]) -> list[dict]:
     """The status {tone, label, words, more, remedy, leader} of the loaded runs at each time."""
-    return page.evaluate(AT, times_ns)
+    return json.loads(page.evaluate(AT, times_ns))
 
 
 def older(run: Recorded) -> Recorded:

@@ -4,33 +4,11 @@ import re
 
 import pytest
 
-from tests.front.architecture_picture import KEYS, PICTURE, SIZES, call, evaluate, service
+from tests.front.architecture_picture import PICTURE, call, evaluate, service
 from tests.front.status_cases import CASES
 from tests.front.status_line import S
 
 WORK = {"do": "work"}
-
-
-@pytest.mark.proof
-@pytest.mark.parametrize("key", KEYS)
-def test_nothing_overlaps_text_stays_inside_and_dots_stay_on_wires(page, site, key):
-    assert (
-        evaluate(
-            page,
-            site,
-            key,
-            """
-      return argument.flatMap(([width, height]) => {
-        const picture = recording(width, height);
-        return [0.1, 0.3, 0.4, 0.6, 0.9].flatMap((share) => {
-          picture.draw(view(Math.round(share * window.desk.duration_ns)));
-          return faults(picture).map((fault) => `${width} px at ${share}: ${fault}`);
-        });
-      });""",
-            SIZES,
-        )
-        == []
-    )
 
 
 @pytest.mark.proof

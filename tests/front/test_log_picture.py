@@ -7,6 +7,7 @@ from itertools import combinations
 import pytest
 from playwright.sync_api import expect
 
+from simulator.scenarios import library
 from tests.front.fake_cluster import FakeCluster
 from tests.front.log_picture import (
     COURSE,
@@ -97,7 +98,7 @@ def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_health
         "consumers": {"protocol": protocol, "reset": "earliest"},
         "coordinators": {"first_wait_s": 0},
     }
-    log = Log(page, site, FakeCluster(scenario(config, duration_s=12)))
+    log = Log(page, site, FakeCluster(scenario(config, duration_s=12)), stage_at_s=0)
     page.evaluate("() => import('/tests/front/frame_reader.js').then((reader) => (window.reader = reader))")
     lags = []
     for at_s in (0.95, 9.5, 10.9):
@@ -139,7 +140,7 @@ def test_lag_adds_up_while_the_leader_changes(page, site):
     ],
 )
 def test_lost_records_match_the_metric_and_do_not_appear_early(page, site, key, acks, before_s, after_s):
-    producers = FakeCluster(key).raw["config"]["producers"] | {"acks": acks}
+    producers = library.builtin()[key].document()["config"]["producers"] | {"acks": acks}
     log = Log(page, site, FakeCluster(key, [("", {"producers": producers})]))
     lost = log.metrics(after_s)["lost"]
     assert (lost > 0) == (acks != "all")
@@ -223,7 +224,7 @@ def test_legend_is_one_line_of_the_marks_that_are_drawn(page, site):
     ],
 )
 def test_headline_shows_a_fault_before_and_after_kafka_detects_it(page, site, key, at_s, expected):
-    Log(page, site, FakeCluster(key), at_s)
+    Log(page, site, FakeCluster(key), stage_at_s=at_s)
     rows = page.locator(".lane-headline > div")
     expect(rows.first).to_be_visible()
     counters = dict(row.split("\n") for row in rows.all_inner_texts())
@@ -300,7 +301,7 @@ def test_other_setups_fit_and_show_no_false_alarm(page, site, config, actions):
 @pytest.mark.proof
 def test_each_lane_of_a_comparison_shows_its_own_log(page, site):
     lanes = [(f"acks={acks}", {"producers": {"between": None, "acks": acks}}) for acks in ("1", "all", "0")]
-    log = Log(page, site, FakeCluster("log-isolated-leader", lanes), 212)
+    log = Log(page, site, FakeCluster("log-isolated-leader", lanes), stage_at_s=212)
     assert all(len(log.drawn(212, size)["panels"][0]["rows"]) == 3 for size in ((480, 180), (366, 180)))
     page.evaluate("() => import('/tests/front/frame_reader.js').then((reader) => (window.reader = reader))")
     frame = page.evaluate("() => reader.loaded().then(() => reader.paused(215e9, false))")
@@ -330,7 +331,7 @@ def test_unhealthy_or_chosen_partition_is_the_expanded_one(page, site):
 
 @pytest.mark.proof
 def test_clicks_select_nodes_and_links_and_expand_a_partition(page, site):
-    log = Log(page, site, FakeCluster(partitions(12)), 1.9)
+    log = Log(page, site, FakeCluster(partitions(12)), stage_at_s=1.9)
     log.drawn(0)
     canvas = page.locator(".lane-canvas")
     box = canvas.bounding_box()
@@ -354,7 +355,7 @@ def test_clicks_select_nodes_and_links_and_expand_a_partition(page, site):
 @pytest.mark.proof
 def test_a_stroke_across_a_replication_link_cuts_it(page, site):
     cluster = FakeCluster(scenario({"topics": {"partitions": 1, "replication_factor": 3, "placement": "0,1,2"}}))
-    log = Log(page, site, cluster, 2)
+    log = Log(page, site, cluster, stage_at_s=2)
     log.drawn(0)
     box = page.locator(".lane-canvas").bounding_box()
     picture = log.drawn(2, (round(box["width"]), round(box["height"])))
@@ -374,7 +375,7 @@ def test_run_stored_by_an_earlier_engine_is_drawn(page, site, tmp_path):
     cluster = FakeCluster(json.loads(stored["document"]))
     payloads = cluster.payloads[cluster.first[0]["id"]] = release.segments(stored)
     cluster.first[0] |= {"segments": len(payloads), "window_ns": stored["window_ns"], "sample_ns": stored["sample_ns"]}
-    log = Log(page, site, cluster)
+    log = Log(page, site, cluster, stage_at_s=0)
     picture, nodes = log.drawn(0.25), log.nodes(0.25)
     assert "log_starts" not in nodes["broker-0"]
     for panel in picture["panels"]:

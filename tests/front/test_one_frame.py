@@ -145,11 +145,8 @@ MOMENTS = {
 """scenario -> (times in s, a quantity, the places in which the check must have found it)."""
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("key", MOMENTS)
-def test_quantity_is_consistent_across_views_paused_and_playing(page, site, key):
-    seconds, name, places = MOMENTS[key]
-    stage = Stage(page, site, FakeCluster(key))
+def check_quantity(stage, seconds, name, places):
+    """The quantity is consistent across these places, paused and playing."""
     stage.check([*[stage.ask("paused", round(at_s * S), False) for at_s in seconds], *stage.ask("playing", round(seconds[0] * S), 1, 12)])
     assert stage.places(name) >= places
 
@@ -173,6 +170,8 @@ def moments(scenario):
 def test_builtin_scenario_frames_are_consistent(page, site, key):
     scenario = library.builtin()[key]
     stage = Stage(page, site, FakeCluster(key))
+    if key in MOMENTS:
+        check_quantity(stage, *MOMENTS[key])
     beats = [beat["at_ns"] for beat in scenario.document().get("beats", ())]
     frames = [stage.ask("paused", t_ns, False) for t_ns in (*moments(scenario), *beats[:-1])]
     stage.check([*frames, *[stage.ask("paused", t_ns, True) for t_ns in beats[-1:]]])

@@ -11,6 +11,7 @@ from simulator.reports.model import Report, ReportFinding, Severity
 from simulator.reports.run import run_report
 from simulator.scenarios import library
 from simulator.scenarios.document import with_config
+from tests.front import status_audit
 from tests.front.status_cases import CASES
 from tests.front.status_line import Recorded, S, lines, load, recorded
 from tests.front.status_recount import BLUE, RED
@@ -92,8 +93,13 @@ def assert_contrast_agrees(page, site, runs: list[Recorded]) -> str:
 
 @pytest.mark.proof_rows("hung database")
 @pytest.mark.parametrize("name", CASES)
-def test_status_agrees_with_the_report_of_a_failure(page, site, name):
-    assert_consistent(page, site, recorded(CASES[name][0]))
+def test_status_names_a_failure_and_agrees_with_its_report_and_trace(page, site, name):
+    document, at_s, tone, pattern = CASES[name]
+    run = recorded(document)
+    assert_consistent(page, site, run)
+    (line,) = lines(page, [int(at_s * S)])
+    assert re.fullmatch(pattern, line["words"]) and line["tone"] == tone, line
+    assert status_audit.audit(page, run)["unclear"] < status_audit.MOMENTS
 
 
 def test_requests_lost_to_the_home_pages_crash_are_not_an_overload(page, site):

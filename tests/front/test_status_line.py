@@ -6,31 +6,11 @@ from itertools import pairwise
 import pytest
 from playwright.sync_api import expect
 
-from simulator.scenarios import library
 from tests.front.fake_cluster import FakeCluster
 from tests.front.status_audit import MOMENTS, audit
 from tests.front.status_cases import CASES, crash, scenario
 from tests.front.status_line import Recorded, S, lines, load, older, recorded
 from tests.front.status_recount import BLUE, RED, Reader, allowed, false_figures
-
-
-@pytest.mark.proof
-@pytest.mark.parametrize("name", CASES)
-def test_status_names_worst_condition_and_its_cause(page, site, name):
-    document, at_s, tone, pattern = CASES[name]
-    run = recorded(document)
-    load(page, site, run)
-    (line,) = lines(page, [int(at_s * S)])
-    assert re.fullmatch(pattern, line["words"]) and line["tone"] == tone, line
-    assert audit(page, run)["unclear"] < MOMENTS
-
-
-@pytest.mark.proof
-@pytest.mark.parametrize("key", library.builtin())
-def test_status_matches_trace_of_built_in_scenario(page, site, key):
-    run = recorded(key)
-    load(page, site, run)
-    audit(page, run)
 
 
 @pytest.mark.proof

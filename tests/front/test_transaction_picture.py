@@ -13,7 +13,7 @@ from tests.front.actor_picture import DESK, SIZES, Probe
 COURSE = SIZES[1]
 ANOMALIES = """async ([count, t_ns]) => {
   const { transactionsOf } = await import("/static/distviz/systems/replicated_store/trace/transactions.js");
-  const store = await (await import("/tests/front/actor_probe.js")).load(...window.loaded);
+  const [{ store }] = window.desk.lanes;
   const found = Array.from({ length: count }, (_, id) => transactionsOf(store).anomalies(id, t_ns)).flat();
   return found.map(({ name, transactions, at_ns }) => [name, transactions.map(({ id }) => id), at_ns]);
 }"""
@@ -21,19 +21,10 @@ ANOMALIES = """async ([count, t_ns]) => {
 FINDINGS = """async (t_ns) => {
   const { findings } = await import("/static/distviz/systems/replicated_store/status.js");
   const { clusterFrame } = await import("/static/distviz/trace/cluster.js");
-  const store = await (await import("/tests/front/actor_probe.js")).load(...window.loaded);
-  return findings({ frame: clusterFrame(store, t_ns), run: window.loaded[1], store, service: [], faults: [] })
+  const [{ store }] = window.desk.lanes;
+  return findings({ frame: clusterFrame(store, t_ns), run: window.desk.lanes[0].run, store, service: [], faults: [] })
     .filter(Boolean).map(({ fact }) => fact);
 }"""
-
-
-class KeptProbe(Probe):
-    """A probe that keeps the loaded run in `window.loaded`."""
-
-    def call(self, *given):
-        if given[0] == "load":
-            return self.page.evaluate("(loaded) => { window.loaded = loaded; }", list(given[1:]))
-        return super().call(*given)
 
 
 def variant(key, duration_s, config=(), **replication):
@@ -85,7 +76,7 @@ def share_a_read(history, first, second):
 def test_marked_anomalies_agree_with_the_checker(page, site, monkeypatch, key, isolation, expected):
     document = variant(key, 3, {"think_ms": 60}, isolation=isolation)
     history, found = checked(document, monkeypatch)
-    KeptProbe(page, site, document)
+    Probe(page, site, document)
     marks = page.evaluate(ANOMALIES, [max(history) + 1, 3e9])
     marked = {(name, frozenset(pair)) for name, pair, _ in marks}
     pairs = {(name, frozenset(cycle)) for name, cycle in found if len(cycle) == 2 and name in expected and share_a_read(history, *cycle)}
@@ -113,7 +104,7 @@ def test_write_skew_is_marked_only_once_both_have_committed(page, site):
 
 @pytest.mark.proof
 def test_status_line_names_the_marked_anomaly(page, site):
-    KeptProbe(page, site, variant("store-write-skew", 0.4))
+    Probe(page, site, variant("store-write-skew", 0.4))
     assert [page.evaluate(FINDINGS, t_ns) for t_ns in (175e6, 181e6)] == [[], ["write skew between client-0 and client-1"]]
 
 
