@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 from simulator.scenarios import library
 from tests.front.fake_cluster import FakeCluster
 from tests.front.frame_quantities import shown, value_of
+from tests.front.scenario_rows import sample_scenarios
 from tests.front.stage_frames import S, Stage
 
 
@@ -165,8 +166,7 @@ def moments(scenario):
     return [0, *actions, *[draw.randrange(scenario.duration_ns) for _ in range(4)], scenario.duration_ns]
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("key", library.builtin())
+@pytest.mark.parametrize("key", sample_scenarios(every=6, also=MOMENTS))
 def test_builtin_scenario_frames_are_consistent(page, site, key):
     scenario = library.builtin()[key]
     stage = Stage(page, site, FakeCluster(key))

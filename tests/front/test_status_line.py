@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
+from tests.front.scenario_rows import split_seeds
 from tests.front.status_audit import MOMENTS, audit
 from tests.front.status_cases import CASES, crash, scenario
 from tests.front.status_line import Recorded, S, lines, load, older, recorded
@@ -127,8 +128,7 @@ def test_dead_consumer_suggests_restart(page, site):
     assert (before["leader"], after["leader"], after["remedy"]) == (None, None, "Restart consumer-1")
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("seed", [2, 3, 4])
+@pytest.mark.parametrize("seed", split_seeds(proof=[2], soak=[3, 4]))
 @pytest.mark.parametrize(
     ("system", "duration_s", "config"),
     [
@@ -153,8 +153,7 @@ def test_default_config_is_never_reported_unhealthy(page, site, system, duration
     assert [line["words"] for line in said if line["tone"] != BLUE][:3] == []
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("seed", [2, 3])
+@pytest.mark.parametrize("seed", split_seeds(proof=[2], soak=[3]))
 @pytest.mark.parametrize(
     ("system", "duration_s"),
     [
