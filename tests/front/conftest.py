@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.conftest import PATIENCE_MS
 from tests.front.diagram_editor import draw, sheet  # noqa: F401 (fixtures)
 from tests.front.sandbox.visitor import sandbox_database, visitor  # noqa: F401 (fixtures)
 from tests.front.site import serving
@@ -33,4 +34,6 @@ def kept(browser, server):
 @pytest.fixture
 def page(request, kept):
     """A page; the test fails where its console had an error or a warning, such as a breach of the Content-Security-Policy."""
-    yield from lent(kept, request.session)
+    for page in lent(kept, request.session):
+        page.context.set_default_timeout(PATIENCE_MS)
+        yield page

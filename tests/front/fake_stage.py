@@ -11,6 +11,7 @@ from simulator.standalone.stage.system_modules import system_file
 from tests.front.pages import WHO, module_of, system
 from tests.front.site import Answer, told
 from tests.front.synthetic import S, Traffic
+from tests.stack import wait_until
 
 HTML = """<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Stage</title>
 <meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="/static/distviz/favicon.svg">
@@ -94,6 +95,11 @@ class FakeStage:
         more = {"socket": site.socket} | more
         page.goto(site + (path or f"/runs/{self.first[0]['id']}/"))
         return page
+
+    def wait_until_loaded(self, page):
+        """Wait for all segments of every lane. Until then the page redraws for each one, and on a busy machine a click times out."""
+        is_loaded = "(lanes) => performance.getEntriesByName('whole run').length >= lanes"
+        wait_until(lambda: page.evaluate(is_loaded, len(self.first)), what="the whole trace", every_s=0.1)
 
     def _page(self, more):
         data = self.data(**more)

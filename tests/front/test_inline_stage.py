@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 import distviz
+from tests.conftest import PATIENCE_MS
 from tests.python_api.example_notebooks import executed
 
 FRAMES = "count => new Promise((done) => { const next = () => (count-- ? requestAnimationFrame(next) : done()); next(); })"
@@ -18,6 +19,7 @@ def test_executed_output_plays_inline(browser):
     with ThreadPoolExecutor(1) as thread:  # Playwright's event loop occupies this one
         output = thread.submit(executed, "custom_protocol", "stage").result()["stage"]["text/html"]
     with browser.new_context(viewport={"width": 1200, "height": 900}, offline=True, reduced_motion="no-preference") as context:
+        context.set_default_timeout(PATIENCE_MS)
         page, errors = context.new_page(), []
         page.on("pageerror", lambda error: errors.append(error.message))
         page.on("console", lambda message: message.type == "error" and errors.append(message.text))
@@ -49,6 +51,7 @@ def test_executed_output_plays_inline(browser):
 def test_comparison_starts_although_one_lane_is_decoded_first(browser):
     output = distviz.compare("one-slow-server", ["round_robin", "least_connections"])._repr_html_()
     with browser.new_context(viewport={"width": 1200, "height": 1400}, offline=True, reduced_motion="no-preference") as context:
+        context.set_default_timeout(PATIENCE_MS)
         page = context.new_page()
         page.set_content(f"<!doctype html>{output}")
         expect(page.frame_locator("iframe").locator(".transport-now")).to_have_text(re.compile(r"^[1-9]"))

@@ -31,6 +31,7 @@ def open_results(page, site, fake: FakeCluster, **more) -> dict:
     """Returns the report."""
     page.set_viewport_size({"width": 1440, "height": 900})
     fake.open(page, site, **{"t_ns": 0} | more)
+    fake.wait_until_loaded(page)
     page.get_by_role("tab", name="Results").click()
     return fake.report((fake.comparison or fake.first[0])["id"])
 

@@ -56,7 +56,7 @@ CLICK = """(track, share) => {
 
 
 def seek_back_from_the_end(page, duration_s):
-    """Load the whole run, show its end, then click on the timeline."""
+    """Show the end of the run, then click on the timeline."""
     track = page.get_by_role("slider", name="Time")
     expect(track).to_have_attribute("aria-valuenow", "0.000")
     expect(page.locator(".lane-hint")).to_have_count(0)
@@ -68,7 +68,7 @@ def seek_back_from_the_end(page, duration_s):
 
 
 def expect_same_picture(page, other):
-    """Both pages may still be loading segments, or making room for the status line."""
+    """Both pages may still be making room for the status line."""
     for _look in range(LOOKS):
         page.evaluate(NEXT_FRAMES)
         differing = page.evaluate(DIFFERING, other.evaluate(LAYERS))
@@ -90,8 +90,10 @@ def test_deep_link_renders_the_same_as_seeking(page, site, key):
         each.emulate_media(reduced_motion="reduce")  # no trails: their length follows the speed of playback
     duration_ns = stage.first[0]["duration_ns"]
     stage.open(page, site, t_ns=0)
+    stage.wait_until_loaded(page)
     seek_back_from_the_end(page, duration_ns / 1e9)
     stage.open(linked, site, t_ns=round(SHARE * duration_ns))
+    stage.wait_until_loaded(linked)
     expect(linked.locator(".lane-canvas")).to_be_visible()
     expect(linked.locator(".lane-hint")).to_have_count(0)
     expect_same_picture(linked, page)
