@@ -41,6 +41,7 @@ class FakeStage:
         self.runs, self.options, self.payloads = {}, {}, {}
         self.results, self.lanes = {}, {}  # for reports: the Result of each run, and the runs of each comparison
         self.repeats = lambda _asked: told({"results": []})
+        self.stubs: dict[str, object] = {}  # JSON responses by path; a Playwright route would disable the browser cache
         self.heard: list[dict] = []
         self.news = threading.Condition()
         self.sockets: list = []
@@ -108,6 +109,8 @@ class FakeStage:
         return Answer(HTML % (link, json.dumps(data).replace("<", "\\u003c")))
 
     def _rest(self, asked):
+        if asked.path in self.stubs:
+            return told(self.stubs[asked.path])
         parts = asked.path.removeprefix("/api/runs/").strip("/").split("/")
         if parts[-1] == "report":
             return told(self.report(parts[-2]))

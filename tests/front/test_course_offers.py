@@ -28,8 +28,8 @@ CHALLENGE = {
 def open_challenge(page, site, at_s: float, **rules) -> None:
     """A solved challenge whose cluster is healthy until it loses its quorum at 2 s."""
     page.set_viewport_size({"width": 1440, "height": 900})
-    page.route("**/api/challenges/c/judge/", lambda route: route.fulfill(json={"met": True, "findings": [], "lesson": ""}))
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(2, "server-0", "server-1")))
+    fake.stubs["/api/challenges/c/judge/"] = {"met": True, "findings": [], "lesson": ""}
     fake.open(page, site, t_ns=int(at_s * S), challenge=CHALLENGE | rules)
 
 
