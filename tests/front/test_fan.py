@@ -198,6 +198,7 @@ def test_comparison_table_adds_up_and_the_story_continues_after_a_crash(page, si
     runs = FakeCluster("one-slow-server", LANES)
     page.set_viewport_size({"width": 1440, "height": 900})
     runs.open(page, site, t_ns=20 * S, beats=[beat | {"lane": 0} for beat in library.builtin()["one-slow-server"].story("en")])
+    runs.wait_until_loaded(page)
     titles = page.locator(".story-title")
     expect(titles).to_contain_text(["Same requests", "Round robin", "The queue grows", "Idle capacity", "Tail latency", "Your turn"])
     expect(page.locator(".story li p")).to_contain_text("In “Round robin”: server-9 can handle only 4")
