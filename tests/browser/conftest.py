@@ -11,6 +11,7 @@ from tests.kept_page import KeptPage, lent
 
 TRACES = Path(__file__).resolve().parents[3] / "shared" / "traces"
 AZURE = TRACES / "AzureLLMInferenceTrace_conv.csv.gz"
+CONCEPT = "leader-election"
 
 needs_azure = pytest.mark.skipif(not AZURE.exists(), reason=f"the real trace {AZURE.name} is not here")
 
@@ -42,6 +43,19 @@ def staff(page):
     page.get_by_role("main").get_by_role("button", name="Sign in").click()
     page.wait_for_url("**/admin/")
     return page
+
+
+@pytest.fixture(scope="session")
+def site(tmp_path_factory):
+    """The URL of a static export with one concept, in a subfolder of a plain file server."""
+    from simulator.scenarios.course import library  # the benchmarks import this module without Django's settings
+    from simulator.web.course.site import Site
+    from tests.lessons.exported import served
+
+    root = tmp_path_factory.mktemp("host")
+    Site(root / "some" / "course").write([CONCEPT], library.page(CONCEPT).scenarios[:1], lambda done, total: None)
+    with served(root) as url:
+        yield f"{url}some/course/"
 
 
 def run_button(page: Page, title: str) -> Locator:

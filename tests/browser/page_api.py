@@ -1,5 +1,7 @@
 """Calls to the API from a page, and the page's performance entries. Shared by tests and benchmarks."""
 
+import json
+
 from playwright.sync_api import Page
 
 
@@ -25,3 +27,12 @@ def entry(page: Page, name: str) -> dict:
             return found[0]
         page.wait_for_timeout(20)
     raise AssertionError(f"the page never made the entry {name!r}")
+
+
+def posted(page: Page, path: str, body: dict) -> dict:
+    """POST as the page's user and return the JSON response."""
+    token = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")
+    headers = {"Content-Type": "application/json", "X-CSRFToken": token, "Referer": page.url}
+    said = page.request.post(path, data=json.dumps(body), headers=headers)
+    assert said.ok, said.text()
+    return said.json()

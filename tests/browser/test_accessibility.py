@@ -1,19 +1,14 @@
 """Accessibility audit of every page with axe: light and dark themes, desktop and mobile."""
 
 import re
-from collections.abc import Iterator
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.conftest import run_scenario, wait_until_done
+from tests.browser.forms import post
 from tests.browser.test_judge import STALE, file_of
-
-VIEWS = [(1440, 900, "light"), (1440, 900, "dark"), (390, 844, "dark")]
-SETTLED = """async () => {
-  for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame); // until it has the colours of the theme
-}"""
 
 FOR_ALL = [
     "/",
@@ -74,25 +69,6 @@ STAGES = [
     "CAP theorem: choosing availability (AP)",
     "HDFS: rack failure and re-replication",
 ]
-
-
-def barriers(page: Page, within: dict | None = None, **options) -> Iterator[str]:
-    """Yield one line per axe violation on the page, or on a part of it. `options` are passed to axe."""
-    for width, height, theme in VIEWS:
-        page.set_viewport_size({"width": width, "height": height})
-        page.emulate_media(color_scheme=theme, reduced_motion="reduce")
-        page.evaluate(SETTLED)
-        for rule in Axe().run(page, context=within, options={"resultTypes": ["violations"]} | options).response["violations"]:
-            if rule["impact"] != "minor":
-                yield from (f"{page.url} {width} {theme}: {rule['help']}: {node['target']}" for node in rule["nodes"])
-
-
-def post(page: Page, path: str, **body) -> dict:
-    """POST JSON as the page's scripts do and return the JSON response."""
-    token = page.locator("input[name=csrfmiddlewaretoken]").first.get_attribute("value")
-    answer = page.request.post(path, data=body, headers={"X-CSRFToken": token, "Referer": page.url})
-    assert answer.ok, answer.text()
-    return answer.json()
 
 
 @pytest.mark.proof

@@ -1,10 +1,9 @@
 """Results for an architecture diagram: maximum load, sizing and cost, and the impact of a fault by request type."""
 
-import json
-
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.page_api import posted
 from tests.browser.test_experiments import result
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant
 
@@ -29,15 +28,6 @@ def bakery() -> dict:
         "objective": {"percentile": 0.99, "below_ms": 80, "failure_share": 0.001},
         "config": {"parts": parts, "links": [*chain(["hungry", "counter", "shelf", "cellar"]), *chain(["counter", "oven"])]},
     }
-
-
-def posted(page: Page, path: str, body: dict) -> dict:
-    """POST as the page's user and return the JSON response."""
-    token = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")
-    headers = {"Content-Type": "application/json", "X-CSRFToken": token, "Referer": page.url}
-    said = page.request.post(path, data=json.dumps(body), headers=headers)
-    assert said.ok, said.text()
-    return said.json()
 
 
 def asked(page: Page, kind: str = "grid") -> None:

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.conftest import run_id
-from tests.browser.test_accessibility import barriers
 from tests.browser.test_protocols import pause_at
 from tests.conftest import PATIENCE_MS
 

@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 
 from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
-from tests.browser.test_accessibility import barriers, post
+from tests.browser.accessibility import barriers
+from tests.browser.forms import post
 
 DESKTOP = {"width": 1440, "height": 900}
 """An audit ends at a phone's size."""

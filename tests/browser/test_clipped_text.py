@@ -1,26 +1,15 @@
 """No text on the main pages is clipped, collapsed or covered by other text, at three window sizes and in both languages."""
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import wait_until_done
-from tests.browser.test_architecture_answers import posted
+from tests.browser.layout import DETECTOR, SIZES, faults
+from tests.browser.page_api import posted
 from tests.conftest import PATIENCE_MS
 
-DETECTOR = Path(__file__).with_name("clipped_text.js").read_text(encoding="utf-8")
-SIZES = [(1440, 900), (1280, 720), (390, 844)]
 S = 1_000_000_000
 
-PHONE_EXCEPTIONS = [
-    # A row of buttons that is swiped: the filters of the home page.
-    {"selector": ".catalogue-systems", "kinds": ["scrolled"]},
-    # A page-wide table with many columns of numbers cannot fit 390 px; WCAG 1.4.10 exempts such tables from reflow.
-    {"selector": ".experiment-table, .report-table.wide", "kinds": ["scrolled"]},
-]
-"""The faults that are accepted on a phone. Larger windows have no exceptions."""
 
 PAGES = {
     "home": ("/?all=load_balancer", ".player canvas"),
@@ -41,14 +30,6 @@ STAGES = {
 """Name -> (scenario, the node that crashes, when it does in s, the moment shown in s)."""
 
 STRATEGIES = {"round_robin": "Round robin", "peak_ewma": "Peak EWMA"}
-
-
-def faults(page: Page, state: str = "") -> Iterator[str]:
-    """One line for each unreadable text at each size. The page is resized in place, and ends at the first size."""
-    for width, height in reversed(SIZES):
-        page.set_viewport_size({"width": width, "height": height})
-        for fault in page.evaluate("(exceptions) => clippedText(exceptions)", PHONE_EXCEPTIONS if width < 600 else []):
-            yield f"{width}x{height} {state}: {fault['kind']}: “{fault['text']}” in {fault['where']}"
 
 
 def crashed(page: Page, name: str) -> str:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.browser.test_architecture_answers import posted
+from tests.browser.page_api import posted
 from tests.browser.test_experiments import result
 from tests.stack import Stack, children, wait_until
 from tests.systems.architecture.diagrams import chain, clients

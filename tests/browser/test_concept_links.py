@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_small_screens import shared_run
+from tests.browser.shared_runs import shared_run
 
 
 @pytest.mark.proof

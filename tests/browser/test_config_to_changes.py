@@ -3,17 +3,12 @@
 import re
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
+from tests.browser.forms import choose
+from tests.browser.layout import WIDTH
 from tests.web.proxy_files import HAPROXY, SECRET, TWO_UPSTREAMS, access_log
-
-WIDTH = "document.documentElement.scrollWidth"
-
-
-def choose(page: Page, name: str, content: bytes) -> None:
-    expect(page.locator("#file")).to_be_enabled()
-    page.locator("#file").set_input_files({"name": name, "mimeType": "text/plain", "buffer": content})
 
 
 @pytest.mark.proof

@@ -1,19 +1,15 @@
 """The course as a learner uses it, on a server and as a static site."""
 
 import re
-from functools import partial
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
-from threading import Thread
 
 import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
-from simulator.web.course.site import Site
-from tests.browser.test_accessibility import barriers
+from tests.browser.accessibility import barriers
+from tests.browser.conftest import CONCEPT
 
-CONCEPT = "leader-election"
 PAINTED = """() => {
   const colours = (canvas) => {  // of a copy: Chromium warns when a canvas is read twice
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d', { willReadFrequently: true });
@@ -197,17 +193,6 @@ def test_the_course_has_no_accessibility_violations(page):
     answer(page, right=False)
     expect(page.locator(".predict-result")).to_contain_text("Not what happened.")
     assert [*found, *barriers(page)] == []
-
-
-@pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    """The URL of an export in a subfolder of a plain file server."""
-    root = tmp_path_factory.mktemp("host")
-    Site(root / "some" / "course").write([CONCEPT], library.page(CONCEPT).scenarios[:1], lambda done, total: None)
-    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=root)) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}/some/course/"
-        server.shutdown()
 
 
 @pytest.mark.proof

@@ -6,8 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios.exercises.library import exercises
-from tests.browser.test_accessibility import barriers
-from tests.browser.test_course import site  # noqa: F401  (a fixture)
+from tests.browser.accessibility import barriers
 
 KEY = "build-lin-kv"
 
@@ -43,7 +42,7 @@ def test_the_fix_appears_after_the_first_answer_which_is_kept(page):
 
 
 @pytest.mark.proof
-def test_the_static_site_copies_commands_and_keeps_the_language_and_the_answer(page, site):  # noqa: F811
+def test_the_static_site_copies_commands_and_keeps_the_language_and_the_answer(page, site):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto(f"{site}en/index.html")
     page.get_by_role("link", name="Linearizable key-value store").click()

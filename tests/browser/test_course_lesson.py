@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from simulator.runs.course.lesson_steps import PAGE_IDS
 from simulator.web.course.links import SiteLinks
-from tests.browser.test_accessibility import SETTLED, barriers
+from tests.browser.accessibility import SETTLED, barriers
 from tests.conftest import PATIENCE_MS
 from tests.kept_page import KeptPage, lent
 from tests.lessons import fixture

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from simulator.runs.course.lesson_steps import DONE, lesson_steps
 from simulator.scenarios.course import library
-from tests.browser.test_accessibility import post
+from tests.browser.forms import post
 
 pytestmark = pytest.mark.proof
 

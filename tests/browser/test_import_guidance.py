@@ -6,7 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.test_config_to_changes import WIDTH, choose
+from tests.browser.forms import choose
+from tests.browser.layout import WIDTH
 from tests.web.proxy_files import HAPROXY, TWO_UPSTREAMS, access_log
 
 

@@ -5,8 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.conftest import wait_until_done
-from tests.browser.test_accessibility import barriers, post
+from tests.browser.forms import post
 
 
 @pytest.mark.proof

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.accessibility import barriers
 from tests.browser.conftest import wait_until_done
-from tests.browser.test_accessibility import barriers
 from tests.maelstrom.recorded_runs import digest_today, path_of
 
 

@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.test_architecture_answers import posted
-from tests.browser.test_clipped_text import DETECTOR, faults
+from tests.browser.layout import DETECTOR, faults
+from tests.browser.page_api import posted
 from tests.scenarios.questions import shop, storm
 
 COMPUTING_MS = 300_000

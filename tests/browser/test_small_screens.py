@@ -6,8 +6,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import wait_until_done
-from tests.browser.test_architecture_answers import posted
+from tests.browser.shared_runs import shared_run
 from tests.conftest import PATIENCE_MS
 from tests.front.hands import choose_from
 
@@ -38,16 +37,6 @@ UNSEEN = """(wanted) => {
 CUT_OFF = """(selectors) => selectors.flatMap((selector) => [...document.querySelectorAll(selector)])
   .filter((found) => found.scrollWidth > found.clientWidth + 1 || found.scrollHeight > found.clientHeight + 2)
   .map((found) => found.textContent)"""
-
-
-def shared_run(page, key):
-    """The id of a finished run that anybody with the link can see."""
-    page.goto("/accounts/login/")
-    run = posted(page, "/api/runs/", {"scenario": key})["id"]
-    token = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")
-    assert page.request.patch(f"/api/runs/{run}/", data={"visibility": "unlisted"}, headers={"X-CSRFToken": token, "Referer": page.url}).ok
-    wait_until_done(page, f"/api/runs/{run}/")
-    return run
 
 
 def assert_readable(page, size, texts):

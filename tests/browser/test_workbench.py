@@ -6,7 +6,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
+from tests.browser.conftest import run_id, run_scenario, seek
+from tests.browser.workbench import drop, edited, saved
 from tests.conftest import PATIENCE_MS
 from tests.front.canvas import add, connect, drag, middle, part, swipe
 from tests.importers.traces.written import Piece, numbered, otlp
@@ -20,20 +21,6 @@ COMPOSE = """services:
 
 def status(page):
     return page.get_by_role("group", name="Current status")
-
-
-def saved(page) -> dict:
-    """The run on the stage, once it is that of the diagram and has finished."""
-    expect(page.locator(".trail-note", has_text="saved")).to_be_attached()
-    return wait_until_done(page, f"/api/runs/{run_id(page)}/")
-
-
-def edited(page, edit) -> dict:
-    """The run that `edit` leads to."""
-    before = run_id(page)
-    edit()
-    page.wait_for_url(lambda url: before not in url)
-    return saved(page)
 
 
 def web_shop(page) -> dict:
@@ -174,18 +161,6 @@ def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(pa
     expect(story).to_be_visible()
     expect(page.get_by_label("Instances", exact=True)).to_have_value("2")
     assert run_id(page) == first
-
-
-def drop(page, name, text):
-    transfer = page.evaluate_handle(
-        """([name, text]) => {
-        const transfer = new DataTransfer();
-        transfer.items.add(new File([text], name));
-        return transfer;
-    }""",
-        [name, text],
-    )
-    page.get_by_role("application").dispatch_event("drop", {"dataTransfer": transfer})
 
 
 @pytest.mark.proof

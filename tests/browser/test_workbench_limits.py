@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import seek
-from tests.browser.test_workbench import drop, edited
+from tests.browser.workbench import drop, edited
 from tests.front.canvas import part
 from tests.front.test_diagram_pools import pooled
 from tests.importers.traces.written import Piece, numbered, otlp

@@ -4,10 +4,10 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios.challenges.library import challenges
+from tests.in_browser.attempts import attempted
+from tests.in_browser.exports import file_of
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
-from tests.in_browser.test_challenges import attempted
-from tests.in_browser.test_exports import file_of
 
 pytestmark = [pytest.mark.proof, pytest.mark.browser]
 

@@ -10,27 +10,18 @@ from simulator.runs import Mistake, service
 from simulator.runs.challenges.linked import open_attempt
 from simulator.runs.models import Challenge
 from simulator.scenarios.challenges.document import Attempt
-from simulator.scenarios.challenges.library import FOLDER, builtin_challenge
+from simulator.scenarios.challenges.library import builtin_challenge
 from simulator.standalone.browser.attempts import attempt_link
 from simulator.standalone.browser.links import decoded
+from tests.in_browser.attempts import FILES, attempted, verdict
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
 
-FILES = {file.stem: json.loads(file.read_bytes()) for file in sorted(FOLDER.glob("*.json"))}
 WITH_BUG = [key for key, raw in FILES.items() if raw["solution"].get("answer")]
 
 
 def offer(key, builtin=True):
     Challenge.objects.create(key=key, document=builtin_challenge(key).document(), builtin=builtin, visibility="public")
-
-
-def attempted(side, key, attempt):
-    run = side.ask("POST", f"challenges/{key}/runs/", {"options": attempt.options})
-    return after_actions(side, run, attempt.model_dump()["journal"])
-
-
-def verdict(side, key, run_id, answer="", status=200):
-    return side.ask("POST", f"challenges/{key}/judge/", {"run": run_id, "answer": answer}, status)
 
 
 def edited(run_id, **fields):

@@ -6,7 +6,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_accessibility import barriers
+from tests.browser.accessibility import barriers
 from tests.in_browser.programs import KIT, PAGE, code, downloaded, echo_with, flags_of, fragment, in_process, results, run, write
 from tests.lessons.exported import exported
 

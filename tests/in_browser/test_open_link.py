@@ -12,18 +12,11 @@ from simulator.runs.models import Comparison, Run
 from simulator.runs.runs import worker
 from simulator.standalone.browser import links
 from tests.builtin_rows import load_builtin
+from tests.in_browser.example_links import LANES, link_with
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
 
-DOCUMENT = {"format": "distviz-scenario/1", "system": "raft", "title": "<b>Mine</b>", "duration_s": 1, "config": {"servers": 3}}
-JOURNAL = [{"at_ns": (number + 3) * 50_000_000, "kind": ("crash", "restart")[number % 2], "target": "server-1"} for number in range(10)]
-LANES = [{"title": "Three"}, {"title": "Five", "config": {"servers": 5}}]
 HIDDEN_BUG = "raft-bug"
-
-
-def link_with(actions=0, **more):
-    body = {"document": DOCUMENT, "seed": 9, "journal": JOURNAL[:actions]} | more
-    return Worker().ask("POST", "comparisons/" if "lanes" in more else "runs/", body)["id"]
 
 
 def post(client, link, status=200, path="runs", **more):

@@ -4,8 +4,8 @@ import pytest
 
 from simulator.scenarios.challenges.library import builtin_challenge
 from tests.in_browser import native, pyodide
-from tests.in_browser.test_challenges import FILES, attempted, verdict
-from tests.in_browser.test_exports import CASES, file_of, run_on
+from tests.in_browser.attempts import FILES, attempted, verdict
+from tests.in_browser.exports import CASES, file_of, run_on
 
 pytestmark = pytest.mark.proof
 

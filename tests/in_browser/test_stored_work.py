@@ -12,10 +12,10 @@ from tests.browser.conftest import run_id, wait_until_done
 from tests.conftest import PATIENCE_MS
 from tests.front.canvas import add, connect, part
 from tests.in_browser.conftest import SERVER
+from tests.in_browser.example_links import DOCUMENT, LANES, link_with
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
-from tests.in_browser.test_open_link import DOCUMENT, LANES, link_with
-from tests.in_browser.test_workbench import edited, setting, start
+from tests.in_browser.workbench import edited, setting, start
 
 RAFT = "scenario-raft-first-election.html"
 MARKUP = "<img src=x onerror=alert(1)>"

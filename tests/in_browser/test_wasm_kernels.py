@@ -9,7 +9,7 @@ from tests.in_browser.pyodide import Python
 from tests.systems.architecture.diagrams import ROUGH, at_rate, chain, clients, fortress, pooled, service, shop
 from tests.systems.load_balancer.twins import STRATEGIES, drawn_actions, drawn_options
 
-pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("wasm_kernels")]
+pytestmark = pytest.mark.proof
 
 SOURCE = """
 import json

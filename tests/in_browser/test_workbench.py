@@ -11,7 +11,8 @@ from tests.front.canvas import add, connect, drag, middle, part
 from tests.in_browser.native import Worker
 from tests.in_browser.pyodide import require_runtime
 from tests.in_browser.stage import linked_id
-from tests.in_browser.worker_messages import WATCH_WORKER, digest
+from tests.in_browser.workbench import edited, setting, start
+from tests.in_browser.worker_messages import digest
 from tests.lessons.exported import served
 
 RECORDED = "architecture-pool-deadlock"
@@ -30,24 +31,6 @@ def site(tmp_path_factory):
 
 def document(page):
     return decoded(linked_id(page)).document().document()
-
-
-def edited(page, edit):
-    """The id in the address after `edit`."""
-    before = linked_id(page)
-    edit()
-    page.wait_for_url(lambda url: url.partition("#run=")[2] not in ("", before))
-    return linked_id(page)
-
-
-def setting(page, name):
-    return page.get_by_role("complementary", name="Inspector").get_by_label(name).and_(page.locator("input")).first
-
-
-def start(page, duration_s=4):
-    page.add_init_script(WATCH_WORKER)
-    page.goto("draw.html")
-    setting(page, "Duration").fill(str(duration_s))
 
 
 @pytest.mark.proof

@@ -1,0 +1,12 @@
+"""Links to a short Raft run, its branches and a comparison."""
+
+from tests.in_browser.native import Worker
+
+DOCUMENT = {"format": "distviz-scenario/1", "system": "raft", "title": "<b>Mine</b>", "duration_s": 1, "config": {"servers": 3}}
+JOURNAL = [{"at_ns": (number + 3) * 50_000_000, "kind": ("crash", "restart")[number % 2], "target": "server-1"} for number in range(10)]
+LANES = [{"title": "Three"}, {"title": "Five", "config": {"servers": 5}}]
+
+
+def link_with(actions=0, **more):
+    body = {"document": DOCUMENT, "seed": 9, "journal": JOURNAL[:actions]} | more
+    return Worker().ask("POST", "comparisons/" if "lanes" in more else "runs/", body)["id"]
