@@ -74,22 +74,37 @@ class Conversation:
         assert self.request(f"{name}.report", f"runs/{run_id}/report/")["headline"]
         return run
 
+    def run_scenario(self, document: ScenarioDocument) -> dict:
+        """Open the scenario, run it, and request its results."""
+        self.request("check", "scenarios/check/", {"document": document.document()})
+        run = self.finish("run", self.request("create", "runs/", {"document": document.document()})["id"])
+        self.request("page", f"stages/{run['id']}/")
+        if has_history(document):
+            self.request("run.verdicts", f"runs/{run['id']}/verdicts/")
+        return run
 
-def visit_builtin(key: str) -> Conversation:
+
+def turn_of(key: str) -> int:
+    """The position of a built-in scenario among those of its system."""
+    documents = builtin()
+    return [name for name, other in documents.items() if other.system == documents[key].system].index(key)
+
+
+def visit_builtin(key: str, *, with_branch: bool = True) -> Conversation:
     """A system's scenarios take turns at the languages and the kinds of action."""
-    document = builtin()[key]
-    turn = [name for name, other in builtin().items() if other.system == document.system].index(key)
-    return visit(document, varied_actions(document, turn), LANGUAGES[turn % len(LANGUAGES)])
+    document, turn = builtin()[key], turn_of(key)
+    language = LANGUAGES[turn % len(LANGUAGES)]
+    if with_branch:
+        return visit(document, varied_actions(document, turn), language)
+    talk = Conversation(document.system, language)
+    talk.run_scenario(document)
+    return talk
 
 
 def visit(document: ScenarioDocument, actions: Sequence[Action] = (), language: str = "en") -> Conversation:
     """Open the scenario, run it, branch with the actions, and request all results."""
     talk = Conversation(document.system, language)
-    talk.request("check", "scenarios/check/", {"document": document.document()})
-    run = talk.finish("run", talk.request("create", "runs/", {"document": document.document()})["id"])
-    talk.request("page", f"stages/{run['id']}/")
-    if has_history(document):
-        talk.request("run.verdicts", f"runs/{run['id']}/verdicts/")
+    run = talk.run_scenario(document)
     for action in actions:
         body = {"at_ns": action.at_ns, "action": {"kind": action.kind, "target": action.target, "params": action.params}}
         run = talk.request(action.kind, f"runs/{run['id']}/branch/", body)

@@ -19,6 +19,8 @@ from simulator.standalone.browser_runtime.interpreter import SITE_PACKAGES
 from simulator.standalone.browser_runtime.node import NodeWorker, find_node
 
 ENTRY = "simulator.standalone.browser.entry"
+LATE_TIER_UP = 'process.getBuiltinModule?.("v8").setFlagsFromString("--wasm-tiering-budget=500000000");'
+"""V8 then optimises only the hottest WebAssembly functions. By default, that takes almost half of a short test's CPU time."""
 SCRIPT_ENTRY = """
 import sys, json, __main__
 def connect(function):
@@ -68,6 +70,8 @@ class Worker:
         self._manifest = manifest = json.loads(bundle()[MANIFEST])
         added = {f"{SITE_PACKAGES}/{path}": data.encode() if isinstance(data, str) else data for path, data in (files or {}).items()}
         self.node = NodeWorker(decompress(bundle()[manifest["worker"]]).decode(), timeout_s)
+        if "PYTEST_CURRENT_TEST" in os.environ:  # benchmarks keep V8's defaults
+            self.node.post({"script": LATE_TIER_UP})
         for name in manifest["packages"]:
             if numpy if name == "numpy" else self.with_all_systems:
                 self._install(name)

@@ -1,6 +1,7 @@
 """Pyodide gives the native replies for a scenario of each system, and for options that no built-in scenario has."""
 
 import inspect
+from contextlib import nullcontext
 from math import nextafter
 
 import numpy as np
@@ -34,6 +35,13 @@ def one_service(duration_s: float) -> ScenarioDocument:
     return parse(lasting("architecture-three-layers", duration_s).document() | {"config": config})
 
 
+@pytest.fixture(scope="module")
+def numpy_worker():
+    """Its tests use different scenarios, because a worker that remembers a run replies differently."""
+    with Worker(numpy=True) as worker:
+        yield worker
+
+
 def test_every_system_has_a_small_scenario():
     assert sorted(builtin()[key].system for key in SMALL) == sorted(systems())
 
@@ -55,30 +63,28 @@ def test_a_small_scenario_and_its_branch_give_the_native_replies(key):
     ],
     ids=["load_balancer", "architecture", "replicated_store"],
 )
-def test_the_exports_are_the_native_ones(key, files):
+def test_the_exports_are_the_native_ones(numpy_worker, key, files):
     talk = Conversation(builtin()[key].system)
     run = talk.finish("run", talk.request("create", "runs/", {"document": lasting(key, 5).document()})["id"])
     for file in ("document.json", "series.csv", *files.split()):
         talk.request(file, f"runs/{run['id']}/{file}")
-    with Worker(numpy=talk.system in NUMPY_SYSTEMS) as worker:
+    with nullcontext(numpy_worker) if talk.system in NUMPY_SYSTEMS else Worker(numpy=False) as worker:
         assert mismatches(talk, worker) == []
 
 
 @pytest.mark.proof
-def test_every_strategy_gives_the_native_replies():
-    with Worker(numpy=True) as worker:
-        for strategy in [*({"name": name} for name in strategies()), *HASH_TABLES]:
-            assert mismatches(visit(with_config(lasting("calm", 3), {"strategy": strategy})), worker) == [], strategy
+def test_every_strategy_gives_the_native_replies(numpy_worker):
+    for strategy in [*({"name": name} for name in strategies()), *HASH_TABLES]:
+        assert mismatches(visit(with_config(lasting("calm", 3), {"strategy": strategy})), numpy_worker) == [], strategy
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("duration_s", [2, 86_400])
-def test_the_size_of_times_makes_no_difference(duration_s):
+def test_the_size_of_times_makes_no_difference(numpy_worker, duration_s):
     """NumPy stores times below 2.1 s as int32, unless it is told otherwise. In the long run, even latencies exceed that."""
     load = {"arrivals": {"rate_per_s": 500 / duration_s}, "service": {"mean_ms": 20 * duration_s}}
-    with Worker(numpy=True) as worker:
-        for document in (with_config(lasting("calm", duration_s), load), one_service(duration_s)):
-            assert mismatches(visit(document, varied_actions(document, 0)), worker) == [], document.system
+    for document in (with_config(lasting("calm", duration_s), load), one_service(duration_s)):
+        assert mismatches(visit(document, varied_actions(document, 0)), numpy_worker) == [], document.system
 
 
 @pytest.mark.proof

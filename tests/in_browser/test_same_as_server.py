@@ -29,6 +29,8 @@ OF_STORAGE = {"id", "parent", "url", "created", "visibility", "scenario"}
 def server(client, db, monkeypatch):
     monkeypatch.setattr(task_queue, "queue", lambda _run_id: None)
     monkeypatch.setattr("simulator.web.api.base.Api.check_throttles", lambda *_arguments: None)
+    for module in ("scheduling.leased_work", "runs.worker", "runs.creation"):
+        monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *_arguments: None)
     client.get("/judge/")
     return client
 
@@ -62,16 +64,36 @@ def test_a_branch_has_the_same_results_verdicts_and_explanations(server, languag
     assert assert_same_branch(server, builtin_scenario("raft-first-election"), crash, language, paths) == "done"
 
 
-@pytest.mark.proof
+def list_kinds(key):
+    return [spec.kind for spec in builtin_scenario(key).facts.actions]
+
+
+def choose_kinds(key):
+    """A crash, the kinds that only this system has, and its turns at the kinds that several systems have."""
+    kinds = {other: list_kinds(other) for other in ONE_OF_EACH_SYSTEM}
+    chosen = []
+    for turn, kind in enumerate(sorted(set().union(*kinds.values()))):
+        candidates = [other for other in kinds if kind in kinds[other]]
+        if kind == "crash" or candidates[turn % len(candidates)] == key:
+            chosen.append(kind)
+    return chosen
+
+
+@pytest.mark.parametrize(
+    ("select", "min_done"),
+    [pytest.param(choose_kinds, 1, id="in turn", marks=pytest.mark.proof), pytest.param(list_kinds, 6, id="all", marks=pytest.mark.soak)],
+)
 @pytest.mark.parametrize("key", ONE_OF_EACH_SYSTEM)
-def test_every_kind_of_action_has_the_same_outcome(server, key):
+def test_every_kind_of_action_has_the_same_outcome(server, key, select, min_done):
     document, outcomes = builtin_scenario(key), {}
     nodes = next(play.prepare(document).segments()).keyframe.get("nodes") or [{"id": "server-0", "role": "server"}]
-    for spec in document.facts.actions:
+    specs = {spec.kind: spec for spec in document.facts.actions}
+    for kind in select(key):
+        spec = specs[kind]
         special = {"": "", "link": f"{nodes[0]['id']}->{nodes[-1]['id']}", "message": "1"}
         target = special.get(spec.role, next((node["id"] for node in nodes if spec.suits(node["role"])), nodes[0]["id"]))
         params = {"groups": f"{nodes[0]['id']}|{nodes[-1]['id']}"} if spec.kind == "partition" else {}
         outcomes[spec.kind] = assert_same_branch(
             server, document, {"kind": spec.kind, "target": target, "params": params}, "en", ["report/"]
         )
-    assert list(outcomes.values()).count("done") > 5, outcomes  # a restart of a running node, for example, fails in both
+    assert list(outcomes.values()).count("done") >= min_done, outcomes  # a restart of a running node, for example, fails in both

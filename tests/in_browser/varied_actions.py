@@ -25,10 +25,9 @@ def varied_actions(document: ScenarioDocument, turn: int) -> list[Action]:
     """COUNT kinds that the system accepts in the middle of the run, and those that must precede them."""
     specs = {spec.kind: spec for spec in document.facts.actions}
     segment = next(play.prepare(document).segments(plan(document.duration_ns).count // 2))
-    kinds, first = [*specs], turn * COUNT % len(specs)
     journal: list[Action] = []
     accepted = 0
-    for kind in kinds[first:] + kinds[:first]:
+    for kind in kinds_in_turn(document, turn):
         at_ns = journal[-1].at_ns + 1 if journal else segment.from_ns + 1
         steps = [specs[name] for name in (PRECEDED_BY.get(kind), kind) if name in specs]
         added = [_action(spec, at_ns + step, segment, turn + accepted) for step, spec in enumerate(steps)]
@@ -38,6 +37,13 @@ def varied_actions(document: ScenarioDocument, turn: int) -> list[Action]:
         if accepted == COUNT:
             break
     return journal
+
+
+def kinds_in_turn(document: ScenarioDocument, turn: int) -> list[str]:
+    """The system's kinds of action, in the order in which `varied_actions` considers them."""
+    kinds = [spec.kind for spec in document.facts.actions]
+    first = turn * COUNT % len(kinds)
+    return kinds[first:] + kinds[:first]
 
 
 def _action(spec: ActionSpec, at_ns: int, segment: Segment, turn: int) -> Action:
