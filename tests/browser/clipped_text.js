@@ -17,6 +17,7 @@ globalThis.clippedText = async (exceptions) => {
   let [texts, before] = [[], ""];
   for (let frame = 0, still = 0; frame < FRAMES_AT_MOST && still < STILL_FRAMES; frame += 1) {
     await new Promise(requestAnimationFrame);
+    const isShown = visibilityCheck();
     texts = [...domTexts(), ...controlTexts(), ...canvasTexts()].filter(({ element }) => isShown(element));
     const now = JSON.stringify(texts.map(({ text, boxes }) => [text, boxes]));
     [still, before] = [now === before ? still + 1 : 0, now];
@@ -113,11 +114,17 @@ function* lineage(element) {
   for (let at = element; at; at = at.parentElement) yield at;
 }
 
-/** Text for screen readers only is not shown. */
-function isShown(element) {
-  const boxed = lineage(element).find((at) => getComputedStyle(at).display !== "contents");
-  return boxed.checkVisibility({ visibilityProperty: true, opacityProperty: true })
-    && !lineage(element).some((at) => getComputedStyle(at).clipPath === "inset(50%)");
+/** isShown(element), for one frame: texts share their ancestors. Text for screen readers only is not shown. */
+function visibilityCheck() {
+  const known = new Map([[null, false]]);
+  const isForScreenReaders = (at) => {
+    if (!known.has(at)) known.set(at, getComputedStyle(at).clipPath === "inset(50%)" || isForScreenReaders(at.parentElement));
+    return known.get(at);
+  };
+  return (element) => {
+    const boxed = lineage(element).find((at) => getComputedStyle(at).display !== "contents");
+    return boxed.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isForScreenReaders(element);
+  };
 }
 
 /** The element and the ancestors whose overflow applies to it: a positioned element escapes those below its containing block. */

@@ -1,6 +1,7 @@
 """For the tests that play the product in a real browser: pages that report what went wrong in them."""
 
 import re
+import time
 from pathlib import Path
 
 import pytest
@@ -31,6 +32,12 @@ def page(request, kept, stack):
         page.set_default_timeout(PATIENCE_MS)
         page.stack = stack
         yield page
+
+
+@pytest.fixture
+def no_autoplay(page):
+    """For tests that never watch playback, which takes a whole core for as long as they wait."""
+    page.emulate_media(reduced_motion="reduce")
 
 
 @pytest.fixture
@@ -82,7 +89,8 @@ def run_id(page: Page) -> str:
 
 def wait_until_done(page: Page, path: str, patience_s: float = 300) -> dict:
     """The JSON at `path` (a Run or a Comparison) once everything in it has been computed."""
-    for _ in range(int(patience_s * 20)):
+    began = time.monotonic()
+    while (waited_s := time.monotonic() - began) < patience_s:
         try:
             found = page.request.get(path).json()
         except Error:
@@ -92,7 +100,7 @@ def wait_until_done(page: Page, path: str, patience_s: float = 300) -> dict:
         if states == {"done"}:
             return found
         assert not states & {"failed", "cancelled", "budget"}, found
-        page.wait_for_timeout(50)
+        page.wait_for_timeout(min(50 + 200 * waited_s, 500))  # each poll takes CPU time from the worker
     raise AssertionError(f"{path} was not done in time")
 
 

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.accessibility import barriers
+from tests.browser.accessibility import VIEWS, barriers
 from tests.browser.conftest import run_scenario, wait_until_done
 from tests.browser.forms import post
 from tests.browser.test_judge import STALE, file_of
@@ -80,6 +80,20 @@ def test_page_has_no_accessibility_violations(page, path):
 
 
 @pytest.mark.proof
+def test_the_audit_finds_planted_violations_in_each_view(browser):
+    with browser.new_page() as page:
+        style = "html { background: white } @media (prefers-color-scheme: dark) { h1 { color: #eee } }"
+        page.set_content(f"<html lang=en><title>Test</title><style>{style}</style><main><h1>Title</h1><button></button></main>")
+        found = [line.split(": ") for line in barriers(page)]
+    assert sorted((view.removeprefix("about:blank "), target) for view, _rule, target in found) == [
+        ("1440 dark", "h1"),
+        ("1440 light", "button"),
+        ("390 dark", "button"),
+        ("390 dark", "h1"),
+    ]
+
+
+@pytest.mark.proof
 def test_api_docs_have_no_accessibility_violations(page):
     page.goto("/api/docs/")
     assert list(barriers(page, rules={"color-contrast": {"enabled": False}})) == []
@@ -87,9 +101,19 @@ def test_api_docs_have_no_accessibility_violations(page):
     assert list(barriers(page, {"include": [["header"], ["details[open]:first-of-type"]]})) == []
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("title", STAGES)
-def test_stage_has_no_accessibility_violations(page, title):
+def list_stage_views():
+    """The stages share most of their page, so they take turns at the views. The soak has the other combinations."""
+    rows = []
+    for turn, title in enumerate(STAGES):
+        for view in VIEWS:
+            mark = pytest.mark.proof if view == VIEWS[turn % len(VIEWS)] else pytest.mark.soak
+            width, _height, theme = view
+            rows.append(pytest.param(title, view, id=f"{title}-{width}-{theme}", marks=mark))
+    return rows
+
+
+@pytest.mark.parametrize(("title", "view"), list_stage_views())
+def test_stage_has_no_accessibility_violations(page, title, view):
     page.emulate_media(reduced_motion="reduce")
     run_scenario(page, title)
     wait_until_done(page, f"/api{re.search('/runs/[^/]+/', page.url).group()}")
@@ -97,7 +121,7 @@ def test_stage_has_no_accessibility_violations(page, title):
     for tab in page.get_by_role("tab").all():
         tab.click()
         expect(page.get_by_role("tabpanel")).not_to_be_empty()
-        found += barriers(page)
+        found += barriers(page, views=[view])
     assert found == []
 
 

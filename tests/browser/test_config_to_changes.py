@@ -12,6 +12,7 @@ from tests.web.proxy_files import HAPROXY, SECRET, TWO_UPSTREAMS, access_log
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_configuration_and_log_to_changed_lines(page):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto("/recordings/")

@@ -9,6 +9,7 @@ from tests.browser.conftest import run_id
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_configure_continues_from_the_edited_options(page):
     page.goto("/scenarios/calm/")
     for strategy, name in (("Least connections", "least_connections"), ("Peak EWMA", "peak_ewma")):

@@ -41,6 +41,7 @@ def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_the_logged_latencies_line_up_with_the_prediction(page):
     page.goto("/recordings/")
     choose(page, "access.log", access_log())

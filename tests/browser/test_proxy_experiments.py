@@ -26,6 +26,7 @@ def finished(page: Page) -> dict:
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_a_lane_that_changes_servers_has_a_title_that_fits_and_legible_controls(page, scenario):
     page.goto(f"/compare/new/?scenario={scenario}")
     page.get_by_role("button", name="Remove lane 4").click()

@@ -21,6 +21,7 @@ def open_run(page: Page, document: dict) -> None:
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_the_database_is_sized_in_the_inspector(page):
     open_run(page, shop())
     page.get_by_role("button", name="How much load can it take?").click()
@@ -36,6 +37,7 @@ def test_the_database_is_sized_in_the_inspector(page):
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
     page.add_init_script(DETECTOR)
     open_run(page, storm())

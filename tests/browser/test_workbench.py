@@ -65,6 +65,7 @@ def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_positions_names_and_unfinished_components_survive_a_reload_without_a_rerun(page):
     web_shop(page)
     part(page, "checkout").dblclick()
@@ -84,6 +85,7 @@ def test_positions_names_and_unfinished_components_survive_a_reload_without_a_re
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_multi_select_copy_paste_undo_and_zoom(page):
     before = web_shop(page)
     first, last = (part(page, name).bounding_box() for name in ("cache", "database"))
@@ -134,6 +136,7 @@ def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_an_error_points_at_its_component_and_the_last_run_stays(page):
     run = web_shop(page)
     part(page, "checkout").click()
@@ -164,6 +167,7 @@ def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(pa
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_dropped_files_are_imported(page):
     page.goto("/draw/")
     drop(page, "compose.yaml", COMPOSE)
@@ -206,6 +210,7 @@ def test_an_edit_late_in_the_run_appears_without_the_earlier_segments(page):
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
     def field(name):
         return page.get_by_role("complementary", name="Inspector").get_by_label(name).and_(page.locator("input")).first
@@ -230,6 +235,7 @@ def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
 
 
 @pytest.mark.proof
+@pytest.mark.usefixtures("no_autoplay")
 def test_an_edit_is_compared_only_under_the_same_faults(page):
     def resize(instances):
         part(page, "catalogue").click()
