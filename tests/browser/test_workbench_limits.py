@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import seek
 from tests.browser.workbench import drop, edited
+from tests.front.architecture_picture import pooled
 from tests.front.canvas import part
-from tests.front.test_diagram_pools import pooled
 from tests.importers.traces.written import Piece, numbered, otlp
 
 

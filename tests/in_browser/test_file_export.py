@@ -21,8 +21,8 @@ from simulator.standalone.inputs.simulation_inputs import Inputs
 from simulator.standalone.stage import interactive_file
 from tests.in_browser.native import Worker
 from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F401  (fixtures)
-from tests.web.test_graded_bug import stored
-from tests.web.test_html_file import content_of
+from tests.web.graded_challenges import stored
+from tests.web.html_files import content_of
 
 SMALL = "paxos-one-proposer"
 ARCHIVES = dict.fromkeys(("worker", "wasm", "base", "numpy"), b"bytes")
