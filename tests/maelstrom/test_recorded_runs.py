@@ -16,7 +16,7 @@ from simulator.scenarios.program_replay import NOT_INCLUDED
 from simulator.standalone.histories.program_verdicts import program_flags, program_verdicts
 from simulator.standalone.histories.verdicts import verdicts_on
 from tests.maelstrom.recorded_runs import VERDICTS, exported, forged, path_of
-from tests.web.test_html_file import content_of
+from tests.web.html_files import content_of
 
 
 def command(*words: str) -> str:
