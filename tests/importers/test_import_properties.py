@@ -16,7 +16,7 @@ from tests.importers.importing import imported, outcome
 from tests.importers.traces.generated import requests
 from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, zipkin
 
-EXAMPLES = pytest.mark.parametrize("examples", [5, pytest.param(300, marks=pytest.mark.proof)])
+EXAMPLES = pytest.mark.parametrize("examples", [5, pytest.param(50, marks=pytest.mark.proof), pytest.param(300, marks=pytest.mark.soak)])
 NAMES = st.sampled_from(["web", "api", "worker", "db", "cache", "queue", "proxy", "clients", "服务", "1"])
 IMAGES = st.sampled_from(["shop", "shop:${TAG:-1}", "postgres:16", "redis", "rabbitmq", "nginx", "grafana/grafana"])
 NUMBERS = st.integers(0, 4) | st.integers() | st.floats() | st.sampled_from(["0.5", "${N}", "1e-9"])

@@ -207,7 +207,14 @@ ROWS = [
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("count", [pytest.param(6000, id="few"), pytest.param(400_000, id="many", marks=pytest.mark.proof)])
+@pytest.mark.parametrize(
+    "count",
+    [
+        pytest.param(6000, id="few"),
+        pytest.param(80_000, id="many", marks=pytest.mark.proof),
+        pytest.param(400_000, id="most", marks=pytest.mark.soak),
+    ],
+)
 @pytest.mark.parametrize("row", ROWS, ids=[row.name for row in ROWS])
 def test_a_sampler_follows_its_closed_form(row, count):
     wanted = round(count / row.cost)

@@ -7,7 +7,9 @@ import pytest
 
 from simulator.importers.logs.work import work_of
 from simulator.scenarios.recordings.demand import Shape
+from tests.fixed_seeds import fixed_soak_seeds
 from tests.importers.logs.played import MS, played
+from tests.proof import proof_seeds
 
 
 def dealt(truth, seed=1):
@@ -90,11 +92,10 @@ def test_short_log_is_not_calibrated():
     assert work_of(truth.log()).source == "few"
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("first", range(1, 1001, 25))
-def test_thousand_simulated_logs_are_usable_unless_shuffled(first):
+@pytest.mark.parametrize("tried", [*proof_seeds(25), *fixed_soak_seeds(1000, pieces=40)])
+def test_simulated_logs_are_usable_unless_shuffled(tried):
     """The log does not name the strategy, so the mean service time is only within a factor of 1.5: these seeds give 0.75 to 1.33."""
-    for seed in range(first, first + 25):
+    for seed in tried:
         draw = random.Random(seed)
         servers, strategy = draw.choice((4, 8, 15, 30)), draw.choice(("power_of_two", "round_robin", "least_connections"))
         truth = played(strategy, servers, draw.uniform(0.4, 0.8), seed)

@@ -6,6 +6,7 @@ import pytest
 
 from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.judging import judge
+from tests.fixed_seeds import fixed_soak_seeds
 from tests.judges.consistency import objects
 from tests.judges.consistency.objects import explained, history
 from tests.proof import seeds
@@ -20,7 +21,7 @@ BROKEN = [
     objects.OvertakingQueue,
 ]
 YES = {True: "yes", False: "no"}
-tried = pytest.mark.parametrize("tried", seeds(60, 1500, first=0))
+tried = pytest.mark.parametrize("tried", [*seeds(60, 200, first=0), *fixed_soak_seeds(1500, first=0)])
 
 
 def verdict(made):

@@ -7,6 +7,7 @@ import pytest
 from simulator.judges.consistency.reading import read
 from simulator.judges.delivery.judging import GUARANTEES, judge, lost
 from simulator.judges.telling import jepsen
+from tests.fixed_seeds import fixed_soak_seeds
 from tests.judges.delivery import logs
 from tests.proof import seeds
 
@@ -18,7 +19,7 @@ BROKEN = {
     logs.Overtakes: ("in_order", {"nonmonotonic-send"}),
     logs.KeepsRefused: ("one_log", {"aborted-read"}),
 }
-tried = pytest.mark.parametrize("tried", seeds(40, 1000, first=0))
+tried = pytest.mark.parametrize("tried", [*seeds(40, 200, first=0), *fixed_soak_seeds(1000, first=0)])
 
 
 def verdicts(history):

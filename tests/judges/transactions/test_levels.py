@@ -14,7 +14,7 @@ from simulator.judges.transactions.anomaly import MODELS, VIOLATED_LEVELS
 from simulator.judges.transactions.judging import judge
 from simulator.judges.transactions.transaction import transactions
 from tests.judges.transactions import oracle, stores
-from tests.proof import seeds
+from tests.proof import proof_seeds, seeds, soak_seeds
 
 KNOWN = Path(__file__).resolve().parents[4] / "shared" / "histories" / "public"
 YES = {True: "yes", False: "no"}
@@ -33,8 +33,7 @@ def names(judged):
     return {anomaly.name for anomaly in judged.anomalies}
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(25, 500, first=0))
+@pytest.mark.parametrize("tried", [*proof_seeds(100, first=0), *soak_seeds(500)])
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_isolation_verdicts_match_brute_force_oracle(lists, tried):
     answers = Counter()

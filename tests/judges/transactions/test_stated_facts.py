@@ -182,7 +182,7 @@ def check(entries):
 
 
 @pytest.mark.quick_rows("registers-25 seeds")
-@pytest.mark.parametrize("tried", seeds(25, 600, first=0))
+@pytest.mark.parametrize("tried", seeds(25, 100, first=0, soak=600))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_explanation_facts_match_raw_history(lists, tried):
     found = Counter()

@@ -31,7 +31,7 @@ TWINS = {
 }
 
 
-@pytest.mark.parametrize("tried", seeds(30, 1000))
+@pytest.mark.parametrize("tried", seeds(30, 200, soak=1000))
 @pytest.mark.parametrize("level", LEVELS)
 def test_store_satisfies_its_isolation_level(level, tried):
     for seed in tried:
@@ -41,7 +41,7 @@ def test_store_satisfies_its_isolation_level(level, tried):
         assert level not in MODELS[:1] or set(found.values()) == {"yes"}, seed
 
 
-@pytest.mark.parametrize("tried", seeds(10, 300))
+@pytest.mark.parametrize("tried", seeds(10, 50, soak=300))
 @pytest.mark.parametrize("values", [2, 5, 20])
 def test_repeated_values_cause_no_false_positives(values, tried):
     for seed in tried:

@@ -6,7 +6,8 @@ import random
 
 import pytest
 
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -89,8 +90,7 @@ def regret(seed):
     return max(gain for name, gain in gains.items() if name != found["bottleneck"]) - gains[found["bottleneck"]]
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(3, 150, pieces=5))
+@pytest.mark.parametrize("some", [*proof_seeds(15), *fixed_soak_seeds(150, pieces=5)])
 def test_doubling_the_bottleneck_helps_most(some):
     regrets = {seed: found for seed in some if (found := regret(seed)) is not None}
     assert len(regrets) > len(some) / 2

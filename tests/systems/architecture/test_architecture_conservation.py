@@ -8,7 +8,7 @@ import pytest
 from simulator.engine.clock import S
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.options.diagram import instance_count
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, fortress, go, pooled, service, shop
 from tests.systems.architecture.observed import watch_calls
 
@@ -130,8 +130,7 @@ def resumed(rows, queue, deliveries):
     return sum(0 < (responses.get(row["request"]) or 0) < (row["left_ns"] or 0) for row in deliveries)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(1, 12))
+@pytest.mark.parametrize("some", [*proof_seeds(3), *soak_seeds(12)])
 @pytest.mark.parametrize("name", DIAGRAMS)
 def test_summary_matches_calls_under_faults(name, some):
     parts = Config.model_validate(DIAGRAMS[name]()).parts

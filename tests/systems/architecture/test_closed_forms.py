@@ -9,6 +9,7 @@ from statistics import fmean, stdev
 
 import pytest
 
+from tests.fixed_seeds import single_seeds
 from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 from tests.systems.architecture.differential import figures
 
@@ -259,7 +260,8 @@ FAMILIES = (
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("family", "seed"), [(family, seed) for family in FAMILIES for seed in range(1, 5)])
+@pytest.mark.parametrize("seed", single_seeds(1, soak=4))
+@pytest.mark.parametrize("family", FAMILIES)
 def test_a_diagram_agrees_with_its_closed_form(family, seed):
     config, expected = family(random.Random(f"{family.__name__} {seed}"))
     runs = [figures(config, seed * RUNS + run, SECONDS) for run in range(RUNS)]

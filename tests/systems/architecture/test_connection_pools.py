@@ -6,7 +6,8 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.systems.architecture.kernel.enums import NodeState, Stage
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import seeds, soak_seeds
 from tests.systems.architecture.diagrams import ROUGH, built, go, link, pooled
 from tests.systems.architecture.observed import observed
 from tests.systems.architecture.random_diagrams import diagram_with_limits
@@ -173,7 +174,7 @@ def recount_throughout(run, seconds, actions=()):
         recount(go(run, tick / 20, *[action for action in actions if action[0] == tick / 20]))
 
 
-@pytest.mark.parametrize("some", seeds(1, 12))
+@pytest.mark.parametrize("some", [*seeds(1, 4), *fixed_soak_seeds(12)])
 def test_no_connection_leaks_in_faults_deploys_and_scaling(some):
     reached = Counter()
     for seed in some:
@@ -188,7 +189,7 @@ def test_no_connection_leaks_in_faults_deploys_and_scaling(some):
     assert all(reached.values())
 
 
-@pytest.mark.parametrize("some", seeds(2, 40, pieces=2))
+@pytest.mark.parametrize("some", [*seeds(2, 10), *soak_seeds(40, pieces=2)])
 def test_no_connection_leaks_in_a_random_diagram_under_faults(some):
     for seed in some:
         recount_throughout(built(diagram_with_limits(seed) | {"nemesis": ROUGH | {"rate_per_s": 3.0}}, seed, 8, keep=False), 4)

@@ -8,7 +8,8 @@ from math import inf
 
 import pytest
 
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds, single_seeds
+from tests.proof import proof_seeds, seeds
 from tests.systems.architecture.differential import exact_differences, statistical_differences
 from tests.systems.architecture.random_diagrams import diagram, diagram_with_limits
 from tests.systems.architecture.simpy_limits import LimitsModel
@@ -17,14 +18,13 @@ from tests.systems.architecture.simpy_model import HIT, Model
 pytestmark = pytest.mark.xdist_group("architecture")
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(12, 200, pieces=4))
+@pytest.mark.parametrize("some", [*proof_seeds(50), *fixed_soak_seeds(200, pieces=4)])
 def test_deterministic_diagram_matches_simpy_exactly(some):
     assert {seed: found for seed in some if (found := exact_differences(diagram(seed, exact=True)))} == {}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", range(1, 19))
+@pytest.mark.parametrize("seed", single_seeds(3, soak=18))
 def test_random_diagram_matches_simpy_statistically(seed):
     assert statistical_differences(diagram(seed)) == {}
 
@@ -84,7 +84,7 @@ def test_deterministic_diagram_with_patterns_matches_simpy_exactly(first):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", range(1, 7))
+@pytest.mark.parametrize("seed", single_seeds(2, soak=6))
 def test_random_diagram_with_patterns_matches_simpy_statistically(seed):
     assert statistical_differences(diagram(seed, patterns=True), seconds=2) == {}
 
@@ -114,14 +114,14 @@ def test_the_exact_comparison_finds_a_planted_bug_in_a_pattern(bug):
 # Connection pools, time slices, deadlines that are not propagated, and the expiry of cache entries
 
 
-@pytest.mark.parametrize("some", seeds(6, 80, pieces=2))
+@pytest.mark.parametrize("some", [*seeds(6, 30), *fixed_soak_seeds(80, pieces=2)])
 def test_deterministic_diagram_with_limits_matches_simpy_exactly(some):
     """A pool starts one call when another ends, so events can tie after all. Seed 88 is the first in which their order matters."""
     assert {seed: found for seed in some if (found := exact_differences(diagram_with_limits(seed, True), model=LimitsModel))} == {}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", range(1, 9))
+@pytest.mark.parametrize("seed", single_seeds(2, soak=8))
 def test_random_diagram_with_limits_matches_simpy_statistically(seed):
     assert statistical_differences(diagram_with_limits(seed), model=LimitsModel, seconds=2) == {}
 

@@ -6,6 +6,7 @@ import re
 import pytest
 
 from simulator.systems.architecture.bottlenecks.bottleneck import RESOURCES
+from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service, shop
 from tests.systems.architecture.test_advice import diagram
@@ -159,7 +160,7 @@ def with_a_slow_component(seed):
     return with_timeouts({"parts": parts, "links": [edge for edge in config["links"] if edge["source"] != name]}, dice), name
 
 
-@pytest.mark.parametrize("some", seeds(4, 200))
+@pytest.mark.parametrize("some", [*seeds(4, 40), *fixed_soak_seeds(200)])
 def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
     planted = {seed: found for seed in some if (found := with_a_slow_component(seed))}
     named = {seed: summary(config, seconds=40)["bottleneck_details"] for seed, (config, _name) in planted.items()}

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -17,8 +17,7 @@ def breaches(faulty, seed):
     return run.cluster.telling.breaches
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(10, 1000, pieces=5))
+@pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(1000, pieces=5)])
 def test_invariants_hold_under_faults(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
 
@@ -67,8 +66,7 @@ def two_functions(more):
     }
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(6, 1000, pieces=5))
+@pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(1000, pieces=5)])
 def test_function_invariants_hold_under_faults(tried):
     kinds = [*(more for _broken, more in OF_FUNCTIONS.values()), {"aim_share": 0.6, "wait_s": 1, "keep_alive_s": 1}]
     for seed in tried:

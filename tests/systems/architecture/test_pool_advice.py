@@ -9,7 +9,8 @@ from simulator.engine.clock import S
 from simulator.engine.replication import Order
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.probe import Probe
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -69,8 +70,7 @@ def comparison(seed):
     return ((details["component"], details["resource"], details["target"]), gains) if max(gains.values()) >= MATERIAL else None
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(6, 100, pieces=4))
+@pytest.mark.parametrize("some", [*proof_seeds(12), *fixed_soak_seeds(100, pieces=4)])
 def test_doubling_the_named_resource_helps_most(some):
     compared = {seed: found for seed in some if (found := comparison(seed))}
     assert len(compared) >= len(some) / 3

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, service, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -128,8 +128,7 @@ def breaches(faulty, seed):
     return list(go(built(shop(faulty, threats=DEFENDED, nemesis=ROUGH), seed, 20, keep=False), 20).cluster.telling.breaches)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(5, 1000, pieces=5))
+@pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(1000, pieces=5)])
 def test_defences_hold_under_faults(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
 

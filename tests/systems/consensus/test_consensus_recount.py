@@ -46,7 +46,6 @@ def test_latency_and_throughput(name, seeds):
         assert run.summary["writes"]["forced"] == sum(row["forced"] for row in run.writes)
 
 
-@pytest.mark.proof_rows("seeds 2-6")
 @each_seed
 def test_raft(seeds):
     for seed in seeds:
@@ -78,7 +77,6 @@ def test_raft(seeds):
             )
 
 
-@pytest.mark.proof_rows("seeds 2-6")
 @each_seed
 def test_paxos(seeds):
     for seed in seeds:
@@ -102,7 +100,6 @@ def test_paxos(seeds):
             )
 
 
-@pytest.mark.proof_rows("seeds 2-6")
 @each_seed
 def test_multi_paxos(seeds):
     for seed in seeds:

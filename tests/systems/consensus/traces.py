@@ -10,6 +10,8 @@ from simulator.engine.rows import FATES
 from simulator.engine.tracing.field_diff import whole_changes
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 
 FAULTS = ["crash", "pause", "partition", "cut", "delay_link", "lose", "duplicate_link", "skew", "slow_disk"]
 NEMESIS = {"rate_per_s": 6, "mean_duration_ms": 300, "until_share": 0.9713, "spare": "nobody", "faults": FAULTS}
@@ -53,7 +55,7 @@ SETUPS = {
     },
 }
 QUICK = ("raft", "paxos", "multi_paxos", "presumed-abort", "dynamo")
-SEEDS = [pytest.param(range(1, 2), id="1 seed"), pytest.param(range(2, 7), id="seeds 2-6", marks=pytest.mark.proof)]
+SEEDS = [pytest.param(range(1, 2), id="1 seed"), *proof_seeds(2, first=2), *fixed_soak_seeds(3, first=4)]
 
 
 def setups(system: str = "") -> list:

@@ -11,7 +11,8 @@ from simulator.scenarios.play import prepare
 from simulator.systems.edge import losses
 from simulator.systems.edge.observer import Observer
 from simulator.systems.edge.outcomes import DROP_CAUSES, Leg
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.edge.running import UPDATE, document, laid, numbers
 from tests.systems.edge.test_edge_seeds import drawn
 
@@ -67,8 +68,7 @@ def check_seed(seed):
     return found
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(4, 200, pieces=2))
+@pytest.mark.parametrize("some", [*proof_seeds(60), *fixed_soak_seeds(200, pieces=2)])
 def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
     runs = [check_seed(seed) for seed in some]
     seen = {cause for found in runs for cause in (*DROP_CAUSES, "lost") if found.get(cause)}

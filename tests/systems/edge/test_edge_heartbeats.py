@@ -13,7 +13,8 @@ from simulator.engine.nemesis import PALETTE
 from simulator.engine.rows import WAITING
 from simulator.scenarios.play import prepare
 from simulator.systems.edge.mqtt import elision, pings
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.edge.running import document, laid
 
 FAULTS = [fault for fault in PALETTE if fault != "crash_at"]
@@ -88,8 +89,7 @@ def hunted(seed):
     )
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(8, 300))
+@pytest.mark.parametrize("some", [*proof_seeds(50), *fixed_soak_seeds(300)])
 def test_skipped_pings_give_the_same_history_under_a_nemesis(some):
     found = {seed: differences(hunted(seed)) for seed in some}
     assert [seed for seed, (different, _saved) in found.items() if different] == []

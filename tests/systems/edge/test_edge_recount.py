@@ -9,7 +9,8 @@ from simulator.engine.chronicle import Chronicle
 from simulator.engine.clock import MS, S
 from simulator.scenarios.play import prepare
 from simulator.systems.edge import observer, outcomes
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.edge.running import document, laid, numbers, rough
 
 DEVICES, EACH, DURATION_S = 4, 12, 20
@@ -120,8 +121,7 @@ def check_gauges(read):
     assert read.samples[-1]["dropped"] == read.summary["dropped"]
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(2, 20))
+@pytest.mark.parametrize("some", [*proof_seeds(6), *fixed_soak_seeds(20)])
 def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
     for seed in some:
         read = Reader(scenario(seed))

@@ -5,7 +5,7 @@ import pytest
 from simulator.engine.clock import S
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.play import prepare
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.federated_learning.learning import SMALL, document, summary
 
 OUTCOMES = ("counted", "missed", "discarded", "pending")
@@ -37,8 +37,7 @@ def check(scenario):
     return found
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(4, 120))
+@pytest.mark.parametrize("some", [*proof_seeds(24), *soak_seeds(120)])
 def test_outcomes_always_sum_to_selections_under_faults(some):
     runs = [check(document(ROUGH | KINDS[seed % len(KINDS)], 6, seed=seed)) for seed in some]
     assert all(any(found[outcome] for found in runs) for outcome in OUTCOMES)

@@ -28,12 +28,13 @@ CURVES = {
         ((0.193, 0.10), (0.620, 0.06), (0.927, 0.01), (0.950, 0.01)),
     ),
 }
+ONE_PER_ALGORITHM = ("FedSGD", "2 of 20", "2 of 20, FedProx", "5 of 20, SCAFFOLD")
 ATTACKED = [
     (2, "mean", 0.12),
-    (2, "median", 0.918),
-    (2, "trimmed_mean", 0.916),
-    (2, "krum", 0.881),
-    (4, "mean", 0.10),
+    pytest.param(2, "median", 0.918, marks=pytest.mark.soak),
+    pytest.param(2, "trimmed_mean", 0.916, marks=pytest.mark.soak),
+    pytest.param(2, "krum", 0.881, marks=pytest.mark.soak),
+    pytest.param(4, "mean", 0.10, marks=pytest.mark.soak),
     (4, "median", 0.914),
     (4, "trimmed_mean", 0.915),
     (4, "krum", 0.882),
@@ -49,12 +50,13 @@ def holds(name: str, rounds: int) -> None:
 
 
 @pytest.mark.proof
-def test_early_scaffold_rounds_match_reference():
-    holds("5 of 20, SCAFFOLD", 5)
+@pytest.mark.parametrize("name", [name for name in CURVES if name not in ONE_PER_ALGORITHM])
+def test_five_rounds_match_reference(name):
+    holds(name, 5)
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", CURVES)
+@pytest.mark.parametrize("name", [name if name in ONE_PER_ALGORITHM else pytest.param(name, marks=pytest.mark.soak) for name in CURVES])
 def test_fifty_rounds_match_reference(name):
     holds(name, 50)
 

@@ -8,7 +8,8 @@ from simulator.engine.chronicle import Chronicle
 from simulator.engine.clock import S
 from simulator.scenarios.play import prepare
 from simulator.systems.federated_learning import measures, privacy
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.federated_learning.learning import SMALL, document
 
 ROUGH = SMALL | {
@@ -79,8 +80,7 @@ def check_sample(story, sample, done, noisy):
         assert sample["answers"] == rows[-1][2]
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(2, 30))
+@pytest.mark.parametrize("some", [*proof_seeds(8), *fixed_soak_seeds(30)])
 def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
     for seed in some:
         check(seed)

@@ -6,7 +6,7 @@ import pytest
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.hunts.search import search
 from simulator.systems.federated_learning import server
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.federated_learning.learning import SMALL, document, played
 
 KINDS = {
@@ -31,8 +31,7 @@ ROUGH = {
 }
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(3, 200))
+@pytest.mark.parametrize("some", [*proof_seeds(12), *soak_seeds(200)])
 @pytest.mark.parametrize("kind", KINDS)
 def test_training_completes_and_invariants_hold_under_faults(kind, some):
     for seed in some:

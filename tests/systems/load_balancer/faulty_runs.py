@@ -8,9 +8,11 @@ from functools import cache
 
 from simulator.engine.clock import MS, S
 from simulator.systems.load_balancer import export
+from tests.proof import seeds, soak_seeds
 from tests.systems.load_balancer.twins import STRATEGIES, balancer, do, drawn_actions, drawn_options
 
 DURATION_NS = 1500 * MS
+SEEDS = [*seeds(8, 40), *soak_seeds(200, pieces=2)]
 
 
 @dataclass(frozen=True)

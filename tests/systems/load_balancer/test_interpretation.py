@@ -11,7 +11,7 @@ from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 from simulator.systems.load_balancer import simulation
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.load_balancer.twins import STRATEGIES, balancer, compare, drawn_actions, drawn_options, requests
 
 
@@ -49,8 +49,7 @@ def test_interpreted_strategy_can_use_numpy_methods(monkeypatch):
     assert requests(after_a_second(lowest)) == told != []
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(1, 20))
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *soak_seeds(20)])
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_interpreted_kernel_matches_oracle_under_faults(strategy, tried):
     over = 0

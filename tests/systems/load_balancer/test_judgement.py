@@ -9,7 +9,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer import queues, sample_rows
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds, seeds
 from tests.quick import outcome
 from tests.systems.truth import config, scenario
 
@@ -50,8 +51,7 @@ def test_counting_in_service_as_queued_is_caught(monkeypatch):
     assert any(not outcome(scenario(LONG, 60), seed)["stable"] for seed in range(1, 4))
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(3, 60))
+@pytest.mark.parametrize("tried", [*proof_seeds(10), *fixed_soak_seeds(60)])
 @pytest.mark.parametrize(
     "more",
     [

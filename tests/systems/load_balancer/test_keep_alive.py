@@ -10,6 +10,7 @@ from simulator.engine.clock import MS, S
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import KEEP_ALIVE, ignored_settings
 from simulator.systems.load_balancer.layout import RESET, ROW
+from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import seeds
 from tests.systems.load_balancer.drawn import drawn_proxy
 from tests.systems.load_balancer.twins import STRATEGIES, Recording, balancer, compare, do, drawn_actions, drawn_options
@@ -119,7 +120,7 @@ def test_the_pools_are_bounded():
         Config.model_validate(setup(keep_alive={"pool_size": 1024}, balancers={"count": 5}))
 
 
-@pytest.mark.parametrize("tried", seeds(4, 40))
+@pytest.mark.parametrize("tried", [*seeds(4, 10), *fixed_soak_seeds(40)])
 def test_kernel_and_oracle_agree(tried):
     seen = 0
     for seed in tried:

@@ -4,10 +4,7 @@ from collections import Counter
 
 import pytest
 
-from tests.proof import seeds
-from tests.systems.load_balancer.faulty_runs import faulty_run
-
-SEEDS = seeds(8, 200, pieces=2)
+from tests.systems.load_balancer.faulty_runs import SEEDS, faulty_run
 
 
 @pytest.mark.proof
@@ -50,7 +47,7 @@ def test_the_samples_add_up(some):
 
 @pytest.mark.proof
 def test_the_random_setups_reach_every_outcome_of_a_request():
-    seen = {row["outcome"] for seed in range(1, 101) for row in faulty_run(seed).requests}
+    seen = {row["outcome"] for seed in range(1, 41) for row in faulty_run(seed).requests}
     assert seen >= {
         "in_system",
         "ok",

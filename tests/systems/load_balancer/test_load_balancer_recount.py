@@ -8,10 +8,8 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
-from tests.proof import seeds
-from tests.systems.load_balancer.faulty_runs import DURATION_NS, faulty_run, finish
+from tests.systems.load_balancer.faulty_runs import DURATION_NS, SEEDS, faulty_run, finish
 
-SEEDS = seeds(8, 200, pieces=2)
 BUCKET = 1 / 512
 """Relative width of a bucket of the latency histogram."""
 

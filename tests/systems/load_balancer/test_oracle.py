@@ -7,14 +7,15 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.load_balancer.twins import (
     ARRIVALS, CACHES, DELAYS, FRONTS, Recording, SERVICES, STRATEGIES, balancer, compare, do, drawn_actions, drawn_options,
 )
 
 
 @pytest.mark.quick_rows("sticky_cookie-random-1 seeds")
-@pytest.mark.parametrize("tried", seeds(1, 20))
+@pytest.mark.parametrize("tried", [pytest.param(range(1, 2), id="1 seeds"), *proof_seeds(2, first=2), *soak_seeds(20)])
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_kernel_and_oracle_agree_whatever_happens(strategy, tried):
     over = 0
@@ -44,8 +45,7 @@ def test_kernel_and_oracle_agree_on_what_servers_know_that_share_behind_a_cache(
 POOLS = ({"connections": 1}, {"connections": 2, "pending": 3}, {"connections": 5, "pending": 0})
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(1, 9, first=0))
+@pytest.mark.parametrize("tried", [*proof_seeds(2, first=0), *fixed_soak_seeds(9, first=0)])
 @pytest.mark.parametrize("placement", ["dns", "anycast", "in_turn"])
 @pytest.mark.parametrize("pool", POOLS, ids=lambda pool: "-".join(map(str, pool.values())))
 def test_kernel_and_oracle_agree_on_connections_and_on_how_clients_find_balancers_that_crash(pool, placement, tried):

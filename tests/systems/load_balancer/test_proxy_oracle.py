@@ -6,15 +6,18 @@ import numpy as np
 import pytest
 
 from simulator.engine.clock import MS, S
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.load_balancer.drawn import drawn_proxy
 from tests.systems.load_balancer.twins import STRATEGIES, Recording, compare, drawn_actions, drawn_options
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *soak_seeds(2)])
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
-def test_kernel_and_oracle_agree_on_proxy_options(strategy):
+def test_kernel_and_oracle_agree_on_proxy_options(strategy, tried):
     finished = 0
-    for seed in range(1, 3):
+    for seed in range(tried.start, tried.stop + 10):  # in some random setups, few requests finish
+        if seed not in tried and finished > 40:
+            break
         draw = random.Random(f"proxy {strategy} {seed}")
         finished += compare(drawn_proxy(draw, drawn_options(draw, strategy)), seed, drawn_actions(draw, 2 * S, 16), 2 * S)
     assert finished > 40

@@ -221,7 +221,7 @@ def test_an_attack_adds_its_requests_and_changes_nobody_elses():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("slow", "parts", "truth"), [(0.01, 100, 0.634), pytest.param(0.0001, 2000, 0.1813, marks=pytest.mark.proof)])
+@pytest.mark.parametrize(("slow", "parts", "truth"), [(0.01, 100, 0.634), pytest.param(0.0001, 2000, 0.1813, marks=pytest.mark.soak)])
 def test_a_fan_out_is_slow_as_soon_as_one_of_its_parts_is(slow, parts, truth):
     """Parts last exponentially long and never wait; "slow" is what one of them exceeds with the probability given."""
     options = {"arrivals": {"law": "deterministic", "rate_per_s": 2}, "fan_out": parts, "strategy": {"name": "round_robin"},

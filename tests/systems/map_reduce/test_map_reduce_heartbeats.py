@@ -13,7 +13,8 @@ from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds, seeds
 from tests.systems.map_reduce.running import AT_ONCE, QUICK, S, document, rough
 
 SCENARIOS = [key for key, scenario in builtin().items() if scenario.system == "map_reduce"]
@@ -93,10 +94,10 @@ def test_elision_preserves_action_effects(setup):
     assert_same(document(QUICK | SETUPS[setup], 35, FAULTS), 1)
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("tried", [*proof_seeds(3), *fixed_soak_seeds(10)])
 @pytest.mark.parametrize("setup", SETUPS)
-def test_elision_preserves_runs_under_faults(setup):
-    for seed in range(1, 11):
+def test_elision_preserves_runs_under_faults(setup, tried):
+    for seed in tried:
         assert_same(document(rough(faults=tuple(PALETTE), rate_per_s=1) | SETUPS[setup], 20), seed)
 
 

@@ -5,6 +5,7 @@ import pytest
 from simulator.engine.nemesis import PALETTE
 from simulator.systems.map_reduce import batched_shuffle
 from simulator.systems.map_reduce.plan import plan
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.map_reduce.running import document, output, played, rough
 
 
@@ -22,10 +23,9 @@ def test_job_output_is_correct_under_all_faults():
     assert all(output(cluster) == whole(cluster) for cluster in done)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("seeds", [range(first, first + 50) for first in range(1, 1001, 50)], ids=lambda seeds: f"{seeds[0]}")
+@pytest.mark.parametrize("seeds", [*proof_seeds(40), *soak_seeds(1000, pieces=4)])
 @pytest.mark.parametrize("job", ["word_count", "inverted_index", "sort", "mean"])
-def test_invariants_hold_under_all_faults_for_1000_seeds(job, seeds):
+def test_invariants_hold_under_all_faults(job, seeds):
     for seed in seeds:
         played(rough(faults=tuple(PALETTE)) | {"job": job}, 40, seed=seed)
 

@@ -1,9 +1,10 @@
-"""Multi-Paxos with everything breaking: 1,000 seeds keep every promise."""
+"""Multi-Paxos with everything breaking: many seeds keep every promise."""
 
 import pytest
 
 from simulator.engine.system import registered
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds, seeds
 from tests.systems.paxos.test_paxos_nemesis import EVERYTHING
 from tests.systems.paxos.trying import hunt
 
@@ -13,8 +14,7 @@ NEAR = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 5}, "loss": 
 NEMESIS = {"rate_per_s": 15, "mean_duration_ms": 100, "faults": EVERYTHING, "spare": "nobody"}
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(25, 1000, first=41))  # a gap is filled under one seed in fifty: here 54 and 57
+@pytest.mark.parametrize("tried", [*proof_seeds(200, first=41), *fixed_soak_seeds(1000, first=41)])  # one seed in fifty fills a gap
 def test_every_promise_is_kept_and_everything_comes_about(tried):
     config = QUICK | {"clients": 2, "think_ms": 40, "heartbeat_ms": 30}
     broken, reached = hunt("multi_paxos", tried, 1, network=NEAR, disk={"fsync_ms": 1}, nemesis=NEMESIS, **config)

@@ -1,9 +1,10 @@
-"""Paxos with everything breaking: 1,000 seeds keep every promise."""
+"""Paxos with everything breaking: many seeds keep every promise."""
 
 import pytest
 
 from simulator.engine.system import registered
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.paxos.trying import hunt
 
 RESTLESS = {"proposers": 3, "clients": 3, "client_gap_ms": 20, "retry_ms": 60, "backoff_ms": 40, "ask_ms": 200}
@@ -13,8 +14,7 @@ NEMESIS = {"rate_per_s": 10, "mean_duration_ms": 200, "faults": EVERYTHING, "spa
 CRASHES = {"rate_per_s": 40, "mean_duration_ms": 20, "faults": ["crash"], "spare": "nobody"}
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(50, 1000))
+@pytest.mark.parametrize("tried", [*proof_seeds(200), *fixed_soak_seeds(1000)])
 def test_every_promise_is_kept_and_everything_comes_about(tried):
     broken, reached = hunt("paxos", tried, 3, network=NETWORK, disk={"fsync_ms": 2}, nemesis=NEMESIS, **RESTLESS)
     assert broken == {}

@@ -1,10 +1,11 @@
-"""A thousand seeds with a nemesis: nothing is ever broken, and everything that can come about does."""
+"""Many seeds with a nemesis: nothing is ever broken, and everything that can come about does."""
 
 import pytest
 
 from simulator.engine.clock import S
 from simulator.engine.system import registered
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.raft.bench import built
 from tests.systems.raft.hunting import RIGHT, TWINS
 
@@ -19,8 +20,7 @@ def run(config: dict, seed: int, span_ns: int):
     return protocol.cluster.telling
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(12, 250))
+@pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(250)])
 @pytest.mark.parametrize("place", range(len(RIGHT)))
 def test_nothing_is_broken_and_everything_comes_about(place, tried):
     reached = set()
@@ -41,8 +41,7 @@ def test_a_bad_twin_goes_on_after_its_breach(twin):
         run(TWINS[twin] | {"faulty": twin}, seed, TWIN_SPAN_NS)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(2, 10))
+@pytest.mark.parametrize("tried", [*proof_seeds(3), *fixed_soak_seeds(10)])
 @pytest.mark.parametrize("config", RIGHT)
 def test_once_the_nemesis_is_over_the_cluster_answers_again(config, tried):
     """It is over after half of the time: in the last second every client is answered."""

@@ -75,7 +75,7 @@ def test_an_acknowledgement_waits_for_the_slowest_follower(followers, expected):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("followers", "expected"), [(2, 5.296), (4, 5.988)])
+@pytest.mark.parametrize(("followers", "expected"), [(2, 5.296), pytest.param(4, 5.988, marks=pytest.mark.soak)])
 def test_ack_p99_matches_slowest_follower(followers, expected):
     tails = [waits_ms(followers, seed, 300)["p99"] for seed in range(10)]
     half = 2.262 * stdev(tails) / sqrt(10)

@@ -8,6 +8,7 @@ from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.replicated_log import elision
+from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import seeds
 from tests.systems.replicated_log.logs import RESTLESS, SAFE, TRANSACTIONS, changed, scenario
 
@@ -73,7 +74,7 @@ def test_elision_preserves_scenario_history(key):
 
 
 @pytest.mark.quick_rows("plain-1 seeds")
-@pytest.mark.parametrize("tried", seeds(1, 20, first=21, pieces=2))
+@pytest.mark.parametrize("tried", [*seeds(1, 5, first=21), *fixed_soak_seeds(20, first=21, pieces=2)])
 @pytest.mark.parametrize("setup", SETUPS)
 def test_elision_is_exact_under_faults(setup, tried):
     for seed in tried:

@@ -8,7 +8,8 @@ from simulator.engine.clock import MS, S
 from simulator.engine.totals import totals
 from simulator.judges.consistency.verdict import MODELS
 from simulator.systems.replicated_store.history import divergent
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds, seeds
 from tests.systems.replicated_store.stores import DESIGNS, FACTS, ONE_ANSWER, ROUGH, STRONG, breaches, built, ran, rough, verdicts
 
 SPAN_NS = 600 * MS
@@ -28,8 +29,7 @@ def struck(protocol) -> set[str]:
     return kinds
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(25, 250))
+@pytest.mark.parametrize("tried", [*proof_seeds(100), *fixed_soak_seeds(250)])
 @pytest.mark.parametrize("design", STRONG)
 def test_no_history_of_a_strong_design_is_rejected(design, tried):
     """Messages are lost in nearly all of them (98 of 100); a crash and a cut network come together in more than six of ten."""

@@ -11,7 +11,7 @@ from simulator.judges.transactions.judging import judge
 from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.systems.replicated_store.transactions.workloads import OPENING, WORKLOADS, balance
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.quick import played
 from tests.systems.planted_bugs import setups
 from tests.systems.replicated_store.store_bugs import OF_TRANSACTIONS
@@ -21,7 +21,6 @@ from tests.systems.witnesses import stored
 LEVELS = {"serializable": "strict-serializable", "snapshot": "snapshot-isolation", "read_committed": "read-committed"}
 """The history checker's name for each isolation level."""
 SPAN_NS = 600 * MS
-PIECES = [range(first, first + 50) for first in range(1, 1001, 50)]
 
 
 def lived(isolation: str, seed: int):
@@ -39,8 +38,7 @@ def verdict(protocol, level: str) -> str:
     return judge(history(protocol), (level,)).verdicts[0].verdict
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(12, 120))
+@pytest.mark.parametrize("tried", [*proof_seeds(40), *soak_seeds(120)])
 @pytest.mark.parametrize("isolation", LEVELS)
 def test_isolation_level_holds_under_faults(isolation, tried):
     committed = 0
@@ -52,10 +50,9 @@ def test_isolation_level_holds_under_faults(isolation, tried):
     assert committed > 3 * len(tried)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", PIECES, ids=lambda tried: f"{tried[0]}-{tried[-1]}")
+@pytest.mark.parametrize("tried", [*proof_seeds(20), *soak_seeds(1000, pieces=20)])
 @pytest.mark.parametrize("isolation", LEVELS)
-def test_hunt_of_1000_seeds_finds_no_violation(isolation, tried):
+def test_hunt_finds_no_violation(isolation, tried):
     """Every invariant holds and the checker agrees, rotating through the workloads."""
     for seed in tried:
         config = {"replication": {"name": "transactions", "isolation": isolation, "workload": list(WORKLOADS)[seed % len(WORKLOADS)]}}

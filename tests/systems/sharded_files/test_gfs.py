@@ -1,4 +1,4 @@
-"""GFS as the paper has it: leases, record append, versions, garbage, the log; and a thousand runs in which everything breaks."""
+"""GFS as the paper has it: leases, record append, versions, garbage, the log; and many runs in which everything breaks."""
 
 from collections import Counter
 
@@ -11,7 +11,8 @@ from simulator.systems.sharded_files.gfs.measures import master, replicas, state
 from simulator.systems.sharded_files.gfs.messages import Chunk, FindChunks, Piece
 from simulator.systems.sharded_files.gfs.regions import DEFINED, INCONSISTENT, PADDING, UNDEFINED, mingled_writes, regions
 from simulator.systems.sharded_files.gfs.space import Entry, Space, applied, replayed
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.quick import outcome
 from tests.systems.sharded_files.running import breaches, built, metrics, played
 
@@ -295,8 +296,7 @@ def test_clones_are_throttled():
 # What is promised
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(50, 1000, first=0))
+@pytest.mark.parametrize("tried", [*proof_seeds(200, first=0), *fixed_soak_seeds(1000, first=0)])
 def test_runs_in_which_everything_breaks_keep_every_promise(tried):
     reached = Counter()
     for seed in tried:

@@ -1,13 +1,13 @@
-"""HDFS with everything breaking: 1,000 seeds keep every promise."""
+"""HDFS with everything breaking: many seeds keep every promise."""
 
 import pytest
 
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds, soak_seeds
 from tests.systems.sharded_files.short_runs import hunt, options
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(25, 750))
+@pytest.mark.parametrize("tried", [*proof_seeds(150), *soak_seeds(750)])
 def test_one_name_node_keeps_every_promise_whatever_breaks(tried):
     broken, reached = hunt(options(), tried)
     assert broken == {}
@@ -15,8 +15,7 @@ def test_one_name_node_keeps_every_promise_whatever_breaks(tried):
     assert reached["ok operations"] > 6 * len(tried)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(75, 250, first=1001))
+@pytest.mark.parametrize("tried", [*proof_seeds(75, first=1001), *fixed_soak_seeds(250, first=1001)])
 def test_two_name_nodes_and_a_shared_log_keep_every_promise_whatever_breaks(tried):
     broken, reached = hunt(options({"standby": True}), tried)
     assert broken == {}

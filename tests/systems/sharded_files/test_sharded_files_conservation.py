@@ -5,6 +5,7 @@ from collections import Counter
 import pytest
 
 from simulator.systems.sharded_files.hdfs.client import HdfsClient
+from tests.fixed_seeds import single_seeds
 from tests.systems.sharded_files.faulty_runs import DESIGNS, NEMESIS, READS_ONLY, S, document
 from tests.systems.trace_replay import Replay
 
@@ -27,7 +28,7 @@ def replicas(run, role: str) -> Counter:
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", range(1, 6))
+@pytest.mark.parametrize("seed", single_seeds(2, soak=5))
 @pytest.mark.parametrize("design", DESIGNS)
 def test_every_operation_ends_once(design, seed):
     assert_operations_end(Replay(document(DESIGNS[design], nemesis=NEMESIS), seed), seed)

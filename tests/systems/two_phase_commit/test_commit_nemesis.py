@@ -1,4 +1,4 @@
-"""Atomic commit with everything breaking: 1,000 seeds of each protocol keep every promise."""
+"""Atomic commit with everything breaking: many seeds of each protocol keep every promise."""
 
 import pytest
 
@@ -9,11 +9,11 @@ from tests.systems.two_phase_commit.single import Told, document
 
 FACTS = registered()["two_phase_commit"]
 SOMETIMES = {one.key for one in FACTS.properties if not one.always}
-thousand = pytest.mark.parametrize("tried", seeds(20, 1000))
+many_seeds = pytest.mark.parametrize("tried", seeds(20, 150, soak=1000))
 
 
 @pytest.mark.proof
-@thousand
+@many_seeds
 @pytest.mark.parametrize("presume", ["presumed_nothing", "presumed_abort", "presumed_commit"])
 def test_two_phase_commit_keeps_every_promise_whatever_breaks(presume, tried):
     broken, reached = hunt(PROTOCOLS[presume], tried)
@@ -22,14 +22,14 @@ def test_two_phase_commit_keeps_every_promise_whatever_breaks(presume, tried):
 
 
 @pytest.mark.proof
-@thousand
+@many_seeds
 def test_paxos_commit_keeps_every_promise_whatever_breaks(tried):
     broken, reached = hunt(PROTOCOLS["paxos_commit"], tried)
     assert broken == {}
     assert set(reached) == SOMETIMES - {"told_by_another"}, "participants ask coordinators only"
 
 
-@thousand
+@many_seeds
 def test_three_phase_commit_keeps_every_promise_while_nodes_only_crash(tried):
     broken, reached = hunt(PROTOCOLS["three_phase"], tried, CRASHES)
     assert broken == {}

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.replicated_log.groups.running import NEW, PROTOCOLS, built, config, constant, consumers, go
 from tests.systems.replicated_log.recounting import assert_conserved
 
@@ -23,8 +24,7 @@ EXPOSING = {
 """Configs that expose the planted bugs of consumer groups, for tests/systems/planted_bugs.py."""
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(2, 170, pieces=10))
+@pytest.mark.parametrize("tried", [*proof_seeds(6), *fixed_soak_seeds(170, pieces=10)])
 @pytest.mark.parametrize("rough", ROUGH)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_group_invariants_hold_under_faults_and_group_stabilizes(protocol, rough, tried):

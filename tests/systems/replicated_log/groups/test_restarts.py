@@ -11,7 +11,8 @@ from simulator.systems.replicated_log.groups import classic_protocol, static_mem
 from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import Subscription
 from simulator.systems.replicated_log.groups.coordination import Settings
-from tests.proof import seeds
+from tests.fixed_seeds import fixed_soak_seeds
+from tests.proof import proof_seeds
 from tests.systems.replicated_log.groups.running import NEW, PROTOCOLS, built, config, constant, consumers, go, group, measured
 from tests.systems.replicated_log.groups.test_group_nemesis import BUSY, ROUGH, _at_rest
 from tests.systems.replicated_log.recounting import assert_conserved
@@ -131,8 +132,7 @@ def test_only_static_members_outlast_the_rebalance_timeout(static, members):
     assert (after.generation, after.leader, sorted(after.members)) == (2, "c.1", members)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(2, 6, pieces=1))
+@pytest.mark.parametrize("tried", [*proof_seeds(2), *fixed_soak_seeds(6)])
 @pytest.mark.parametrize("static", [False, True])
 @every_protocol
 def test_invariants_hold_under_faults_and_random_restarts(protocol, static, tried):
