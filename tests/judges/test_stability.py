@@ -9,6 +9,7 @@ from tests.judges.queues import bursty, changing, farm, single
 
 in_part = pytest.mark.parametrize("part", [pytest.param(10, id="a tenth"), pytest.param(1, id="all", marks=pytest.mark.proof)])
 """Of the runs that a test tells."""
+in_part_unmarked = pytest.mark.parametrize("part", [10, 1], ids=["a tenth", "all"])
 
 
 def share_unstable(make, runs, mean_service=1.0):
@@ -26,7 +27,7 @@ def test_a_queue_at_95_percent_of_its_capacity_is_not_called_unstable(span, runs
     assert share * runs // part <= 1
 
 
-@in_part
+@in_part_unmarked
 @pytest.mark.parametrize("law", ["deterministic", "erlang", "hyperexponential", "pareto"])
 @pytest.mark.parametrize("rho", [0.5, 0.8, 0.95])
 def test_no_service_law_raises_a_false_alarm(law, rho, part):
@@ -34,8 +35,7 @@ def test_no_service_law_raises_a_false_alarm(law, rho, part):
     assert share <= 0.007
 
 
-@pytest.mark.proof_rows("1.05-20000-1.0-all")
-@in_part
+@in_part_unmarked
 @pytest.mark.parametrize(("rho", "span", "at_least"), [
     (1.05, 6_000, 0.75), (1.05, 12_000, 0.95), (1.05, 20_000, 1.0), (1.1, 6_000, 1.0), (1.3, 2_000, 1.0), (2.0, 300, 1.0),
 ])
@@ -45,8 +45,7 @@ def test_a_queue_beyond_its_capacity_is_called_unstable(rho, span, at_least, par
     assert codes <= {"served", "overload"}
 
 
-@pytest.mark.proof_rows("6000-random-all")
-@in_part
+@in_part_unmarked
 @pytest.mark.parametrize("strategy", ["random", "round_robin"])
 @pytest.mark.parametrize("span", [600, 6000])
 def test_one_slow_server_of_ten_is_named_under_strategies_that_do_not_look(strategy, span, part):
@@ -90,7 +89,7 @@ def test_a_crash_that_is_mended_is_not_instability(part):
     assert share == 0.0
 
 
-@in_part
+@in_part_unmarked
 def test_a_crash_that_is_never_mended_is_instability(part):
     share, _ = share_unstable(lambda seed: changing(seed, 0.8, 6000, [(0.0, 1.0), (3600.0, 0.5)]), 100 // part)
     assert share == 1.0

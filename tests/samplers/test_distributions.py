@@ -206,7 +206,6 @@ ROWS = [
 ]
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize(
     "count",
     [

@@ -168,10 +168,8 @@ def test_the_order_of_the_strategies():
         assert mean_interval(worse - better).low > 0.0
 
 
-@pytest.mark.proof_rows("peak_ewma")
 @pytest.mark.parametrize(("strategy", "stable"), [
-    ("random", False), pytest.param("round_robin", False, marks=pytest.mark.proof), (TWO_DIFFERENT, True),
-    pytest.param("peak_ewma", True, marks=pytest.mark.proof), pytest.param(JSQ, True, marks=pytest.mark.proof),
+    ("random", False), ("round_robin", False), (TWO_DIFFERENT, True), ("peak_ewma", True), (JSQ, True),
 ], ids=["random", "round_robin", "power_of_two", "peak_ewma", "least_connections"])
 def test_one_slow_server_of_ten_at_60_percent(strategy, stable):
     """5x slower: an equal share is nearly three times what it can serve."""

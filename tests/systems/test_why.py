@@ -11,32 +11,11 @@ from tests.systems.planted_bugs import setups
 from tests.systems.witnesses import stored
 
 TOLD = {key: facts for key, facts in registered().items() if facts.kernel == "actors"}
-SLOW = {
-    "raft-lease_is_too_long",
-    "raft-changes_two_servers_at_once",
-    "replicated_log-commits_before_the_work",
-    "replicated_log-acknowledges_before_the_isr",
-    "replicated_log-isr_used_before_it_is_stored",
-    "replicated_log-sequences_forgotten",
-    "map_reduce-takes_both_attempts",
-    "map_reduce-output_is_not_renamed",
-}
-"""These bugs appear only late in a run, so their cases are marked `proof`."""
 EXPLAINED = [
-    pytest.param(setup.system, setup, id=setup.name, marks=[pytest.mark.proof] * (setup.name in SLOW))
-    for setup in setups().values()
-    if not setup.variant and not TOLD[setup.system].compiled
+    pytest.param(setup.system, setup, id=setup.name) for setup in setups().values() if not setup.variant and not TOLD[setup.system].compiled
 ]
 
 
-@pytest.mark.proof_rows(
-    "raft-lease_is_too_long",
-    "raft-changes_two_servers_at_once",
-    "replicated_log-acknowledges_before_the_isr",
-    "replicated_log-isr_used_before_it_is_stored",
-    "replicated_log-sequences_forgotten",
-    "replicated_log-commits_before_the_work",
-)
 @pytest.mark.parametrize(("system", "setup"), EXPLAINED)
 def test_causal_chain_contains_event_where_bug_took_effect(system, setup):
     twin, seed = setup.bug, stored()[setup.name]["seed"]

@@ -46,7 +46,6 @@ def test_the_witness_violates_its_invariant_only_with_the_bug(system, setup):
     assert not setup.in_history or history_verdict(correct, setup.invariant) == "yes"
 
 
-@pytest.mark.proof
 @every_witness
 def test_hunt_reports_witness_and_full_run_without_bug_has_no_violation(system, setup):
     seed = stored()[setup.name]["seed"]

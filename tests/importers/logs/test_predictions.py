@@ -85,7 +85,6 @@ def test_speeds_and_weights_are_found():
 
 
 @pytest.mark.quick_rows("12")
-@proof
 @pytest.mark.parametrize("servers", [6, 12, 30])
 def test_round_robin_is_recognised_despite_equal_timestamps(servers):
     requests, recording = logged(Setup(servers), csv_log, count=8000, law="exponential")

@@ -48,7 +48,6 @@ def test_unordered_queue_verdict_matches_oracle(kind, tried):
         assert found.verdict == YES[explained(made)] or (found.verdict == "unknown" and "unknown which element" in found.template), seed
 
 
-@pytest.mark.proof
 @tried
 @pytest.mark.parametrize("kind", [*RIGHT, *BROKEN])
 def test_conflicts_and_witnesses_are_valid(kind, tried):

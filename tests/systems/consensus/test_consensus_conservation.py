@@ -38,7 +38,6 @@ def test_an_operation_is_open_only_while_its_client_waits_for_it(name, seeds):
         assert {row["client"] for row in run.operations if row["outcome"] is None} == waiting
 
 
-@pytest.mark.quick_rows("presumed-abort-1 seed", "three-phase-1 seed")
 @pytest.mark.parametrize("seeds", SEEDS)
 @pytest.mark.parametrize("name", setups("two_phase_commit"))
 def test_every_transaction_is_committed_aborted_or_undecided(name, seeds):

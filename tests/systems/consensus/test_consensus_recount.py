@@ -33,7 +33,6 @@ def periods(run, members) -> tuple[list[float], dict]:
     return ended, since
 
 
-@pytest.mark.proof
 @each_seed
 @pytest.mark.parametrize("name", setups())
 def test_latency_and_throughput(name, seeds):
@@ -186,7 +185,6 @@ def divergent(run, nodes) -> int | None:
     return count
 
 
-@pytest.mark.proof
 @each_seed
 @pytest.mark.parametrize("name", setups("replicated_store"))
 def test_replicated_store(name, seeds):

@@ -54,17 +54,12 @@ SETUPS = {
         for name in ("abd", "consensus_log", "sequential", "causal", "chain", "transactions")
     },
 }
-QUICK = ("raft", "paxos", "multi_paxos", "presumed-abort", "dynamo")
 SEEDS = [pytest.param(range(1, 2), id="1 seed"), *proof_seeds(2, first=2), *fixed_soak_seeds(3, first=4)]
 
 
-def setups(system: str = "") -> list:
-    """The setup names of one system, or of all, as pytest parameters; most are marked `proof`."""
-    return [
-        pytest.param(name, marks=() if name in QUICK else pytest.mark.proof)
-        for name, (key, _config) in SETUPS.items()
-        if system in ("", key)
-    ]
+def setups(system: str = "") -> list[str]:
+    """The setup names of one system, or of all."""
+    return [name for name, (key, _config) in SETUPS.items() if system in ("", key)]
 
 
 def scenario(system: str, duration_s: float, actions=(), **config):

@@ -22,10 +22,8 @@ def curve_of(arrivals: dict):
     return cumulated(Config.model_validate({"arrivals": arrivals}).arrivals)
 
 
-@pytest.mark.proof
 @pytest.mark.parametrize("work", WORK[1:], ids=lambda work: "-".join([*work, str(len(str(work)))]))
-@pytest.mark.parametrize("arrivals", [
-    ARRIVALS[4], pytest.param(ARRIVALS[5], marks=pytest.mark.proof), ARRIVALS[6], pytest.param(ARRIVALS[7], marks=pytest.mark.proof)], ids=lambda law: "-".join(map(str, law.values()))[:20])
+@pytest.mark.parametrize("arrivals", ARRIVALS[4:8], ids=lambda law: "-".join(map(str, law.values()))[:20])
 def test_kernel_and_oracle_agree_on_all_work(arrivals, work):
     draw = random.Random(f"work {arrivals} {work}")
     options = {"arrivals": arrivals, "client_delay": {"law": "uniform", "minimum_ms": 0, "maximum_ms": 3}, "timeout_ms": 80,

@@ -72,12 +72,10 @@ def test_properties_are_silent_on_designs_that_promise_little(design, tried):
         assert not breaches(protocol), (seed, breaches(protocol))
 
 
-@pytest.mark.proof_rows("abd-seeds 1-15", "sequential-seeds 1-15")
-@pytest.mark.parametrize("tried", seeds(2, 15))
 @pytest.mark.parametrize("design", ["abd", "consensus_log", "sequential", "causal", "last_write_wins", "strict_quorums"])
-def test_designs_without_leases_bear_clocks_that_jump_and_drift(design, tried):
+def test_designs_without_leases_bear_clocks_that_jump_and_drift(design):
     nemesis = ROUGH["nemesis"] | {"faults": ["skew", "drift", "crash", "partition", "pause"]}
-    for seed in tried:
+    for seed in range(1, 16):
         protocol = ran(rough(design, seed, nemesis=nemesis, clocks={"skew_ms": 50, "drift_ppm": 10_000}), seed, SPAN_NS)
         assert not breaches(protocol), (seed, breaches(protocol))
         promised = "linearizable" if design in STRONG else design if design in MODELS else None
@@ -104,11 +102,9 @@ def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(de
     assert differed >= 2
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(2, 6))
 @pytest.mark.parametrize("design", DESIGNS)
-def test_once_the_faults_are_over_every_client_is_answered_again(design, tried):
-    for seed in tried:
+def test_once_the_faults_are_over_every_client_is_answered_again(design):
+    for seed in range(1, 7):
         protocol = ran(rough(design, seed, **CALM), seed, 2 * S)
         late = [one for one in protocol.cluster.operations if one.invoked_ns > 1300 * MS and one.completed_ns is not None]
         assert {one.client for one in late if one.outcome == "ok"} == set(protocol.cluster.roster["client"]), seed
