@@ -6,10 +6,9 @@ from random import Random
 import pytest
 import yaml
 
-from tests.importers.compose.test_compose import SHOP
+from tests.importers.compose.diagrams import SHOP
 from tests.importers.importing import imported
-from tests.importers.kubernetes.test_canaries import canary, ingress
-from tests.importers.kubernetes.written import manifest, service, workload
+from tests.importers.kubernetes.written import canary, ingress, manifest, service, workload
 from tests.importers.traces.written import Piece, numbered, otlp
 from tests.readable import sections
 from tests.recorded_text import assert_as_recorded

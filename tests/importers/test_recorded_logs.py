@@ -8,8 +8,8 @@ import pytest
 from simulator.importers import logs
 from simulator.scenarios.mistake import Mistake
 from tests.importers.logs import proxy_logs
+from tests.importers.logs.ambiguous_logs import DAYS, LONG
 from tests.importers.logs.applications import MISLEADING, SEVERAL_LINES
-from tests.importers.logs.test_ambiguities import DAYS, LONG
 from tests.importers.logs.written import KINDS, asked
 from tests.readable import checksum, outline, sections
 from tests.recorded_text import assert_as_recorded

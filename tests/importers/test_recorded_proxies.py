@@ -7,8 +7,8 @@ import pytest
 from simulator.importers import proxies
 from simulator.scenarios.document import parse
 from tests.importers.proxies.reading import applied, read, scenario
-from tests.importers.proxies.test_changes import CLIENTS, FILES, WISHES, strategy, wanted_by
-from tests.importers.proxies.test_realistic import CASES
+from tests.importers.proxies.realistic_configs import CASES
+from tests.importers.proxies.wanted_changes import CLIENTS, FILES, WISHES, strategy, wanted_by
 from tests.readable import checksum, sections
 from tests.recorded_text import assert_as_recorded
 

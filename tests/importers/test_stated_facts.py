@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.importers.compose.diagrams import calls
-from tests.importers.compose.test_request_path import compose
+from tests.importers.compose.diagrams import calls, compose
 from tests.importers.kubernetes.written import cluster, manifest, service, workload
 
 BY_NAME = ("Guessed from a word", "Guessed from their names", "classified only by a word")

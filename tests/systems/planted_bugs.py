@@ -12,14 +12,14 @@ from simulator.engine.clock import MS
 from simulator.scenarios.document import ScenarioDocument, parse, with_config
 from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
-from tests.systems.architecture import diagrams, test_invariants, test_outbox, test_threats
+from tests.systems.architecture import bug_diagrams, diagrams
 from tests.systems.edge import running as edge
 from tests.systems.federated_learning import learning
 from tests.systems.multi_paxos import test_multi_paxos_nemesis as multi_paxos
 from tests.systems.paxos import test_paxos_nemesis as paxos
 from tests.systems.raft import hunting as raft
 from tests.systems.replicated_log import logs
-from tests.systems.replicated_log.groups import test_group_nemesis as groups
+from tests.systems.replicated_log.groups import faults as groups
 from tests.systems.replicated_store import store_bugs, stores
 from tests.systems.sharded_files import short_runs, test_gfs, test_hashed
 from tests.systems.two_phase_commit import hunting as commit
@@ -88,20 +88,20 @@ def _architecture() -> Iterator[Setup]:
         "keeps_what_was_written": "reads_own_writes",
     }.items():
         yield setup(bug, invariant, diagrams.shop(nemesis=diagrams.ROUGH), seeds=200)
-    yield setup("marks_before_it_sends", "published", test_outbox.orders("outbox", nemesis=diagrams.ROUGH), seeds=20)
-    yield setup("believes_all", "nothing_false", diagrams.shop(threats=test_threats.DEFENDED, nemesis=diagrams.ROUGH), duration_s=20)
-    for bug, invariant in test_threats.OF_GATEWAYS.items():
-        yield setup(bug, invariant, test_threats.behind_a_gateway("none"))
+    yield setup("marks_before_it_sends", "published", bug_diagrams.orders("outbox", nemesis=diagrams.ROUGH), seeds=20)
+    yield setup("believes_all", "nothing_false", diagrams.shop(threats=bug_diagrams.DEFENDED, nemesis=diagrams.ROUGH), duration_s=20)
+    for bug, invariant in bug_diagrams.OF_GATEWAYS.items():
+        yield setup(bug, invariant, bug_diagrams.behind_a_gateway("none"))
     yield setup(
         "saves_up_growth",
         "starts_in_bounds",
-        test_invariants.RESTING,
+        bug_diagrams.RESTING,
         duration_s=32,
         actions=[(30_000, "rate", "", {"factor": 1000 / 3}), (31_000, "rate", "", {"factor": 1000})],
     )
-    for bug, (invariant, more) in test_invariants.OF_FUNCTIONS.items():
+    for bug, (invariant, more) in bug_diagrams.OF_FUNCTIONS.items():
         yield setup(
-            bug, invariant, test_invariants.two_functions(more), actions=[(10_000, "crash", "queue-0"), (11_000, "restart", "queue-0")]
+            bug, invariant, bug_diagrams.two_functions(more), actions=[(10_000, "crash", "queue-0"), (11_000, "restart", "queue-0")]
         )
 
 

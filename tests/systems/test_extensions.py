@@ -12,17 +12,9 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
+from tests.systems.manual_examples import EXAMPLES, ROOT, STRATEGIES, SYSTEMS, placed
 from tests.test_tidy import long_functions, undocumented, untidy_lines, unused_imports
 
-ROOT = Path(__file__).resolve().parents[2]
-MANUAL = [ROOT / "README.md", *sorted(ROOT.glob("docs/**/*.md"))]
-EXAMPLES = [
-    text
-    for page in MANUAL
-    for text in re.findall(r"```python\n(.*?)```", page.read_text(encoding="utf-8"), re.DOTALL)
-    if text.startswith('"""') and re.search(r"^@(actors|strategy)\(", text, re.MULTILINE)
-]
-SYSTEMS, STRATEGIES = "simulator/systems", "simulator/parts/balancing/strategies"
 MANAGE = """
 import io, json, sys
 import django
@@ -51,15 +43,6 @@ def ran(folder: Path, *command: str) -> str:
 def managed(folder: Path, *lines: str) -> list[str]:
     """The output of each of these manage.py commands, all run in one process in the copy."""
     return json.loads(ran(folder, "-c", MANAGE, *lines))
-
-
-def placed(source: str) -> str:
-    """The file path for an example, from a strategy's name or a system's title."""
-    name = re.search(r'name: Literal\["(\w+)"\]', source)
-    if name:
-        return f"{STRATEGIES}/{name[1]}.py"
-    title = re.search(r'title=N_\("([^"]*)"\), summary', source)[1]
-    return f"{SYSTEMS}/{title.lower().replace(' ', '_')}.py"
 
 
 @pytest.fixture(scope="module")

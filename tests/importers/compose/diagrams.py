@@ -61,3 +61,44 @@ class Imported:
 def calls(text):
     """The set of the calls in "a>b b>c"."""
     return set(text.split())
+
+
+SHOP = """
+x-common: &common
+  restart: always
+  deploy: &deploy {resources: {limits: {cpus: '0.50', memory: 512M}}}
+
+services:
+  web:
+    <<: *common
+    build: .
+    deploy: {<<: *deploy, replicas: 3}
+    environment:
+      DATABASE_URL: postgres://me:secret@db:5432/shop
+      CACHE_HOST: ${CACHE:-cache}
+      ALLOWED_ORIGINS: http://gateway:8080
+      POSTGRES_DB: queue
+    depends_on:
+      db: {condition: service_healthy}
+  worker:
+    extends: {service: web}
+    scale: 2
+    environment: [BROKERS=queue:9092, STOCK_ADDR]
+    command: ["./wait-for-it.sh", "stock:80", "--", "work"]
+    profiles: [busy]
+  stock:
+    image: ghcr.io/shop/stock:1
+    links: ["db:database"]
+    mem_limit: 1.5g
+    cpu_quota: 150000
+    environment: {DSN: "Server=database;Port=5432"}
+  gateway: {image: "nginx:1.27-alpine", command: "proxy --upstream http://web:8000"}
+  db: {image: "postgis/postgis:16-3.4"}
+  cache: {image: "${CACHE_IMAGE:-valkey/valkey}:8"}
+  queue: {image: confluentinc/cp-kafka@sha256:1234}
+  kafka-ui: {image: provectuslabs/kafka-ui}
+"""
+
+
+def compose(*services):
+    return Imported("services:\n" + "".join(f"  {service}\n" for service in services))

@@ -8,7 +8,7 @@ from simulator.importers.compose import read_compose, scenario_of_compose
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare
-from tests.importers.compose.test_compose import SHOP
+from tests.importers.compose.diagrams import SHOP
 from tests.importers.logs.reading import shared
 
 pytestmark = pytest.mark.xdist_group("architecture")

@@ -3,22 +3,11 @@
 import pytest
 
 from tests.importers.compose.diagrams import calls
-from tests.importers.kubernetes.written import cluster, manifest, service, workload
+from tests.importers.kubernetes.written import canary, cluster, ingress, service, workload
 
 pytestmark = pytest.mark.xdist_group("architecture")
 
 APPS = [make(name) for name in ("web", "next") for make in (workload, service)]
-
-
-def ingress(name, target, paths=("/",), host="shop.example", **annotations):
-    rules = [{"host": host, "http": {"paths": [{"path": path, "backend": {"service": {"name": target}}} for path in paths]}}]
-    made = manifest("Ingress", name, spec={"rules": rules})
-    made["metadata"]["annotations"] = {f"nginx.ingress.kubernetes.io/{key.replace('_', '-')}": value for key, value in annotations.items()}
-    return made
-
-
-def canary(**options):
-    return ingress("trial", "next", canary="true", **options)
 
 
 @pytest.mark.parametrize("controller", [[], [workload("edge", image="registry.k8s.io/ingress-nginx/controller:v1")]], ids=["", "edge"])

@@ -40,3 +40,14 @@ SHOP = [
     workload("db", kind="StatefulSet", image="postgres:16"),
     service("pg", "db"),
 ]
+
+
+def ingress(name, target, paths=("/",), host="shop.example", **annotations):
+    rules = [{"host": host, "http": {"paths": [{"path": path, "backend": {"service": {"name": target}}} for path in paths]}}]
+    made = manifest("Ingress", name, spec={"rules": rules})
+    made["metadata"]["annotations"] = {f"nginx.ingress.kubernetes.io/{key.replace('_', '-')}": value for key, value in annotations.items()}
+    return made
+
+
+def canary(**options):
+    return ingress("trial", "next", canary="true", **options)

@@ -7,9 +7,7 @@ import pytest
 
 from simulator.importers import logs
 from simulator.scenarios.mistake import Mistake
-
-DAYS = "time;took_ms\n" + "".join(f"04/03/2026 09:30:{second:02d};{second + 20}\n" for second in range(30))
-LONG = "start,duration_s,status\n" + "".join(f"2026-12-14T09:30:{second:02d}Z,{40_000 + second},200\n" for second in range(30))
+from tests.importers.logs.ambiguous_logs import DAYS, LONG
 
 
 def told(text: str, mapping=None) -> logs.Recording:

@@ -10,8 +10,7 @@ from simulator.importers.logs.mapping import parse_mapping
 from simulator.scenarios.mistake import Mistake
 from simulator.standalone.told import kept
 from tests.importers.logs.reading import read
-from tests.importers.logs.test_servers import text_of
-from tests.importers.logs.written import asked, combined, haproxy, s
+from tests.importers.logs.written import asked, combined, haproxy, s, text_of
 
 COLUMNS = ["t", "$request", "$upstream_addr", "code", "cluster"]
 FIELDS = {"format": "csv", "time": "t", "path": "$request", "server": "$upstream_addr", "status": "code"}

@@ -18,8 +18,8 @@ from simulator.importers.logs.work import work_of
 from simulator.scenarios.recordings.requests import Requests
 from tests.importers.logs.application_lines import js
 from tests.importers.logs.applications import MISLEADING, SEVERAL_LINES
+from tests.importers.logs.failure_logs import FORMATS, imported, written
 from tests.importers.logs.reading import read
-from tests.importers.logs.test_failures import FORMATS, imported, written
 from tests.importers.logs.written import KINDS, asked, combined, iso
 
 CORPUS = {name: shape.text(asked(3, 12)) for name, shape in (KINDS | SEVERAL_LINES | MISLEADING).items()} | {

@@ -12,7 +12,7 @@ from simulator.importers.logs.hashes import CRC32, HAPROXY, IP_HASH, hashes
 from simulator.scenarios.mistake import Mistake
 from tests.importers.logs.applications import MISLEADING, js, quoted, server
 from tests.importers.logs.reading import read, shared
-from tests.importers.logs.written import KINDS, alb, asked, combined, elb, envoy, haproxy, iso, s
+from tests.importers.logs.written import KINDS, alb, asked, combined, elb, envoy, haproxy, iso, s, text_of
 
 MS = 1_000_000
 WRITERS = {
@@ -31,10 +31,6 @@ WRITERS = {
     "application": lambda r, n: js(time=iso(r.end), msg="done", hostname=server(n), status=200, duration_ms=r.took),
     "CSV": lambda r, n: "start,server,duration_ms\n" * (n == 0) + quoted(iso(r.start), server(n), r.took),
 }
-
-
-def text_of(write, count=60):
-    return "".join(write(request, number) + "\n" for number, request in enumerate(asked(1, count)))
 
 
 @pytest.mark.parametrize("name", WRITERS)

@@ -374,3 +374,7 @@ KINDS: dict[str, Written] = {
     ),
 }
 """The log formats, keyed by their common names."""
+
+
+def text_of(write, count=60):
+    return "".join(write(request, number) + "\n" for number, request in enumerate(asked(1, count)))

@@ -2,7 +2,6 @@
 
 from io import BytesIO
 
-import numpy as np
 import pytest
 
 from simulator.importers.traces import calibrated_scenario, read_traces, replay
@@ -10,16 +9,9 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.trace_calibration import Entry, Latencies, TraceCalibration, calibration_report
 from tests.importers.logs.reading import shared
 from tests.importers.traces.accuracy import accuracy, halves
-from tests.importers.traces.test_samples import SAMPLES
+from tests.importers.traces.public_samples import SAMPLES
+from tests.importers.traces.workloads import call, requests, root
 from tests.importers.traces.written import Piece, graph, numbered, otlp, read
-
-
-def call(service, start, length, *children, name="get"):
-    return Piece(service, name, start, start + length, "server", children=list(children))
-
-
-def root(at, children, name="GET /"):
-    return Piece("shop", name, at, max(child.end for child in children) + 300, "server", children=children)
 
 
 def last_call_does_the_work(at, draw):
@@ -66,15 +58,6 @@ def skewed_server_behind_a_slow_network(at, draw):
 
 def overlapping_threads(at, draw):
     return root(at, [Piece("shop", "resize", at + 100, at + 100 + draw(5000)) for _thread in range(4)])
-
-
-def requests(shape, count=400, rate_per_s=20, seed=3):
-    """Poisson arrivals with log-normal times, in microseconds."""
-    random = np.random.default_rng(seed)
-    return [
-        shape(int(at), lambda median: 2 + int(median * random.lognormal(0, 0.7)))
-        for at in np.cumsum(random.exponential(1e6 / rate_per_s, count)) + 100_000
-    ]
 
 
 @pytest.mark.quick_rows(

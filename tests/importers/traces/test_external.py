@@ -6,9 +6,8 @@ import pytest
 
 from simulator.importers.traces import calibrated_scenario, call_graph, scenario_of_traces
 from simulator.importers.traces.names import endpoint
-from tests.importers.traces.test_accuracy import requests, root
-from tests.importers.traces.test_guesses import edited
-from tests.importers.traces.test_scenario import numbers, parts
+from tests.importers.traces.documents import edited, numbers, parts
+from tests.importers.traces.workloads import requests, root
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
 
 PATH = "/services/T0AAA/B0BBB/opensesame"

@@ -5,7 +5,7 @@ import pytest
 
 from simulator.importers.traces import scenario_of_traces
 from simulator.importers.traces.gaps import gaps_between
-from tests.importers.traces.test_guesses import rate
+from tests.importers.traces.documents import rate
 from tests.importers.traces.written import Piece, graph
 
 HOUR, DAY = 3600, 86_400

@@ -11,23 +11,9 @@ from simulator.importers.traces import call_graph, scenario_of_traces
 from simulator.importers.traces.options import parse_cores, parse_sampling_rate
 from simulator.importers.uploads import scenario_of_file
 from simulator.scenarios.mistake import Mistake
-from tests.importers.traces.test_accuracy import call, requests, root
-from tests.importers.traces.test_scenario import numbers, parts
+from tests.importers.traces.documents import edited, numbers, parts, rate
+from tests.importers.traces.workloads import call, root, steady
 from tests.importers.traces.written import Piece, graph, jaeger, numbered, otlp, read, zipkin
-
-
-def steady(median_us=14_000, rate_per_s=148, count=400):
-    """Requests that overlap without slowing each other down."""
-    return requests(lambda at, draw: root(at, [call("orders", at + 100, draw(median_us))]), count, rate_per_s)
-
-
-def edited(document, name, **options):
-    changed = [part | options if part["name"] == name else part for part in document["config"]["parts"]]
-    return document | {"config": document["config"] | {"parts": changed}}
-
-
-def rate(document):
-    return parts(document)["clients"]["arrivals"]["rate_per_s"]
 
 
 @pytest.mark.parametrize("load", [(14_000, 148), (80_000, 200), (10_000, 10)])

@@ -12,8 +12,7 @@ from simulator.importers.traces.diagram import _hold_connection
 from simulator.importers.traces.options import parse_pools, pools_by_link
 from simulator.importers.traces.span import Origin, Peer, Span
 from simulator.scenarios.mistake import Mistake
-from tests.importers.traces.test_guesses import edited
-from tests.importers.traces.test_scenario import numbers, parts
+from tests.importers.traces.documents import edited, numbers, parts
 from tests.importers.traces.traced_system import Setup, System
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
 

@@ -10,19 +10,8 @@ from simulator.importers.traces import Call, Parallel, Work, call_graph, read_tr
 from simulator.importers.traces.timing import calls, critical_path, self_times_ns
 from simulator.importers.traces.trees import subtree, trees
 from tests.importers.logs.reading import shared
+from tests.importers.traces.public_samples import SAMPLES
 
-SAMPLES = {
-    "jaeger-bare-trace-ai-agent-57-spans-10-services.json": "Jaeger",
-    "jaeger-nested-calls-9-services.json": "Jaeger",
-    "jaeger-parallel-overlapping-calls-7-services.json": "Jaeger",
-    "otlp-json-in-jaeger-api-v3-result.json": "OpenTelemetry",
-    "otlp-json-lines-shop-incomplete-traces.jsonl": "OpenTelemetry",
-    "otlp-json-nested-spans-one-service.json": "OpenTelemetry",
-    "otlp-json-one-request.json": "OpenTelemetry",
-    "zipkin-v2-clock-skew.json": "Zipkin",
-    "zipkin-v2-messaging-kafka.json": "Zipkin",
-    "zipkin-v2-shared-spans-yelp.json": "Zipkin",
-}
 IN_ORDER = [name for name in SAMPLES if "ai-agent" not in name and "messaging" not in name]
 """The samples in which each service works sequentially, so that its work adds up to its self time."""
 

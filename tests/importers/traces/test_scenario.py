@@ -12,20 +12,13 @@ from simulator.importers.traces.distributions import distribution
 from simulator.importers.traces.sizing import size
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.play import prepare
 from tests.importers.logs.reading import shared
+from tests.importers.traces.documents import numbers, parts
 from tests.importers.traces.generated import requests
-from tests.importers.traces.test_samples import SAMPLES
+from tests.importers.traces.public_samples import SAMPLES
 from tests.importers.traces.written import Piece, graph
 
 pytestmark = pytest.mark.xdist_group("architecture")
-
-
-def numbers(document, seconds=5):
-    """The summary of a short run."""
-    playing = prepare(parse(document | {"duration_s": seconds}), keep=False)
-    playing.rush()
-    return playing.summary()
 
 
 def asked(service, name, start, work, *children, network=200):
@@ -56,10 +49,6 @@ def shop(count=1500, rate_per_s=20.0, seed=1):
         root.end = end + last
         roots.append(root)
     return graph(*roots)
-
-
-def parts(document):
-    return {part["name"]: part for part in document["config"]["parts"]}
 
 
 @pytest.mark.proof

@@ -9,8 +9,8 @@ from simulator.judges.consistency.entries import history as of_entries
 from simulator.judges.transactions.judging import judge
 from simulator.judges.transactions.transaction import transactions
 from tests.judges.transactions import oracle, stores
-from tests.judges.transactions.test_levels import YES, levels
-from tests.judges.transactions.test_stated_facts import check
+from tests.judges.transactions.levels import YES, levels
+from tests.judges.transactions.stated_facts import check
 from tests.proof import seeds
 
 

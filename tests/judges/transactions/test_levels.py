@@ -10,23 +10,15 @@ import pytest
 from simulator.judges.consistency.entries import history as of_entries
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.reading import read
-from simulator.judges.transactions.anomaly import MODELS, VIOLATED_LEVELS
+from simulator.judges.transactions.anomaly import MODELS
 from simulator.judges.transactions.judging import judge
 from simulator.judges.transactions.transaction import transactions
 from tests.judges.transactions import oracle, stores
+from tests.judges.transactions.levels import STORES, YES, levels
 from tests.proof import proof_seeds, seeds, soak_seeds
 
 KNOWN = Path(__file__).resolve().parents[4] / "shared" / "histories" / "public"
-YES = {True: "yes", False: "no"}
-STORES = [store for store in vars(stores).values() if isinstance(store, type) and issubclass(store, stores.Store)]
 known = pytest.mark.skipif(not KNOWN.exists(), reason="the known histories are not beside the project")
-
-
-def levels(judged):
-    """{model: verdict}. Asserts that each reported anomaly violates the levels listed for it."""
-    found = {verdict.model: verdict.verdict for verdict in judged.verdicts}
-    assert all(found[model] == "no" for anomaly in judged.anomalies for model in VIOLATED_LEVELS[anomaly.name])
-    return found
 
 
 def names(judged):

@@ -1,5 +1,6 @@
 """Runs a diagram and collects what it exports: its calls, its sampled levels and its health rows."""
 
+from math import sqrt
 from types import SimpleNamespace
 
 import numpy as np
@@ -32,3 +33,7 @@ def observed(config, seconds, *actions, seed=1, warm_up_s=0):
         levels=lambda name: tables["levels"][name].reshape(len(times), -1),
         tables=tables,
     )
+
+
+def is_binomial(count, total, share):
+    return abs(count - total * share) <= 4 * sqrt(total * share * (1 - share))

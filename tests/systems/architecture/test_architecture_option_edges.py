@@ -7,39 +7,19 @@ reserved concurrency and threats have such tests in their own files.
 import pytest
 
 from simulator.systems.architecture.presets import PRESETS
+from tests.systems.architecture.deterministic import app, call, db, pause, users
 from tests.systems.architecture.diagrams import built, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
 HOUR_MS = 3_600_000
 
 
-def users(rate_per_s, **more):
-    """The first request comes after one interval."""
-    return {"kind": "clients", "arrivals": {"law": "deterministic", "rate_per_s": rate_per_s}, **more}
-
-
 def work(ms):
     return {"do": "work", "time": constant(ms)}
 
 
-def pause(ms):
-    return {"do": "pause", "time": constant(ms)}
-
-
-def call(part, **more):
-    return {"do": "call", "part": part, **more}
-
-
-def app(*steps, name="app", errors=0.0, deed="", **more):
-    return {"kind": "service", "name": name, "endpoints": [{"steps": steps, "errors": errors, "deed": deed}], **more}
-
-
 def function(*steps, **more):
     return {"kind": "function", "name": "app", "steps": steps, **more}
-
-
-def db(ms=1, **more):
-    return {"kind": "store", "name": "db", "read": constant(ms), "write": constant(ms), **more}
 
 
 def cache(**more):

@@ -9,11 +9,12 @@ from pydantic import ValidationError
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.replication import Order
-from simulator.systems.architecture.control.autoscaling import ScalingLimits, recommendation
+from simulator.systems.architecture.control.autoscaling import recommendation
 from simulator.systems.architecture.facts import ARCHITECTURE
 from simulator.systems.architecture.kernel.enums import Phase
 from simulator.systems.architecture.options.policies import Autoscaling
-from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service
+from tests.systems.architecture.autoscaled import decisions, web
+from tests.systems.architecture.diagrams import ROUGH, at_rate, built, go
 from tests.systems.architecture.observed import observed
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -45,13 +46,6 @@ def test_recommendation_equals_that_of_kubernetes(name):
     assert recommendation(Autoscaling(target_utilisation=target), current, usage, unready, missing) == expected
 
 
-def decisions(initial, recommendations, **options):
-    limits, counts = ScalingLimits(policy := Autoscaling(max_instances=100, **options), initial), [initial]
-    for number, recommended in enumerate(recommendations, 1):
-        counts.append(limits.decide(round(number * policy.sync_s * S), counts[-1], recommended))
-    return counts[1:]
-
-
 def test_scale_up_adds_the_larger_of_four_instances_and_100_percent_per_period():
     assert decisions(1, [500] * 7) == [5, 10, 20, 40, 80, 100, 100]
     assert decisions(1, [500] * 7, sync_s=5.0) == [5, 5, 5, 10, 10, 10, 20]
@@ -68,23 +62,6 @@ def test_an_initial_number_outside_the_range_is_corrected_at_the_first_sync():
 def test_maximum_below_minimum_is_rejected():
     with pytest.raises(ValidationError, match="max_instances"):
         Autoscaling(min_instances=11)
-
-
-def web(rate_per_s, time=None, instances=2, cores=1, **autoscaling):
-    return {
-        "parts": [
-            clients(rate_per_s),
-            service(
-                "web",
-                time or constant(20),
-                instances=instances,
-                cores=cores,
-                price=3.0,
-                autoscaling={"target_utilisation": 0.5, "max_instances": 30, **autoscaling},
-            ),
-        ],
-        "links": [link("clients", "web", delay={"law": "constant", "delay_ms": 5})],
-    }
 
 
 @pytest.mark.proof

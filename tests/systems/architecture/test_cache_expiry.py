@@ -6,12 +6,12 @@ from math import exp
 import numpy as np
 import pytest
 
+from tests.systems.architecture.cache_aside import lookups
+from tests.systems.architecture.cache_aside import shop as reads_and_writes
+from tests.systems.architecture.deterministic import app, call, db, users
 from tests.systems.architecture.diagrams import answered, built, clients, constant, go
+from tests.systems.architecture.empirical import service, summary, times
 from tests.systems.architecture.observed import observed
-from tests.systems.architecture.test_architecture_option_edges import app, call, db, users
-from tests.systems.architecture.test_cache_aside import lookups
-from tests.systems.architecture.test_cache_aside import shop as reads_and_writes
-from tests.systems.architecture.test_empirical import service, summary, times
 
 pytestmark = pytest.mark.xdist_group("architecture")
 both_patterns = pytest.mark.parametrize("aside", [False, True], ids=["read-through", "cache-aside"])

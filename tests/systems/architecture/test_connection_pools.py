@@ -5,25 +5,18 @@ from collections import Counter
 import pytest
 
 from simulator.engine.clock import S
+from simulator.scenarios.mistake import Mistake
 from simulator.systems.architecture.kernel.enums import NodeState, Stage
 from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import seeds, soak_seeds
-from tests.systems.architecture.diagrams import ROUGH, built, go, link, pooled
+from tests.systems.architecture.connection_pools import READ, shop
+from tests.systems.architecture.deterministic import app, call, db, pause
+from tests.systems.architecture.diagrams import ROUGH, built, go, pooled
+from tests.systems.architecture.minimal import STORE, read
 from tests.systems.architecture.observed import observed
 from tests.systems.architecture.random_diagrams import diagram_with_limits
-from tests.systems.architecture.test_architecture_option_edges import app, call, db, pause, users
-from tests.systems.architecture.test_validation import STORE, Mistake, read
 
 pytestmark = pytest.mark.xdist_group("architecture")
-READ = call("db")
-
-
-def shop(*steps, rate=1, pool=None, service=None, database=None, clients=None):
-    """Queries of 100 ms over a pool of one connection."""
-    return {
-        "parts": [users(rate, **clients or {}), app(*steps or [READ], **service or {}), db(100, **{"cores": 100} | (database or {}))],
-        "links": [link("clients", "app"), link("app", "db", **{"pool_size": 1} | (pool or {}))],
-    }
 
 
 def parallel(count):

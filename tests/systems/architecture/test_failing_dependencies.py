@@ -9,8 +9,8 @@ from simulator.systems.architecture.bottlenecks.bottleneck import RESOURCES
 from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service, shop
-from tests.systems.architecture.test_advice import diagram
-from tests.systems.architecture.test_verdicts import function, queue, summary, waits
+from tests.systems.architecture.overloads import function, queue, summary, waits
+from tests.systems.architecture.random_trees import diagram
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

@@ -3,13 +3,10 @@
 import pytest
 
 from tests.proof import proof_seeds, soak_seeds
-from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, shop
+from tests.systems.architecture.bug_diagrams import OF_FUNCTIONS, RESTING, two_functions
+from tests.systems.architecture.diagrams import ROUGH, answered, built, clients, go, link, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
-RESTING = {
-    "parts": [clients(3), {"kind": "function", "limit": 10_000, "steps": [{"do": "work", "time": constant(1000)}]}],
-    "links": chain(["clients", "function"]),
-}
 
 
 def breaches(faulty, seed):
@@ -39,31 +36,6 @@ def test_idle_functions_do_not_accumulate_extra_burst_capacity(twin, broken):
     config = RESTING | {"faulty": twin}
     run = go(built(config, seconds=32, keep=False), 32, (30, "rate", "", {"factor": 1000 / 3}), (31, "rate", "", {"factor": 1000}))
     assert list(run.cluster.telling.breaches) == broken
-
-
-CROWD, TIMED = {"concurrency": 5, "start": constant(100)}, {"start": constant(12_000), "timeout_s": 5, "start_timeout_s": 10}
-OF_FUNCTIONS = {
-    "crowds_environments": ("room", CROWD),
-    "lends_what_is_reserved": ("account", {"reserved": 10}),
-    "overlooks_slow_starts": ("time_out", TIMED),
-    "forgets_events": ("done_or_put_aside", {}),
-    "mixes_tenants": ("own_globals", {"each_thing": True}),
-}
-
-
-def two_functions(more):
-    """Calls arrive both synchronously and as events; a second function takes all the concurrency that it can get."""
-    steps = [{"do": "work", "time": constant(300)}]
-    return {
-        "parts": [
-            clients(20, asks=[{"part": "small"}, {"part": "queue"}]),
-            clients(200, name="crowd", asks=[{"part": "large"}]),
-            {"kind": "queue", "target": "small", "events": True},
-            {"kind": "function", "name": "small", "steps": steps, **more},
-            {"kind": "function", "name": "large", "steps": steps},
-        ],
-        "functions_at_work": 40,
-    }
 
 
 @pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(1000, pieces=5)])

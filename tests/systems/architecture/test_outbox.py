@@ -3,45 +3,10 @@
 import pytest
 
 from tests.proof import proof_seeds, soak_seeds
-from tests.systems.architecture.diagrams import ROUGH, answered, built, clients, constant, go, link
+from tests.systems.architecture.bug_diagrams import orders
+from tests.systems.architecture.diagrams import ROUGH, answered, built, go
 
 pytestmark = pytest.mark.xdist_group("architecture")
-
-
-def orders(way, faulty="none", remembers=True, **more):
-    """200 orders a second, with 50 ms between the database write and the publish of each."""
-    slow = {"delay": {"law": "constant", "delay_ms": 25}, "timeout_ms": 500}
-    return {
-        "parts": [
-            clients(200, name="customers", patience_ms=1000),
-            {
-                "kind": "service",
-                "name": "orders",
-                "instances": 2,
-                "endpoints": [
-                    {
-                        "name": "place",
-                        "steps": [
-                            {"do": "work", "time": constant(1)},
-                            {"do": "publish", "part": "ledger", "queue": "events", "way": way, "within_s": 3},
-                        ],
-                    }
-                ],
-            },
-            {"kind": "store", "name": "ledger", "write": constant(1)},
-            {"kind": "queue", "name": "events", "target": "shipping"},
-            {
-                "kind": "service",
-                "name": "shipping",
-                "remembers": remembers,
-                "endpoints": [{"name": "ship", "steps": [{"do": "work", "time": constant(1)}], "deed": "parcel"}],
-            },
-        ],
-        "links": [link("customers", "orders")]
-        + [link(source, target, **slow) for source, target in (("orders", "ledger"), ("orders", "events"), ("ledger", "events"))],
-        "faulty": faulty,
-        **more,
-    }
 
 
 def metrics(run):

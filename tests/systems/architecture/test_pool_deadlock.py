@@ -2,32 +2,11 @@
 
 import pytest
 
-from tests.systems.architecture.diagrams import built, clients, constant, go, link
+from tests.systems.architecture.diagrams import built, clients, go, link
 from tests.systems.architecture.differential import exact_differences
+from tests.systems.architecture.thread_pools import burst, component, endpoint
 
 pytestmark = pytest.mark.xdist_group("architecture")
-
-
-def endpoint(name, ms, *callee, do="pause", **more):
-    calls = [{"do": "call", "part": callee[0], "endpoint": callee[1]}] if callee else []
-    return {"name": name, "steps": [{"do": do, "time": constant(ms)}, *calls], **more}
-
-
-def component(name, *endpoints, **more):
-    return {"kind": "service", "name": name, "endpoints": list(endpoints), **more}
-
-
-def burst(count, part="a"):
-    """Clients that all send a request at the same moment, once a second."""
-    return [
-        {
-            "kind": "clients",
-            "name": f"{part} user {number}",
-            "arrivals": {"law": "deterministic", "rate_per_s": 1},
-            "asks": [{"part": part}],
-        }
-        for number in range(count)
-    ]
 
 
 def callback(load, threads, timeout_ms=None, back=None, **more):

@@ -12,7 +12,7 @@ from simulator.systems.architecture.probe import Probe
 from simulator.systems.architecture.results.backlog import current_backlog, unfinished
 from simulator.systems.architecture.results.concurrency import calls_in_progress
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
-from tests.systems.architecture.test_pool_deadlock import burst, component, endpoint
+from tests.systems.architecture.thread_pools import burst, component, endpoint
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

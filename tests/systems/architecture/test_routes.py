@@ -1,20 +1,15 @@
 """Routes of balancers, gateways and queues, against the laws of random splitting."""
 
-from math import sqrt
-
 import pytest
 
 from tests.systems.architecture.diagrams import answered, at_rate, built, clients, constant, go, link, service
+from tests.systems.architecture.observed import is_binomial
 
 pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def proxy(kind, *routes, **more):
     return {"kind": kind, "name": "front", "routes": list(routes), **more}
-
-
-def is_binomial(count, total, share):
-    return abs(count - total * share) <= 4 * sqrt(total * share * (1 - share))
 
 
 def endpoints(name, *names):

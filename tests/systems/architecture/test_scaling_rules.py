@@ -8,9 +8,9 @@ from simulator.scenarios.questions.edits import at_equilibrium
 from simulator.systems.architecture.control.autoscaling import rate_limited, recommendation, stabilised
 from simulator.systems.architecture.kernel.enums import Phase
 from simulator.systems.architecture.options.policies import Autoscaling, Rollout
+from tests.systems.architecture.autoscaled import decisions, web
 from tests.systems.architecture.diagrams import built
 from tests.systems.architecture.observed import observed
-from tests.systems.architecture.test_autoscaling import decisions, web
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

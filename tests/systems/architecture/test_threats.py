@@ -3,6 +3,7 @@
 import pytest
 
 from tests.proof import proof_seeds, soak_seeds
+from tests.systems.architecture.bug_diagrams import DEFENDED, OF_GATEWAYS, behind_a_gateway
 from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, service, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -116,14 +117,6 @@ def test_short_token_lifetime_adds_user_latency():
     assert mean_ms(1) == pytest.approx(1.0 + 10 * (1 - 0.3679), rel=0.03)  # each user sends about one request a second
 
 
-DEFENDED = {
-    "forged": {"source": "orders", "target": "payment", "share": 0.05, "authenticated": True},
-    "changed": {"source": "orders", "target": "shipping", "share": 0.05, "coded": True},
-    "replayed": {"source": "orders", "target": "payment", "share": 0.05},
-    "lying": {"store": "products", "count": 1, "asked": 3, "equal": 2},
-}
-
-
 def breaches(faulty, seed):
     return list(go(built(shop(faulty, threats=DEFENDED, nemesis=ROUGH), seed, 20, keep=False), 20).cluster.telling.breaches)
 
@@ -131,25 +124,6 @@ def breaches(faulty, seed):
 @pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(1000, pieces=5)])
 def test_defences_hold_under_faults(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
-
-
-def behind_a_gateway(faulty):
-    """Ten users within the limit of 2 requests a second and one above it; other clients never complete a connection."""
-    asks = [{"part": "gateway"}]
-    return {
-        "parts": [
-            clients(5, name="users", people=10, asks=asks),
-            clients(20, name="pushy", people=1, asks=asks, hostile=True),
-            clients(20, name="stalling", stalls=True, hostile=True, asks=asks),
-            {"kind": "gateway", "target": "site", "rate_per_s": 2, "burst": 8, "delay": None, "cookies": True, "connections": 50},
-            service("site", constant(1)),
-        ],
-        "links": [link(source, "gateway") for source in ("users", "pushy", "stalling")] + [link("gateway", "site")],
-        "faulty": faulty,
-    }
-
-
-OF_GATEWAYS = {"takes_any_cookie": "nothing_false", "one_limit_for_all": "fair_limits", "refuses_after_work": "cheap_refusals"}
 
 
 @pytest.mark.proof_rows("one_limit_for_all-broken2", "refuses_after_work-broken3")

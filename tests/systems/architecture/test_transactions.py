@@ -2,9 +2,9 @@
 
 import pytest
 
+from tests.systems.architecture.connection_pools import READ, shop
+from tests.systems.architecture.deterministic import call, pause
 from tests.systems.architecture.diagrams import ROUGH, built, go
-from tests.systems.architecture.test_architecture_option_edges import call, pause
-from tests.systems.architecture.test_connection_pools import READ, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

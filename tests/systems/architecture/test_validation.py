@@ -6,8 +6,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.systems.architecture.facts import ARCHITECTURE
 from tests.systems.architecture.diagrams import built, go
-
-CLIENTS, STORE, CACHE = {"kind": "clients"}, {"kind": "store"}, {"kind": "cache"}
+from tests.systems.architecture.minimal import CACHE, CLIENTS, STORE, read
 
 
 def doing(name, *steps):
@@ -24,10 +23,6 @@ def calling(name, *targets):
 
 def routed(*routes, kind="balancer", **more):
     return {"kind": kind, "name": "front", "routes": list(routes), **more}
-
-
-def read(*parts, **more):
-    return parse({"format": "distviz-scenario/1", "system": "architecture", "config": {"parts": [CLIENTS, *parts], **more}})
 
 
 STEP, TO_STORE = "1.endpoints.0.steps.0", {"target": "store"}

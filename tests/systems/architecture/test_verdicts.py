@@ -8,8 +8,18 @@ from simulator.scenarios.experiments import cell, verdicts
 from simulator.scenarios.experiments.replication import record
 from simulator.systems.architecture.measures import queued_requests
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
-from tests.systems.architecture.overloads import APP, GATEWAY, OVERLOADS, REFUSALS, function, in_a_row, queue, store, summary, waits
-from tests.systems.architecture.overloads import CALL_DB as CALL_DB
+from tests.systems.architecture.overloads import (
+    APP,
+    GATEWAY,
+    OVERLOADS,
+    REFUSALS,
+    function,
+    in_a_row,
+    queue,
+    store,
+    summary,
+    waits,
+)
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

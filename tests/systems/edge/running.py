@@ -1,6 +1,9 @@
 """Helpers that run edge scenarios (devices, sites, region and cloud) and return the same summary as `manage.py simulate`."""
 
+from random import Random
+
 from simulator.engine.clock import S
+from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare, simulate
 
@@ -82,4 +85,38 @@ def rough(faults=("crash", "pause", "cut", "isolate", "lose")) -> dict:
     """BUSY with a nemesis in the first half of the run."""
     return laid(
         BUSY, {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 1500, "faults": list(faults), "spare": "nobody", "until_share": 0.5}}
+    )
+
+
+def drawn(seed: int) -> dict:
+    """A config with every fault type, and options randomized by seed."""
+    pick = Random(seed).choice
+    version = pick(
+        [{"version": "v3_1_1", "resend_s": pick([None, 0.3])}, {"will_delay_s": pick([0, 1]), "session_expiry_s": pick([1, 100])}]
+    )
+    return laid(
+        rough(PALETTE),
+        {
+            "devices": {"count": 6, "nodes": pick([2, 6]), "on_disk": pick([False, True]), "says_goodbye": pick([False, True])},
+            "readings": {"qos": pick([0, 1, 2, 2]), "at_most": 8},
+            "cloud": {"qos": pick([1, 2])},
+            "mqtt": {
+                **version,
+                "kept_sessions": pick([True, True, False]),
+                "persistence": pick([False, True]),
+                "in_flight": pick([1, 20]),
+                "connects_per_s": pick([None, 50]),
+                "queue": 20,
+            },
+            "sites": {
+                "summary_s": pick([None, None, 2]),
+                "spool": {
+                    "drop": pick(["oldest", "newest", "lowest_priority"]),
+                    "newest_first": pick([False, True]),
+                    "on_disk": pick([False, True]),
+                },
+            },
+            "value": {"winner": pick(["later_time", "version_vector", "cloud"])},
+            "network": {"duplicate": pick([0, 0.05])},
+        },
     )

@@ -13,8 +13,7 @@ from simulator.systems.edge.observer import Observer
 from simulator.systems.edge.outcomes import DROP_CAUSES, Leg
 from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds
-from tests.systems.edge.running import UPDATE, document, laid, numbers
-from tests.systems.edge.test_edge_seeds import drawn
+from tests.systems.edge.running import UPDATE, document, drawn, laid, numbers
 
 
 def varied(seed):

@@ -1,48 +1,12 @@
 """Under a nemesis, every invariant holds and the system recovers."""
 
-from random import Random
-
 import pytest
 
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.play import prepare
 from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds, seeds
-from tests.systems.edge.running import UPDATE, document, laid, numbers, rough
-
-
-def drawn(seed: int) -> dict:
-    """A config with every fault type, and options randomized by seed."""
-    pick = Random(seed).choice
-    version = pick(
-        [{"version": "v3_1_1", "resend_s": pick([None, 0.3])}, {"will_delay_s": pick([0, 1]), "session_expiry_s": pick([1, 100])}]
-    )
-    return laid(
-        rough(PALETTE),
-        {
-            "devices": {"count": 6, "nodes": pick([2, 6]), "on_disk": pick([False, True]), "says_goodbye": pick([False, True])},
-            "readings": {"qos": pick([0, 1, 2, 2]), "at_most": 8},
-            "cloud": {"qos": pick([1, 2])},
-            "mqtt": {
-                **version,
-                "kept_sessions": pick([True, True, False]),
-                "persistence": pick([False, True]),
-                "in_flight": pick([1, 20]),
-                "connects_per_s": pick([None, 50]),
-                "queue": 20,
-            },
-            "sites": {
-                "summary_s": pick([None, None, 2]),
-                "spool": {
-                    "drop": pick(["oldest", "newest", "lowest_priority"]),
-                    "newest_first": pick([False, True]),
-                    "on_disk": pick([False, True]),
-                },
-            },
-            "value": {"winner": pick(["later_time", "version_vector", "cloud"])},
-            "network": {"duplicate": pick([0, 0.05])},
-        },
-    )
+from tests.systems.edge.running import UPDATE, document, drawn, laid, numbers, rough
 
 
 @pytest.mark.parametrize("numbers_of_seeds", [*proof_seeds(60), *fixed_soak_seeds(1000, pieces=5)])

@@ -13,8 +13,8 @@ from simulator.systems.replicated_log.groups.assignors import Subscription
 from simulator.systems.replicated_log.groups.coordination import Settings
 from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds
+from tests.systems.replicated_log.groups.faults import BUSY, ROUGH, is_at_rest
 from tests.systems.replicated_log.groups.running import NEW, PROTOCOLS, built, config, constant, consumers, go, group, measured
-from tests.systems.replicated_log.groups.test_group_nemesis import BUSY, ROUGH, _at_rest
 from tests.systems.replicated_log.recounting import assert_conserved
 
 SESSION_S, HEARTBEAT_S, STOP_S, SLACK_S = 6, 0.5, 4.2, 0.1
@@ -152,7 +152,7 @@ def check_under_faults(protocol, static, seed):
             kind = {"up": "shut_down" if at_s < 22 and rng.random() < 0.5 else "", "down": "restart"}.get(consumer.state)
             if kind:
                 go(run, at_s, (at_s, kind, consumer.id))
-    assert any(_at_rest(go(run, until_s)) for until_s in range(42, 64)), seed
+    assert any(is_at_rest(go(run, until_s)) for until_s in range(42, 64)), seed
     figures = measured(run)
     assert not run.summary()["breaches"], seed
     assert figures["passed_over"] == 0, seed
