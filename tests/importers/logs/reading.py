@@ -14,6 +14,7 @@ from simulator.importers.logs.source import Source
 from simulator.scenarios.recordings.requests import Requests
 
 SHARED = Path(__file__).resolve().parents[4] / "shared"
+CASES = Path(__file__).resolve().parents[2] / "cases"
 
 
 def read(text: str | bytes, mapping: Mapping[str, Any] | None = None, limits: Limits | None = None) -> Requests:
@@ -21,6 +22,11 @@ def read(text: str | bytes, mapping: Mapping[str, Any] | None = None, limits: Li
     data = text.encode() if isinstance(text, str) else text
     limits = limits or Limits()
     return read_requests(Source(BytesIO(data), limits), parse_mapping(dict(mapping)) if mapping else None, limits)
+
+
+def read_case(name: str) -> Requests:
+    """The requests in a regression input."""
+    return read((CASES / name).read_bytes())
 
 
 def shared(name: str) -> bytes:

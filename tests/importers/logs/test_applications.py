@@ -10,7 +10,7 @@ import pytest
 from simulator.importers.logs import lines
 from simulator.scenarios.mistake import Mistake
 from tests.importers.logs.applications import MISLEADING, SEVERAL_LINES, js, quoted
-from tests.importers.logs.reading import read, shared
+from tests.importers.logs.reading import read, read_case
 from tests.importers.logs.written import KINDS, Asked, alb, asked, at, combined, envoy, iso
 
 MS = 1_000_000
@@ -73,7 +73,7 @@ def test_mapping_chunks_and_line_ends_do_not_change_the_result(name, monkeypatch
     ],
 )
 def test_reported_files_hold_sixty_requests(name):
-    found = read(shared(f"cases/imports/{name}"))
+    found = read_case(f"imports/{name}")
     assert (len(found.start_ns), found.reading.refused_total) == (60, 0)
     assert found.duration_ns.mean() / MS == pytest.approx(7.65 if "lograge" in name else 76.4, rel=0.003)
     assert found.start_ns[-1] / 1e9 == pytest.approx(12.4, abs=1 if found.reading.tick_ns else 0.1)

@@ -1,4 +1,4 @@
-"""Sample logs: real exports and regression cases. The files are stored next to the repository, not in it."""
+"""Sample logs: regression cases, and real exports that are stored next to the repository."""
 
 import json
 from datetime import datetime
@@ -8,7 +8,7 @@ import pytest
 
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.requests import Requests
-from tests.importers.logs.reading import read, shared
+from tests.importers.logs.reading import read, read_case, shared
 
 SAMPLES = {
     "apache-combined.log": "combined",
@@ -77,7 +77,7 @@ def test_samples_match_expected_values(name):
 
 @pytest.mark.parametrize("name", SIXTY)
 def test_same_sixty_requests_from_every_format(name):
-    found = read(shared(f"cases/{name}"))
+    found = read_case(name)
     assert len(found.start_ns) == 60 and mean_ms(found) == pytest.approx(141.2)
     assert found.start_ns[-1] / 1e9 == pytest.approx(6.93, abs=1)
 
@@ -94,24 +94,24 @@ def test_same_sixty_requests_from_every_format(name):
     ],
 )
 def test_odd_logs_are_read(name, span_s, mean):
-    found = read(shared(f"cases/{name}"))
+    found = read_case(name)
     assert found.start_ns[-1] / 1e9 == pytest.approx(span_s, abs=0.5 if found.reading.tick_ns else 1e-6)
     assert mean_ms(found) == pytest.approx(mean, rel=1e-5)
 
 
 def test_offsets_without_unit_produce_a_warning():
-    found = read(shared("cases/offsets-in-ms.jsonl"))
+    found = read_case("offsets-in-ms.jsonl")
     assert found.start_ns[-1] == 84_128_000_000
     assert any("84.1 s" in warning and "23.4 h" in warning for warning in found.reading.warnings)
 
 
 def test_aggregated_logs_are_rejected():
     with pytest.raises(Mistake, match="contains aggregates rather than individual requests"):
-        read(shared("cases/locust-history.csv"))
+        read_case("locust-history.csv")
 
 
 def test_a_coarse_clock_gives_nearly_the_same_arrivals_as_a_fine_one():
-    fine, coarse = read(shared("cases/web-ms-clock.csv.gz")), read(shared("cases/web-nginx-1s-clock.log.gz"))
+    fine, coarse = read_case("web-ms-clock.csv.gz"), read_case("web-nginx-1s-clock.log.gz")
     assert (fine.reading.tick_ns, coarse.reading.tick_ns) == (0, 1_000_000_000)
     apart = np.abs((fine.start_ns + fine.offset_ns) - (coarse.start_ns + coarse.offset_ns)) / 1e9
     assert apart.max() < 1 and apart.mean() < 0.1

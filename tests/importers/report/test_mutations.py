@@ -18,7 +18,7 @@ from simulator.importers.report.fields import mark
 from simulator.scenarios.mistake import Mistake
 
 CORPUS = Path(__file__).with_name("corpus")
-CASES = Path(__file__).parents[4] / "shared/cases/dropped"
+CASES = Path(__file__).parents[2] / "cases/dropped"
 FILES = ("workload", "autoscalers", "istio", "gateway-api", "ingresses", "compose")
 WITHOUT_EFFECT = re.compile(
     r"""(apiVersion | name | labels\..* | selector\..* | revisionHistoryLimit | serviceAccountName | ingressClassName | entryPoints
@@ -122,8 +122,6 @@ def test_every_field_is_used_or_reported(name):
 
 @pytest.mark.proof
 def test_every_field_of_the_reported_cases_is_used_or_reported():
-    if not CASES.is_dir():
-        pytest.skip("shared/cases/dropped is absent")
     found = {file.name: list(faults(list(yaml.safe_load_all(file.read_text())))) for file in sorted(CASES.glob("*.yaml"))}
     assert found and {name: fields for name, fields in found.items() if fields} == {}
 

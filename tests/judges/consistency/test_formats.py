@@ -16,7 +16,8 @@ from simulator.judges.telling import jepsen
 from tests.judges.consistency import objects, stores
 
 SHARED = Path(__file__).parents[4] / "shared"
-CASES, PUBLIC = SHARED / "cases", SHARED / "histories/public"
+CASES = Path(__file__).parents[2] / "cases"
+PUBLIC = SHARED / "histories/public"
 TRIED = settings(max_examples=60, derandomize=True, deadline=None, database=None)
 KINDS = [
     objects.Lock,
@@ -195,7 +196,6 @@ CASE_VERDICTS = {
 }
 
 
-@pytest.mark.skipif(not CASES.exists(), reason="the cases of the shared folder are not here")
 @pytest.mark.parametrize("name", CASE_VERDICTS)
 def test_shared_cases_get_expected_verdicts(name):
     (found,) = read((CASES / name).read_text())

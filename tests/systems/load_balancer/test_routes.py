@@ -12,7 +12,7 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from tests.systems.load_balancer.twins import balancer, requests
 
-CASES = Path(__file__).resolve().parents[4] / "shared" / "cases"
+CASES = Path(__file__).resolve().parents[2] / "cases"
 LIGHT = {"arrivals": {"law": "poisson", "rate_per_s": 200}, "service": {"law": "deterministic", "mean_ms": 0.01}}
 """No request is ever queued, so the rotation alone determines routing."""
 SERVICES = {"servers": [{"count": 4}, {"count": 3}], "classes": [{"share": 1, "group": 1}, {"share": 1, "group": 2}, {"share": 1}]}
@@ -67,8 +67,6 @@ def test_session_affinity_is_per_group() -> None:
 
 def test_two_services_behind_one_balancer_are_evenly_balanced() -> None:
     path = CASES / "two-services-in-turn.json"
-    if not path.exists():
-        pytest.skip(f"{path.name} is not beside the repository")
     run = balancer(json.loads(path.read_text())["config"], 60 * S)
     run.advance(60 * S)
     assert [int(count) // 10 for count in run.state.nodes["sent"][:4]] == [224] * 4
