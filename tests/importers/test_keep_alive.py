@@ -11,7 +11,6 @@ from simulator.importers import logs
 from simulator.importers.logs.keep_alive import compared
 from simulator.scenarios.document import parse
 
-pytestmark = pytest.mark.xdist_group("architecture")
 AZURE = Path(__file__).resolve().parents[3] / "shared/traces/AzureFunctions2021_first199.csv"
 
 

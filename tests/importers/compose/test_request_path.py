@@ -5,8 +5,6 @@ import pytest
 from tests.importers.compose.diagrams import Imported, calls, compose
 from tests.importers.logs.reading import shared
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 DB = "db: {image: postgres}"
 SHOP = "shop: {image: shop, ports: ['80:80'], depends_on: [db]}"
 

@@ -9,8 +9,6 @@ from tests.importers.compose.diagrams import Imported, calls
 from tests.importers.importing import outcome
 from tests.importers.kubernetes.written import cluster, service, workload
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 APP = """
 services:
   app: {image: "tracker:3", depends_on: [db]}

@@ -5,8 +5,6 @@ import pytest
 from tests.importers.compose.diagrams import calls
 from tests.importers.kubernetes.written import canary, cluster, ingress, service, workload
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 APPS = [make(name) for name in ("web", "next") for make in (workload, service)]
 
 

@@ -11,8 +11,6 @@ from simulator.systems.architecture.kernel.enums import Phase
 from tests.importers.kubernetes.written import cluster, manifest, workload
 from tests.systems.architecture.observed import observed
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 WORK_S = 0.005
 
 

@@ -4,8 +4,6 @@ import pytest
 
 from tests.importers.kubernetes.written import cluster, manifest, service, workload
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 REQUEST = {"resources": {"requests": {"cpu": "500m"}}}
 
 

@@ -18,8 +18,6 @@ from tests.importers.traces.generated import requests
 from tests.importers.traces.public_samples import SAMPLES
 from tests.importers.traces.written import Piece, graph
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def asked(service, name, start, work, *children, network=200):
     """The client and server spans of a call that begins at `start` and has service time `work`."""

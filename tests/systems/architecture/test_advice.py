@@ -9,7 +9,6 @@ from tests.proof import proof_seeds
 from tests.systems.architecture.diagrams import built, go
 from tests.systems.architecture.random_trees import RATE, SECONDS, diagram
 
-pytestmark = pytest.mark.xdist_group("architecture")
 CAPACITIES = ("cores", "threads", "connections", "limit", "at_once")
 NOISE, MATERIAL = 0.03, 0.1
 """Fractions of the throughput: the random variation between two runs, and the smallest gain worth advising."""

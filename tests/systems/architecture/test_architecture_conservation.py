@@ -12,7 +12,6 @@ from tests.proof import proof_seeds, soak_seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, fortress, go, pooled, service, shop
 from tests.systems.architecture.observed import watch_calls
 
-pytestmark = pytest.mark.xdist_group("architecture")
 SECONDS = 10
 
 

@@ -6,8 +6,6 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.judges.statistics import mean_interval
 from tests.systems.architecture.diagrams import answered, at_rate, built, chain, clients, constant, go, link, service
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def mean_ms(config, seconds, seeds=8):
     """The confidence interval of the mean latency over several seeds."""

@@ -10,7 +10,6 @@ from simulator.systems.architecture.presets import PRESETS
 from tests.systems.architecture.deterministic import app, call, db, pause, users
 from tests.systems.architecture.diagrams import built, constant, go, link
 
-pytestmark = pytest.mark.xdist_group("architecture")
 HOUR_MS = 3_600_000
 
 

@@ -17,8 +17,6 @@ from tests.systems.architecture.autoscaled import decisions, web
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, go
 from tests.systems.architecture.observed import observed
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 KUBERNETES = {  # pkg/controller/podautoscaler, TestReplicaCalc<name>: (current, target, measured pods, unready, missing, expected)
     "ScaleUp": (3, 0.3, [0.3, 0.5, 0.7], 0, 0, 5),
     "ScaleUpUnreadyLessScale": (3, 0.3, [0.5, 0.7], 1, 0, 4),

@@ -7,8 +7,6 @@ from tests.systems.architecture.cache_aside import lookups, shop
 from tests.systems.architecture.diagrams import answered, built, constant, go
 from tests.systems.architecture.observed import is_binomial
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def drained(config, seconds, *actions):
     """A run whose load has stopped, so that no request is half done."""

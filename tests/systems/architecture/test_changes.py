@@ -10,8 +10,6 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.systems.architecture.diagrams import chain, clients, constant
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def lookup(**more):
     """Cached pages, and orders that are never cached."""

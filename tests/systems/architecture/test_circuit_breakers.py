@@ -11,7 +11,6 @@ from simulator.systems.architecture.kernel.enums import BreakerState
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.observed import observed
 
-pytestmark = pytest.mark.xdist_group("architecture")
 TIMEOUT_MS = 60
 FAULTS = (
     (5, "slower", "api-0", {"factor": 8}),

@@ -4,7 +4,6 @@ import pytest
 
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, service
 
-pytestmark = pytest.mark.xdist_group("architecture")
 LONG = constant(500)
 BACKENDS = {
     "service": service("back", LONG),

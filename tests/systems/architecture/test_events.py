@@ -6,8 +6,6 @@ import pytest
 
 from tests.systems.architecture.diagrams import answered, built, clients, constant, go, link, service
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def events(rate_per_s, errors=0.0, arrivals="poisson", queue=None, **function):
     """Clients in front of an event queue, whose function calls a service with the given error rate."""

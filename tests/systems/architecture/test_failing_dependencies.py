@@ -12,8 +12,6 @@ from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, 
 from tests.systems.architecture.overloads import function, queue, summary, waits
 from tests.systems.architecture.random_trees import diagram
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def external(ms, **more):
     return {"kind": "service", "name": "ext", "endpoints": [{"steps": [waits(ms)], **more}]}

@@ -6,8 +6,6 @@ from simulator.engine.action import ActionRefused
 from tests.proof import seeds, soak_seeds
 from tests.systems.architecture.diagrams import ROUGH, built, chain, clients, constant, fortress, go, service
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def done(run, part):
     return [int(run.state.nodes["responses"][node.index]) for node in run.cluster.of(part)]

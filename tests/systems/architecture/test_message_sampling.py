@@ -4,8 +4,6 @@ import pytest
 
 from tests.systems.architecture.diagrams import built, clients, go, service
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def test_client_groups_are_sampled_in_proportion_and_labelled():
     run = go(built({"parts": [clients(1000, name="users"), clients(3000, name="bots"), service("app")]}), 1)

@@ -6,8 +6,6 @@ from simulator.systems.architecture.options.names import valid_name
 from tests.systems.architecture.diagrams import ROUGH, built, clients, go
 from tests.systems.architecture.unusual_names import NAMES, scenario
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 @pytest.mark.parametrize(
     ("text", "name"),

@@ -11,7 +11,6 @@ from simulator.systems.architecture.tracing.segment_writer import CALL, RESPONSE
 from tests.systems.architecture.diagrams import ROUGH, built, chain, clients, go, service, shop
 from tests.systems.load_balancer.twins import balancer, requests
 
-pytestmark = pytest.mark.xdist_group("architecture")
 RATE, SERVERS, WORK = 400.0, 5, {"law": "exponential", "mean_ms": 10.0}
 FEW = ("least_connections", "maglev", "power_of_two", "prequal")
 MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}

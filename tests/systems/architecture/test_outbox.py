@@ -6,8 +6,6 @@ from tests.proof import proof_seeds, soak_seeds
 from tests.systems.architecture.bug_diagrams import orders
 from tests.systems.architecture.diagrams import ROUGH, answered, built, go
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def metrics(run):
     return {row["key"]: row["value"] for row in run.summary()["metrics"]}

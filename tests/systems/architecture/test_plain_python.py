@@ -5,8 +5,6 @@ import pytest
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, chain, clients, fortress, go, pooled, service, shop
 from tests.systems.load_balancer.twins import STRATEGIES
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def both_ways(monkeypatch, config, seconds):
     """The summaries, each with its digest, of the interpreted and of the compiled kernel."""

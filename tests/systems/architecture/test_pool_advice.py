@@ -13,7 +13,6 @@ from tests.fixed_seeds import fixed_soak_seeds
 from tests.proof import proof_seeds
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link
 
-pytestmark = pytest.mark.xdist_group("architecture")
 RATE, SECONDS = 100, 60
 NOISE, MATERIAL = 0.05, 0.15
 """Fractions of the throughput: the random variation between two runs, and the smallest gain worth advising."""

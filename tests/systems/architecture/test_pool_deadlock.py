@@ -6,8 +6,6 @@ from tests.systems.architecture.diagrams import built, clients, go, link
 from tests.systems.architecture.differential import exact_differences
 from tests.systems.architecture.thread_pools import burst, component, endpoint
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def callback(load, threads, timeout_ms=None, back=None, **more):
     """a.get calls b.get, which calls a.back."""

@@ -7,7 +7,6 @@ from simulator.systems.architecture.options.diagram import FunctionPart
 from simulator.systems.architecture.presets import PRESETS
 from tests.systems.architecture.diagrams import built, clients, constant, go, link
 
-pytestmark = pytest.mark.xdist_group("architecture")
 COVERED = {
     "concurrency",
     "keep_alive_s",

@@ -12,7 +12,6 @@ from simulator.systems.architecture.options.policies import Rollout
 from tests.systems.architecture.diagrams import built, clients, constant, go, link, service, shop
 from tests.systems.architecture.observed import observed
 
-pytestmark = pytest.mark.xdist_group("architecture")
 DEPLOY = (2, "deploy", "web-0")
 ONE_BY_ONE = {"max_surge": 1, "max_unavailable": 0}
 

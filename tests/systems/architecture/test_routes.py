@@ -5,8 +5,6 @@ import pytest
 from tests.systems.architecture.diagrams import answered, at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.observed import is_binomial
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def proxy(kind, *routes, **more):
     return {"kind": kind, "name": "front", "routes": list(routes), **more}

@@ -12,8 +12,6 @@ from tests.systems.architecture.autoscaled import decisions, web
 from tests.systems.architecture.diagrams import built
 from tests.systems.architecture.observed import observed
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def pods(value, period_s=60):
     return {"kind": "pods", "value": value, "period_s": period_s}

@@ -9,8 +9,6 @@ from simulator.systems.architecture.tracing.figures import LiveFigures
 from tests.builtin import builtin
 from tests.systems.architecture.diagrams import ROUGH, fortress, shop
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def document_of(config, duration_s):
     return parse({"format": "distviz-scenario/1", "system": "architecture", "title": "A", "duration_s": duration_s, "config": config})

@@ -5,7 +5,6 @@ import pytest
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.overloads import CALL_DB, in_a_row, store, summary
 
-pytestmark = pytest.mark.xdist_group("architecture")
 REPORT = service("report", constant(3000), cores=1)
 
 

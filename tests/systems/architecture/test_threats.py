@@ -6,8 +6,6 @@ from tests.proof import proof_seeds, soak_seeds
 from tests.systems.architecture.bug_diagrams import DEFENDED, OF_GATEWAYS, behind_a_gateway
 from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, service, shop
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def paying(threat=None, remembers=True, **more):
     """Customers call an order service, which calls a payment service."""

@@ -8,8 +8,6 @@ from simulator.systems.architecture.kernel.layout import LogColumn
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, go, service
 from tests.systems.architecture.observed import watch_calls
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def one_service(rate_per_s, timeout_ms):
     return {

@@ -4,8 +4,6 @@ import pytest
 
 from tests.systems.architecture.diagrams import answered, built, clients, constant, go, link, service
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 @pytest.mark.parametrize(
     ("work_ms", "errors", "options", "attempts", "latency_ms"),

@@ -6,8 +6,6 @@ from tests.systems.architecture.connection_pools import READ, shop
 from tests.systems.architecture.deterministic import call, pause
 from tests.systems.architecture.diagrams import ROUGH, built, go
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 def transaction(held_steps, *between):
     return [READ | {"held_steps": held_steps}, *between, READ, pause(200)]

@@ -21,8 +21,6 @@ from tests.systems.architecture.overloads import (
     waits,
 )
 
-pytestmark = pytest.mark.xdist_group("architecture")
-
 
 @pytest.mark.proof_rows("throttled events", "delayed at a rate limit", "single flight that times out", "single flight that never ends")
 @pytest.mark.parametrize("case", OVERLOADS)
