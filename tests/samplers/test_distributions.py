@@ -206,15 +206,19 @@ ROWS = [
 ]
 
 
-@pytest.mark.parametrize(
-    "count",
-    [
-        pytest.param(6000, id="few"),
-        pytest.param(80_000, id="many", marks=pytest.mark.proof),
-        pytest.param(400_000, id="most", marks=pytest.mark.soak),
-    ],
-)
-@pytest.mark.parametrize("row", ROWS, ids=[row.name for row in ROWS])
+CHEAP = ("ConstantDelay", "ConstantWork", "Node.below", "Node.uniform", "times within a tick", "uniforms")
+
+
+def list_sample_sizes(row):
+    """The largest sample is drawn in the soak, unless the sampler is cheap."""
+    few = pytest.param(row, 6000, id=f"{row.name}-few")
+    if row.name.partition("(")[0] in CHEAP:
+        return [few, pytest.param(row, 400_000, id=f"{row.name}-many")]
+    more = pytest.param(row, 80_000, id=f"{row.name}-more", marks=pytest.mark.proof)
+    return [few, more, pytest.param(row, 400_000, id=f"{row.name}-many", marks=pytest.mark.soak)]
+
+
+@pytest.mark.parametrize(("row", "count"), [case for row in ROWS for case in list_sample_sizes(row)])
 def test_a_sampler_follows_its_closed_form(row, count):
     wanted = round(count / row.cost)
     drawn = row.draw(wanted)

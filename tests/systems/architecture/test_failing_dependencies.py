@@ -7,7 +7,7 @@ import pytest
 
 from simulator.systems.architecture.bottlenecks.bottleneck import RESOURCES
 from tests.fixed_seeds import fixed_soak_seeds
-from tests.proof import seeds
+from tests.proof import proof_seeds, seeds
 from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service, shop
 from tests.systems.architecture.overloads import function, queue, summary, waits
 from tests.systems.architecture.random_trees import diagram
@@ -167,8 +167,7 @@ def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
     }
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("some", seeds(4, 200))
+@pytest.mark.parametrize("some", [*proof_seeds(40), *fixed_soak_seeds(200)])
 def test_overload_timeouts_are_not_diagnosed_as_slow_component(some):
     found = {seed: summary(with_timeouts(diagram(seed), random.Random(-seed)), seconds=20) for seed in some}
     assert any(result["outcomes"].get("timeout") for result in found.values())
