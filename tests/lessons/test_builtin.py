@@ -17,7 +17,7 @@ from simulator.standalone.lessons.library import builtin_file
 from simulator.standalone.lessons.parser import LANGUAGES, read_lesson
 from simulator.standalone.lessons.run_data import RunData
 from simulator.standalone.lessons.scope import PLACEHOLDER
-from tests.test_vocabulary import dialect_in
+from tests.vocabulary import dialect_in
 
 CHAPTERS = list(chapters())[:13]
 NUMBER_WORDS = "three|four|five|six|seven|eight|nine|ten|eleven|twelve|fifteen|twenty|thirty|forty|fifty|sixty|hundred|thousand"

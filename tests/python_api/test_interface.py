@@ -11,8 +11,8 @@ from functools import cached_property
 import pytest
 
 import distviz
-from tests.runs.test_simulate_proxy import FILES
-from tests.test_docs import blocks, page
+from tests.manual_pages import blocks, page
+from tests.runs.proxy_inputs import FILES
 from tests.test_tidy import ROOT
 
 NO_SIDE_EFFECTS = """

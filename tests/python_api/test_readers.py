@@ -9,8 +9,8 @@ from django.core.management import call_command
 
 import distviz
 from tests.python_api.commands import command_json
-from tests.runs.test_import_command import QUERIES
-from tests.runs.test_simulate_proxy import FILES
+from tests.runs.import_inputs import QUERIES
+from tests.runs.proxy_inputs import FILES
 from tests.test_tidy import ROOT
 
 STALE_READ = [

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.test_startup import python
+from tests.fresh_process import python
 
 WITHOUT_DJANGO = """
 import sys

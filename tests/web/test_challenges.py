@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from simulator.runs.challenges import repository
 from simulator.runs.models import Assignment, Challenge, HandIn, Run, Try
 from simulator.runs.runs import worker
-from tests.runs.test_challenges import SOLVES, S
+from tests.runs.challenge_actions import SOLVES, S
 
 pytestmark = pytest.mark.django_db
 

@@ -6,7 +6,7 @@ import pytest
 
 from simulator.runs import service
 from simulator.runs.runs import worker
-from tests.runs.test_judge_transactions import SKEW
+from tests.runs.write_skew import SKEW
 from tests.web.conftest import who_of
 from tests.web.test_judge import STALE, post
 

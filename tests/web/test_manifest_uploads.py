@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.runs.test_import_command import FILES, command
+from tests.runs.import_inputs import FILES, command
 from tests.web.architecture_uploads import ARCHITECTURE, upload
 
 pytestmark = pytest.mark.django_db

@@ -17,7 +17,7 @@ from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import task_queue
 from simulator.standalone.series_colours import series_colours
 from simulator.web.my_work import entries
-from tests.runs.test_challenges import SOLVES
+from tests.runs.challenge_actions import SOLVES
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.my_work import expanded, rows
 from tests.web.work_samples import LANES, PAXOS

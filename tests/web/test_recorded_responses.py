@@ -11,8 +11,8 @@ from simulator.scenarios.questions import recovery_setup
 from tests.builtin import builtin
 from tests.maelstrom.recorded_runs import exported
 from tests.recorded_text import assert_as_recorded
+from tests.runs.challenge_actions import SOLVES, S
 from tests.runs.conftest import BUG, CRASH, DOCUMENT, PROTOCOL, announced, experiment_steps  # noqa: F401 (fixtures)
-from tests.runs.test_challenges import SOLVES, S
 from tests.scenarios.questions import single, storm
 from tests.web import test_experiments, test_hunts
 from tests.web.proxy_files import NGINX, access_log

@@ -11,7 +11,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.importers.traces.test_guesses import edited, steady
 from tests.importers.traces.written import numbered, otlp
-from tests.runs.test_import_command import QUERIES
+from tests.runs.import_inputs import QUERIES
 from tests.web.architecture_uploads import upload
 from tests.web.test_experiments import post
 

@@ -16,10 +16,10 @@ from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.play import prepare
 from simulator.standalone.custom_systems import folder
+from tests.built_wheel import wheel  # noqa: F401  a fixture
 from tests.own_folder import example
 from tests.scenarios.conformance.lease_lock import CORRECT, SCENARIO, UNCHECKED, changed, checked, in_begin, on_write
 from tests.terminal.screens import as_json, piped
-from tests.test_package import wheel  # noqa: F401  a fixture
 
 COMMANDS = {"simulate": ["simulate"], "hunt": ["hunt", "--seeds", "12", "--set", "faulty=no_fencing"]}
 both_commands = pytest.mark.parametrize("command", COMMANDS)
