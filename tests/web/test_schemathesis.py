@@ -58,15 +58,19 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
     who = who_of(visitor)
 
     def run() -> str:
+        if path.endswith("/file.html"):  # the interactive file needs a real summary
+            return str(compute_run().pk)
         made = service.create_run(PROTOCOL, who) if protocol(path) else run_of(who, 2, State.DONE)
-        summary = made.summary and made.summary | {"events": 30}  # every real summary has them, and the interactive file reads them
-        Run.objects.filter(pk=made.pk).update(state=State.DONE, summary=summary)
+        Run.objects.filter(pk=made.pk).update(state=State.DONE)
         return str(made.pk)
 
-    def repeats() -> str:
+    def compute_run() -> Run:
         made = run_of(who, duration_s=1)
         worker.execute(made.pk, "test")
-        return str(create_repeats(Run.objects.get(pk=made.pk), who).pk)
+        return Run.objects.get(pk=made.pk)
+
+    def repeats() -> str:
+        return str(create_repeats(compute_run(), who).pk)
 
     def challenge() -> Challenge:
         return Challenge.objects.create(key="commit-in-doubt", document=challenges()["commit-in-doubt"].document(), **who.marks())
