@@ -8,7 +8,7 @@ import pytest
 from simulator.importers.uploads import kind_of_file
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
-from tests.importers.compose.test_compose import SHOP
+from tests.importers.compose.diagrams import SHOP
 from tests.importers.traces.written import FORMATS, Piece, numbered, otlp
 from tests.web.architecture_uploads import ARCHITECTURE, upload
 

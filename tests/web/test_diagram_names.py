@@ -11,7 +11,7 @@ from simulator.judges.telling.shiviz import PARSER
 from simulator.runs.models import Run, State
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from tests.systems.architecture.test_names import NAMES, scenario
+from tests.systems.architecture.unusual_names import NAMES, scenario
 
 
 @pytest.mark.proof

@@ -9,7 +9,8 @@ from django.core.management import call_command
 from simulator.runs.models import Run
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from tests.importers.traces.test_guesses import edited, steady
+from tests.importers.traces.documents import edited
+from tests.importers.traces.workloads import steady
 from tests.importers.traces.written import numbered, otlp
 from tests.runs.import_inputs import QUERIES
 from tests.web.architecture_uploads import upload

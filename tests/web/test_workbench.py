@@ -4,7 +4,7 @@ import pytest
 
 from simulator.runs.models import Run
 from simulator.runs.runs import ahead, worker
-from tests.systems.architecture.test_names import NAMES, scenario
+from tests.systems.architecture.unusual_names import NAMES, scenario
 
 pytestmark = pytest.mark.django_db
 
