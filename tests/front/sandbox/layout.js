@@ -1,7 +1,8 @@
 // Sizes, focus and dialogs for a document that is never rendered. No size depends on a font or a style sheet.
 
 import { everyFrame } from "./clock.js";
-import { effect, nameOf } from "./transcript.js";
+import { nameOf } from "./outline.js";
+import { effect } from "./transcript.js";
 
 const PICTURES = ".lane-canvas, .spacetime-canvas, .spacetime-picture";
 const NOT_SYNCHRONOUS = ["toggle", "resize", "visibilitychange", "focus", "blur", "select", "selectionchange", "scroll", "pageshow", "online"];

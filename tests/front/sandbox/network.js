@@ -1,8 +1,8 @@
 // Requests, the socket, navigation and downloads. Each is noted as a side effect; requests go to server.py, one at a time.
 
 import { decode } from "../../../static/vendor/msgpack.js";
-import { mix, short } from "./checksum.js";
 import { inOrder } from "./clock.js";
+import { describeBody, describeFile } from "./payloads.js";
 import { effect } from "./transcript.js";
 
 const ORIGIN = "http://testserver";
@@ -35,7 +35,7 @@ async function request(method, url, body, headers = {}) {
   const content = body instanceof FormData ? await fieldsOf(body) : body instanceof File ? await real.text.call(body) : body ?? null;
   const { pathname, search } = new URL(url, address);
   const response = await relay({ method, path: pathname + search, content, in_place: "Distviz-In-Place" in headers });
-  effect(`${method} ${pathname}${search} ${content ? `${short(mix(0, content))} ` : ""}-> ${response.status}`);
+  effect(`${method} ${pathname}${search} -> ${response.status}`, describeBody(pathname, content));
   return response;
 }
 
@@ -107,12 +107,15 @@ globalThis.Blob = class {
   }
 };
 
-URL.createObjectURL = ({ parts }) => `blob:${short(mix(0, parts))}`;
+URL.createObjectURL = ({ parts }) => {
+  effect("create a file", describeFile(parts.join("")));
+  return "blob:file";
+};
 history.pushState = (_state, _title, url) => effect(`address ${(address.href = new URL(url, address)).href.replace(ORIGIN, "")}`);
 history.replaceState = (_state, _title, url) => (address.href = new URL(url, address));
 history.back = () => effect("back");
 globalThis.confirm = (question) => !effect(`confirm: ${question}`);
-Object.defineProperty(navigator, "clipboard", { value: { writeText: async (text) => effect(`copy ${text.length > 100 ? short(mix(0, text)) : text}`) } });
+Object.defineProperty(navigator, "clipboard", { value: { writeText: async (text) => effect("copy", describeFile(text)) } });
 
 function follow(link) {
   effect(`follow ${link.getAttribute("href")} ${link.download ?? ""}`);
@@ -123,7 +126,8 @@ globalThis.HTMLAnchorElement.prototype.click = function () {
   return this.isConnected ? click.call(this) : follow(this);
 };
 globalThis.HTMLFormElement.prototype.submit = function () {
-  effect(`submit ${short(mix(0, [...new FormData(this)].filter(([name]) => name !== "csrfmiddlewaretoken")))}`);
+  const fields = [...new FormData(this)].filter(([name]) => name !== "csrfmiddlewaretoken");
+  effect("submit", describeBody("form", fields));
 };
 addEventListener("click", (event) => {
   const link = event.target.closest("a[href]");

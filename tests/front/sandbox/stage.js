@@ -2,7 +2,9 @@
 
 import { pass } from "./clock.js";
 import { screen } from "./layout.js";
-import { include, look } from "./transcript.js";
+import { describeArea } from "./marks.js";
+import { round, stable } from "./text.js";
+import { include, isNovel, look } from "./transcript.js";
 import { grid, one, pointer, pressEach, settle, step, tap } from "./user.js";
 
 const PICTURE = ".lane-canvas";
@@ -41,7 +43,7 @@ export async function scan(count) {
   for (let index = 0; index <= count; index += 1) {
     desk.seek(desk.duration_ns * (index / count) ** 1.3);
     await pass(1, 16);
-    look();
+    look(`${round(desk.cursor.peek() / 1e9, 2)} s`);
   }
   await step(`scan ${count} moments`, () => desk.seek(before_ns));
 }
@@ -51,7 +53,7 @@ export function play() {
   return step("play", async () => {
     desk.play();
     await pass(3, 70);
-    look();
+    look("playing");
     desk.pause();
   });
 }
@@ -62,8 +64,8 @@ export async function sizes(list) {
   for (const size of list) {
     screen.picture = size;
     await pass(2, 16);
+    look(size.join("x"));
     hits(10, 6);
-    look();
   }
   await step(`pictures of ${list.map((size) => size.join("x")).join(" ")}`, () => (screen.picture = before));
 }
@@ -73,7 +75,7 @@ export async function selectEach(most, controls) {
   for (const [kind, point] of [...hits(36, 24)].slice(0, most)) {
     pointer(one(PICTURE), "pointermove", point);
     await pass(1, 16);
-    look();
+    look("hover");
     await step(`select ${kind}`, () => tap(one(PICTURE), point));
     const [at_ns, tab] = [desk.cursor.peek(), desk.tab.peek()];
     if (!(await pressEach(".inspector", "^(Hide|Close|Overview|Actions|Remove|Rename|Clear)", controls))) continue;
@@ -94,17 +96,20 @@ export function onThing(type, name) {
 
 /** Tests a grid for hits and their tips. Returns a point for each kind of thing. */
 function hits(columns, rows) {
-  const [kinds, tipped] = [new Map(), new Set()];
   const { picture, shown } = drawn;
-  for (const point of grid(one(PICTURE), columns, rows)) {
-    const hit = picture.hit(...point, shown, 8);
-    const text = JSON.stringify(hit ?? null);
-    include("hits", text);
-    if (!hit || tipped.has(text)) continue;
-    tipped.add(text);
-    include("tips", desk.kernel.tip(drawn, hit, desk) ?? "");
-    const kind = hit.link ? "link" : hit.arrow ? "arrow" : text.replace(/[-\d.]+|["{}]/g, "").slice(0, 40);
-    if (!kinds.has(kind)) kinds.set(kind, point);
-  }
-  return kinds;
+  const tested = grid(one(PICTURE), columns, rows).map((point) => ({ point, hit: picture.hit(...point, shown, 8) }));
+  const found = tested.filter(({ hit }) => hit);
+  const kinds = [...Map.groupBy(found, ({ hit }) => kindOf(hit))];
+  const areas = kinds.map(([kind, group]) => `${group.length} × ${kind} ${describeArea(group.map(({ point }) => point))}`);
+  include(`hits on a grid of ${columns}x${rows}`, areas);
+  const distinct = new Map(found.map(({ hit }) => [JSON.stringify(hit), hit]));
+  const tips = [...distinct.values()].map((hit) => stable(desk.kernel.tip(drawn, hit, desk) || ""));
+  include("tips", tips.filter((tip) => tip && isNovel(tip)));
+  return new Map(kinds.map(([kind, [{ point }]]) => [kind, point]));
+}
+
+function kindOf(hit) {
+  if (hit.link) return "link";
+  if (hit.arrow) return "arrow";
+  return JSON.stringify(hit).replace(/[-\d.]+|["{}]/g, "").slice(0, 40);
 }

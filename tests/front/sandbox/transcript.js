@@ -1,138 +1,119 @@
-// Writes down what each step changed: side effects, new texts, and checksums of the regions and canvases.
+// Writes down what each step changed: side effects, the lines of each region, and the marks on each canvas. __init__.py explains the format.
 
 import { drawnOn } from "./canvas.js";
-import { letters, mix, short, stable, word } from "./checksum.js";
+import { describeMarks } from "./marks.js";
+import { outlinePage } from "./outline.js";
+import { clip, listFirst, patternOf, stable } from "./text.js";
 
-const REGIONS = "dialog, aside, [role=tabpanel], .stage-head, .verdict-strip, .transport, .menu, .toasts";
-const UNSEEN = new Set(["SCRIPT", "NOSCRIPT", "LINK"]);
-const LINE_LETTERS = 180;
-const STEP_LETTERS = { text: 700, drawn: 300, effects: 200 };
-const BROKEN = /\bNaN\b|(?<!but )\bundefined\b|\[object |\bInfinity\b/; // GFS has regions that are "consistent but undefined"
+const LINE_LETTERS = 320;
+const END = "the end";
 
 const lines = [];
 const seen = new Set();
-const sums = new WeakMap();
-const regionSums = new Map();
-const changes = new globalThis.MutationObserver(invalidate);
-let step = fresh();
+const canvasSizes = new WeakMap();
+const canvasTexts = new WeakMap();
+let regions = new Map();
+let step = [];
 
-changes.observe(document.documentElement, { subtree: true, childList: true, attributes: true, characterData: true });
-
-/** Notes something that the page did besides showing. */
-export function effect(text) {
-  step.effects.push(stable(text));
+/** Notes something that the page did besides showing, and what it sent or saved in doing so. */
+export function effect(text, details = []) {
+  step.push(`  ! ${clip(text, LINE_LETTERS)}`, ...details.map(indent));
 }
 
-/** Includes `value` in the step's checksum called `name`. */
-export function include(name, value) {
-  step.sums.set(name, mix(step.sums.get(name) ?? 0, value));
+/** Adds lines under a heading, if there are any. */
+export function include(heading, details) {
+  if (details.length === 1) step.push(`  ${heading}: ${clip(details[0], LINE_LETTERS)}`);
+  if (details.length > 1) step.push(`  ${heading}:`, ...details.map(indent));
 }
 
-/** What a user would call an element. */
-export function nameOf(element) {
-  const label = element.getAttribute("aria-label") || element.labels?.[0]?.textContent || element.textContent || element.title || element.name || element.localName;
-  return clip(label, 36);
+/** Whether `text` differs by more than its numbers from all that this test has passed here before. */
+export function isNovel(text) {
+  return addNew(`like ${patternOf(text)}`);
 }
 
-/** Takes in the present state of the page. A step may look several times. */
-export function look() {
-  invalidate(changes.takeRecords());
-  const now = new Map([["page", mix(sumOf(document.body), document.title)]]);
-  for (const region of document.querySelectorAll(REGIONS)) now.set(regionName(region), word(now.get(regionName(region)) ?? 0, sumOf(region)));
-  now.set("fields", mix(0, [...document.querySelectorAll("input, select, textarea")].filter((field) => !isToken(field)).map((field) => `${field.value} ${field.checked}`)));
-  for (const [name, sum] of now) if (regionSums.get(name) !== sum) include(name, { checksum: sum });
-  regionSums.clear();
-  for (const [name, sum] of now) regionSums.set(name, sum);
-  for (const context of drawnOn) {
-    include(`canvas:${(context.canvas.closest("[class]:not(canvas)")?.classList[0] ?? "gone").replace("-canvas", "")}`, context);
-    for (const text of context.texts) note(step.drawn, text);
-    Object.assign(context, { calls: 0, checksum: 0 }).texts.clear();
-  }
+/** Takes in the present state of the page. A step may look several times, and names each `moment`. */
+export function look(moment) {
+  const start = step.length;
+  const now = outlinePage();
+  for (const [name, outline] of now) include(name, describeChange(regions.get(name) ?? [], outline, moment === END));
+  include("closed", [...regions.keys()].filter((name) => !now.has(name)));
+  regions = now;
+  for (const context of drawnOn) includeCanvas(context);
   drawnOn.clear();
+  const needsName = moment !== END || step.some((line) => line.startsWith("  @"));
+  if (needsName && step.length > start) step.splice(start, 0, `  @ ${moment}`);
 }
 
 /** Ends a step with a last look. */
 export function write(title) {
-  look();
-  const checksums = [...step.sums].map(([name, sum]) => `${name} ${short(sum)}`);
-  const effects = step.effects.join("; ");
-  lines.push(`> ${stable(title)}`);
-  if (effects) lines.push(`  ! ${clip(effects, STEP_LETTERS.effects)}${effects.length > STEP_LETTERS.effects ? short(mix(0, effects)) : ""}`);
-  if (step.text.length) lines.push(`  ${firstNew(step.text, STEP_LETTERS.text)}`);
-  if (step.drawn.length) lines.push(`  ~ ${firstNew(step.drawn, STEP_LETTERS.drawn)}`);
-  if (checksums.length) lines.push(`  # ${checksums.join(", ")}`);
-  step = fresh();
+  look(END);
+  lines.push(`> ${stable(title)}`, ...step);
+  step = [];
 }
 
 export function transcript() {
-  return lines.filter((line) => !/^[ ~]*$/.test(line)).join("\n");
+  return lines.join("\n");
 }
 
-function fresh() {
-  return { effects: [], text: [], drawn: [], sums: new Map() };
+function indent(text) {
+  return `    ${clip(text, LINE_LETTERS)}`;
 }
 
-function clip(text, most) {
-  const line = stable(text).replace(/\s+/g, " ").trim();
-  return line.length > most ? `${line.slice(0, most)}…` : line;
+function addNew(key) {
+  const isNew = !seen.has(key);
+  seen.add(key);
+  return isNew;
 }
 
-function note(list, text) {
-  if (BROKEN.test(text)) console.error(`The page shows: ${text}`);
-  list.push(text);
+/** Novel lines in full, and lines with new numbers in brief. At the end of a step also those that are back or gone. */
+function describeChange(before, after, isEnd) {
+  const added = subtract(after, before);
+  const unseen = added.filter(addNew);
+  const novel = unseen.filter(isNovel);
+  const renumbered = subtract(unseen, novel);
+  const change = novel.map((line) => `+ ${line}`);
+  if (renumbered.length) change.push(`~ ${listFirst(renumbered, isEnd ? 4 : 2, 70)}`);
+  if (!isEnd) return change;
+  const back = subtract(added, unseen);
+  const replaced = new Set(added.map(patternOf));
+  const gone = subtract(before, after).filter((line) => !replaced.has(patternOf(line)));
+  return [...change, ...describeBackAndGone(back, gone)];
 }
 
-/** As many texts as fit, of those that differ from all earlier ones by more than their numbers. */
-function firstNew(texts, most) {
-  const chosen = [];
-  for (const text of texts) {
-    const shape = stable(text).replace(/[\d.,]+/g, "0").trim();
-    if (seen.has(shape) || !/\p{L}/u.test(shape)) continue;
-    seen.add(shape);
-    if (most <= 0) continue;
-    chosen.push(clip(text, LINE_LETTERS));
-    most -= chosen.at(-1).length + 3;
+function describeBackAndGone(back, gone) {
+  const change = [];
+  if (back.length) change.push(`= ${listFirst(back, 1, 50)}`);
+  if (gone.length) change.push(`- ${listFirst(gone, 1, 30)}`);
+  return change;
+}
+
+function subtract(texts, others) {
+  const known = new Set(others);
+  return [...new Set(texts)].filter((text) => !known.has(text));
+}
+
+/** The whole frame when a canvas first has a size, and later the groups of marks that show something new. */
+function includeCanvas({ canvas, marks }) {
+  const name = (canvas.closest("[class]:not(canvas)")?.classList[0] ?? "gone").replace("-canvas", "");
+  const size = `${canvas.width / devicePixelRatio}x${canvas.height / devicePixelRatio}`;
+  const sizes = canvasSizes.get(canvas) ?? new Set();
+  const groups = describeMarks(marks, (key) => addNew(`${name} ${key}`) || !sizes.has(size));
+  const textChange = describeTextChange(canvas, marks);
+  if (marks.length) canvasSizes.set(canvas, sizes.add(size));
+  include(`canvas ${name} ${size}`, [...groups, ...textChange]);
+}
+
+/** The texts that are back on a canvas, or gone from it, since the previous look. */
+function describeTextChange(canvas, marks) {
+  const drawn = new Set(marks.map(({ text }) => text).filter(Boolean));
+  const now = new Map([...drawn].map((text) => [patternOf(stable(text)), text]));
+  const before = canvasTexts.get(canvas) ?? now;
+  canvasTexts.set(canvas, now);
+  const back = [];
+  for (const [pattern, text] of now) {
+    const isNew = addNew(`drawn ${pattern}`);
+    if (!isNew && !before.has(pattern)) back.push(text);
   }
-  return chosen.join(" | ");
-}
-
-function regionName(region) {
-  return (region.id || region.classList[0] || region.localName).replace(/^(view|stage)-|-strip$/, "");
-}
-
-function isToken(element) {
-  return element.name === "csrfmiddlewaretoken";
-}
-
-function invalidate(records) {
-  for (const { target, addedNodes } of records) {
-    for (let node = target; node; node = node.parentNode) sums.delete(node);
-    for (const added of addedNodes) sums.delete(added);
-  }
-}
-
-/** The checksum of an element without the regions inside it. Notes the texts of those that changed. */
-function sumOf(element, quoted = false) {
-  if (sums.has(element)) return sums.get(element).sum;
-  let sum = letters(0, element.localName);
-  for (const name of element.getAttributeNames()) sum = (sum + mix(letters(0, name), attribute(element, name))) | 0; // in any order
-  let speaks = false;
-  for (let child = element.firstChild; child && !quoted && !speaks; child = child.nextSibling) speaks = child.nodeType === 3 && /\S/.test(child.data);
-  if (speaks && element.localName !== "option") note(step.text, element.textContent);
-  for (let child = element.firstChild; child; child = child.nextSibling) {
-    if (child.nodeType === 3) sum = /\S/.test(child.data) ? mix(sum, child.data.replace(/\s+/g, " ")) : sum;
-    else if (child.nodeType === 1 && !UNSEEN.has(child.nodeName) && !isToken(child)) sum = word(sum, isRegion(child) ? 0 : sumOf(child, quoted || speaks));
-  }
-  sums.set(element, { sum });
-  return sum;
-}
-
-function isRegion(element) {
-  return element.matches(REGIONS);
-}
-
-/** Browsers differ in how they write out CSS functions, so of a style only the names and the set of numbers count. */
-function attribute(element, name) {
-  const value = element.getAttribute(name);
-  return name === "style" ? (stable(value).match(/[\w-]+:|--[\w-]+|-?[\d.]+/g) ?? []).filter((part) => Number(part) !== 0).sort() : value;
+  const gone = [...before].filter(([pattern]) => !now.has(pattern)).map(([, text]) => text);
+  return describeBackAndGone(back, gone);
 }

@@ -3,7 +3,8 @@
 import { microtasks, pass, stopTimers } from "./clock.js";
 import { screen, stopObservers } from "./layout.js";
 import { address } from "./network.js";
-import { include, look, nameOf, write } from "./transcript.js";
+import { nameOf } from "./outline.js";
+import { effect, look, write } from "./transcript.js";
 
 const PRESSABLE = "button, summary, a[href], [role=tab], [role=option], input[type=checkbox], input[type=radio]";
 const FIELDS = "input:not([type=checkbox], [type=radio], [type=hidden], [type=file], [type=submit], [readonly]), select, textarea";
@@ -135,11 +136,11 @@ export async function keys(names, selector = null) {
     const key = name.replace(/^(Ctrl\+|Shift\+)+/, "").replace("Space", " ");
     const given = { key, shiftKey: name.includes("Shift+"), ctrlKey: name.includes("Ctrl+"), bubbles: true, cancelable: true };
     const target = selector ? one(selector) : document.activeElement;
-    include("handled", !target.dispatchEvent(new globalThis.KeyboardEvent("keydown", given)));
+    const keepsDefault = target.dispatchEvent(new globalThis.KeyboardEvent("keydown", given));
+    if (keepsDefault) effect("default action not prevented");
     await settle();
-    look();
+    write(`key ${name}`);
   }
-  write(`keys ${names.join(" ")}`);
 }
 
 /** Dispatches a pointer or mouse event at a point of `element`, in its own pixels. */
@@ -167,7 +168,7 @@ export async function sweep(selector, columns, rows, clicks = false) {
     if (clicks) tap(element, point);
     else for (const type of ["pointermove", "mousemove"]) pointer(element, type, point);
     await pass(clicks ? 2 : 1, 16);
-    look();
+    look(String(point));
   }
   await step(`${clicks ? "click" : "point"} all over ${selector}`, () => ["pointerleave", "mouseleave"].forEach((type) => pointer(element, type, [0, 0], { bubbles: false })));
 }
@@ -179,7 +180,7 @@ export function drag(selector, points, more = {}) {
     for (const [index, point] of points.entries()) {
       pointer(element, index ? "pointermove" : "pointerdown", point, { buttons: 1, ...more });
       await pass(1, 16);
-      look();
+      look(String(point));
     }
     pointer(element, "pointerup", points.at(-1), more);
   });
