@@ -1,9 +1,10 @@
 # make run    starts everything on http://127.0.0.1:8000 (PORT=8001 for another port); Ctrl-C stops it
 #             SYSTEMS=DIR and LESSONS=DIR load your own systems and lessons, also after a change; SHARED=1 gives each browser its own work
-# make test   runs the quick tests (docs/internals/testing.md)
-# make proof  runs the expensive tests of what changed (BASE=COMMIT: since then) and one share of the rest; ONLY=raft a subject, FULL=1 all
-# make system-python runs the readers' quick tests on /usr/bin/python3; ONLY=tests runs all quick tests there
-# make lint   runs the static checks; make format formats; make costs, make transcripts and make witnesses update the tests' recordings
+# make test   runs the quick tests, and make test-slow the others that every CI run includes (docs/internals/testing.md)
+# make proof  runs the expensive tests of what changed (BASE=COMMIT: since then); ONLY=raft or a path, SHARE=1 to 6, FULL=1 all
+# make soak   runs many fresh seeds and repeated kills, for hours; SOAK_SEED=N repeats a run
+# make system-python runs the readers' tests on /usr/bin/python3; ONLY=tests runs all quick and slow tests there
+# make lint   runs the static checks; make format formats; make durations, make transcripts and make witnesses update the tests' recordings
 # make validate compares the simulator with real NGINX, HAProxy, Caddy, Traefik, etcd, Mosquitto and traced services (docs/validation.md)
 # make kernels compiles the kernels with Numba; make bench measures; make messages compiles the translations; make docs generates the manual's tables
 # make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/operations/install.md)
@@ -20,13 +21,18 @@ INSTALL = @python=; \
 
 # Always write .pyc files: the next start is faster.
 VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
-# One process for each core, up to four.
-PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgroup --no-loadscope-reorder
-# Idle BLAS threads spin, and the other cores have tests of their own.
-QUICKLY = OPENBLAS_NUM_THREADS=1 $(PYTEST) --whole-files --low-overhead
-PROOFS = $(if $(ONLY),--only=$(ONLY),$(if $(FULL),,$(if $(SHARE),--share=$(SHARE),--share=commit '--changed-since=$(BASE)')))
+# One process for each core, up to four. Idle BLAS threads spin, and the other cores have tests of their own.
+PYTEST = OPENBLAS_NUM_THREADS=1 $(VENV) -m pytest --numprocesses=logical --maxprocesses=4
+PROOFS = $(PYTEST) -m proof --durations-path=tests/durations.json
 
-.PHONY: run tools chromium firefox browser-runtime kernels test proof costs transcripts witnesses validate bench docs messages lint format lock wheels ranges
+# ONLY lists paths, or words for pytest's -k, separated by commas.
+LISTED = $(shell echo $(ONLY) | tr , ' ')
+WORDS = $(filter-out tests%,$(LISTED))
+NAMED = $(filter tests%,$(LISTED)) $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
+AFFECTED ?= $(if $(ONLY)$(SHARE)$(FULL),,1)
+
+.PHONY: run tools chromium firefox browser-runtime kernels proof-tools test test-slow proof soak durations transcripts witnesses
+.PHONY: validate bench docs messages lint format lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -35,8 +41,9 @@ run:
 tools:
 	$(INSTALL) requirements.txt tests/requirements.txt
 
+# As root, this falls back to apt-get, which `make test` never does.
 chromium: tools
-	@$(VENV) -m tests.tools.chromium
+	@$(VENV) -m tests.tools.chromium --system
 
 # After Chromium, because both may need apt-get.
 firefox: chromium
@@ -50,8 +57,13 @@ browser-runtime: tools
 kernels: tools
 	@$(VENV) -c "from simulator.standalone.kernels import compile_kernels; compile_kernels(numba=True)"
 
-test: chromium
-	@$(QUICKLY) -m "not proof and not lint"
+test: tools
+	@$(VENV) -m tests.tools.chromium
+	@$(PYTEST) -m "not (slow or proof or lint)" $(ARGS)
+
+test-slow: tools
+	@$(VENV) -m tests.tools.chromium
+	@$(PYTEST) -m "slow and not (proof or lint)" $(ARGS)
 
 READERS = $(addprefix tests/importers/,logs/test_applications.py logs/test_haproxy_format.py logs/test_known.py proxies/test_reading.py \
 	proxies/test_go_reading.py compose/test_syntax.py traces/test_reading.py test_encoding.py test_unsupported.py) \
@@ -59,20 +71,25 @@ READERS = $(addprefix tests/importers/,logs/test_applications.py logs/test_hapro
 
 .PHONY: system-python
 system-python: tools
-	@$(subst -m pytest,-m tests.tools.system_python,$(QUICKLY)) -m "not proof and not lint" $(or $(ONLY),$(READERS))
+	@$(subst -m pytest,-m tests.tools.system_python,$(PYTEST)) -m "not proof and not lint" $(or $(ONLY),$(READERS))
 
-# FULL=1 can be interrupted, and resumes if the code has not changed.
-proof: chromium firefox browser-runtime kernels
-	@$(PYTEST) -m proof $(if $(FULL),-p tests.tools.journal) $(PROOFS)
+proof-tools: chromium firefox browser-runtime kernels
 
-costs: chromium firefox browser-runtime kernels
-	@$(QUICKLY) --record-costs=$(if $(ONLY)$(FULL),all,changed) $(if $(ONLY),--only=$(ONLY))
+proof: proof-tools
+	@$(PROOFS) $(NAMED) $(if $(SHARE),--splits=6 --group=$(SHARE)) \
+		$(if $(AFFECTED),-p tests.suite.selection '--changed-since=$(BASE)') $(ARGS)
+
+soak: proof-tools
+	@SOAK_SEED=$(or $(SOAK_SEED),$$($(VENV) -c 'import random; print(random.randrange(1, 10**9))')) $(PYTEST) -m soak $(NAMED) $(ARGS)
+
+durations: proof-tools
+	@$(PROOFS) --store-durations $(if $(ONLY),$(NAMED),--clean-durations)
 
 transcripts: chromium
-	@$(PYTEST) --whole-files --record-transcripts $$(grep -rlE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(ONLY),tests))
+	@$(PYTEST) --dist=loadfile --record-transcripts $$(grep -rlE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(ONLY),tests))
 
 witnesses: tools
-	@$(VENV) -m tests.systems.witnesses $(shell echo $(ONLY) | tr , ' ')
+	@$(VENV) -m tests.systems.witnesses $(LISTED)
 
 # RECORDED=1 uses the stored measurements and needs none of the programs. ONLY=a4-nginx,gallery-* measures only those cases again.
 validate: tools
@@ -105,7 +122,7 @@ lint: tools
 	@.venv/bin/ruff format --check
 	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep -E '\.pyi?$$' | xargs -r .venv/bin/python -m mypy
 	@.venv/bin/python -m tests.tools.lint_js
-	@$(VENV) -m pytest --quiet -m lint tests/test_*.py
+	@$(VENV) -m pytest --quiet -m lint tests/test_*.py tests/suite
 
 format: tools
 	@.venv/bin/ruff format

@@ -9,9 +9,8 @@ from playwright.sync_api import expect
 
 from tests import computed_runs
 from tests.stack import Stack
-from tests.tools import chromium
 
-pytest_plugins = ["tests.suite.selection", "tests.suite.scheduling", "tests.suite.soak", "tests.suite.overhead", "tests.lessons.fixture"]
+pytest_plugins = ["tests.suite.markers", "tests.suite.browser", "tests.suite.soak", "tests.lessons.fixture"]
 
 PATIENCE_MS = int(os.environ.get("BROWSER_WAIT_MS", 60_000))
 """How long a state is waited for in a browser. Some tests wait over 10 s for playback in real time, and a busy machine drops frames.
@@ -30,6 +29,11 @@ def pytest_collection(session):
     """Collecting makes no garbage worth looking for. The process that only starts the workers collects nothing."""
     if not session.config.pluginmanager.has_plugin("dsession"):
         gc.disable()
+
+
+def pytest_collection_modifyitems(items):
+    """Keep the tests of a file together, so that they share its fixtures. pytest-django has sorted them by their use of the database."""
+    items.sort(key=lambda item: item.path.parts)
 
 
 def pytest_collection_finish():
@@ -77,17 +81,6 @@ def product(tmp_path_factory):
 def stack(product):
     """The whole product, running: a tests.stack.Stack. All share it, also those that break it: whoever stops it need not start it again."""
     return product if product.runs() else product.start()
-
-
-@pytest.fixture(scope="session")
-def browser_type_launch_args(browser_type_launch_args):
-    """The Chromium of this machine, without a GPU and without errands of its own."""
-    path = chromium.find()
-    if path is None:
-        (pytest.fail if chromium.required() else pytest.skip)(chromium.SENTENCE)
-    return {**browser_type_launch_args, "executable_path": path, "args": [
-        "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-        "--disable-component-update", "--disable-sync"]}
 
 
 @pytest.fixture(scope="module")

@@ -1,4 +1,4 @@
-# Calls .ci/run for each change, and with every proof once a week (docs/internals/testing.md).
+# Runs every test for each change, and the soak once a week (docs/internals/testing.md).
 name: CI
 
 on:
@@ -14,6 +14,7 @@ permissions:
 
 env:
   MOUNT_WITH_SUDO: "1" # the test of a full disk mounts a tmpfs, and the runners are not root
+  REQUIRE_CHROMIUM: "1"
 
 concurrency:
   group: ${{ github.event.pull_request.number || github.run_id }}
@@ -44,7 +45,26 @@ jobs:
           PYTHON: python${{ matrix.python }}
           BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 
-  full:
+  proofs:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    strategy:
+      fail-fast: false
+      matrix:
+        share: [1, 2, 3, 4, 5, 6]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - run: make proof SHARE=${{ matrix.share }}
+        env:
+          PYTHON: python3.11
+
+  soak:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 360
@@ -55,7 +75,6 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
-      - run: .ci/run
+      - run: make soak
         env:
           PYTHON: python3.11
-          FULL: "1"

@@ -12,8 +12,8 @@ from unittest.mock import patch
 
 import django
 
+from tests.bench._meter import REFERENCE_PER_S
 from tests.bench._peers import simpy_pattern
-from tests.suite.table import REFERENCE_PER_S
 
 SIMPY_REQUESTS = 4_000
 

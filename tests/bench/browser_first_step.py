@@ -14,8 +14,8 @@ import psutil
 
 from simulator.standalone.lessons import library
 from tests.bench._browser import _page
+from tests.bench._meter import Yardstick, cpu_s
 from tests.stack import Stack, wait_until
-from tests.suite.meter import Yardstick, cpu_s
 
 IDLE_CPU_S = 0.05
 """A server that uses less in one second has finished starting."""

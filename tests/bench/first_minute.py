@@ -16,9 +16,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from tests.bench._meter import REFERENCE_PER_S
 from tests.bench._peers import simpy_pattern
 from tests.stack import ROOT, Stack, Visitor, family, wait_until
-from tests.suite.table import REFERENCE_PER_S
 
 USED = ("raft-first-election", "one-slow-server", "architecture-shop-checkout")
 WITH_RETRIES = "retry-storm"

@@ -19,8 +19,8 @@ from statistics import median
 from typing import NamedTuple
 
 from tests.bench import _release
+from tests.bench._meter import REFERENCE_PER_S
 from tests.bench._peers import simpy_pattern
-from tests.suite.table import REFERENCE_PER_S
 
 STARTS = 5
 SIMPY_REQUESTS = 10_000

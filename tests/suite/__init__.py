@@ -1,1 +1,1 @@
-"""How the suite is selected, scheduled and budgeted. docs/internals/testing.md is the manual."""
+"""How the suite is marked and selected. docs/internals/testing.md is the manual."""

@@ -1,175 +1,121 @@
-"""A pytest plugin that assigns the tiers, selects the proofs of a change, a share or a subject, and prints how to rerun failures."""
+"""A pytest plugin that selects the proofs of a change, alone or in addition to a group of pytest-split."""
 
-import shlex
-from collections import Counter
+import json
+from collections import defaultdict
+from collections.abc import Generator
 from functools import cache
 from pathlib import Path
 
 import pytest
-from xdist.workermanage import WorkerController
 
-from tests.suite import rotation, table
-from tests.suite.affected import affected
-from tests.suite.cases import LINT, PROOF, STATIC_CHECKS, Group, group_of, name_of, systems, systems_of
+from tests.suite.affected import affected, matches
 from tests.suite.changes import changes
 from tests.suite.importers import Importers
-from tests.suite.plan import Proof, matches, plan
 
-COLLECTED = pytest.StashKey[Counter[Group]]()
-"""How many cases each Group has, selected or not."""
+LIMIT_S = 2600
+"""The recorded durations of the selected proofs add up to at most this, which keeps `.ci/run` within 40 minutes on two cores."""
 
-PROOFS = pytest.StashKey[list[Proof]]()
-"""All proofs, selected or not."""
+UNRECORDED_S = 1.0
 
-MISSING_ROWS = pytest.StashKey[list[str]]()
-
-LEFT_OUT = pytest.StashKey[dict[str, int]]()
-"""For each subject, the number of affected cases that did not fit the time limit."""
-
-CHANGES = pytest.StashKey[str]()
+TARGETS = pytest.StashKey[list[list[str]]]()
+HEADER = pytest.StashKey[str]()
+LEFT_OUT = pytest.StashKey[list[str]]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """The options behind `make proof`."""
-    parser.addoption("--share", help=f"run one share of the proofs: 0 to {rotation.SHARES - 1}, or 'commit' for that of HEAD")
-    parser.addoption("--changed-since", metavar="COMMIT", help="add the proofs of what differs from this commit; empty for the main branch")
-    parser.addoption("--only", help="run the proofs of these subjects or paths, separated by commas")
-    parser.addoption("--cases", metavar="FILE", help="run the cases that this file names; thousands of arguments would be slow")
+    parser.addoption("--changed-since", default="", metavar="COMMIT", help="where the change began (default: the main branch)")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Resolve the options once. xdist workers get the result, so that all select the same cases even if a file changes meanwhile."""
-    config.stash[LEFT_OUT] = {}
+    """Ask git once, so that all xdist workers select the same cases even if a file changes meanwhile."""
+    config.stash[LEFT_OUT] = []
     if hasattr(config, "workerinput"):
-        config.option.share, config.option.affected = config.workerinput["selection"]
+        config.stash[TARGETS] = config.workerinput["targets"]
         return
-    share = config.option.share
-    if share == "commit":
-        config.option.share = rotation.share_of_commit(config.rootpath)
-    elif share is not None:
-        if not share.isdecimal() or int(share) >= rotation.SHARES:
-            raise pytest.UsageError(f"There is no share {share}: they are numbered from 0 to {rotation.SHARES - 1}.")
-        config.option.share = int(share)
-    config.option.affected = []
-    if config.option.changed_since is not None:
-        found = changes(config.rootpath, config.option.changed_since)
-        config.option.affected = affected(found, Importers(config.rootpath))
-        subjects = ", ".join(config.option.affected[1]) or "no subject"
-        known = f"{len(found.paths)} {found.source}, affecting {subjects}"
-        config.stash[CHANGES] = known if found.complete else f"unknown, because {found.source}; every proof counts as affected"
-    if config.option.only:
-        _check_subjects(config)
+    found = changes(config.rootpath, config.option.changed_since)
+    config.stash[TARGETS] = affected(found, Importers(config.rootpath))
+    if found.complete:
+        config.stash[HEADER] = f"changed files: {len(found.paths)} {found.source}"
+    else:
+        config.stash[HEADER] = f"changed files: unknown, because {found.source}; every proof counts as affected"
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_configure_node(node: WorkerController) -> None:
-    """Send the resolved options to a worker."""
-    node.workerinput["selection"] = node.config.option.share, node.config.option.affected
+def pytest_configure_node(node) -> None:
+    node.workerinput["targets"] = node.config.stash[TARGETS]
 
 
-def _check_subjects(config: pytest.Config) -> None:
-    subjects = {*table.subject_totals(table.read(config.rootpath)), *systems().values()}
-    for name in _wanted(config):
-        if name not in subjects and not (name.startswith("tests/") and (config.rootpath / name).exists()):
-            raise pytest.UsageError(f"{name} is neither a path below tests/ nor a subject. The subjects: {', '.join(sorted(subjects))}.")
+@pytest.hookimpl(wrapper=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None]:
+    """Add affected files while they fit: the most relevant first, and among those the cheapest."""
+    proofs = [item for item in items if item.get_closest_marker("proof") and not item.get_closest_marker("soak")]
+    yield
+    durations = json.loads(Path(config.option.durations_path).read_text(encoding="utf-8"))
+
+    def add_up(cases) -> float:
+        return sum(durations.get(case.nodeid, UNRECORDED_S) for case in cases)
+
+    chosen = set(items) if config.option.splits else set()
+    remaining_s = LIMIT_S - add_up(case for case in proofs if case in chosen)
+    left_out = set()
+    for targets in config.stash[TARGETS]:
+        files = _group_by_file([case for case in proofs if case not in chosen], targets)
+        for seconds, file in sorted((add_up(cases), file) for file, cases in files.items()):
+            if seconds <= remaining_s:
+                chosen.update(files[file])
+                remaining_s -= seconds
+            else:
+                left_out.add(file)
+    config.stash[LEFT_OUT] = sorted(left_out)
+    items[:] = [case for case in proofs if case in chosen]
 
 
-def _wanted(config: pytest.Config) -> list[str]:
-    return [name.strip().removeprefix("./").rstrip("/") for name in (config.option.only or "").split(",") if name.strip()]
+def _group_by_file(cases: list[pytest.Item], targets: list[str]) -> dict[str, list[pytest.Item]]:
+    """The cases that match a target. Those of a file run together or not at all, because they share their fixtures."""
+    files = defaultdict(list)
+    for case in cases:
+        file = case.nodeid.partition("::")[0]
+        if matches(file, _find_systems(case), targets):
+            files[file].append(case)
+    return files
 
 
-def pytest_itemcollected(item: pytest.Item) -> None:
-    """Mark the static checks, and the proofs among the rows of a parametrised test."""
-    if item.nodeid.partition("::")[0] in STATIC_CHECKS:
-        item.add_marker(LINT)
-    mark = _rows_mark(item)
-    if mark and (_row(item) in mark.args) == (mark.name == "proof_rows"):
-        item.add_marker(PROOF)
-    if item.nodeid in _cheap_rows(item.config.rootpath):
-        item.own_markers[:] = [mark for mark in item.own_markers if mark.name != PROOF]
+def _find_systems(case: pytest.Item) -> list[str]:
+    """The systems that the parameters of a case name, by their key or by that of a scenario."""
+    values = case.callspec.params.values() if hasattr(case, "callspec") else ()
+    systems = _map_keys_to_systems()
+    return [systems[value] for value in values if isinstance(value, str) and value in systems]
 
 
 @cache
-def _cheap_rows(root: Path) -> set[str]:
-    file = root / table.CHEAP_ROWS
-    return set(file.read_text(encoding="utf-8").splitlines()) if file.exists() else set()
+def _map_keys_to_systems() -> dict[str, str]:
+    from simulator.engine.system import registered  # the process that only starts the workers need not load the systems
+    from simulator.scenarios.library import builtin
 
-
-def _rows_mark(item: pytest.Item) -> pytest.Mark | None:
-    return item.get_closest_marker("quick_rows") or item.get_closest_marker("proof_rows")
-
-
-def _row(item: pytest.Item) -> str:
-    return item.callspec.id.removeprefix("chromium-").removesuffix("-chromium")
-
-
-def missing_rows(items: list[pytest.Item]) -> list[str]:
-    """The names in `quick_rows` and `proof_rows` that match no row. Such a name would silently move a row to the other tier."""
-    marked = [(item.nodeid.partition("[")[0], mark, _row(item)) for item in items if (mark := _rows_mark(item))]
-    named = {f"{function}[{name}]" for function, mark, _id in marked for name in mark.args}
-    return sorted(named - {f"{function}[{row}]" for function, _mark, row in marked})
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Count all cases, then keep the selected ones."""
-    groups = {item: group_of(item) for item in items}
-    proofs = _proofs(groups, table.read(config.rootpath))
-    config.stash[COLLECTED] = Counter(groups.values())
-    config.stash[PROOFS] = list(proofs.values())
-    config.stash[MISSING_ROWS] = missing_rows(items)
-    if wanted := _wanted(config):
-        keep(config, items, {item for item, group in groups.items() if matches(group.test, [group.subject], wanted)})
-    if config.option.cases:
-        named = set(Path(config.option.cases).read_text(encoding="utf-8").splitlines())
-        keep(config, items, {item for item in items if name_of(item.nodeid) in named})
-    if config.option.share is not None or config.option.affected:
-        chosen, left_out = plan(config.stash[PROOFS], config.option.share, config.option.affected, table.PROOF_BUDGET_S)
-        config.stash[LEFT_OUT] = dict(Counter(proof.subjects[0] for proof in left_out))
-        keep(config, items, {item for item, proof in proofs.items() if proof in chosen})
-
-
-def _proofs(groups: dict[pytest.Item, Group], costs: table.Table) -> dict[pytest.Item, Proof]:
-    seen: Counter[str] = Counter()
-    proofs = {}
-    for item, group in groups.items():
-        if group.tier == PROOF:
-            proofs[item] = Proof(group.test, seen[group.test], (group.subject, *systems_of(item)), table.case_s(costs, group))
-            seen[group.test] += 1
-    return proofs
-
-
-def keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.Item]) -> None:
-    """Deselect all items but the chosen ones."""
-    config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
-    items[:] = [item for item in items if item in chosen]
+    return {key: document.system for key, document in builtin().items()} | {key: key for key in registered()}
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
-    """Only the workers collect, and only the controller prints."""
+    """Only the workers collect, and only the controller prints. A change that affects no proof is not a failure."""
     if hasattr(session.config, "workeroutput"):
         session.config.workeroutput["left_out"] = session.config.stash[LEFT_OUT]
+    if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+        session.exitstatus = pytest.ExitCode.OK
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_testnodedown(node: WorkerController) -> None:
-    """Receive what a worker left out."""
-    node.config.stash[LEFT_OUT].update(getattr(node, "workeroutput", {}).get("left_out", {}))
+def pytest_testnodedown(node) -> None:
+    if hasattr(node, "workeroutput"):  # a worker that crashed has none
+        node.config.stash[LEFT_OUT] = node.workeroutput["left_out"]
 
 
-def pytest_report_header(config: pytest.Config) -> list[str]:
-    """Report the selected share and the changes."""
-    share = config.option.share
-    lines = [] if share is None else [f"proofs: share {share} of {rotation.SHARES}; `make proof SHARE={share}` repeats it"]
-    return [*lines, f"changed files: {config.stash[CHANGES]}"] if CHANGES in config.stash else lines
+def pytest_report_header(config: pytest.Config) -> str:
+    return config.stash.get(HEADER, "")
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    """Print the commands that run what was left out, and that rerun the failures. A case is the same in every selection."""
-    if left_out := config.stash[LEFT_OUT]:
-        terminalreporter.section(f"{sum(left_out.values())} affected cases did not fit the time limit; to run their subjects in full")
-        terminalreporter.line(f"make proof ONLY={','.join(sorted(left_out))}")
-    if reports := [*terminalreporter.stats.get("failed", ()), *terminalreporter.stats.get("error", ())]:
-        terminalreporter.section("to repeat a failure")
-        for name in dict.fromkeys(name_of(report.nodeid) for report in reports):
-            terminalreporter.line(f".venv/bin/python -m pytest {shlex.quote(name)}")
+    """Print the command that runs what was left out."""
+    if files := config.stash[LEFT_OUT]:
+        folders = sorted({"/".join(file.split("/")[:2]) for file in files})
+        terminalreporter.section(f"affected files that did not fit the time limit: {len(files)}; to run their folders")
+        terminalreporter.line(f"make proof ONLY={','.join(folders)}")

@@ -1,24 +1,11 @@
-"""The changed files and the share of a commit, in full and shallow clones and without git."""
+"""The changed files, in full and shallow clones and without git."""
 
-import subprocess
 from pathlib import Path
 
 import pytest
 
 from tests.suite.changes import changes
-from tests.suite.rotation import SHARES, share_of_commit
-
-
-def git(folder: Path, *arguments: str) -> str:
-    command = ["git", "-c", "user.name=test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false", *arguments]
-    return subprocess.run(command, cwd=folder, check=True, capture_output=True, text=True).stdout.strip()
-
-
-def commit(folder: Path, file: str) -> str:
-    (folder / file).write_text(file, encoding="utf-8")
-    git(folder, "add", "--all")
-    git(folder, "commit", "-m", "A change")
-    return git(folder, "rev-parse", "HEAD")
+from tests.suite.repository import commit, git
 
 
 @pytest.fixture
@@ -70,11 +57,3 @@ def test_an_archive_unpacked_inside_another_repository_knows_nothing(origin):
     (origin / "archive").mkdir()
     (origin / "archive/file").touch()
     assert changes(origin / "archive")[:2] == ([], False)
-    assert share_of_commit(origin / "archive") == 0
-
-
-def test_the_share_advances_with_each_commit(origin):
-    assert share_of_commit(origin) == 3
-    head = commit(origin, "fourth")
-    assert share_of_commit(origin) == 4
-    assert share_of_commit(clone(origin, "--depth=1")) == int(head, 16) % SHARES

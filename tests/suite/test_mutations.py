@@ -7,7 +7,7 @@ import pytest
 
 from tests.tools.mutation_draw import batches, drawn
 from tests.tools.mutation_sites import mutations
-from tests.tools.mutations import first_failure, listed
+from tests.tools.mutations import ROOT, first_failure, listed, mutated
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_a_line_that_runs_at_import_is_not_mutated():
 
 
 def test_a_seed_draws_the_same_executed_lines_with_their_tests():
-    executed = {"early": (1.0, {"tests/suite/plan.py": array("H", range(1, 60))}), "other": (2.0, {"gone.py": array("H", [1])})}
+    executed = {"early": (1.0, {"tests/suite/changes.py": array("H", range(1, 60))}), "other": (2.0, {"gone.py": array("H", [1])})}
     first, again = (list(islice(drawn(executed, 1), 2)) for _ in range(2))
     assert first == again and [tests for _mutation, tests in first] == [{"early": 1.0}] * 2
     assert all(mutation.before != mutation.after for mutation, _tests in first)
@@ -58,5 +58,20 @@ def test_only_a_quick_test_that_fails_counts_as_catching(tmp_path, monkeypatch):
     assert [first_failure(tmp_path, [f"tests/test_a.py::{name}"], 600) for name in ("test_a", "test_c", "test_gone")] == [None] * 3
 
 
+@pytest.mark.lint
 def test_every_listed_mutation_has_a_test_or_a_reason():
     assert [mutation for mutation in listed() if bool(mutation.caught_by) == bool(mutation.equivalent)] == []
+
+
+@pytest.mark.lint
+def test_every_listed_mutation_applies():
+    """If you changed one of these lines, change it in tests/mutations.json too."""
+    assert [(mutation.file, mutation.before) for mutation in listed() if mutated(mutation) is None] == []
+
+
+@pytest.mark.lint
+def test_every_listed_test_exists():
+    names = {mutation.caught_by.partition("[")[0] for mutation in listed() if mutation.caught_by}
+    for name in sorted(names):
+        file, _separator, function = name.partition("::")
+        assert f"def {function}" in (ROOT / file).read_text(encoding="utf-8"), name

@@ -4,26 +4,40 @@ import os
 import shutil
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 """The headless shell comes first: it loads a page in half the CPU time."""
 
-SENTENCE = ("The browser tests need Chromium: install your distribution's package `chromium`, "
-            "or set CHROMIUM=/path/to/it.")
+SENTENCE = "No Chromium starts here: install your distribution's package `chromium`, or set CHROMIUM=/path/to/it."
+
+TIMEOUT_S = 180
 
 
 def required() -> bool:
-    """Whether a missing Chromium is a failure, as in CI. Elsewhere the browser tests are skipped."""
-    return bool(os.environ.get("REQUIRE_CHROMIUM") or os.environ.get("CI"))
+    """Whether a missing Chromium is a failure, as in `.ci/run`. Elsewhere the browser tests are skipped."""
+    return bool(os.environ.get("REQUIRE_CHROMIUM"))
 
 
 def find() -> str | None:
-    """The path of a Chromium: CHROMIUM, one on the PATH, or Playwright's own."""
+    """The path of a Chromium that has its libraries: CHROMIUM, one on the PATH, or Playwright's own."""
+    return next((path for path in _list_candidates() if path and _succeeds(path, "--version")), None)
+
+
+def _list_candidates() -> Iterator[str | None]:
     if os.environ.get("CHROMIUM"):
-        return os.environ["CHROMIUM"] if os.access(os.environ["CHROMIUM"], os.X_OK) else None
-    on_path = (shutil.which(name) for name in NAMES)
-    return next(filter(None, on_path), None) or _playwrights()
+        yield os.environ["CHROMIUM"]
+        return
+    yield from map(shutil.which, NAMES)
+    yield _playwrights()
+
+
+def _succeeds(*command: str) -> bool:
+    try:
+        return subprocess.run(command, capture_output=True, timeout=TIMEOUT_S).returncode == 0
+    except (OSError, subprocess.TimeoutExpired):
+        return False
 
 
 def _playwrights() -> str | None:
@@ -33,12 +47,12 @@ def _playwrights() -> str | None:
     return path if Path(path).exists() else None
 
 
-def get() -> str | None:
-    """Install a Chromium by the means this machine has; its path, or None."""
-    print("No Chromium found; installing it with Playwright ...", flush=True)
-    if subprocess.run([sys.executable, "-m", "playwright", "install", "chromium"]).returncode == 0 and find():
+def get(system: bool) -> str | None:
+    """Download Playwright's Chromium into the user's cache; its path, or None. system: root may fall back to apt-get."""
+    print("Downloading Chromium for the browser tests ...", flush=True)
+    if _succeeds(sys.executable, "-m", "playwright", "install", "--no-shell", "chromium") and find():
         return find()
-    if os.geteuid() == 0 and shutil.which("apt-get"):
+    if system and os.geteuid() == 0 and shutil.which("apt-get"):
         print("Playwright could not install Chromium; trying apt-get ...", flush=True)
         subprocess.run(["apt-get", "update", "-qq"])
         for package in NAMES[:2]:
@@ -47,14 +61,13 @@ def get() -> str | None:
     return find()
 
 
-def main() -> int:
-    """Say in one sentence what to install where nothing helped; outside CI the other tests can run all the same."""
-    named = os.environ.get("CHROMIUM")
-    if find() or (not named and get()):
+def main(system: bool) -> int:
+    """Fail only if Chromium is required. Otherwise pytest's summary says what was skipped."""
+    if find() or (not os.environ.get("CHROMIUM") and get(system)) or not required():
         return 0
-    print(f"CHROMIUM={named} is not an executable file." if named else SENTENCE, file=sys.stderr)
-    return int(required())
+    print(SENTENCE, file=sys.stderr)
+    return 1
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(system="--system" in sys.argv))

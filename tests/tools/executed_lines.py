@@ -18,8 +18,6 @@ from types import CodeType
 import pytest
 from playwright.sync_api import Browser, BrowserContext, CDPSession, Error
 
-from tests.suite.cases import name_of
-
 ROOT = Path(__file__).resolve().parents[2]
 FOLDER = ROOT / "var" / "executed"
 PRODUCT = (f"{ROOT}/simulator/", f"{ROOT}/distviz/")
@@ -59,7 +57,7 @@ class Recorder:
         if report.when == "call" and item.get_closest_marker("browser"):
             self.sessions = [session for session in self.sessions if self._take(session, "sandbox_database" in item.fixturenames)]
         if report.when == "call" and report.passed:
-            self.tests[name_of(item.nodeid)] = report.duration, {file: array("H", lines) for file, lines in list(self.lines.items())}
+            self.tests[item.nodeid] = report.duration, {file: array("H", lines) for file, lines in list(self.lines.items())}
         return report
 
     def pytest_sessionfinish(self) -> None:

@@ -1,6 +1,6 @@
-"""Estimates the share of one-line faults that `make test` catches, from a random draw. Needs Python 3.12.
+"""Estimates the share of one-line faults that the quick and slow tests catch, from a random draw. Needs Python 3.12.
 
-python -m tests.tools.mutation_draw record        runs the quick tests, and records the lines that each executes
+python -m tests.tools.mutation_draw record        runs those tests, and records the lines that each executes
 python -m tests.tools.mutation_draw SEED COUNT    mutates that many of those lines; prints one entry for tests/mutations.json each
 
 Only the tests that execute a line are run against its mutation, so the result is a lower bound.
@@ -21,7 +21,7 @@ from tests.tools.executed_lines import Executed
 from tests.tools.mutation_sites import mutations
 from tests.tools.mutations import QUICK, ROOT, Mutation, first_failure, mutant, mutated
 
-ALL_CORES = ("--numprocesses=logical", "--maxprocesses=4", "--dist=loadgroup", "--whole-files", "--no-loadscope-reorder")
+ALL_CORES = ("--numprocesses=logical", "--maxprocesses=4")
 FIRST_BATCH_S = 4.0
 STARTUP_S = 400
 """Enough to compile a mutated kernel."""
@@ -57,7 +57,12 @@ def tried(mutation: Mutation, tests: dict[str, float]) -> Mutation:
     with mutant(mutation) as copy:
         for batch in batches(tests):
             (copy.parent / "cases").write_text("\n".join(batch), encoding="utf-8")
-            arguments = [*sorted({test.partition("::")[0] for test in batch}), f"--cases={copy.parent / 'cases'}"]
+            arguments = [
+                *sorted({test.partition("::")[0] for test in batch}),
+                "-p",
+                "tests.tools.listed_cases",
+                f"--cases={copy.parent / 'cases'}",
+            ]
             if test := first_failure(copy, arguments, STARTUP_S + 3 * sum(tests[test] for test in batch)):
                 return mutation._replace(caught_by=test)
     return mutation

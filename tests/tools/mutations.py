@@ -1,4 +1,4 @@
-"""Checks that the tests named in tests/mutations.json are quick and catch their one-line faults.
+"""Checks that the tests named in tests/mutations.json are no proofs and catch their one-line faults.
 
 python -m tests.tools.mutations [PATH ...]     all mutations, or those in files below these paths
 """
@@ -57,7 +57,7 @@ def mutant(mutation: Mutation) -> Iterator[Path]:
 
 
 def first_failure(copy: Path, arguments: list[str], timeout_s: float) -> str | None:
-    """The first of the selected quick tests that fails or does not end, or None."""
+    """The first of the selected quick and slow tests that fails or does not end, or None."""
     command = [sys.executable, "-u", "-m", "pytest", "--exitfirst", "--verbose", "--tb=no", "-rN", *QUICK, *arguments]
     with subprocess.Popen(command, cwd=copy, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True) as run:
         try:
@@ -82,14 +82,14 @@ def outcome(mutation: Mutation) -> str:
 
 
 def main(paths: list[str]) -> int:
-    """Print the outcome of each mutation that changes behaviour; 1 if one survives."""
+    """Print the outcome of each mutation that changes behaviour; 1 unless all are caught."""
     outcomes = []
     for mutation in listed():
         if not mutation.equivalent and mutation.file.startswith(tuple(paths) or ""):
             outcomes.append(outcome(mutation))
             print(f"{outcomes[-1]:9}{mutation.file}: {mutation.after.strip()}", flush=True)
     print(f"{outcomes.count('caught')} of {len(outcomes)} caught")
-    return int("survived" in outcomes or not outcomes)
+    return int(set(outcomes) != {"caught"})
 
 
 if __name__ == "__main__":

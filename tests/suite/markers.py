@@ -1,0 +1,34 @@
+"""A pytest plugin that derives markers from a test's fixtures and from the ids of its rows."""
+
+import pytest
+
+MARKER_OF_FIXTURE = {"playwright": "browser", "product": "stack"}
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_pycollect_makeitem():
+    """Mark the cases of one function. This hook sees all of its rows, even if the command line names only one."""
+    collected = yield
+    if isinstance(collected, list) and collected:
+        _mark_fixtures(collected)
+        _mark_rows(collected)
+    return collected
+
+
+def _mark_fixtures(cases: list[pytest.Function]) -> None:
+    for case in cases:
+        for fixture, marker in MARKER_OF_FIXTURE.items():
+            if fixture in case.fixturenames:
+                case.add_marker(marker)
+
+
+def _mark_rows(cases: list[pytest.Function]) -> None:
+    mark = cases[0].get_closest_marker("quick_rows") or cases[0].get_closest_marker("proof_rows")
+    if mark is None:
+        return
+    rows = {case.callspec.id.removeprefix("chromium-").removesuffix("-chromium"): case for case in cases}
+    if unknown := sorted(set(mark.args) - set(rows)):  # a misspelt id would silently move its row to the other tier
+        pytest.fail(f"{mark.name} of {cases[0].originalname} names rows that do not exist: {unknown}", pytrace=False)
+    proofs = set(mark.args) if mark.name == "proof_rows" else set(rows) - set(mark.args)
+    for row in proofs:
+        rows[row].add_marker("proof")
