@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from tests.systems.test_extensions import EXAMPLES, placed
+from tests.systems.manual_examples import EXAMPLES, placed
 from tests.test_tidy import ROOT
 
 

@@ -8,7 +8,7 @@ from django.core.management import get_commands
 from distviz import commands
 from tests.fresh_process import command, python
 from tests.scenarios import digests
-from tests.systems.test_extensions import EXAMPLES, placed
+from tests.systems.manual_examples import EXAMPLES, placed
 from tests.test_tidy import ROOT
 
 SERVER_ONLY = {"distviz.settings", "celery", "redis", "django.db.models", "simulator.runs.models"}

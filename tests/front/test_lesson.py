@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_accessibility import barriers
+from tests.browser.accessibility import barriers
 from tests.front.fake_lesson import CODE, FakeLesson
 from tests.front.hands import choose_from
 from tests.front.synthetic import S

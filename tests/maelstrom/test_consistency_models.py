@@ -13,7 +13,7 @@ from simulator.maelstrom.workloads.histories import history_of
 from simulator.scenarios.mistake import restored
 from simulator.standalone.histories.isolation import anomaly_row
 from tests.judges.transactions import oracle, stores
-from tests.judges.transactions.test_levels import STORES, YES
+from tests.judges.transactions.levels import STORES, YES
 from tests.maelstrom.workload_driver import answers, records, workload
 
 IMPLIES = {

@@ -8,7 +8,7 @@ import pytest
 from django.core.management.base import CommandError
 
 from tests.importers.kubernetes.written import SHOP
-from tests.runs.import_inputs import FILES, QUERIES, command  # noqa: F401
+from tests.runs.import_inputs import FILES, command
 
 
 @pytest.fixture(autouse=True)
