@@ -16,6 +16,7 @@ ARGUMENTS = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
+    "--js-flags=--wasm-tiering-budget=1000000000",  # optimising Pyodide costs more than a short test gains from it
 ]
 
 BROWSER_FILES = pytest.StashKey[set]()
